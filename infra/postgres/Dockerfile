@@ -1,35 +1,35 @@
 # A Postgres node under Patroni. Built from the repository's root:
 #   docker build -f infra/postgres/Dockerfile --build-arg IMAGE_POSTGRES=postgres:<version> .
 #   IMAGE_POSTGRES: a Debian with the server in /usr/lib/postgresql/17/bin and the user postgres, as the official image has
-#   build secrets, both optional: `ca`, a CA bundle for a proxy that breaks TLS open; `pip`, a pip.conf that names a mirror
+#   build secrets, both optional: `ca`, a CA bundle for a proxy that intercepts TLS; `pip`, a pip.conf that names a mirror
 #
 # To run it, two to five of these and one etcd (v3 API), or another DCS in /etc/quicksand/patroni/20-<name>.yml:
-#   PATRONI_NAME                         postgres-1; the other node another name
+#   PATRONI_NAME                         postgres-1; each node needs its own name
 #   PATRONI_POSTGRESQL_CONNECT_ADDRESS   postgres-1:5432, where the other node reaches this one
-#   PATRONI_RESTAPI_CONNECT_ADDRESS      postgres-1:8008, likewise
+#   PATRONI_RESTAPI_CONNECT_ADDRESS      postgres-1:8008, the same for the REST API
 #   PATRONI_ETCD3_HOSTS                  etcd:2379 if not set
 #   POSTGRES_CLIENTS                     networks that may connect besides the node's own: CIDRs with commas, or `all`
 #   POSTGRES_BOOTSTRAP_ON_PROMOTE        1: a node that becomes the primary creates the missing services' roles and databases
 #   SECRETS                              /run/secrets if not set
 #   secrets, files readable by the user  $SECRETS/<role> for each role of pg_hba.conf, and `patroni`: the password of
-#                                        its REST API's user `patroni`, without which one may only ask
+#                                        its REST API's user `patroni`, without which the API is read-only
 #   secret, optional                     $SECRETS/backup_conf, settings for pgBackRest
 #   volume, one per node                 /var/lib/postgresql/data; while it has a file `hold`, the node waits to start
 #   volume, shared or one per node       /var/lib/pgbackrest, the backups; BACKUP_NAME is the stack's name there
 #   ports                                5432; 8008, Patroni's REST API; 8009, the backups' metrics
 #   read-only root                       with tmpfs on /run/postgresql and /tmp; no capability is needed
 #   to stop                              give it 30 s and more: a checkpoint, and the last WAL to the other node
-# Patroni is process 1: when it ends, however it does, the server ends with it. Healthy = leads, or follows synchronously.
+# Patroni is process 1: whenever it exits, so does the server. A node is healthy as the primary or a synchronous standby.
 ARG IMAGE_POSTGRES=postgres:17.12-trixie
 
-# apt's CA bundle is a setting, pip's a variable.
+# apt takes its CA bundle as an option, pip as a variable.
 FROM ${IMAGE_POSTGRES} AS python
 RUN --mount=type=secret,id=ca \
     if [ -s /run/secrets/ca ]; then set -- -o Acquire::https::CAInfo=/run/secrets/ca; fi \
     && apt-get update -qq "$@" && apt-get install -qq -y --no-install-recommends "$@" ca-certificates pgbackrest python3 \
     && rm -rf /var/lib/apt/lists/*
 
-# The environment that is kept has neither pip nor a compiler. (python-etcd has no wheel: it is pure Python, and made into one.)
+# The final environment has neither pip nor a compiler. python-etcd has no wheel, but it is pure Python.
 FROM python AS patroni
 RUN --mount=type=secret,id=ca \
     if [ -s /run/secrets/ca ]; then set -- -o Acquire::https::CAInfo=/run/secrets/ca; fi \
@@ -49,8 +49,8 @@ COPY infra/quicksand/archive /opt/tools/quicksand/archive
 COPY infra/postgres/patroni.yml /etc/quicksand/patroni/10-patroni.yml
 COPY infra/postgres/postgresql.conf infra/postgres/pg_hba.conf infra/postgres/*.sql infra/postgres/*.sh \
      infra/postgres/pgbackrest.conf infra/postgres/*.py /etc/quicksand/
-# Readable for everybody, whatever umask the checkout was made under. Compiled once, here: the root file system is read-only
-# where it runs, so start.sh writes what these links point to.
+# Make the files world-readable regardless of the checkout's umask. The root file system is read-only at run time, so the
+# bytecode is compiled here, and the files that start.sh writes are links into /tmp.
 RUN chmod -R go+rX /opt/tools /etc/quicksand && /opt/patroni/bin/python -m compileall -q /opt/tools \
     && ln -s /tmp/passwords.yml /etc/quicksand/patroni/30-passwords.yml \
     && ln -s /tmp/40-options.yml /etc/quicksand/patroni/40-options.yml \

@@ -4,7 +4,7 @@ POSTGRES_CLIENTS                CIDRs with commas, or `all`: each `samenet` line
                                 On Kubernetes, `samenet` is at most the pods of one host.
 POSTGRES_BOOTSTRAP_ON_PROMOTE   1: Patroni calls on-promote.sh.
 
-Exits with one sentence if a value is malformed.
+Exits with an error message if a value is malformed.
 """
 
 import json
@@ -21,7 +21,7 @@ CIDR = re.compile(r"[0-9a-fA-F.:]+/\d+")
 
 
 def address(entry: str) -> str:
-    """An entry of POSTGRES_CLIENTS, as pg_hba.conf takes it."""
+    """Validate an entry of POSTGRES_CLIENTS, and return it as an address for pg_hba.conf."""
     if entry == "all":
         return entry
     try:
@@ -35,7 +35,7 @@ def address(entry: str) -> str:
 
 
 def admitting(hba: str, addresses: list[str]) -> str:
-    """This text of a pg_hba.conf, with a copy of each `samenet` line for each address."""
+    """Return the text of a pg_hba.conf, with a copy of each `samenet` line for each address."""
     return SAMENET.sub(lambda line: "\n".join(f"{line[1]}{each}{line[2]}" for each in ("samenet", *addresses)), hba)
 
 

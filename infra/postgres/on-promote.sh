@@ -7,7 +7,7 @@ set -eu
 export PGHOST="$PGBACKREST_PG1_SOCKET_PATH" PGPORT="$PGBACKREST_PG1_PORT" PGUSER=postgres PGDATABASE=postgres
 # As in bootstrap.sql. If a failover loses these commits, the next primary repeats them.
 export PGOPTIONS='-c synchronous_commit=local -c client_min_messages=warning'
-# Patroni calls when it has requested the promotion, which may take a while.
+# Patroni runs this callback once it has requested the promotion, which may take a while.
 until [ "$(psql -XAtc 'SELECT pg_is_in_recovery()' 2> /dev/null)" = f ]; do sleep 1; done
 for backoff in 0 1 2 4 8 16; do
     sleep $backoff

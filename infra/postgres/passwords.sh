@@ -1,13 +1,13 @@
 #!/bin/sh
 # passwords.sh  Writes the passwords that Patroni needs into $PASSWORDS, a file of its configuration. Each is a file in
-# $SECRETS, named after its role. Patroni reads them when it starts, and again when it gets a SIGHUP: the environment,
-# which it prefers to any file, it reads once.
+# $SECRETS, named after its role. Patroni reads them when it starts, and again on SIGHUP. Environment variables
+# would not do: they override every file, and are read only once.
 set -eu
 umask 077
 for secret in replicator rewinder patroni; do
     [ -r "$SECRETS/$secret" ] || { echo "no secret '$secret': $SECRETS/$secret must be a readable file" >&2; exit 1; }
 done
-# The first line, without what an editor has left at its end, as a string of YAML.
+# Print the file's first line, without its line ending, as a YAML string.
 secret() { printf "'%s'" "$(head -n 1 "$SECRETS/$1" | tr -d '\r\n' | sed "s/'/''/g")"; }
 cat > "$PASSWORDS" <<END
 restapi: {authentication: {password: $(secret patroni)}}

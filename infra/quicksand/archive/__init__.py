@@ -1,5 +1,5 @@
-"""Backups, on a Postgres node's side: `store` has them, `keeper` takes them when they are due, `recovery` reads them.
+"""Backup and recovery on a Postgres node: `store` manages backups, `keeper` schedules them, `recovery` restores one.
 
-This runs beside the server, as its user, in Patroni's environment. So it knows only Python's library, and nothing else
-of `quicksand`. `quicksand.ops.backup` calls it from outside.
+This package runs beside the server, as its user, in Patroni's Python environment. It may therefore import only the
+standard library, and nothing else of `quicksand`. `quicksand.ops.backup` calls it from outside.
 """

@@ -26,14 +26,14 @@ def _show() -> None:
 
 
 def _lock() -> None:
-    """Until standard input ends, as it does when the caller dies."""
+    """Hold the restore lock until standard input closes, which also happens when the caller dies."""
     with recovery.reserved():
         print("locked", flush=True)
         sys.stdin.read()
 
 
 def _recover() -> None:
-    """The request is one line. The end of standard input cancels it: no signal gets through `docker exec`."""
+    """Run the recovery that one JSON line on stdin requests. EOF cancels it: `docker exec` forwards no signals."""
 
     def cancel_at_end() -> None:
         os.read(sys.stdin.fileno(), 1)
@@ -62,7 +62,6 @@ COMMANDS = {
 
 
 def main() -> None:
-    """Exit status 1, and one sentence, where it cannot be done."""
     parser = argparse.ArgumentParser(prog="python -m quicksand.archive", description=__doc__)
     parser.add_argument("command", choices=COMMANDS)
     try:

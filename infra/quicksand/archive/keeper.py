@@ -1,7 +1,7 @@
-"""Takes base backups while its node leads, and tells Prometheus how old they are and how full the node's disk is.
+"""A background process on each Postgres node: takes base backups on the primary, and exports backup and disk metrics.
 
-One is due each day, and after each change of the leader: a leader that was lost may not have archived its last log, and
-on Swarm the new one has another store. One that has failed is retried, even if a person has started it.
+A backup is due daily, and after each failover: the lost primary may not have archived its last WAL, and on Swarm the
+new primary has a different repository. A failed backup is retried, even if a user started it.
 """
 
 import json
@@ -45,12 +45,12 @@ postgres_disk_size_bytes{{path={path}}} {usage.total}
 
 
 def is_due(backups: list[Backup], leading: Leading, now: float) -> bool:
-    """`backups` are this cluster's, the oldest first."""
+    """Whether a backup is due. `backups` are this cluster's, the oldest first."""
     return not backups or backups[-1].timeline != leading.timeline or now - backups[-1].ended > DAY_SECONDS
 
 
 class Keeper:
-    """What is known of this node."""
+    """Schedules this node's backups, and keeps the state for its metrics."""
 
     def __init__(self) -> None:
         self._leading: Leading | None = None
@@ -58,7 +58,7 @@ class Keeper:
         self._next = 0.0
 
     def look(self) -> None:
-        """Do what is due. Raises `ArchiveError`."""
+        """Check the node's role, and take a backup if one is due. Raises `ArchiveError`."""
         if (node.live() / "standby.signal").exists():
             self._leading = None
             store.failure_marker().unlink(missing_ok=True)
@@ -79,7 +79,7 @@ class Keeper:
             print(f"backups: {self._backups[-1].label} was taken", flush=True)
 
     def metrics(self) -> str:
-        """Nothing on a standby."""
+        """Return the backup metrics in Prometheus' text format. Empty on a standby."""
         if (leading := self._leading) is None:
             return ""
         now = time.time()
@@ -94,13 +94,13 @@ class Keeper:
 
 
 def _disk_metrics() -> str:
-    """Also on a standby, and while Postgres is down."""
+    """Return the disk metrics, which are also available on a standby and while Postgres is down."""
     volume = node.live().parent  # Patroni deletes the cluster's directory to rebuild a standby
     return DISK_METRICS.format(path=json.dumps(str(volume), ensure_ascii=False), usage=shutil.disk_usage(volume))
 
 
 def _waiting() -> list[float]:
-    """Since when each file waits."""
+    """Return the UNIX time since which each finished WAL file has waited to be archived."""
     found = []
     for file in (node.live() / "pg_wal" / "archive_status").glob("*.ready"):
         with suppress(FileNotFoundError):  # it was archived just now
@@ -109,7 +109,7 @@ def _waiting() -> list[float]:
 
 
 def keep(listen: str) -> None:
-    """Until the process that has started this one is gone. Metrics are at `listen`, a `host:port`."""
+    """Take backups and serve metrics at `listen` (`host:port`), until the parent process exits."""
     keeper, parent = Keeper(), os.getppid()
     threading.Thread(target=_serve, args=(keeper, listen), daemon=True).start()
     while os.getppid() == parent:
@@ -134,14 +134,14 @@ def _serve(keeper: Keeper, listen: str) -> None:
             self.wfile.write((_disk_metrics() + keeper.metrics()).encode(errors="replace"))
 
         def log_message(self, *_: object) -> None:
-            """Nothing is logged of a scrape."""
+            """Do not log scrapes."""
 
     host, _, port = listen.rpartition(":")
     logged = ""
     while True:
         try:
-            HTTPServer((host, int(port)), Handler).serve_forever(poll_interval=DAY_SECONDS)  # nobody shuts it down
-        except OSError as error:  # the keeper before this one has the port until it sees that its Patroni is gone
+            HTTPServer((host, int(port)), Handler).serve_forever(poll_interval=DAY_SECONDS)  # never shut down
+        except OSError as error:  # the previous keeper holds the port until it notices that its Patroni is gone
             if str(error) != logged:
                 print(f"backups: no metrics at {listen} yet: {error}", file=sys.stderr, flush=True)
             logged = str(error)

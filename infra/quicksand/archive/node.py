@@ -1,4 +1,4 @@
-"""The node's directories, and its programs."""
+"""Access to the local Postgres node: its data directories, locks, programs and role."""
 
 import fcntl
 import os
@@ -15,23 +15,23 @@ STATE = """
 
 
 class ArchiveError(Exception):
-    """One sentence for a person."""
+    """A backup or recovery has failed. The message is shown to the user."""
 
 
 class Leading(NamedTuple):
-    """`cluster` is the system identifier, which `initdb` makes. Each change of the leader begins a new `timeline`."""
+    """The primary's identity. `cluster` is the system identifier from `initdb`. Each failover starts a `timeline`."""
 
     cluster: int
     timeline: int
 
 
 def live() -> Path:
-    """The cluster that Patroni runs."""
+    """Return the data directory that Patroni runs."""
     return Path(os.environ["PGDATA"])
 
 
 def restored() -> Path:
-    """Where a whole cluster waits to take its place."""
+    """Return the directory where a fully recovered cluster waits to replace the live one."""
     return live().with_name("restored")
 
 
@@ -44,12 +44,12 @@ def locked(name: str, *, wait: bool = True) -> Iterator[None]:
 
 
 def program(name: str) -> str:
-    """One of PostgreSQL's."""
+    """Return the path of a PostgreSQL program."""
     return str(Path(os.environ["PATRONI_POSTGRESQL_BIN_DIR"], name))
 
 
 def run(*command: str, stdin: str = "", variables: Mapping[str, str] | None = None) -> str:
-    """What it prints. Raises `ArchiveError` with its complaint."""
+    """Run a command and return its output. Raises `ArchiveError` with its stderr if it fails."""
     environment = {**os.environ, **(variables or {})}
     done = subprocess.run(command, input=stdin, env=environment, capture_output=True, errors="replace", check=False)  # noqa: S603  no shell
     if done.returncode != 0:
@@ -58,7 +58,7 @@ def run(*command: str, stdin: str = "", variables: Mapping[str, str] | None = No
 
 
 def sql(script: str, socket: Path | None = None) -> str:
-    """What psql answers, as superuser: on the live server, or on that with this socket."""
+    """Run a script with psql as superuser, on the live server or the one at `socket`, and return the output."""
     variables = {
         "PGHOST": str(socket or os.environ["PGBACKREST_PG1_SOCKET_PATH"]),
         "PGPORT": os.environ["PGBACKREST_PG1_PORT"],
@@ -70,7 +70,7 @@ def sql(script: str, socket: Path | None = None) -> str:
 
 
 def leading() -> Leading | None:
-    """What this node writes; `None` where it is a standby, or does not run."""
+    """Return the cluster and timeline if this node is a running primary, or else `None`."""
     if (live() / "standby.signal").exists():
         return None
     try:

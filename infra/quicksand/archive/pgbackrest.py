@@ -12,7 +12,7 @@ UNREADABLE = re.compile(r"unable to load info file '([^']*)'.*(?:CryptoError|For
 
 
 def run(*arguments: str) -> str:
-    """Its standard output. Raises `ArchiveError` with the cause."""
+    """Run pgBackRest and return its output. Raises `ArchiveError` with the cause of a failure."""
     try:
         return node.run("pgbackrest", *arguments)
     except ArchiveError as error:
@@ -20,7 +20,7 @@ def run(*arguments: str) -> str:
 
 
 def cause(message: str) -> str:
-    """An error message as one line, without the HTTP headers or the wrongly decrypted bytes that pgBackRest quotes."""
+    """Reduce an error message to one line, without the HTTP headers or undecrypted bytes that pgBackRest quotes."""
     if unreadable := UNREADABLE.search(message):
         return (
             f"{unreadable[1]} cannot be decrypted, or is damaged: set repo1-cipher-type and repo1-cipher-pass to what"
@@ -33,7 +33,7 @@ def cause(message: str) -> str:
 
 
 def option(name: str) -> str | None:
-    """What the environment or a configuration file sets this option to, in any section."""
+    """Return an option's value from the environment, or from any section of a configuration file."""
     if value := os.environ.get(f"PGBACKREST_{name.upper().replace('-', '_')}"):
         return value
     included = os.environ.get("PGBACKREST_CONFIG_INCLUDE_PATH")
@@ -42,6 +42,6 @@ def option(name: str) -> str | None:
 
 
 def option_in(configuration: str, name: str) -> str | None:
-    """What this text of a configuration file sets the option to, in any section."""
+    """Return an option's value from any section of this configuration text."""
     found = re.search(rf"^[ \t]*{re.escape(name)}[ \t]*=(.*)", configuration, re.MULTILINE)
     return found[1].strip() if found else None

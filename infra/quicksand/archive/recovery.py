@@ -1,7 +1,7 @@
-"""Makes a cluster of an earlier moment beside the live one, which it does not touch.
+"""Point-in-time recovery into a directory beside the live cluster, which stays untouched.
 
-pgBackRest copies the base backup. Then a server without a port replays the WAL up to the moment. Only a cluster that
-has come so far gets the name `restored`. start.sh and Patroni put that in the live one's place.
+pgBackRest copies the base backup. Then a server without a TCP port replays the WAL up to the target time. Only after
+that is the directory renamed to `restored`. start.sh and Patroni later swap it in for the live cluster.
 """
 
 import os
@@ -25,13 +25,13 @@ from quicksand.archive.store import Backup
 POLL_SECONDS = 0.2
 SPARE_BYTES = 512 * 1024**2  # for the WAL that is replayed
 GB = 1e9
-# Postgres takes every exit status up to 125 for the end of the WAL. Only pgBackRest's 1 means that.
+# Postgres treats every exit status up to 125 as the end of the WAL, but only pgBackRest's status 1 means that.
 FETCH = "{} %f %p; status=$?; [ $status -le 1 ] || status=126; exit $status"
 DROPPED = """
     SELECT datname FROM pg_database
     WHERE datconnlimit = -2 OR dattablespace = 1663 AND pg_stat_file('base/' || oid || '/PG_VERSION', true) IS NULL
 """  # marked as invalid, or in the default tablespace and without files
-# What is read in the server's log.
+# Messages to look for in the server's log.
 NOT_REACHED = "recovery ended before configured recovery target was reached"
 LAST_COMMIT = re.compile(r"last completed transaction was at log time (.+)")
 CONSISTENT = re.compile(r"consistent recovery state reached at (\w+/\w+)")
@@ -40,14 +40,15 @@ FETCH_ERROR = re.compile(r"ERROR: \[\d+\].*(?:\n(?!\d{4}-).*)*")  # pgBackRest's
 
 
 class NotReachedError(ArchiveError):
-    """The archived WAL of this timeline ends before the moment."""
+    """The archived WAL of this timeline ends before the target time."""
 
 
 @dataclass(frozen=True)
 class Recovered:
-    """`last_commit`: the last one replayed, in ISO 8601, or empty. `dropped`: databases without their files.
+    """The result of a recovery.
 
-    `backup_ended`: the UNIX time of the backup that was used.
+    `backup_ended`: the UNIX time of the backup that was used. `last_commit`: the time of the last replayed commit in
+    ISO 8601, or empty. `dropped`: databases whose files are missing.
     """
 
     backup_ended: int
@@ -58,10 +59,10 @@ class Recovered:
 def recover(
     backup: Backup, moment: str, timelines: Sequence[str], newest: int, script: str, *, copies: int = 1
 ) -> Recovered:
-    """Make `restored`, as it was at this moment, or as late as can be if that is empty. Raises `ArchiveError`.
+    """Recover into `restored` up to the time `moment`, or as far as possible if it is empty. Raises `ArchiveError`.
 
-    `timelines` are tried in turn, from an earlier backup if this one is not part of them. The one that begins
-    afterwards comes after `newest`. `script` is run by psql then. This disk must have room for so many `copies`.
+    `timelines` are tried in order, from an earlier backup if this one is not on them. The new timeline gets a number
+    above `newest`. Afterwards psql runs `script`. The disk must have room for `copies` copies of the cluster.
     """
     with _making() as place:
         if (free := shutil.disk_usage(place.parent).free) < (needed := copies * backup.database_bytes + SPARE_BYTES):
@@ -89,22 +90,22 @@ def reserved() -> Iterator[None]:
 def export() -> None:
     """Write `restored` to standard output, as a tar archive, and delete it."""
     try:
-        subprocess.run(["tar", "-c", "-C", node.restored(), "."], check=True)  # noqa: S603, S607  the system's own
+        subprocess.run(["tar", "-c", "-C", node.restored(), "."], check=True)  # noqa: S603, S607  the system's tar
     finally:
         shutil.rmtree(node.restored(), ignore_errors=True)
 
 
 def receive() -> None:
-    """Let this node begin with what another one exports, on standard input."""
+    """Unpack another node's `export` from standard input, and use it as this node's cluster at the next start."""
     with _making() as place:
-        subprocess.run(["tar", "-x", "-C", place], check=True)  # noqa: S603, S607  likewise
+        subprocess.run(["tar", "-x", "-C", place], check=True)  # noqa: S603, S607  the system's tar
     succeed()
 
 
 def succeed() -> None:
-    """When the node starts next, `restored` takes the place of its cluster, and it leads.
+    """Mark this node to replace its cluster with `restored` at the next start, and to become the primary.
 
-    Raises `ArchiveError` if that is missing: it is deleted when a restore loses its lock.
+    Raises `ArchiveError` if `restored` is missing: it is deleted when a restore loses its lock.
     """
     with node.locked("restoring"):
         if not (node.restored() / "PG_VERSION").exists():
@@ -113,7 +114,7 @@ def succeed() -> None:
 
 
 def retire() -> None:
-    """When the node starts next, it puts its cluster aside, and copies that of the leader."""
+    """Mark this node to move its cluster aside at the next start, and to copy the primary's."""
     for name in ("restored", "successor"):
         shutil.rmtree(node.live().with_name(name), ignore_errors=True)
     node.live().with_name("retire").touch()
@@ -122,7 +123,7 @@ def retire() -> None:
 def stay() -> None:
     """Undo `succeed` or `retire` of a restore that was abandoned.
 
-    A node that was stopped to copy the leader still does so, because the leader may have the restored cluster by now.
+    A node that was already stopped to copy the primary still does so: the primary may have the restored cluster by now.
     """
     if node.restored().exists() or (node.live() / "postmaster.pid").exists():
         node.live().with_name("retire").unlink(missing_ok=True)
@@ -130,10 +131,10 @@ def stay() -> None:
 
 @contextmanager
 def _making() -> Iterator[Path]:
-    """An empty directory, which becomes `restored` unless the block fails."""
+    """Yield an empty directory, and rename it to `restored` unless the block fails."""
     place = node.live().with_name("restoring")
     with node.locked("restoring"):  # a cancelled recovery may still be cleaning up
-        node.live().with_name("retire").unlink(missing_ok=True)  # of a restore that was killed
+        node.live().with_name("retire").unlink(missing_ok=True)  # left by a restore that was killed
         for each in (place, node.restored()):
             shutil.rmtree(each, ignore_errors=True)
         place.mkdir(mode=0o700)
@@ -159,7 +160,7 @@ class _Replay:
 
     @contextmanager
     def to(self, target: Mapping[str, str]) -> Iterator[tuple[Path, str]]:
-        """Inside, a server runs on the backup, recovered to this target. Gives its socket's directory and its log."""
+        """Run a server on the backup, recovered to this target. Yields its socket directory and its log."""
         _copy(self.backup, self.place)
         settings = {**target, "recovery_target_timeline": self.timeline}
         with _timelines_taken(self.place, self.newest), _server(self.backup, self.place, settings) as server:
@@ -167,9 +168,9 @@ class _Replay:
 
 
 def _recover(replay: _Replay, moment: str, script: str) -> Recovered:
-    """Recovery to a time stops only at the next commit, and DROP DATABASE deletes files before its commit.
+    """Replay the WAL up to `moment`. If that loses a database, replay again, up to the last commit before it.
 
-    If that has cost a database, the WAL is replayed again, up to the last commit before the time.
+    Recovery to a time stops only at the next commit, and DROP DATABASE deletes files before it commits.
     """
     with replay.to({"recovery_target_time": moment}) as (socket, log):
         if not (moment and node.sql(DROPPED, socket)):
@@ -207,20 +208,20 @@ def _copy(backup: Backup, place: Path) -> None:
 
 @contextmanager
 def _timelines_taken(place: Path, newest: int) -> Iterator[None]:
-    """Postgres takes the first number that has no history for its new timeline. Another store may have more of them."""
+    """Create empty history files up to `newest`, so that Postgres does not reuse another repository's timeline."""
     files = (place / "pg_wal" / f"{number:08X}.history" for number in range(2, newest + 1))
     made = [file for file in files if not file.exists()]
     for file in made:
         file.touch()
     yield
     for file in made:
-        if file.exists() and not file.stat().st_size:  # else it has come from the store meanwhile
+        if file.exists() and not file.stat().st_size:  # a non-empty file was fetched from the repository
             file.unlink()
 
 
 @contextmanager
 def _server(backup: Backup, place: Path, target: Mapping[str, str]) -> Iterator[tuple[Path, str]]:
-    """Inside, it has recovered and takes writes. Gives its socket's directory and its log."""
+    """Start a server, and wait until it has recovered and accepts writes. Yields its socket directory and log."""
     configuration = Path(os.environ["PGBACKREST_CONFIG"]).parent
     fetch = shlex.join(["pgbackrest", f"--stanza={backup.stanza}", f"--pg1-path={place}", "archive-get"])
     with tempfile.TemporaryDirectory() as socket, tempfile.TemporaryFile("a+", errors="replace") as log:
@@ -232,7 +233,7 @@ def _server(backup: Backup, place: Path, target: Mapping[str, str]) -> Iterator[
             "listen_addresses": "",
             "port": os.environ["PGBACKREST_PG1_PORT"],
             "unix_socket_directories": socket,
-            "hot_standby": "off",  # so that it answers when the recovery is over, and not before
+            "hot_standby": "off",  # accept connections only after the recovery
             "wal_keep_size": 0,
             "archive_mode": "on",  # with no command, the new timeline's WAL waits until the cluster is live
             "archive_command": "",

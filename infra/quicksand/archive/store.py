@@ -1,7 +1,7 @@
-"""pgBackRest's repository: base backups, and the WAL since the oldest one.
+"""Takes and lists base backups in pgBackRest's repository, which also holds the WAL since the oldest one.
 
-Each cluster has a *stanza* of its own there, named after the stack and the cluster's identifier. So the empty cluster
-that comes up after all volumes were lost never displaces the backups of the one before. Nor does a copy beside.
+Each cluster has its own *stanza* there, named after the stack and the cluster's system identifier. The backups are
+therefore never displaced by another cluster: a restored copy, or the empty one that starts after all volumes were lost.
 """
 
 import json
@@ -18,25 +18,25 @@ from quicksand.archive import node, pgbackrest, wal
 from quicksand.archive.node import ArchiveError, Leading
 
 DAY_SECONDS = 86_400
-FULL_SECONDS = 7 * DAY_SECONDS  # between two full backups; the others hold what differs from the last full one
+FULL_SECONDS = 7 * DAY_SECONDS  # interval of full backups; those in between are differential
 RETENTION_DAYS = 7  # pgBackRest also keeps the last full backup before them
 MIN_FREE_BYTES = 16 * 2**20  # one WAL segment
-# Recovery stops at the first commit after its time, so there has to be one.
+# Recovery stops at the first commit after its target time, so there has to be one.
 COMMIT = "SET synchronous_commit = local; SELECT pg_current_xact_id()"
 # `pgbackrest info` exits with 0 if it cannot read the repository. Its JSON has this status then, and this stanza if it
 # could not even list the stanzas.
 FAILED, NO_STANZA = 99, "[invalid]"
 # Some object stores, such as SeaweedFS, keep listing the folder of a full backup that was interrupted and deleted.
-# pgBackRest then rejects every differential backup of an earlier full one with these words.
+# pgBackRest then rejects every differential backup of an earlier full one with this message.
 LATER_LABEL = "is not later than latest backup label"
-BRANCH = re.compile(r"^(\d+)\s+(\w+/\w+)", re.MULTILINE)  # a line of a history file: an ancestor, and where it was left
+BRANCH = re.compile(r"^(\d+)\s+(\w+/\w+)", re.MULTILINE)  # in a history file: an ancestor timeline and its branch LSN
 
 
 @dataclass(frozen=True)
 class Backup:
-    """A base backup. Any moment from `ended` (UNIX time) on can be restored with it, on the timelines that contain it.
+    """A base backup. It can restore any time from `ended` (UNIX time) on, on the timelines that contain it.
 
-    `lsn`: where it ended on its `timeline`. `stored_bytes`: its own files.
+    `lsn`: the WAL position of its end, on `timeline`. `stored_bytes`: the size of its own files in the repository.
     """
 
     stanza: str
@@ -67,7 +67,7 @@ def stanza(cluster: int) -> str:
 
 
 def location() -> str:
-    """Where the repository is, for people."""
+    """Return the repository's path or URL, for messages."""
     path, kind = pgbackrest.option("repo1-path") or "/var/lib/pgbackrest", pgbackrest.option("repo1-type") or "posix"
     return path if kind == "posix" else f"{kind}://{pgbackrest.option(f'repo1-{kind}-bucket') or ''}{path}"
 
@@ -81,12 +81,12 @@ def disk_is_full() -> bool:
 
 
 def failure_marker() -> Path:
-    """Exists from a failed backup until the next successful one, whichever process has tried them."""
+    """Return the file that exists from a failed backup until the next successful one, in whichever process."""
     return node.live().with_name("backup.failed")
 
 
 def stanzas() -> list[Stanza]:
-    """Those of this stack. Raises `ArchiveError` if the repository cannot be read at all."""
+    """Return this stack's stanzas. Raises `ArchiveError` if the repository cannot be read at all."""
     found = []
     for each in _info():
         if each["name"] == NO_STANZA:
@@ -98,7 +98,7 @@ def stanzas() -> list[Stanza]:
 
 
 def of(leading: Leading) -> list[Backup]:
-    """The running cluster's backups, the oldest first. Raises `ArchiveError` if they cannot be read."""
+    """Return the running cluster's backups, the oldest first. Raises `ArchiveError` if they cannot be read."""
     (found,) = _info(f"--stanza={stanza(leading.cluster)}")
     if not found["backup"] and (error := _error(found)):
         raise ArchiveError(f"the repository {location()} cannot be read: {error}")
@@ -106,10 +106,10 @@ def of(leading: Leading) -> list[Backup]:
 
 
 def newest_on(timeline: str, backup: Backup) -> tuple[Backup, str]:
-    """The last backup up to this one from which a timeline can be replayed, and that timeline's number.
+    """Return the newest backup, up to this one, from which a timeline can be replayed, and the timeline's number.
 
-    `timeline` is a number or "latest". A restore branches off its timeline, so the backups that were taken there after
-    the restored moment are not part of the new one. Raises `ArchiveError` if no backup is.
+    `timeline` is a number or "latest". A restore branches off its timeline, so backups taken there after the restored
+    time are not part of the new one. Raises `ArchiveError` if no backup fits.
     """
     (info,) = _info(f"--stanza={backup.stanza}")
     folder = f"archive/{backup.stanza}/{info['archive'][-1]['id']}"
@@ -126,14 +126,14 @@ def newest_on(timeline: str, backup: Backup) -> tuple[Backup, str]:
 
 
 def prepare(leading: Leading) -> None:
-    """Make the stanza, unless it is there. Until then Postgres keeps its log."""
+    """Create the cluster's stanza if it is missing. Until then, Postgres cannot archive and keeps its WAL."""
     with _exclusive():
         _pgbackrest(leading, "stanza-create")
 
 
 def take(*, full: bool = False) -> None:
-    """Take a base backup, and delete what has expired with it. Waits for one that is under way."""
-    with _exclusive():  # before the kind is chosen: the backup under way may be a full one
+    """Take a base backup, and delete expired ones. Waits for a backup that is in progress."""
+    with _exclusive():  # before choosing the kind: the backup in progress may be a full one
         if (leading := node.leading()) is None:
             raise ArchiveError("this node is not the primary, which takes the backups: try again")
         try:
@@ -164,7 +164,7 @@ def _require_space() -> None:
 
 
 def flush() -> None:
-    """Return when the store has everything that was committed until now. Does nothing on a node that does not lead."""
+    """Wait until the repository has everything that was committed so far. Does nothing on a standby."""
     if leading := node.leading():
         node.sql(COMMIT)
         prepare(leading)
@@ -173,7 +173,7 @@ def flush() -> None:
 
 
 def _retention() -> list[str]:
-    """The default. It is not in pgbackrest.conf, because pgBackRest rejects an option that a second file sets again."""
+    """Return default retention options. In pgbackrest.conf, they would clash with a user's file that sets them."""
     if pgbackrest.option("repo1-retention-full"):
         return []
     unit = pgbackrest.option("repo1-retention-full-type") or "time"
@@ -218,7 +218,7 @@ def _archived(info: dict[str, Any]) -> int:
 
 
 def _exclusive() -> AbstractContextManager[None]:
-    """One command at a time: pgBackRest itself would reject the second."""
+    """Serialise commands with a lock, because pgBackRest rejects a concurrent one."""
     return node.locked("backup")
 
 

@@ -13,7 +13,7 @@ END = re.compile(r"lsn: (\w+/\w+),.* desc: (?:COMMIT|ABORT)\w* (?:\d+: )?([\d-]+
 
 
 def find(stanza: str, cluster: Path, segments: Iterable[str], ended: datetime) -> str | None:
-    """The LSN of the last commit or abort record with this timestamp in the first of these segments that has one.
+    """Return the LSN of the last commit or abort with this timestamp, in the first segment that has one.
 
     A record that continues in the next segment is not found. Raises `ArchiveError` if a segment cannot be fetched.
     """
@@ -30,5 +30,5 @@ def find(stanza: str, cluster: Path, segments: Iterable[str], ended: datetime) -
 
 
 def position(lsn: str) -> tuple[int, ...]:
-    """An LSN in a form that can be compared."""
+    """Convert an LSN into a comparable tuple."""
     return tuple(int(half, 16) for half in lsn.split("/"))

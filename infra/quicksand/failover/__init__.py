@@ -1,4 +1,4 @@
-"""Handing the lead over from one Postgres node to another, through Patroni's REST API. Needs nothing but Python."""
+"""Planned switchovers between Postgres nodes, through Patroni's REST API. Uses only the standard library."""
 
 from quicksand.failover.handover import hand_over
 from quicksand.failover.node import FailoverError, Node

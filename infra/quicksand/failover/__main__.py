@@ -40,11 +40,10 @@ def _arguments() -> argparse.Namespace:
 
 
 def main() -> None:
-    """Switch over; a refusal is one sentence and exit status 1."""
     arguments, report = _arguments(), partial(print, flush=True)
     nodes = [Node(url) for url in arguments.node or [THIS_NODE]]
     try:
-        password = arguments.password_file.read_text().strip().partition("\n")[0].strip()  # an old one may follow
+        password = arguments.password_file.read_text().strip().partition("\n")[0].strip()  # old passwords may follow
         if arguments.hand_over:
             hand_over(nodes[0], password, report)
         else:

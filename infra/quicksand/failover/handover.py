@@ -9,7 +9,7 @@ TIMEOUT_SECONDS = 20.0  # the hook counts towards the pod's grace period, and th
 
 
 def hand_over(node: Node, password: str, report: Report, timeout_seconds: float = TIMEOUT_SECONDS) -> Node | None:
-    """If this node is the primary, switch over to its synchronous standby, and return that when it accepts writes.
+    """If this node is the primary, switch over to its synchronous standby, and return that once it accepts writes.
 
     Returns `None` at once if the node is down, is a standby, or has no synchronous standby that responds. Raises
     `FailoverError` if Patroni rejects the switchover, and after the timeout.

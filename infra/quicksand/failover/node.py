@@ -1,4 +1,4 @@
-"""A node of the cluster, as its Patroni tells: https://patroni.readthedocs.io/en/latest/rest_api.html"""
+"""A client for one node's Patroni REST API: https://patroni.readthedocs.io/en/latest/rest_api.html"""
 
 import base64
 import http.client
@@ -12,29 +12,29 @@ TIMEOUT_SECONDS = 2.0
 
 
 class FailoverError(Exception):
-    """The lead cannot be handed over. The message is one sentence for the person who asked."""
+    """A switchover has failed or is impossible. The message is shown to the user."""
 
 
 @dataclass(frozen=True)
 class Node:
-    """One node; `url` is where its Patroni answers, as in http://127.0.0.1:8008."""
+    """A Postgres node. `url` is the address of its Patroni, such as http://127.0.0.1:8008."""
 
     url: str
 
     def leads(self) -> bool:
-        """Whether it is the primary, and nobody else can be: it accepts writes and holds the leader's key."""
+        """Whether this node is the only primary: it accepts writes and holds the leader lock."""
         return self._ok("/primary")
 
     def follows_synchronously(self) -> bool:
-        """Whether commits wait for it, so that it may take over."""
+        """Whether this node is a synchronous standby, and may therefore take over."""
         return self._ok("/sync")
 
     def is_standby(self) -> bool:
-        """Whether it runs as a standby, synchronous or not."""
+        """Whether this node runs as a standby, synchronous or not."""
         return self._ok("/replica")
 
     def name(self) -> str:
-        """What Patroni calls it. Raises `FailoverError` where nobody answers."""
+        """Return the node's name in Patroni. Raises `FailoverError` if Patroni does not respond."""
         try:
             _, body = self._call("GET", "/patroni")
             return str(json.loads(body)["patroni"]["name"])
@@ -42,7 +42,7 @@ class Node:
             raise FailoverError(f"no Patroni responds at {self.url}: is the stack up?") from None
 
     def synchronous_standby(self) -> "Node | None":
-        """The member that commits wait for, by the cluster's record. `None` without one, or if this node is down."""
+        """Return the cluster's recorded synchronous standby. `None` if there is none, or this node is down."""
         try:
             members = json.loads(self._call("GET", "/cluster")[1])["members"]
             named = (urlsplit(member["api_url"]) for member in members if member["role"] == "sync_standby")
@@ -51,7 +51,7 @@ class Node:
             return None
 
     def switch_over(self, leader: str, candidate: str, password: str, timeout_seconds: float) -> str:
-        """Ask for it, and wait until Patroni has done it; returns what went wrong, or nothing."""
+        """Request a switchover, and wait for Patroni's response. Returns an error message, or an empty string."""
         wish = {"leader": leader, "candidate": candidate}
         try:
             status, body = self._call("POST", "/switchover", wish, password, timeout_seconds)

@@ -1,6 +1,6 @@
-"""python -m quicksand.failover.serves http://127.0.0.1:8008   exit status 0 if the node leads or follows synchronously.
+"""The health check of a Postgres container: `python -m quicksand.failover.serves http://127.0.0.1:8008`.
 
-The containers' health check: both healthy means that either node may be lost.
+Exits with 0 on the primary and on a synchronous standby. If both nodes are healthy, either may fail without data loss.
 """
 
 import sys

@@ -1,4 +1,4 @@
-"""A planned switchover: asked for, waited for, and timed."""
+"""Requests a planned switchover, waits for it, and reports how long it took."""
 
 import time
 from collections.abc import Callable, Sequence
@@ -9,15 +9,15 @@ from quicksand.failover.node import FailoverError, Node
 TIMEOUT_SECONDS = 60.0
 POLL_SECONDS = 0.05
 ATTEMPTS = 5
-NO_ANSWER = "no good candidates"  # what Patroni says where the standby did not answer it within two seconds
+NO_ANSWER = "no good candidates"  # Patroni's error if the standby did not respond within two seconds
 Report = Callable[[str], None]
 
 
 def switch_over(nodes: Sequence[Node], password: str, report: Report, timeout_seconds: float = TIMEOUT_SECONDS) -> Node:
-    """Let the synchronous standby lead; returns it when it accepts writes and another node follows synchronously.
+    """Promote the synchronous standby. Returns it once it accepts writes and has a synchronous standby itself.
 
-    Commits that wait meanwhile are kept, connections to the old primary end. Raises `FailoverError`, and changes
-    nothing, where there is no leader or no synchronous standby.
+    Waiting commits are preserved; connections to the old primary are closed. Raises `FailoverError`, and changes
+    nothing, if there is no primary or no synchronous standby.
     """
     leader, standby = _pair(nodes)
     old, new = leader.name(), standby.name()
@@ -27,14 +27,14 @@ def switch_over(nodes: Sequence[Node], password: str, report: Report, timeout_se
         asked = thread.submit(_ask, leader, old, new, password, timeout_seconds)
         _wait(standby.leads, asked, started + timeout_seconds, f"{new} is not the primary")
         report(f"{new} is the primary after {time.monotonic() - started:.1f} s")
-        others = [node for node in nodes if node is not standby]  # until it is promoted, the leader says it follows
+        others = [node for node in nodes if node is not standby]  # the new primary may still report as a standby
         _wait(lambda: bool(_standbys(others)), asked, started + timeout_seconds, f"{new} has no synchronous standby")
         report(f"a synchronous standby again after {time.monotonic() - started:.1f} s")
     return standby
 
 
 def _ask(leader: Node, old: str, new: str, password: str, timeout_seconds: float) -> str:
-    """What went wrong, or nothing. A standby that was only too busy to answer the leader is asked again."""
+    """Request the switchover, and retry if the standby was too busy to respond. Returns the error, if any."""
     for _ in range(ATTEMPTS):
         refusal = leader.switch_over(old, new, password, timeout_seconds)
         if NO_ANSWER not in refusal:
@@ -44,7 +44,7 @@ def _ask(leader: Node, old: str, new: str, password: str, timeout_seconds: float
 
 
 def _pair(nodes: Sequence[Node]) -> tuple[Node, Node]:
-    names = [node.name() for node in nodes]  # also: everybody answers
+    names = [node.name() for node in nodes]  # raises if a node does not respond
     leaders = [node for node in nodes if node.leads()]
     if not leaders:
         raise FailoverError(f"none of {', '.join(names)} is the primary now: wait for a promotion, or read their logs")

@@ -1,4 +1,4 @@
-"""The runtimes there are, and which of them a stack is on. The tools ask here, and work with whatever answers."""
+"""The runtimes that implement `Stack`. Tools call `running` to get a stack without knowing its runtime."""
 
 from quicksand.runtimes.select import running
 

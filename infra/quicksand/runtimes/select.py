@@ -1,4 +1,4 @@
-"""Finding the stack that runs under a name, and choosing how to start one."""
+"""Selects the runtime: finds where a named stack runs, or chooses where to start it."""
 
 import os
 import re
@@ -18,34 +18,34 @@ CLASSES = {
     "remote": "remote.stack.RemoteStack",
     "reached": "remote.network_faults.ReachedStack",
 }
-# The first that this machine can run starts a new stack.
+# A new stack starts on the first of these that this host can run.
 LOCAL = ("compose", "swarm", "native")
 RUNTIMES = (*LOCAL, "kubernetes")  # a cluster is used only if it was named
-ELSEWHERE = ("remote", "reached")  # stacks that others have started
+ELSEWHERE = ("remote", "reached")  # for stacks that were started elsewhere
 PORTABLE = ("compose",)  # all others need Linux
-PLACES = {"compose": "containers", "native": "native processes"}  # swarm: three engines start where RUNTIME says so
+PLACES = {"compose": "containers", "native": "native processes"}  # no Swarm: its lab starts only with RUNTIME=swarm
 
 
 class ForeignError(StackError):
-    """What runs under the usual name is another clone's."""
+    """The stack with the default name was started by another clone."""
 
 
 def implementation(runtime: str) -> type[Stack]:
-    """Its stacks. A runtime is imported only when it is asked for: that takes time, and two cannot be without Linux."""
+    """Import and return a runtime's class. The import is lazy, because it is slow, and two runtimes need Linux."""
     module, _, name = CLASSES[runtime].rpartition(".")
     found: type[Stack] = getattr(import_module(f"quicksand.runtimes.{module}"), name)
     return found
 
 
 def running(name: str | None = None, report: Report = lambda _: None) -> Stack:
-    """The stack of this name, whichever way it runs; else that in STACK, or the last one that this clone has started.
+    """Return the running stack of this name, on any runtime. The default is STACK, or this clone's last stack.
 
-    Raises `StackError` where none does, and `ForeignError` for another clone's that nobody has named.
+    Raises `StackError` if it is not running, and `ForeignError` if it is another clone's and was not named.
     """
     named = name or remembered.is_claimed()
     name = name or remembered.name_or_default()
     reason = f"'{name}' does not run: start it with: quicksand up --stack {name}"
-    for runtime in reversed(_allowed(name)):  # the engine of containers takes longest to ask
+    for runtime in reversed(_allowed(name)):  # the container engine is the slowest to query
         try:
             stack = implementation(runtime)(name, report=report)
         except StackError as error:  # the native runtime rejects names and paths that Compose accepts
@@ -62,7 +62,7 @@ def running(name: str | None = None, report: Report = lambda _: None) -> Stack:
 
 
 def for_up(name: str) -> tuple[str, str]:
-    """How to bring this stack up, and why: as RUNTIME says, as it runs already, where its data is, or as can be."""
+    """Return the runtime for `up` and the reason: RUNTIME, where the stack runs or has data, or the first usable."""
     if len(allowed := _allowed(name)) == 1:
         why = "its cluster is named" if allowed == ("kubernetes",) else "the native runtime needs Linux"
         return allowed[0], "RUNTIME says so" if os.environ.get("RUNTIME") else why
@@ -87,7 +87,7 @@ def for_up(name: str) -> tuple[str, str]:
 
 
 def for_down(name: str | None) -> str:
-    """Where there is something to take down: what runs, or else what `up` would start, or what has been left behind."""
+    """Choose the runtime for `down`: where the stack runs, or else where its data or other leftovers are."""
     try:
         return running(name).runtime
     except ForeignError:
@@ -107,7 +107,7 @@ def is_on_cluster(name: str) -> bool:
 
 
 def _holders(name: str) -> list[str]:
-    """Who has databases of this stack, the one where it ran last first. Raises `StackError` if that cannot be asked."""
+    """Return the runtimes with databases of this stack, the last used first. Raises if that one cannot be queried."""
     last, found = remembered.runtime(name), []
     for runtime, place in PLACES.items():
         try:
@@ -123,7 +123,7 @@ def _holders(name: str) -> list[str]:
 
 
 def _allowed(name: str) -> tuple[str, ...]:
-    """All that this system has, the stack's cluster, or the one in RUNTIME. Raises `StackError` if that cannot be."""
+    """Return the candidate runtimes: RUNTIME, the stack's cluster, or all local ones. Raises `StackError`."""
     here = LOCAL if sys.platform == "linux" else PORTABLE
     forced = os.environ.get("RUNTIME")
     if not forced:

@@ -1,4 +1,4 @@
-"""What every runtime of the stack shares, whichever way it runs: natively, in containers."""
+"""The `Stack` interface that every runtime implements, and the helpers that the runtimes share."""
 
 from quicksand.base.errors import StackError
 from quicksand.stack.stack import (

@@ -1,4 +1,4 @@
-"""Why the broker takes no messages: it has an alarm where its disk or its memory runs out."""
+"""Reads RabbitMQ's resource alarms. The broker blocks publishers while it is short of disk space or memory."""
 
 import json
 from typing import Any
@@ -10,14 +10,14 @@ NODES = "/api/nodes?columns=disk_free_alarm,disk_free,disk_free_limit,mem_alarm,
 
 
 def alarm(management_port: int, user: str, password: str) -> str:
-    """A broker's alarm, in a sentence that says what to do; nothing, where it has none or does not answer."""
+    """Return an error message for the broker's alarm. Empty if it has none, or does not respond."""
     answer = probes.http_answer(management_port, NODES, user=user, password=password)
     return alarm_of(json.loads(answer[1]) if answer and answer[0] == 200 else [])
 
 
 def alarm_of(nodes: list[dict[str, Any]]) -> str:
-    """The same, from what the management API says of the nodes."""
-    for node in filter(None, nodes):  # a broker that boots has not looked yet
+    """Return an error message for the first alarm in the management API's list of nodes, or an empty string."""
+    for node in filter(None, nodes):  # a booting node has no statistics yet
         if node.get("disk_free_alarm"):
             return (
                 f"rabbitmq takes no messages, because its disk is full: {node['disk_free'] // MB} MB are free, and it"

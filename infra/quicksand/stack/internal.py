@@ -7,7 +7,7 @@ TIMEOUT_SECONDS = 5.0
 
 
 def post(place: str, path: str, token: str, body: str) -> str:
-    """The body of the response from `host:port`. Raises `StackError` if there is none, or its status is not 200."""
+    """POST to `place` (`host:port`), and return the body. Raises `StackError` unless the status is 200."""
     url, headers = f"http://{place}{path}", {"Authorization": f"Bearer {token}", "Content-Type": "application/json"}
     try:
         response = http.request("POST", url, body=body.encode(), headers=headers, timeout_seconds=TIMEOUT_SECONDS)

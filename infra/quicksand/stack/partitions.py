@@ -1,4 +1,4 @@
-"""The table `partitions` of each service's database: a service consumes the queues of its rows."""
+"""Updates the `partitions` table in each service's database. A service consumes one queue for each row."""
 
 from quicksand.base.services import HOSTED
 from quicksand.stack.stack import Stack
@@ -11,19 +11,19 @@ USE = "UPDATE partitions SET active = number <= {last}"
 
 
 def add(stack: Stack, count: int) -> None:
-    """Let all services consume so many partitions at least. Raises `StackError`."""
+    """Make all services consume at least `count` partitions. Raises `StackError`."""
     for service in HOSTED.values():
         stack.sql(ADD.format(last=count - 1), service.database)
 
 
 def use(stack: Stack, count: int) -> None:
-    """Let new subjects use the first `count` partitions. Raises `StackError`."""
+    """Route new subjects to the first `count` partitions. Raises `StackError`."""
     for service in HOSTED.values():
         stack.sql(USE.format(last=count - 1), service.database)
 
 
 def level(stack: Stack) -> None:
-    """Let a new service consume the partitions that were added before it. Raises `StackError`."""
+    """Give every service the highest partition count, so that a new service catches up. Raises `StackError`."""
     counts = {int(stack.sql("SELECT count(*) FROM partitions", service.database)) for service in HOSTED.values()}
     if len(counts) > 1:
         add(stack, max(counts))

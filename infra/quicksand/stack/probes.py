@@ -1,4 +1,4 @@
-"""Asking a process whether it serves: one question, a short timeout, yes or no."""
+"""Readiness probes for local ports. Each sends one request with a short timeout, and never raises."""
 
 import json
 import socket
@@ -15,13 +15,13 @@ def http_ok(port: int, path: str, *, user: str = "", password: str = "") -> bool
 
 
 def http_status(port: int, path: str, *, user: str = "", password: str = "") -> int | None:
-    """What GET `path` answers, if anything."""
+    """Return the status of GET `path`, or `None` without a response."""
     answer = http_answer(port, path, user=user, password=password)
     return answer[0] if answer else None
 
 
 def http_answer(port: int, path: str, *, user: str = "", password: str = "") -> tuple[int, bytes] | None:
-    """The same, with the body."""
+    """Return the status and body of GET `path`, or `None` without a response."""
     url, headers = f"http://{HOST}:{port}{path}", {"Authorization": http.basic(user, password)} if user else {}
     try:
         response = http.request("GET", url, headers=headers, timeout_seconds=TIMEOUT_SECONDS)
@@ -31,14 +31,14 @@ def http_answer(port: int, path: str, *, user: str = "", password: str = "") -> 
 
 
 class Waiting(NamedTuple):
-    """Why an instance of a service cannot start yet, and for how long it has waited for that."""
+    """The reason why a service's instance cannot start yet, and how long it has waited."""
 
     reason: str = ""
     seconds: float = 0.0
 
 
 def waiting_in(text: str) -> Waiting:
-    """What a response of `/readyz` says, also at the end of a health check's output. Empty for any other text."""
+    """Parse a `/readyz` response, which may follow a health check's other output. Empty for any other text."""
     try:
         found = json.loads(text[text.index("{") :])["waiting"]
         return Waiting(found["reason"], found["seconds"])
@@ -47,13 +47,13 @@ def waiting_in(text: str) -> Waiting:
 
 
 def waiting_at(port: int) -> Waiting:
-    """The same, from an instance's internal port."""
+    """Request `/readyz` on an instance's internal port, and return what the instance waits for."""
     answer = http_answer(port, "/readyz")
     return waiting_in(answer[1].decode(errors="replace") if answer else "")
 
 
 def says(port: int, question: bytes, answer: bytes) -> bool:
-    """Whether the line sent is answered with these bytes first. An empty question waits for a greeting."""
+    """Send bytes over TCP, and return whether the expected reply comes back. Send nothing to check a greeting."""
     try:
         with socket.create_connection((HOST, port), timeout=TIMEOUT_SECONDS) as connection:
             connection.sendall(question)

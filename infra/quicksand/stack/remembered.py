@@ -1,6 +1,6 @@
-"""Which stacks this clone has started, and how: what commands go by where nobody types a name or a port.
+"""Remembers the stacks that this clone has started, so that commands need no stack name, runtime or port.
 
-Kept in a file of the clone that git ignores, the last one started last.
+The record is `.stacks.json`, which git ignores. The most recently started stack is its last entry.
 """
 
 import json
@@ -12,16 +12,16 @@ from quicksand.base.files import write_atomically
 from quicksand.stack.stack import DEFAULT_STACK
 
 FILE = CHECKOUT / ".stacks.json"
-Starts = dict[str, tuple[str, int | None]]  # by name: the runtime, and the first port where one was typed
+Starts = dict[str, tuple[str, int | None]]  # by stack name: the runtime, and the base port if the user gave one
 
 
 def name() -> str | None:
-    """The stack that is meant: the one in STACK, or the last one that this clone has started."""
+    """Return the stack named by STACK, or else the last one that this clone has started."""
     return os.environ.get("STACK") or next(reversed(_read()), None)
 
 
 def is_claimed() -> bool:
-    """Whether STACK names a stack, or this clone has started one and not deleted it. Else it may be another clone's."""
+    """Whether STACK is set, or this clone has an undeleted stack. If not, the default may be another clone's."""
     return bool(os.environ.get("STACK") or runtime(name_or_default()))
 
 
@@ -30,12 +30,12 @@ def name_or_default() -> str:
 
 
 def runtime(stack: str) -> str:
-    """Where it ran last; empty where its data was deleted, or nobody knows."""
+    """Return the runtime that the stack last ran on. Empty if that is unknown, or its data was deleted."""
     return _read().get(stack, ("", None))[0]
 
 
 def base_port(stack: str) -> int | None:
-    """What was typed for it."""
+    """Return the base port that the user gave for the stack, if any."""
     return _read().get(stack, ("", None))[1]
 
 
@@ -46,7 +46,7 @@ def started(stack: str, runtime: str, base_port: int | None) -> None:
 
 
 def deleted(stack: str, *, named: bool) -> None:
-    """Its data is gone. Somebody who named it is done with it; somebody who did not begins anew."""
+    """Record that a stack's data was deleted. Unless the user `named` the stack, it stays the default one."""
     known = _read()
     if stack in known:
         known[stack] = "", known[stack][1]
@@ -56,7 +56,7 @@ def deleted(stack: str, *, named: bool) -> None:
 
 
 def _read() -> Starts:
-    """None where the file cannot be read: everything can be typed, too."""
+    """Read the record. An unreadable file counts as empty, because the user can give all of it as options."""
     try:
         return {name: (str(runtime), port) for name, (runtime, port) in json.loads(FILE.read_text()).items()}
     except (OSError, ValueError, TypeError, AttributeError):
@@ -64,5 +64,5 @@ def _read() -> Starts:
 
 
 def _write(starts: Starts) -> None:
-    with suppress(OSError):  # somebody else's clone, or one that is read-only
+    with suppress(OSError):  # the clone may be read-only, or belong to another user
         write_atomically(FILE, json.dumps(starts, indent=2) + "\n")

@@ -1,15 +1,15 @@
-"""Replaces secrets while everything runs, so that nobody is locked out.
+"""Rotates passwords and the token signing key of a running stack, without locking any client out.
 
-Postgres and RabbitMQ know one password for each user, so the services are told the new one first, and try both. Redis
-accepts both, and the services accept tokens of both keys.
+Postgres and RabbitMQ store one password for each user, so the services get the new one first, and try both. Redis
+accepts both passwords, and the services accept tokens signed with either key.
 
-1. The services get the new public key. Redis accepts the new passwords, too.
-2. Each file has the new password in its first line, and the old one below it. The services read it.
+1. The services get the new public key. Redis also accepts the new passwords.
+2. Each password file gets the new password as its first line, above the old one. The services reread it.
 3. Postgres and RabbitMQ get the new passwords, and all servers will start with them.
-4. Each file has the new password only. Redis refuses the old one.
-5. Tokens are signed with the new key. This comes last, so that a repetition does not end the tokens that are in use.
+4. The old password is removed from each file, and from Redis.
+5. Tokens are signed with the new key. This comes last, so that a rerun does not invalidate tokens in use.
 
-Interrupted, it has locked nobody out. Repeated, it begins with what the files hold then.
+An interruption at any step is safe: the next run starts from the current content of the files.
 """
 
 import json
@@ -34,14 +34,11 @@ TOKENS = "tokens"
 KINDS = (TOKENS, *dict.fromkeys(place.partition("/")[0] for place in FILES.values()))  # postgres, rabbitmq, ..
 # These roles are on an application's server, which the stack does not administer.
 EXTERNAL = {FILES[f"{name}_{kind}"] for name in SIDECARS for kind in ("app", "owner")}
-Lines = Mapping[str, list[str]]  # by the file's place: the password, and those that it replaces
+Lines = Mapping[str, list[str]]  # by relative file path: the new password, then the ones that it replaces
 
 
 def rotate(stack: Stack, kinds: Collection[str]) -> None:
-    """Replace the secrets of these kinds, and return when no password of before is needed. Raises `StackError`.
-
-    Passwords whose replacement was interrupted are replaced, too.
-    """
+    """Rotate the secrets of these kinds, and any whose rotation was interrupted. Raises `StackError`."""
     directory = stack.own_secrets
     with _alone(directory):
         for user in FILES:  # rejects a file that servers and services would read differently
@@ -54,7 +51,7 @@ def rotate(stack: Stack, kinds: Collection[str]) -> None:
             stack.rotate_key(replace)
         else:
             replace()
-    if ROOM in stack.names():  # it reads passwords and the key once
+    if ROOM in stack.names():  # the control room reads passwords and the key only at startup
         stack.restart(ROOM)
 
 
@@ -63,7 +60,7 @@ def _replace(stack: Stack, directory: Path, old: Lines) -> None:
     _redis(stack, new)
     write(directory, {place: [password, *old[place]] for place, password in new.items()})
     stack.tell_services()
-    time.sleep(SEEN_SECONDS)  # for whoever has read a file before, and connects now
+    time.sleep(SEEN_SECONDS)  # for clients that read the old file just before, and are connecting now
     _postgres(stack, new)
     _rabbitmq(stack, new)
     stack.tell_servers(kinds)
@@ -75,7 +72,7 @@ def _replace(stack: Stack, directory: Path, old: Lines) -> None:
 
 @contextmanager
 def _alone(directory: Path) -> Iterator[None]:
-    """Two rotations at once would leave the files with one's passwords, and the servers with the other's."""
+    """Hold the rotation lock. Concurrent rotations could leave files and servers with different passwords."""
     with try_lock(directory / ".rotation") as held:
         if not held:
             raise StackError(f"another command replaces the secrets in {directory}: wait until it has ended")
@@ -83,9 +80,10 @@ def _alone(directory: Path) -> Iterator[None]:
 
 
 def is_current(directory: Path, deployed: Mapping[str, str]) -> bool:
-    """Whether a cluster has its secrets from this directory, also in the middle of a rotation. Raises `StackError`.
+    """Whether a cluster's secrets come from this directory, even during a rotation. Raises `StackError`.
 
-    `deployed` has the contents of files by place. An earlier copy of the directory would bring old secrets back.
+    `deployed` maps relative paths to the cluster's content. Deploying from an outdated copy of the directory would
+    bring old secrets back.
     """
 
     def knows(place: str, content: str) -> bool:
@@ -103,7 +101,7 @@ def is_current(directory: Path, deployed: Mapping[str, str]) -> bool:
 
 
 def read(file: Path) -> list[str]:
-    """The password, and those that it replaces where a rotation was interrupted. Raises `StackError`."""
+    """Return a file's password, followed by the old ones if a rotation was interrupted. Raises `StackError`."""
     try:
         return [line.strip() for line in file.read_text(encoding="utf-8").splitlines() if line.strip()]
     except OSError as error:
@@ -111,7 +109,7 @@ def read(file: Path) -> list[str]:
 
 
 def write(directory: Path, passwords: Lines) -> None:
-    """In place: a container that has a file mounted would go on showing the one that was replaced.
+    """Overwrite password files in place, because a bind mount would keep showing a file that was replaced.
 
     No file is ever empty. Raises `StackError` if one cannot be written.
     """
@@ -130,12 +128,12 @@ def _kind(place: str) -> str:
 
 
 def _of(kind: str, passwords: Mapping[str, str]) -> dict[str, str]:
-    """Those of one server, by the user's name there."""
+    """Select the passwords of one server, keyed by user name."""
     return {Path(place).name: password for place, password in passwords.items() if _kind(place) == kind}
 
 
 def _postgres(stack: Stack, passwords: Mapping[str, str]) -> None:
-    """The statements are not logged, and go through a pipe: a command line is everybody's."""
+    """Change the roles' passwords. The SQL is not logged, and goes through stdin: command lines are public."""
     if roles := _of("postgres", passwords):
         quiet = (
             "SET log_statement = 'none'; SET log_min_duration_statement = -1; SET log_min_error_statement = 'panic';"
@@ -151,6 +149,6 @@ def _rabbitmq(stack: Stack, passwords: Mapping[str, str]) -> None:
 
 
 def _redis(stack: Stack, passwords: Mapping[str, str], *before: str) -> None:
-    """Let users log in with these, too; after `resetpass`, with these alone. A command line has their SHA-256 only."""
+    """Add these passwords to Redis' users, after the ACL rules in `before`. Only hashes are on the command line."""
     for name, password in _of("redis", passwords).items():
         stack.control("redis", "ACL", "SETUSER", name, *before, f"#{sha256(password.encode()).hexdigest()}")

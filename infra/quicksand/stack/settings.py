@@ -1,4 +1,4 @@
-"""Settings that an `up` gives to services, by service and variable."""
+"""Parses and merges the settings that `quicksand up` passes to services, keyed by service and variable."""
 
 from quicksand.base import login
 from quicksand.base.errors import StackError
@@ -7,7 +7,7 @@ from quicksand.stack.stack import Settings
 
 
 def parse(texts: list[str]) -> dict[str, dict[str, str]]:
-    """`SERVICE.QS_NAME=value`, as typed on the command line."""
+    """Parse command-line arguments of the form `SERVICE.QS_NAME=value`."""
     settings: dict[str, dict[str, str]] = {}
     for text in texts:
         target, equals, value = text.partition("=")
@@ -19,13 +19,13 @@ def parse(texts: list[str]) -> dict[str, dict[str, str]]:
 
 
 def refuse_production(*, there: bool) -> None:
-    """Raises `StackError` where services are in production: they keep their settings."""
+    """Raise `StackError` for a stack in production, whose services must not get temporary settings."""
     if there:
         raise StackError("no service gets other settings for a while in production: use a stack of your own")
 
 
 def traced(settings: Settings, endpoint: str | None, logs: str | None = None) -> Settings:
-    """The same, and where every service exports its traces and its logs to, if anywhere."""
+    """Return the settings plus the OTLP endpoints for every service's traces and logs, if any are given."""
     wanted = {name: url for name, url in (("QS_OTLP_ENDPOINT", endpoint), ("QS_OTLP_LOGS_ENDPOINT", logs)) if url}
     if not wanted:
         return settings
@@ -33,7 +33,7 @@ def traced(settings: Settings, endpoint: str | None, logs: str | None = None) ->
 
 
 def with_login(settings: Settings) -> Settings:
-    """The same, and the settings from the shell and .env. A service's own take precedence, as under Compose."""
+    """Return the settings plus those from the shell and .env. A service's own take precedence, as under Compose."""
     common, shared = login.given(*login.EVERY_SERVICE), {"edge": login.given(*login.EDGE)}
     for name, service in SERVICES.items():
         declared = service.environment | service.overrides.get("native", {})

@@ -1,4 +1,4 @@
-"""Which simulators a real system has replaced, and the warnings about the others in production."""
+"""Finds the simulators that a real system has replaced, and warns about the others in production."""
 
 from collections.abc import Collection, Mapping
 
@@ -8,7 +8,7 @@ from quicksand.stack.stack import Settings, Stack
 
 
 def replaced(environments: Settings) -> frozenset[str]:
-    """The simulators that no service uses with these variables, which are given by service."""
+    """Return the simulators that no service uses, given each service's environment variables."""
 
     def uses(service: str, wanted: Mapping[str, str]) -> bool:
         return all(environments.get(service, {}).get(name) in {None, value} for name, value in wanted.items())
@@ -22,7 +22,7 @@ def replaced(environments: Settings) -> frozenset[str]:
 
 
 def variable(simulator: str) -> str:
-    """If this is `true`, the simulator counts as replaced. It is for tools that cannot see the services' variables."""
+    """Name the variable that marks a simulator as replaced, for tools that cannot see the services' variables."""
     return f"{simulator.upper()}_REPLACED"
 
 
@@ -31,11 +31,11 @@ def declared_replaced(variables: Mapping[str, str]) -> frozenset[str]:
 
 
 def warnings(in_use: Collection[str]) -> list[str]:
-    """A sentence for each of these simulators that declares a warning."""
+    """Return the warnings that these simulators declare."""
     found = (one for name, one in SIMULATORS.items() if name in in_use and one.warning)
     return [f"production uses the simulator '{one.name}': {one.warning}" for one in found]
 
 
 def warnings_of(stack: Stack) -> list[str]:
-    """For a running stack. Empty in development."""
+    """Return the warnings for the simulators that a running stack uses. Empty in development."""
     return warnings(stack.places.keys() - replaced(stack.environments)) if stack.in_production else []

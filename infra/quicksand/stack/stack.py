@@ -1,7 +1,7 @@
-"""What a stack can do, whichever way it runs. Each runtime implements this.
+"""The `Stack` protocol, which every runtime implements.
 
-Operations return when they are done, and raise `StackError` when they cannot be. Mypy sees to it that a runtime has all
-that is only described here.
+Operations block until they are done, and raise `StackError` on failure. A method with only a docstring is abstract:
+mypy checks that each runtime implements it.
 """
 
 import os
@@ -23,10 +23,10 @@ from quicksand.stack import internal
 
 DEFAULT_STACK = PROJECT.name
 ACTIONS = frozenset({"kill", "lose", "freeze", "stop", "restart", "failover", "control"})
-READY_SECONDS = 180.0  # what a component may take to start, on a slow machine that does much else
+READY_SECONDS = 180.0  # timeout for a component's start, on a slow and busy host
 WAITING_SECONDS = 30.0  # `up` fails if a service has waited this long for a dependency: longer than a failover
 JOB_SECONDS = 3600.0  # a migration may rewrite a large table
-COPY_SECONDS = 3600.0  # what a Postgres node may take to copy the databases of another
+COPY_SECONDS = 3600.0  # timeout for a Postgres node to copy the databases from another
 
 Report = Callable[[str], None]
 Settings = Mapping[str, Mapping[str, str]]  # by service: QS_ variables that all its instances get
@@ -35,34 +35,34 @@ T = TypeVar("T")
 
 @dataclass(frozen=True)
 class Component:
-    """A process, or a container. `state` is `ready`, `frozen`, or what else its runtime calls it."""
+    """A process or container. `state` is `ready`, `frozen`, or another state that the runtime reports."""
 
     name: str
     state: str
-    pid: int  # 0 where it does not run
+    pid: int  # 0 if it is not running
     started: float  # UNIX time
     ports: tuple[int, ...]
-    node: str = ""  # of a Kubernetes cluster
+    node: str = ""  # the Kubernetes node, if any
 
 
 class Extra(Protocol):
-    """One more instance of a service, unknown to the edge. It ends with the stack, if nobody has ended it before."""
+    """An additional instance of a service that gets no traffic from the edge. It stops with the stack at the latest."""
 
-    log: str  # where a person finds it
+    log: str  # a path or command that shows its log
 
     def runs(self) -> bool:
-        """Whether it has not ended."""
+        """Whether the instance is still running."""
 
     def stop(self) -> None:
-        """Let it finish what it has begun and end. Does not wait for that."""
+        """Begin a graceful shutdown, without waiting for it."""
 
     def end(self) -> None:
-        """It is gone afterwards."""
+        """Stop the instance, by force if necessary, and wait until it is gone."""
 
 
 @dataclass(frozen=True)
 class Client:
-    """How to start a server's client. Without an `environment`, it inherits the caller's."""
+    """The command that starts a server's command-line client. Without `environment`, it inherits the caller's."""
 
     command: Sequence[str | Path]
     environment: Mapping[str, str] | None = None
@@ -94,54 +94,54 @@ class Stack(Protocol):
     # -- up and down
 
     def fitness(self) -> str:
-        """What this machine has to run it, in words. Raises `StackError` naming what is missing."""
+        """Check that this host can run the stack, and describe what was found. Raises `StackError` if it cannot."""
 
     def prepare(self) -> None:
-        """Install what it needs and can be installed here."""
+        """Install the runtime's prerequisites, as far as that is possible on this host."""
 
     def up(self, *, replicas: int | None = None, settings: Settings | None = None) -> bool:
-        """Bring it to what is asked for and wait until all of it serves; `False` where it already did.
+        """Start or update the stack, and wait until all of it is ready. Returns `False` if nothing had to change.
 
-        `replicas` is for every service, instead of what each declares.
+        `replicas` overrides the number of instances that each service declares.
         """
 
     def down(self, *, volumes: bool = False) -> None:
-        """Stop everything, clients before servers, and leave nothing that runs. The data stays, unless `volumes`."""
+        """Stop all components, clients before servers. The data stays, unless `volumes` is true."""
 
     @property
     def running(self) -> bool:
-        """Whether any of it runs, or is frozen."""
+        """Whether any component is running or frozen."""
 
     @property
     def exists(self) -> bool:
-        """Whether there is anything of it, if only data."""
+        """Whether any part of the stack exists, even if only its data."""
 
     @property
     def has_data(self) -> bool:
-        """Whether its databases are there, running or not. Raises `StackError` where that cannot be told."""
+        """Whether the stack's databases exist, running or not. Raises `StackError` if that cannot be determined."""
         return self.exists
 
     @property
     def in_production(self) -> bool:
-        """Whether its services run with ENVIRONMENT=production; this shell's, where the runtime cannot tell."""
+        """Whether the services run with ENVIRONMENT=production. By default, this shell's variable decides."""
         return os.environ.get("ENVIRONMENT") == "production"
 
     @property
     def checkout(self) -> Path | None:
-        """The clone that has started what runs, where that is known."""
+        """The clone that started the running stack, if known."""
         return None
 
     # -- one component
 
     def actions(self, component: str) -> frozenset[str]:
-        """What it can do to a component, of `ACTIONS`."""
+        """Return the subset of `ACTIONS` that this runtime supports for a component."""
         return ACTIONS
 
     def kill(self, component: str) -> None:
         """Kill a component and its child processes with SIGKILL. It is then restarted."""
 
     def lose(self, component: str) -> None:
-        """SIGKILL it likewise, if it runs; it stays away until `start`."""
+        """Kill a component with SIGKILL if it is running. It stays down until `start`."""
 
     def freeze(self, component: str) -> None:
         """Suspend a component until `resume`. Its connections stay open, but it does not respond."""
@@ -168,7 +168,7 @@ class Stack(Protocol):
         """Start a component, and wait until it is ready."""
 
     def launch(self, component: str) -> None:
-        """Start it, without waiting for that where the runtime can."""
+        """Start a component, without waiting for readiness if the runtime allows that."""
         self.start(component)
 
     def restart(self, component: str) -> None:
@@ -177,55 +177,52 @@ class Stack(Protocol):
         self.start(component)
 
     def check(self, component: str) -> Callable[[], bool]:
-        """Tells, without waiting, whether it serves. Raises `StackError` for a component that cannot be."""
+        """Return a function that probes a component's readiness once. Raises `StackError` for an unknown name."""
 
     def is_ready(self, component: str) -> bool:
         return self.check(component)()
 
     def wait_ready(self, component: str) -> None:
-        """Wait until it serves, however often it has to be restarted for that."""
+        """Wait until a component is ready, even if it restarts meanwhile."""
         if not until(self.check(component), READY_SECONDS):
             advice = self.waiting(component) or f"quicksand logs {component}"
             raise StackError(f"{component} is not ready after {READY_SECONDS:.0f} s: {advice}")
 
     def waiting(self, component: str) -> str:
-        """Why an instance of a service runs and cannot start yet, in its own words. Empty if it does not wait."""
+        """Return the reason that a running instance gives for not being ready yet, or an empty string."""
         return ""
 
     def cut(self, instance: str, servers: Iterable[str]) -> AbstractContextManager[None]:
-        """Inside, no packet passes between a service's instance and these components, and neither side is told.
-
-        Where that cannot be, this raises at once.
-        """
+        """Silently drop all packets between an instance and these servers for the block. Raises if unsupported."""
 
     def post_internal(self, instance: str, path: str, token: str, body: str) -> str:
         """POST to the internal port of a service's instance. Returns the response's body, or raises `StackError`."""
         return internal.post(self.places[f"{instance} (internal)"], path, token, body)
 
     def start_extra(self, service: str, http_port: int, internal_port: int, settings: Mapping[str, str]) -> Extra:
-        """Start one more instance, with settings of its own. Does not wait for it."""
+        """Start an additional instance with its own settings, without waiting for it."""
 
     def configured(self, service: str, settings: Mapping[str, str]) -> AbstractContextManager[None]:
-        """Inside, all instances of the service run with these settings beside their own.
+        """Run all instances of a service with these additional settings for the block.
 
-        They are started anew at its begin and its end. Where that cannot be, and in production, this raises at once.
+        The instances restart on entry and exit. Raises at once in production, or if the runtime cannot do that.
         """
 
     def _find(self, component: str, running: Mapping[str, T]) -> T:
-        """The one of this name. Raises `StackError` listing those there are."""
+        """Look up a component by name. Raises `StackError` with the valid names."""
         if not running:
             raise StackError(f"'{self.name}' does not run: start it with: quicksand up --stack {self.name}")
         if component not in running:
             raise StackError(f"there is no component '{component}': choose one of {', '.join(running)}")
         return running[component]
 
-    # -- what is known of it
+    # -- inspection
 
     def components(self) -> list[Component]:
-        """All that is there or should be, without jobs."""
+        """Return all actual and expected components, except jobs."""
 
     def names(self) -> list[str]:
-        """Of all components, however they are."""
+        """Return the names of all components, in any state."""
         return [one.name for one in self.components()]
 
     def instances(self, service: str) -> list[str]:
@@ -233,26 +230,26 @@ class Stack(Protocol):
 
     @property
     def settings(self) -> Settings:
-        """What `up` was given."""
+        """The settings that `up` was given."""
         return {}
 
     @property
     def environments(self) -> Settings:
-        """By service, at least those of its variables that differ from its service.toml, as far as they are known."""
+        """The known variables of each service: at least those that differ from its service.toml."""
         return self.settings
 
     @property
     def https(self) -> str:
-        """Where the edge serves HTTPS, as `host:port`. Empty if it does not, or if that is unknown."""
+        """The edge's HTTPS address, as `host:port`. Empty if it has none, or that is unknown."""
         return ""
 
     @property
     def published(self) -> Mapping[str, int]:
-        """The ports on this machine of all that runs, by their names in quicksand.base.ports."""
+        """The host ports of the running components, keyed by the names in `quicksand.base.ports`."""
 
     @property
     def places(self) -> Mapping[str, str]:
-        """Where all that runs answers, as `host:port`, by the same names."""
+        """The `host:port` addresses of the running components, with the same keys as `published`."""
         return {name: f"{HOST}:{port}" for name, port in self.published.items()}
 
     def url(self, component: str) -> str:
@@ -261,7 +258,7 @@ class Stack(Protocol):
 
     @property
     def addresses(self) -> dict[str, str]:
-        """Where it answers, by the variables that tools and shells read; never a password."""
+        """The stack's addresses, as the environment variables that tools and shells read. Contains no password."""
         places = self.places
         primary, replica = (places[node] for node in self.nodes)
         own = {"QUICKSAND_STACK": self.name, "QUICKSAND_SECRETS": str(self.secrets)}
@@ -269,32 +266,32 @@ class Stack(Protocol):
 
     @property
     def load_port(self) -> int | None:
-        """Where its Prometheus asks a load generator that runs on this machine; `None` where it asks nobody here."""
+        """The port on this host where Prometheus scrapes a load generator, or `None` if it scrapes none here."""
         return None
 
     def variables(self, component: str) -> dict[str, str]:
-        """What a component is started with, to start one by hand."""
+        """Return a component's environment variables, for starting one by hand."""
 
     def show_log(self, component: str | None, *, lines: int, follow: bool) -> None:
-        """The last lines of one component's log, or of all, on this terminal."""
+        """Print the last lines of one component's log, or of all logs."""
 
     def cpu_seconds(self) -> dict[str, float]:
-        """What each component has used since it was started."""
+        """Return the CPU time that each component has used since its start."""
 
     def footprint(self) -> tuple[dict[str, float], dict[str, float]]:
-        """Bytes of memory, and bytes written to disk so far, by component, as far as they can be seen."""
+        """Return each component's memory use and total disk writes, in bytes, as far as they can be measured."""
         return {}, {}
 
     def disks(self) -> dict[str, Disk]:
-        """By Postgres node, as far as the runtime can measure them."""
+        """Return the disk of each Postgres node, as far as the runtime can measure it."""
         return {}
 
     def client(self, server: str, *words: str, terminal: bool) -> Client | None:
-        """The client of `control`, for a caller that attaches its own streams. `None` if it cannot be started here."""
+        """Return the command behind `control`, for callers that attach their own streams. `None` if unavailable."""
         return None
 
     def control(self, server: str, *words: str, stdin: str = "") -> str:
-        """What a server's own client answers, asked as administrator.
+        """Run a server's command-line client as administrator, and return its output.
 
         `control("rabbitmq", "list_queues")`, `control("redis", "INFO")`, `control("postgres-2", "-c", "SELECT 1")`.
         """
@@ -303,15 +300,15 @@ class Stack(Protocol):
 
     @property
     def secrets(self) -> Path:
-        """The directory of its passwords and keys."""
+        """The directory with the stack's passwords and keys."""
 
     @property
     def own_secrets(self) -> Path:
-        """The same, to be changed. Raises `StackError` where they are not this stack's alone, or it is not whole."""
+        """`secrets`, for a rotation. Raises `StackError` if the directory is shared, or the stack is incomplete."""
         return self.secrets
 
     def secret(self, user: str) -> str:
-        """The password of a database role, a broker user (a service, `topology`, `monitor`), `redis` or `patroni`."""
+        """Return the password of a database role, a broker user (such as `monitor`), `redis` or `patroni`."""
         return passwords.read(self.secrets, user)
 
     @property
@@ -322,49 +319,48 @@ class Stack(Protocol):
     def rotate_key(self, tell_services: Callable[[], None] | None = None) -> None:
         """Sign with a new key from now on. Tokens of the one before stay valid until the next rotation.
 
-        `tell_services` is called before the first token is signed with it, instead of the method of this name.
+        The callback runs before the first token is signed with the new key. It defaults to the method of its name.
         """
 
     def tell_services(self) -> None:
-        """Let every service that runs read its passwords again, as they are in `secrets` now."""
+        """Make every running service reread its passwords from `secrets`."""
 
     def tell_servers(self, kinds: Collection[str]) -> None:
-        """Let the servers use these kinds of passwords from now on, and when they start again."""
+        """Make the servers use the current passwords of these kinds, now and after a restart."""
 
     def tell_exporters(self, kinds: Collection[str]) -> None:
-        """Let those who watch these servers read their passwords again."""
+        """Make the Prometheus exporters of these kinds of servers reread their passwords."""
 
     # -- Postgres
 
     @property
     def nodes(self) -> tuple[str, str]:
-        """Both Postgres nodes, the one that leads now first."""
+        """The two Postgres nodes, the current primary first."""
 
     @property
     def primary(self) -> str:
-        """The Postgres node that leads now, with or without a standby."""
+        """The current Postgres primary, whether or not it has a standby."""
         return self.nodes[0]
 
     @property
     def postgres_nodes(self) -> tuple[str, ...]:
-        """All Postgres nodes, however they are."""
+        """All Postgres nodes, in any state."""
         return self.nodes
 
     def failover(self) -> None:
-        """Let the synchronous standby lead, and wait until the old primary follows it synchronously."""
+        """Switch over to the synchronous standby, and wait until the old primary is the new synchronous standby."""
 
     def execute(self, program: str, *arguments: str, stdin: str = "") -> str:
-        """What one of PostgreSQL's programs prints, run as superuser on the node that leads now."""
+        """Run a PostgreSQL client program as superuser on the primary, and return its output."""
 
     def sql(self, statement: str, database: str = "postgres") -> str:
-        """What psql answers, unaligned, likewise."""
+        """Run a statement with psql as superuser on the primary, and return the unaligned output."""
         return self.execute("psql", "-X", "-v", "ON_ERROR_STOP=1", "-d", database, "-Atc", statement).strip()
 
     def dsn(self, role: str, database: str) -> str:
-        """A PostgreSQL URL of the node that leads now.
+        """Return a PostgreSQL URL of the current primary. Raises `StackError` if that node's container is down.
 
-        It says what else PGSSLMODE and others of the caller's shell would decide. Raises `StackError` if that node's
-        container is down.
+        The URL sets the options that PGSSLMODE and similar variables of the caller's shell would otherwise decide.
         """
         node = self.nodes[0]
         if (place := self.places.get(node)) is None:
@@ -375,15 +371,15 @@ class Stack(Protocol):
     # -- backups
 
     def archive(self, node: str, command: str) -> list[str]:
-        """The words that run a command of `quicksand.archive` on a Postgres node."""
+        """Return the command line that runs a `quicksand.archive` command on a Postgres node."""
         raise StackError(f"the backups of '{self.name}' are reached where it was started, by the command quicksand")
 
     def reopening(self) -> Callable[[], None]:
-        """What starts as many instances of all services as there are now, and waits until they serve."""
+        """Return a function that starts the current number of instances of all services, and waits for them."""
         return partial(_at_once, self.start, [name for service in SERVICES for name in self.instances(service)])
 
     def close(self) -> Callable[[], None]:
-        """Stop all instances of all services. Returns `reopening`, as it was before."""
+        """Stop all instances of all services. Returns a function that starts them again."""
         reopen = self.reopening()
         _at_once(self.stop, [name for service in SERVICES for name in self.instances(service)])
         return reopen
@@ -397,7 +393,7 @@ class Stack(Protocol):
         self.stop(node)
 
     def start_node(self, node: str) -> None:
-        """Start a Postgres node, and wait until it leads or follows. It may have to copy the databases first."""
+        """Start a Postgres node, and wait until it is the primary or a standby. It may first copy the databases."""
         self.launch(node)
         query = f"SELECT count(*) FROM pg_stat_replication WHERE application_name = '{node}' AND state = 'streaming'"  # noqa: S608  our own name
 
@@ -410,7 +406,7 @@ class Stack(Protocol):
             raise StackError(f"{node} does not serve after {COPY_SECONDS:.0f} s: quicksand logs {node}")
 
     def up_from(self, cluster: IO[bytes]) -> None:
-        """Start a new stack's Postgres nodes, and nothing else, with a cluster that `quicksand.archive` exports."""
+        """Start only the Postgres nodes of a new stack, from a cluster that `quicksand.archive` has exported."""
         raise StackError(f"'{self.name}' cannot begin with a restored cluster: use the Compose or the native runtime")
 
 

@@ -1,4 +1,4 @@
-"""The stack of docker-compose.yml: docs/how-to/docker-compose.md is the manual."""
+"""The Docker Compose runtime, which runs docker-compose.yml. See docs/how-to/docker-compose.md."""
 
 from quicksand.runtimes.compose.stack import ComposeStack
 

@@ -1,11 +1,10 @@
-"""Changes a project while it serves: docs/how-to/zero-downtime-changes.md.
+"""Updates a running Compose project without downtime. See docs/how-to/zero-downtime-changes.md.
 
-`docker compose up` stops a container before it starts the new one. So the containers that serve are replaced here
-first, one at a time. That `up` then finds them as it wants them, and does the rest.
+`docker compose up` stops a container before it starts the new one. This module therefore first replaces the serving
+containers, one at a time. The final `up` finds them up to date, and does the rest.
 
-Older versions of Compose have two habits that decide how. When they replace a container, they also replace all that
-depend on it, among those they were asked for. And `--no-deps` gives a container another hash, so that the next `up`
-replaces it again.
+Two behaviours of older Compose versions constrain the steps. Replacing a container also replaces its dependents among
+the requested services. And `--no-deps` changes a container's configuration hash, so the next `up` replaces it again.
 """
 
 import json
@@ -26,7 +25,7 @@ SERVERS = ("postgres-1", "postgres-2", "rabbitmq", "redis")
 WAITING = ("--wait", "--wait-timeout", f"{READY_SECONDS:.0f}")
 MAY_LOG_IN = "SELECT rolname FROM pg_roles WHERE rolcanlogin"
 EDGE_FILES = [word for name in ("haproxy", "front", "compose") for word in ("-f", f"/etc/edge/{name}.cfg")]
-# With a wrong file these would not start again, and no alert could report that.
+# These two would not restart with an invalid file, and no alert could report that. So their files are checked first.
 CHECKS = {
     "alertmanager": ("amtool", "check-config", "/etc/alertmanager/alertmanager.yml"),
     "prometheus": ("promtool", "check", "config", "--lint=none", "/etc/prometheus/prometheus.yml"),
@@ -35,12 +34,12 @@ WORKERS = ("cat", "/proc/1/task/1/children")
 
 
 class NotUpError(StackError):
-    """`docker compose up` has failed, and has said so on the terminal."""
+    """`docker compose up` has failed, and has printed its error on the terminal."""
 
 
 @dataclass(frozen=True)
 class Change:
-    """What is done to a stack, with these options and variables of `docker compose`. Methods raise `StackError`."""
+    """A rolling update of a stack. `options` and `environment` go to `docker compose`. Methods raise `StackError`."""
 
     stack: container_stack.ContainerStack
     options: Sequence[str]
@@ -48,20 +47,20 @@ class Change:
     report: Callable[[str], None]
 
     def up(self, *words: str) -> None:
-        """`docker compose up`, on this terminal."""
+        """Run `docker compose up`, with its output on this terminal."""
         command = ("compose", *self.options, "up", "--detach", "--remove-orphans", *words)
         if docker.show(*command, environment=self.environment):
             raise NotUpError("docker compose up has failed")
 
     def prepare(self) -> None:
-        """Build the images, then bring the servers and every instance that runs to what the files say now."""
+        """Build the images, then update the servers and every running instance to match the Compose files."""
         build = partial(docker.show, "compose", *self.options, "build", environment=self.environment)
         # `parked replay` runs the services' handlers in `tools`, which no active profile builds.
         if build() or (images.is_built(self.stack.name, "tools") and build("tools")):
             raise StackError("the images could not be built: see above; running instances continue")
         if "monitoring" not in extras.chosen():  # its files are in the new images
             self._check_configuration(self.stack.containers.values())
-        containers.remove_idle(self.stack.name)  # a job that is new, not replaced, takes nobody with it
+        containers.remove_idle(self.stack.name)  # replacing an old job would also replace its dependents
         self._replace_postgres()
         self.up(*WAITING, *SERVERS, *{each for service in SERVICES.values() for each in service.depends_on})
         self._prepare_new_services()
@@ -69,7 +68,7 @@ class Change:
         self._replace_services()
 
     def reread(self, outdated: Sequence[Container]) -> None:
-        """Restart these containers, whose files have changed. A signal would not do: a file may have been replaced."""
+        """Restart the containers whose files have changed. After a signal, they would not see a replaced file."""
         self._check_configuration(outdated)
         primary = self.stack.nodes[0] if any(one.name in self.stack.postgres for one in outdated) else None
         for one in sorted(outdated, key=lambda one: one.name == primary):
@@ -83,7 +82,7 @@ class Change:
 
     @contextmanager
     def stand_in(self, one: Container) -> Iterator[None]:
-        """Inside, one more instance serves beside this one, if Compose would still make the same."""
+        """Run a substitute instance beside this one for the block, unless its image or settings would differ."""
         new = self._create(one.service)[one.service]
         if new.version != one.version:
             new.remove()
@@ -93,11 +92,11 @@ class Change:
             yield
             return
         _start(new)
-        yield  # after an error it stays, and there is no downtime
+        yield  # after an error, the substitute stays and prevents downtime
         new.remove()
 
     def add(self, service: str) -> None:
-        """Start one more instance and wait until it is ready, if Compose would still make the same."""
+        """Start one more instance and wait until it is ready. Fails if its image or settings would differ."""
         running = {one.version for one in self.stack.containers.values() if one.service == service}
         new = self._create(service)[service]
         if new.version not in running:
@@ -114,7 +113,7 @@ class Change:
                 raise StackError(f"{service} keeps its configuration: correct the error above, then: quicksand up")
 
     def _replace_postgres(self) -> None:
-        """The standby first. If it was replaced, it takes the lead, so that the other node can be replaced, too."""
+        """Update the standby. If that replaced it, switch over, so that the other node can be replaced as a standby."""
         before = self.stack.containers
         if not all(node in before and before[node].ready for node in self.stack.postgres):
             return
@@ -124,14 +123,14 @@ class Change:
             self.stack.failover()
 
     def _prepare_new_services(self) -> None:
-        """Bind their queues, then create their roles and databases, which Postgres does only at its first start.
+        """Bind new services' queues, then create their roles and databases (Postgres does so only at first start).
 
-        The queues come first, because events are due to a new service from its first migration on.
+        The queues come first, because a new service must receive all events from its first migration on.
         """
         if {f"{service}_owner" for service in HOSTED} - {*self.stack.sql(MAY_LOG_IN).split()}:
             self._while_serving("topology")
             self.stack.execute("psql", "-X", "-f", "/etc/quicksand/bootstrap.sql")
-        elif SIDECARS:  # our Postgres cannot tell whether one is new
+        elif SIDECARS:  # a sidecar's role is on another server, so any sidecar may be new
             self._while_serving("topology")
 
     def _create_extensions(self) -> None:
@@ -140,7 +139,7 @@ class Change:
             self.stack.execute("psql", *options, "-f", "/etc/quicksand/services.sql")
 
     def _replace_services(self) -> None:
-        """Only a container that Compose has made tells how it wants one: `config --hash` leaves `env_file` out."""
+        """Replace outdated instances, found by comparison with a new container: `config --hash` omits `env_file`."""
         running = [one for one in self.stack.containers.values() if one.service in SERVICES and one.state == "running"]
         if not running:
             return
@@ -156,7 +155,7 @@ class Change:
             containers.remove_idle(self.stack.name)
 
     def _replace(self, service: str, old: Sequence[Container], first: Container) -> None:
-        """Each instance goes when its successor is ready. `first` is made already."""
+        """Migrate, then remove each old instance once its successor is ready. `first` is the first successor."""
         if refused := self._while_serving(f"migrate-{service}"):
             self.report(f"warning: {service} is down for migration {refused}, which only its new version knows")
             for one in old:
@@ -168,7 +167,7 @@ class Change:
             one.remove()
 
     def _while_serving(self, job: str) -> str:
-        """Run a job, as far as the instances that run can work with that. Returns what it prints."""
+        """Run the steps of a job that are safe for the running instances, and return its output."""
         declared = json.loads(self._compose("config", "--format", "json"))["services"][job]
         command = (*declared["command"], "--while-serving")
         try:
@@ -179,17 +178,17 @@ class Change:
             ) from None
 
     def _create(self, *services: str) -> dict[str, Container]:
-        """One more container for each of these services, as the files say now. It is not started."""
+        """Create one more container for each service from the current files, without starting it."""
         scale = [f"--scale={service}={len(self.stack.instances(service)) + 1}" for service in services]
         self._compose("create", "--no-recreate", *scale, *services)
-        return {one.service: one for one in self.stack.containers.values() if one.service in services}  # the last ones
+        return {one.service: one for one in self.stack.containers.values() if one.service in services}  # newest wins
 
     def _compose(self, *words: str, seconds: float = READY_SECONDS) -> str:
         return docker.run("compose", *self.options, *words, environment=self.environment, timeout_seconds=seconds)
 
 
 def reload_edge(edge: Container) -> None:
-    """A new worker reads the files and takes over the sockets. Raises `StackError` if they are wrong."""
+    """Reload HAProxy: a new worker takes over the sockets. Raises `StackError` if the configuration is invalid."""
     try:
         edge.execute("haproxy", "-c", *EDGE_FILES)
     except StackError:
@@ -202,7 +201,7 @@ def reload_edge(edge: Container) -> None:
 
 
 def _start(new: Container) -> None:
-    """Start an instance, and wait until it is ready. One that ends instead is removed."""
+    """Start an instance, and wait until it is ready. If it fails, remove it and raise `StackError`."""
     new.tell("start")
 
     def decided() -> bool:

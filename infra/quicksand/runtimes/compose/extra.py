@@ -1,4 +1,4 @@
-"""One more instance of a service, beside the others and unknown to the edge. `down` removes it too."""
+"""Runs an additional instance of a service that gets no traffic from the edge. `down` also removes it."""
 
 from collections.abc import Mapping
 from contextlib import suppress
@@ -11,7 +11,7 @@ STOP_SECONDS = 15
 
 
 class Extra:
-    """A container of the service's image; `ports` are the host's and its own."""
+    """A one-off container of a service. `ports` maps host ports to container ports."""
 
     def __init__(
         self, service: str, ports: Mapping[int, int], settings: Mapping[str, str], environment: Mapping[str, str]
@@ -33,6 +33,6 @@ class Extra:
             docker.run("kill", "--signal", "TERM", self._id)
 
     def end(self) -> None:
-        """SIGTERM, and SIGKILL where that does not help."""
-        with suppress(StackError):  # it was removed as soon as it ended
+        """Send SIGTERM, and SIGKILL after a timeout."""
+        with suppress(StackError):  # the container may already have exited and been removed
             docker.run("stop", "--time", str(STOP_SECONDS), self._id)

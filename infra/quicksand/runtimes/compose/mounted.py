@@ -1,4 +1,4 @@
-"""The configuration files that containers have mounted. `docker compose up` ignores a change of their content."""
+"""Detects changes in the configuration files that containers mount, which `docker compose up` ignores."""
 
 import json
 from collections.abc import Iterable, Iterator, Mapping
@@ -14,12 +14,12 @@ RECORDS = CHECKOUT / ".compose"
 # The health checks' scripts, and directories that the services read again by themselves.
 NO_RESTART = {"/health", "/probe", "/token-keys", "/certificates"}
 HOST_DATA = ("/dev", "/proc", "/sys", "/var/log")
-MAX_FILES = 1000  # in a directory of configuration outside the checkout
+MAX_FILES = 1000  # a larger directory outside the checkout is not configuration
 BACKUP_CONF = "backup-conf"  # the other secrets change by rotation, without a restart
 
 
 def sources(project: Row) -> dict[str, list[Path]]:
-    """The host's files and directories that configure each service of a `docker compose config` document."""
+    """Return the host paths that configure each service of a `docker compose config` document."""
     found = {}
     for name, service in project["services"].items():
         binds = [each for each in service.get("volumes", ()) if each["type"] == "bind" and each.get("read_only")]
@@ -32,14 +32,14 @@ def sources(project: Row) -> dict[str, list[Path]]:
 
 
 def _is_configuration(path: Path) -> bool:
-    """An override may mount other data read-only, such as the host's logs or all of its files."""
+    """Tell configuration from other data that an override mounts read-only, such as the host's logs or root."""
     if path.is_relative_to(CHECKOUT):
         return True
     return not any(map(path.is_relative_to, HOST_DATA)) and not any(islice(path.rglob("*"), MAX_FILES, None))
 
 
 class Mounted:
-    """A project's files, as they are when an `up` begins."""
+    """A snapshot of a project's mounted configuration, taken when `up` begins."""
 
     def __init__(self, project: Row) -> None:
         self._sources = sources(project)
@@ -47,7 +47,7 @@ class Mounted:
         self._record = RECORDS / f"{project['name']}.json"
 
     def outdated(self, containers: Mapping[str, Container]) -> list[Container]:
-        """Those that were started before one of their files was written.
+        """Return the containers that were started before one of their files was written.
 
         A checkout or an upgrade rewrites files with the same content, which must not restart the broker. So a recorded
         digest exempts a container. The edge is never exempt: it may have reloaded since, and a reload costs nothing.
@@ -63,8 +63,8 @@ class Mounted:
         ]
 
     def record(self, containers: Mapping[str, Container]) -> None:
-        """Remember that these run with the files."""
-        with suppress(OSError):  # a read-only checkout: the files' times decide alone
+        """Record that these containers run with the current files."""
+        with suppress(OSError):  # in a read-only checkout, only the files' timestamps are compared
             RECORDS.mkdir(mode=0o700, exist_ok=True)
             (RECORDS / ".gitignore").write_text("*\n")
             self._record.write_text(json.dumps([*map(self._entry, containers.values())]))
@@ -74,19 +74,19 @@ class Mounted:
 
 
 def last_change(paths: Iterable[Path]) -> float:
-    """As UNIX time. `mv` and `cp -p` keep a file's mtime, and a deletion shows only in its directory."""
+    """Return the latest UNIX time of a change. Includes ctime for `mv` and `cp -p`, and directories for deletions."""
     return max((max(status.st_mtime, status.st_ctime) for status in map(Path.stat, _entries(paths))), default=0.0)
 
 
 def _digest(paths: Iterable[Path]) -> str:
     digest = sha256()
     for file in filter(Path.is_file, _entries(paths)):
-        with suppress(PermissionError), file.open("rb") as content:  # a key may be only for its container
+        with suppress(PermissionError), file.open("rb") as content:  # only its container may read a key
             digest.update(bytes(file) + file_digest(content, sha256).digest())
     return digest.hexdigest()
 
 
 def _entries(paths: Iterable[Path]) -> Iterator[Path]:
-    """Files and directories, without sockets and dangling links."""
+    """Yield files and directories recursively, without sockets and dangling links."""
     for path in paths:
         yield from (each for each in (path, *sorted(path.rglob("*"))) if each.is_file() or each.is_dir())

@@ -1,4 +1,4 @@
-"""Configuration that Compose ignores without a word, now or in the next shell."""
+"""Warns about configuration that Compose silently ignores, or that another shell would lack."""
 
 import os
 from collections.abc import Iterator, Mapping
@@ -13,7 +13,7 @@ LASTING = ("ENVIRONMENT", "SECRETS", "COMPOSE_FILE", "BACKUP_CONF")
 
 
 def warnings(project: Row, shell: Mapping[str, str]) -> Iterator[str]:
-    """For the `docker compose config` document that these variables have produced."""
+    """Yield the warnings for a `docker compose config` document and the variables that produced it."""
     written = env_file.read(images.OFFICIAL, shell={name: shell[name] for name in shell.keys() - {*LASTING}})
     given = written | dict(shell)
     exported = [name for name in LASTING if env_file.path(given.get(name, "")) != env_file.path(written.get(name, ""))]
@@ -33,6 +33,6 @@ def warnings(project: Row, shell: Mapping[str, str]) -> Iterator[str]:
 
 
 def lists(variables: Mapping[str, str], file: str) -> bool:
-    """Whether COMPOSE_FILE has this file of the project."""
+    """Whether COMPOSE_FILE lists this file of the project."""
     listed = variables.get("COMPOSE_FILE", "").split(variables.get("COMPOSE_PATH_SEPARATOR") or os.pathsep)
     return (CHECKOUT / file).resolve() in {(CHECKOUT / each).resolve() for each in listed}

@@ -1,7 +1,7 @@
-"""The first job of the Compose stack: check every file that containers read, then write what the broker loads at boot.
+"""The Compose stack's first job: checks every file that containers read, then writes the broker's boot definitions.
 
-It has no network, and is the only container that sees all passwords. Raises `SystemExit` with one sentence that names
-the file which is closed, or the secret which is missing, empty, unreadable, or a development secret in production.
+The job has no network, and is the only container that sees all passwords. It exits with a message that names any
+unreadable file, and any secret that is missing, empty, or a development secret in production.
 """
 
 import os
@@ -12,24 +12,24 @@ from quicksand.topology.environment import read_secret, secrets_directory
 from quicksand.topology.files import dump_definitions, read_definitions
 from quicksand.topology.users import boot_definitions
 
-SOURCES = Path("/sources")  # the bind sources of all containers, in the places they have in the checkout
+SOURCES = Path("/sources")  # the bind mounts of all containers, laid out as in the checkout
 RENDERED = Path("/rendered/users.json")
 ENVIRONMENTS = ("development", "production")
 
 
 def check_environment() -> None:
-    """The services know no other."""
+    """Exit unless ENVIRONMENT has a value that the services accept."""
     if (value := os.environ.get("ENVIRONMENT")) not in ENVIRONMENTS:
         raise SystemExit(f"ENVIRONMENT={value} is invalid: choose {' or '.join(ENVIRONMENTS)}, or unset it")
 
 
 def check_readable(sources: Path) -> None:
-    """What the containers see of the checkout. Each runs as a user of its own, and so does this one."""
+    """Exit if a mounted file is unreadable. Like the other containers, this job does not run as the files' owner."""
     for directory, names, files in os.walk(sources, onerror=_refuse):
         names[:] = [name for name in names if name != "__pycache__"]
         for name in (*names, *files):
             path = Path(directory, name)
-            if name.startswith(".#"):  # an editor's lock: a link that points nowhere
+            if name.startswith(".#"):  # an editor's lock file, which is a dangling link
                 continue
             if not os.access(path, os.R_OK | (os.X_OK if name in names else 0)):
                 _refuse(PermissionError(0, "", str(path)))

@@ -1,4 +1,4 @@
-"""Starts a service's containers anew with other settings, for a while."""
+"""Temporarily recreates a service's containers with other settings."""
 
 import json
 from collections.abc import Iterator, Mapping, Sequence
@@ -20,7 +20,7 @@ def configured(
     options: Sequence[str],
     environment: Mapping[str, str],
 ) -> Iterator[None]:
-    """Inside, the containers have these settings beside those of the project's files."""
+    """Run the service's containers with these additional settings for the block."""
 
     def up(*files: str, stdin: str | None = None) -> None:
         words = ["up", "--detach", "--wait", "--no-deps", "--no-build", "--scale", f"{service}={instances}", service]
@@ -36,11 +36,11 @@ def configured(
 
 
 def overriding() -> list[str]:
-    """Options that let Compose read its usual files, and then an override from its standard input."""
+    """Return options that make Compose read its default files, and then an override from standard input."""
     there = [name for name in READ_BY_ITSELF if (CHECKOUT / name).exists()]
     return [word for name in (*there, "-") for word in ("--file", name)]
 
 
 def override(service: str, settings: Mapping[str, str]) -> str:
-    """A file of Compose, in JSON."""
+    """Return a Compose override file, as JSON, that sets these variables for the service."""
     return json.dumps({"services": {service: {"environment": dict(settings)}}})

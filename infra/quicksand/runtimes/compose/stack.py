@@ -1,4 +1,4 @@
-"""A Compose project as a stack."""
+"""The `Stack` implementation for a Docker Compose project."""
 
 import os
 import re
@@ -78,14 +78,14 @@ class ComposeStack(container_stack.ContainerStack):
         return True
 
     def _remove_fault_injection(self) -> None:
-        """Compose leaves a container running when its profile is no longer active."""
+        """Remove the control room and the agent, which Compose leaves running when their profile is deactivated."""
         found = self.containers
         for name in (ROOM, AGENT):  # the control room needs the agent to undo its fault
             if name in found:
                 found[name].remove()
 
     def add_localhost(self) -> None:
-        """Let the ports answer on ::1, too, unless LOCALHOST_SCALE is set. An engine that refuses gets a warning."""
+        """Also publish the ports on ::1, unless LOCALHOST_SCALE is set. Only warns if the engine cannot do that."""
         if LOCALHOST_SCALE in os.environ or LOCALHOST in self.containers:
             return
         compose = partial(
@@ -101,7 +101,7 @@ class ComposeStack(container_stack.ContainerStack):
     def down(self, *, volumes: bool = False) -> None:
         """Stop everything, clients before servers, and remove the containers. The data stays, unless `volumes`.
 
-        Production's data goes only where CONFIRM names the stack. Raises `StackError` otherwise.
+        Production data is deleted only if CONFIRM names the stack. Raises `StackError` otherwise.
         """
         if volumes:
             preflight.refuse_to_delete(self.name, os.environ.get("CONFIRM", ""))
@@ -136,10 +136,7 @@ class ComposeStack(container_stack.ContainerStack):
     # -- one component
 
     def kill(self, component: str) -> None:
-        """SIGKILL its container's first process, and with it all others; it is started again at once.
-
-        Docker takes a container that was killed on request for one that shall stay away: so it is started here.
-        """
+        """Kill a container with SIGKILL and start it again: Docker does not restart one after `docker kill`."""
         self.lose(component)
         self.find(component).tell("start")
 
@@ -157,7 +154,7 @@ class ComposeStack(container_stack.ContainerStack):
         self.find(component).tell("start")
 
     def restart(self, component: str) -> None:
-        """Without downtime: the edge reloads, and a service's only ready instance gets a stand-in meanwhile."""
+        """Restart without downtime: the edge reloads, and a service's only ready instance gets a substitute."""
         one = self.find(component)
         ready = [each for each in self.containers.values() if each.service == one.service and each.ready]
         if one.service == "edge" and one.ready:
@@ -179,7 +176,7 @@ class ComposeStack(container_stack.ContainerStack):
         instances, options = len(self.instances(service)), self.image_set.options
         return configured(service, settings, instances=instances, options=options, environment=self.environment())
 
-    # -- what is known of it
+    # -- inspection
 
     @property
     def containers(self) -> dict[str, Container]:
@@ -205,22 +202,19 @@ class ComposeStack(container_stack.ContainerStack):
 
     @property
     def image_set(self) -> Images:
-        """The images that it runs on, else those that can be had. Raises `StackError` where none can."""
+        """The images in use, or else the ones available. Raises `StackError` if there are none."""
         return images.in_use(one.image for one in self.containers.values() if one.runs) or images.choose()
 
     def environment(self) -> dict[str, str]:
-        """What `docker compose` is given: the caller's environment, this project's name, and its ports.
-
-        A second `up` without a BASE_PORT keeps the ports that it has now.
-        """
+        """Return the environment for `docker compose`. Without BASE_PORT, a running project keeps its ports."""
         chosen = ports.block(self._base_port) if self._base_port else ports.kept(self.published)
         found = {**os.environ, **building.variables(), "COMPOSE_PROJECT_NAME": self.name, **chosen}
         now = self.containers
         if LOCALHOST in now and now[LOCALHOST].ready:
-            found.setdefault(LOCALHOST_SCALE, "1")  # so that it stays
+            found.setdefault(LOCALHOST_SCALE, "1")  # keeps that container
         if (edge := now.get("edge")) and edge.runs and ROUTED in edge.environment:
-            found[ROUTED] = edge.environment[ROUTED]  # so that it stays: `up` lets it read the new routes itself
-        if not pitfalls.lists(found, "docker-compose.yml"):  # many a shell exports another project's
+            found[ROUTED] = edge.environment[ROUTED]  # avoids recreating the edge: `up` reloads its routes
+        if not pitfalls.lists(found, "docker-compose.yml"):  # the shell may export another project's file
             found.pop("COMPOSE_FILE", None)
         return found
 
@@ -240,7 +234,7 @@ class ComposeStack(container_stack.ContainerStack):
             raise StackError(f"'{self.name}' runs with the secrets in {mounted}, not those in SECRETS={self.secrets}")
 
     def tell_services(self) -> None:
-        """They have the files mounted."""
+        """Do nothing: the services have the password files mounted."""
 
     def tell_servers(self, kinds: Collection[str]) -> None:
         if "rabbitmq" in kinds:  # the broker loads its users when it boots
@@ -258,7 +252,7 @@ class ComposeStack(container_stack.ContainerStack):
 
     @property
     def nodes(self) -> tuple[str, str]:
-        """Both Postgres nodes, the one that leads first; as they are named where none does."""
+        """The two Postgres nodes, the primary first. Without a primary, they are ordered by name."""
         first, second = self.postgres
         with suppress(StackError):
             return (first, second) if self.primary == first else (second, first)
@@ -268,7 +262,7 @@ class ComposeStack(container_stack.ContainerStack):
         containers.run_again(self.name, f"migrate-{service}")
 
     def up_from(self, cluster: IO[bytes]) -> None:
-        local = self.environment() | {backup_settings.VARIABLE: backup_settings.DEFAULT}  # a copy stays out of a bucket
+        local = self.environment() | {backup_settings.VARIABLE: backup_settings.DEFAULT}  # a copy gets no bucket
         compose = partial(docker.show, "compose", "--progress=quiet", *self.image_set.options, environment=local)
         python, *module = container_stack.ARCHIVE
         receive = ("run", "--rm", "--no-deps", "--no-TTY", "--entrypoint", python, self.postgres[0], *module, "receive")
@@ -287,7 +281,7 @@ class ComposeStack(container_stack.ContainerStack):
         return alarm(port, "monitor", self.secret("monitor")) if port else ""
 
     def _unpause(self) -> None:
-        """What is frozen cannot stop."""
+        """Resume all paused containers, because a paused container cannot stop."""
         for one in self.containers.values():
             if one.state == "paused":
                 one.tell("unpause")

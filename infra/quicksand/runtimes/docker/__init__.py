@@ -1,4 +1,4 @@
-"""Docker's command line: every call bounded, every failure one sentence."""
+"""Runs the `docker` command. The package's modules hold what the Compose and Swarm runtimes share."""
 
 import json
 import shutil
@@ -23,10 +23,10 @@ def run(
     timeout_seconds: float = TIMEOUT_SECONDS,
     stdin: str | None = None,
 ) -> str:
-    """What `docker <arguments>` prints. Raises `StackError` with its own last words if it fails."""
+    """Run `docker <arguments>` and return its output. Raises `StackError` on a timeout or a failure."""
     command = [_binary(), *arguments]
     try:
-        done = subprocess.run(  # noqa: S603  words, not a shell's line
+        done = subprocess.run(  # noqa: S603  no shell
             command,
             cwd=CHECKOUT,
             env=environment,
@@ -47,12 +47,12 @@ def run(
 
 
 def at(host: str) -> Callable[..., str]:
-    """`run`, asked of the engine at this address, such as ssh://root@10.0.0.1; of this machine's where it is empty."""
+    """Return `run` for the engine at this address, such as ssh://root@10.0.0.1. Empty means the local engine."""
     return partial(run, *(["--host", host] if host else []))
 
 
 def insist(*arguments: str) -> None:
-    """Run it until it succeeds, for a few seconds: an engine refuses some commands while it does something else."""
+    """Retry a command for a few seconds, because a busy engine rejects some commands."""
     for _ in range(TRIES - 1):
         with suppress(StackError):
             run(*arguments)
@@ -62,27 +62,27 @@ def insist(*arguments: str) -> None:
 
 
 def both(*arguments: str) -> str:
-    """What it prints on either stream, whether or not it fails."""
-    done = subprocess.run(  # noqa: S603  likewise
+    """Run `docker <arguments>`, and return stdout and stderr combined, even if it fails."""
+    done = subprocess.run(  # noqa: S603  no shell
         [_binary(), *arguments], stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True, check=False
     )
     return done.stdout
 
 
 def show(*arguments: str, environment: Mapping[str, str] | None = None, stdin: IO[bytes] | None = None) -> int:
-    """Run `docker <arguments>` on this terminal; its exit status."""
-    return subprocess.run(  # noqa: S603  likewise
+    """Run `docker <arguments>` on this terminal, and return its exit status."""
+    return subprocess.run(  # noqa: S603  no shell
         [_binary(), *arguments], cwd=CHECKOUT, env=environment, stdin=stdin, check=False
     ).returncode
 
 
 def rows(*arguments: str) -> list[dict[str, Any]]:
-    """What a listing command prints with `--format json`, one object a line."""
+    """Run a listing command with JSON output, and return one object for each line."""
     return [json.loads(line) for line in run(*arguments, "--format", "{{json .}}").splitlines() if line]
 
 
 def words(*arguments: str) -> list[str]:
-    """The command line, for who runs it another way."""
+    """Return the full command line, for callers that run it themselves."""
     return [_binary(), *arguments]
 
 

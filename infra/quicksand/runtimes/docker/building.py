@@ -11,28 +11,28 @@ from quicksand.base.checkout import CHECKOUT
 from quicksand.runtimes.docker import images
 from quicksand.stack import StackError
 
-SYSTEM_BUNDLE = Path("/etc/ssl/certs/ca-certificates.crt")  # where Debian and its kin keep it
+SYSTEM_BUNDLE = Path("/etc/ssl/certs/ca-certificates.crt")  # on Debian and its derivatives
 COPIES = CHECKOUT / ".build-secrets"  # not in git, the build context or the wheel
 EMPTY = "infra/compose/nothing"
 
 
 def variables() -> dict[str, str]:
-    """What a build needs beside the caller's environment. Copies build secrets from outside into the checkout.
+    """Return the additional variables for a build. Copies build secrets from outside into the checkout.
 
     Buildx refuses to read a secret outside the checkout unless Compose allows it, which Compose below 5.7 does not.
     """
-    # An attestation has the time of its build, and the containerd image store counts it into the image's id.
+    # An attestation contains the build time, which would change the image's id in the containerd image store.
     found = {"BUILDX_NO_DEFAULT_ATTESTATIONS": os.environ.get("BUILDX_NO_DEFAULT_ATTESTATIONS", "1")}
     for name, file in _secrets():
         found[name] = str(file)
         if not file.is_relative_to(CHECKOUT):
-            with suppress(OSError):  # commands that build nothing must work; `refuse_unreadable` tells the others
+            with suppress(OSError):  # commands that build nothing must work; `refuse_unreadable` checks builds
                 found[name] = str(_copy(file, COPIES / f"{name}-{file.name}"))
     return found
 
 
 def refuse_unreadable() -> None:
-    """Raises `StackError` where BUILD_CA or BUILD_PIP_CONF names a file that cannot be read."""
+    """Raise `StackError` if BUILD_CA or BUILD_PIP_CONF names a file that cannot be read."""
     for name, file in _secrets():
         try:
             file.read_bytes()
@@ -41,7 +41,7 @@ def refuse_unreadable() -> None:
 
 
 def _secrets() -> Iterator[tuple[str, Path]]:
-    """Those of the shell, else those of .env. Without either, builds trust the CAs that the machine trusts."""
+    """Yield the build secrets that the shell or else .env names. The CA bundle defaults to the host's."""
     written = {name: value for name, value in env_file.read(images.OFFICIAL).items() if value != EMPTY}
     trusted = os.environ.get("PIP_CERT") or (SYSTEM_BUNDLE if SYSTEM_BUNDLE.is_file() else None)
     for name, default in (("BUILD_CA", trusted), ("BUILD_PIP_CONF", None)):
@@ -51,7 +51,7 @@ def _secrets() -> Iterator[tuple[str, Path]]:
 
 
 def _copy(file: Path, copy: Path) -> Path:
-    """Only its owner may read the copy, because a pip.conf may have a password. No build sees half of it."""
+    """Copy a file atomically. Only the owner may read the copy, because a pip.conf may contain a password."""
     content = file.read_bytes()
     if not copy.exists() or copy.read_bytes() != content:
         COPIES.mkdir(exist_ok=True)

@@ -1,4 +1,4 @@
-"""A container's CPU time, from its control group of version 1 or 2."""
+"""Reads a container's CPU time from its cgroup (v1 or v2)."""
 
 import re
 from pathlib import Path
@@ -8,10 +8,10 @@ MICROSECONDS, NANOSECONDS = 1e6, 1e9
 
 
 def read_on_host(container: str, pid: int, root: Path = Path("/")) -> str | None:
-    """What `READ_INSIDE` would print in the container with this id; `None` if this host cannot see its group."""
+    """Read on the host the file that `READ_INSIDE` prints. `None` if the container's cgroup is not visible here."""
     try:
         lines = [line.split(":", 2) for line in (root / f"proc/{pid}/cgroup").read_text().splitlines()]
-        # With an engine on another machine, the pid may be that of any process here.
+        # With a remote engine, the pid may belong to an unrelated local process.
         groups = {name: group for _, names, group in lines if container in group for name in names.split(",")}
         file = f"cpuacct{groups['cpuacct']}/cpuacct.usage" if "cpuacct" in groups else f".{groups['']}/cpu.stat"
         return (root / "sys/fs/cgroup" / file).read_text()
@@ -20,6 +20,6 @@ def read_on_host(container: str, pid: int, root: Path = Path("/")) -> str | None
 
 
 def cpu_seconds(text: str) -> float:
-    """Parse the file of either version."""
+    """Parse cpu.stat (v2) or cpuacct.usage (v1)."""
     found = re.search(r"^usage_usec (\d+)", text, re.MULTILINE)
     return int(found[1]) / MICROSECONDS if found else int(text) / NANOSECONDS

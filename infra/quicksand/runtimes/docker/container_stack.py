@@ -1,4 +1,4 @@
-"""What stacks of containers have in common, whoever has started these: Compose or Swarm."""
+"""The base class of the Compose and Swarm stacks: all operations that need only a running container."""
 
 import json
 from abc import abstractmethod
@@ -16,7 +16,7 @@ from quicksand.stack import Client, Component, Disk, StackError
 
 SWITCH_SECONDS = 120.0
 DISK_SECONDS = 5.0
-CLIENT_SECONDS = 180.0  # each of RabbitMQ's clients starts an Erlang machine, beside a broker that may be busy
+CLIENT_SECONDS = 180.0  # each RabbitMQ client starts an Erlang VM, beside a broker that may be busy
 # Inside its container PostgreSQL's superuser has a socket and no password.
 SUPERUSER = ("--env", "PGUSER=postgres", "--env", "PGHOST=/run/postgresql")
 ARCHIVE = ("/opt/patroni/bin/python", "-m", "quicksand.archive")
@@ -37,17 +37,17 @@ CLIENTS = {"rabbitmq": ("rabbitmqctl",), "redis": ("sh", "-c", REDIS_CLI, "redis
 
 
 class ContainerStack(stack.Stack):
-    """`postgres` are the names of the Postgres nodes."""
+    """A stack of Docker containers. Subclasses set `postgres` to the names of the Postgres nodes."""
 
     postgres: ClassVar[tuple[str, ...]]
 
     @property
     @abstractmethod
     def containers(self) -> Mapping[str, Container]:
-        """Its containers by name, jobs left out."""
+        """The stack's containers by name, without jobs."""
 
     def find(self, component: str) -> Container:
-        """One container. Raises `StackError` listing those there are."""
+        """Return a component's container. Raises `StackError` with the valid names."""
         return self._find(component, self.containers)
 
     def prepare(self) -> None:
@@ -60,7 +60,7 @@ class ContainerStack(stack.Stack):
         return False
 
     def freeze(self, component: str) -> None:
-        """The engine refuses it for a container that starts processes at that moment."""
+        """Pause a container, with retries: the engine rejects that while the container is starting a process."""
         one = self.find(component)
         docker.insist(*one.engine, "pause", one.id)
 
@@ -121,7 +121,7 @@ class ContainerStack(stack.Stack):
         return self.find(instance).execute("python", "-c", POST, stdin=json.dumps([path, token, body]))
 
     def server(self, name: str) -> Container:
-        """The container of `rabbitmq` or `redis`; of a cluster, one that is ready."""
+        """Return the container of `rabbitmq` or `redis`. In a cluster, return any ready one."""
         return self.find(name)
 
     @property
@@ -136,14 +136,14 @@ class ContainerStack(stack.Stack):
 
     @abstractmethod
     def _refuse_rotation(self) -> None:
-        """Raises `StackError` where replacing what `secrets` holds would lock somebody out."""
+        """Raise `StackError` if rotating the files in `secrets` would lock a component out."""
 
     def rotate_key(self, tell_services: Callable[[], None] | None = None) -> None:
         production.rotate_key(self.secrets, tell_services or self.tell_services)
 
     @property
     def primary(self) -> str:
-        """The Postgres node that leads now. Raises `StackError` where none does."""
+        """The current Postgres primary. Raises `StackError` if there is none."""
         found = self.containers
         for node in self.postgres:
             with suppress(StackError, KeyError):

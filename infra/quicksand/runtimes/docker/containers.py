@@ -1,4 +1,4 @@
-"""A project's containers, found by the labels that Compose gives them, which takes no file and no variable."""
+"""Finds a Compose project's containers by their labels, so that no Compose file or variable is needed."""
 
 import json
 from collections.abc import Iterable, Iterator, Mapping, Sequence
@@ -27,7 +27,7 @@ PRODUCTION_MARK = "in-production"  # a volume
 
 @dataclass(frozen=True, kw_only=True)
 class Container:
-    """A container as Docker knows it: `state` is its word, `health` is empty where nobody asks."""
+    """A snapshot of a container. `state` is Docker's status. `health` is empty without a health check."""
 
     id: str
     image: str
@@ -35,18 +35,18 @@ class Container:
     number: int
     state: str
     health: str
-    ports: dict[int, int]  # its own port -> the host's
+    ports: dict[int, int]  # container port -> host port
     pid: int
     started: float  # UNIX time
-    restarts: int = 0  # by the engine, after it has ended by itself
+    restarts: int = 0  # automatic restarts by the engine
     version: tuple[str, str] = ("", "")  # its image's id, and Compose's hash of its settings
     environment: Mapping[str, str] = field(default_factory=dict, repr=False)
-    waiting: Waiting = field(default_factory=Waiting)  # what its last health check has found
-    engine: Sequence[str] = ()  # tells the `docker` command where it runs
+    waiting: Waiting = field(default_factory=Waiting)  # from its last health check
+    engine: Sequence[str] = ()  # options of `docker` that select its engine
 
     @classmethod
     def read(cls, row: Row, bindings: Row | None, **own: Any) -> Self:
-        """From what `docker inspect` says, its ports' bindings, and what differs with who has started it."""
+        """Build one from a `docker inspect` row and its port bindings. `own` has the runtime-specific fields."""
         state = row["State"]
         return cls(
             id=row["Id"],
@@ -63,17 +63,17 @@ class Container:
 
     @property
     def name(self) -> str:
-        """As a person says it: the first one is named like its service."""
+        """The component name, such as `slot` or `slot-2`."""
         return instance(self.service, self.number)
 
     def shown_as(self, name: str) -> Component:
-        """For a person; its state is `ready`, `frozen`, or Docker's word for what else it is."""
+        """Describe the container as a `Component`. Its state is `ready`, `frozen`, or Docker's own state."""
         known = {"paused": "frozen", "running": "ready" if self.ready else self.health}
         return Component(name, known.get(self.state, self.state), self.pid, self.started, tuple(self.ports.values()))
 
     @property
     def runs(self) -> bool:
-        """Whether it runs, or is frozen, or between two starts."""
+        """Whether the container is running, paused or restarting."""
         return self.state in {"running", "paused", "restarting"}
 
     @property
@@ -81,15 +81,15 @@ class Container:
         return self.state == "running" and self.health in {"healthy", ""}
 
     def tell(self, *words: str) -> None:
-        """Run `docker <words> <its id>`."""
+        """Run a `docker` command with this container's id as its last argument."""
         docker.run(*self.engine, *words, self.id)
 
     def now(self) -> "Container":
-        """The same container of this machine's engine, as it is by now."""
+        """Inspect the container again on the local engine, and return the new snapshot."""
         return _container(json.loads(docker.run("inspect", self.id))[0])
 
     def remove(self) -> None:
-        """Stop it gracefully, and remove it with its anonymous volumes."""
+        """Stop the container gracefully, and remove it with its anonymous volumes."""
         self.tell("stop")
         self.tell("rm", "--volumes")
 
@@ -101,36 +101,36 @@ class Container:
         environment: Mapping[str, str] | None = None,
         timeout_seconds: float = docker.TIMEOUT_SECONDS,
     ) -> str:
-        """What a command prints in it. Raises `StackError` where it fails."""
+        """Run a command in the container, and return its output. Raises `StackError` if it fails."""
         words = self.exec_arguments(*command, options=options)
         return docker.run(*words, stdin=stdin, environment=environment, timeout_seconds=timeout_seconds)
 
     def exec_arguments(self, *command: str, options: Iterable[str] = ()) -> list[str]:
-        """Docker's arguments to run a command in it, with standard input. Raises `StackError` unless it runs."""
+        """Return the arguments of an interactive `docker exec`. Raises `StackError` unless the container runs."""
         if self.state != "running":
             raise StackError(f"{self.name} does not run: start it with: quicksand start {self.name}")
         return [*self.engine, "exec", "--interactive", *options, self.id, *command]
 
     def variable(self, name: str) -> str:
-        """The value that it was created with, or an empty string."""
+        """Return the value of one of the container's environment variables, or an empty string."""
         lines = json.loads(docker.run(*self.engine, "inspect", "--format", "{{json .Config.Env}}", self.id))
         return next((line.partition("=")[2] for line in lines if line.startswith(f"{name}=")), "")
 
     def mounted(self, target: str) -> Path:
-        """The host's file or directory that it sees at this place."""
+        """Return the host path that is mounted at `target`."""
         mounts = json.loads(docker.run(*self.engine, "inspect", "--format", "{{json .Mounts}}", self.id))
         return Path(next(mount["Source"] for mount in mounts if mount["Destination"] == target))
 
     def cpu_seconds(self) -> float:
-        """Its CPU time since it was started. `docker exec` is the last resort: its own cost distorts a load test."""
+        """Return the CPU time since the start. `docker exec` is the fallback, because it distorts a load test."""
         text = cgroups.read_on_host(self.id, self.pid) or self.execute("sh", "-c", cgroups.READ_INSIDE)
         return cgroups.cpu_seconds(text)
 
 
 def of(project: str) -> dict[str, Container]:
-    """By name; jobs are left out, and what was started by hand beside the project.
+    """Return the project's containers by component name, without jobs and one-off containers.
 
-    A service's instances are counted from 1, the oldest first. Compose's own numbers grow with each replacement.
+    A service's instances are renumbered from 1, the oldest first: Compose's own numbers grow with each replacement.
     """
     found = sorted((one for one in _all(project) if one.service not in JOBS), key=lambda one: (one.service, one.number))
     services = (same for _, same in groupby(found, key=lambda one: one.service))
@@ -157,13 +157,13 @@ def run_again(project: str, job: str) -> None:
 
 
 def in_production(project: str) -> bool:
-    """Whether any of its containers, jobs included, was made with ENVIRONMENT=production, or its data is marked so."""
+    """Whether any container or job has ENVIRONMENT=production, or the project's data is marked as production's."""
     made = any("ENVIRONMENT=production" in (row["Config"].get("Env") or []) for row in _rows(project))
     return made or volumes(project) > {PRODUCTION_MARK}
 
 
 def mark_production(project: str, *, marked: bool) -> None:
-    """Create or remove an empty volume that says so when the containers are gone."""
+    """Create or remove the empty marker volume that identifies production data after the containers are gone."""
     name = f"{project}_{PRODUCTION_MARK}"
     if marked:
         labels = [f"--label={LABEL}.project={project}", f"--label={LABEL}.volume={PRODUCTION_MARK}"]
@@ -173,29 +173,29 @@ def mark_production(project: str, *, marked: bool) -> None:
 
 
 def checkout(project: str) -> Path | None:
-    """Where Compose was called to start it."""
+    """Return the directory from which Compose started the project."""
     found = {row["Config"]["Labels"].get(f"{LABEL}.project.working_dir") for row in _rows(project)} - {None}
     return Path(found.pop()).resolve() if len(found) == 1 else None
 
 
 def volumes(project: str) -> set[str]:
-    """The names that docker-compose.yml gives to the volumes there are."""
+    """Return the project's existing volumes, by their names in docker-compose.yml."""
     words = ("--filter", f"label={LABEL}.project={project}", "--format", f'{{{{.Label "{LABEL}.volume"}}}}')
     return set(docker.run("volume", "ls", *words).split())
 
 
 def inspected(label: str, *engine: str) -> list[Row]:
-    """What an engine knows of each container that has this label."""
+    """Return the `docker inspect` rows of all containers with this label."""
     ids = docker.run(*engine, "ps", "--all", "--quiet", "--filter", f"label={label}").split()
     rows: list[Row] = json.loads(docker.run(*engine, "inspect", *ids)) if ids else []
     return rows
 
 
 def culprit(project: str) -> str:
-    """Which container, jobs included, has failed or is not healthy, and what it and its check said last."""
+    """Describe the container or job that has failed or is unhealthy, with the end of its log and health check."""
 
     def may_be_waiting(row: Row) -> tuple[bool, bool, bool]:
-        """The edge waits for the services, and an exporter for its server."""
+        """Sort likely causes first: the edge waits for the services, and an exporter for its server."""
         service = row["Config"]["Labels"][f"{LABEL}.service"]
         return _health(row["State"]) == "starting", service == "edge", "-exporter" in service
 
@@ -211,16 +211,16 @@ def culprit(project: str) -> str:
 
 
 def last_words(container: str, *more: str) -> str:
-    """The end of the log of the container with this id, and more lines, indented."""
+    """Return the end of a container's log and any further lines, indented."""
     lines = docker.both("logs", "--tail", str(TAIL_LINES), container).splitlines()
     return "\n".join(f"    {line}" for line in (*lines, *more))
 
 
 @contextmanager
 def cut(container: Container, servers: Iterable[Container]) -> Iterator[None]:
-    """Inside, it reaches none of these servers, nor anybody else in the same networks.
+    """Disconnect a container for the block from all networks that it shares with these servers.
 
-    What is connected hangs. A new connection fails at once, because the server's name is not found.
+    Open connections hang. A new connection fails at once, because the server's name no longer resolves.
     """
     networks = _networks(container)
     others = {name for server in servers for name in _networks(server)}

@@ -1,26 +1,26 @@
-"""Whether this machine can run the Compose stack; each reason why not is one sentence that says what to do."""
+"""Checks that this host's Docker engine and Compose plugin can run the stack."""
 
 import re
 
 from quicksand.runtimes import docker
 from quicksand.stack import StackError
 
-LEAST_COMPOSE = (2, 25)  # earlier ones refuse `extends` in an included file, or cannot find its base
-LEAST_BYTES = 3 * 1024**3  # the stack takes one, its building and its load the rest
-CLOSED = 28  # its release notes: neighbours could connect to ports mapped on a loopback address
+LEAST_COMPOSE = (2, 25)  # older versions reject `extends` in an included file, or cannot find its base
+LEAST_BYTES = 3 * 1024**3  # 1 GiB for the stack, the rest for builds and load
+CLOSED = 28  # before this version, hosts on the same network could connect to ports published on loopback
 PATIENCE_SECONDS = 5.0
 NATIVE = "or use RUNTIME=native"
 
 
 def refuse_unfit() -> str:
-    """Raises `StackError` naming what is missing; returns what answers, in words."""
+    """Return the versions of the engine and of Compose. Raises `StackError` if either is missing or insufficient."""
     return f"{_engine()} and {_compose()}"
 
 
 def exposed() -> str:
-    """A warning where ports on 127.0.0.1 are open to other machines. Empty where they are not.
+    """Return a warning if this Docker version exposes ports on 127.0.0.1 to other hosts, or else an empty string.
 
-    Docker Desktop's engine is in a machine of its own, which nobody else reaches. Podman counts its versions otherwise.
+    Docker Desktop is safe, because its engine runs in a private VM. Podman has other version numbers, and is skipped.
     """
     parts = "{{.Server.Platform.Name}}{{range .Server.Components}}\n{{.Name}} {{.Version}}{{end}}"
     platform, *components = docker.run("version", "--format", parts, timeout_seconds=PATIENCE_SECONDS).split("\n")

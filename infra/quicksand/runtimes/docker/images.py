@@ -1,4 +1,4 @@
-"""Which set of images there is to run: the official ones of .env, or one of the two that infra/offline builds."""
+"""Chooses the set of images to run: the official ones in .env, or one of the two that infra/offline builds."""
 
 import os
 from collections.abc import Iterable
@@ -15,36 +15,36 @@ from quicksand.stack import StackError
 
 OFFICIAL = CHECKOUT / ".env"
 OFFLINE = KIT / "infra" / "offline" / "images.env"
-TODAY = KIT / "infra" / "offline" / "today.env"  # what differs from OFFLINE
+TODAY = KIT / "infra" / "offline" / "today.env"  # overrides OFFLINE
 BUILT = (
     *SERVICES,
     *(one.container for one in SIMULATORS.values() if one.built),
     *("postgres", "etcd", "loadtest", "tools", "explore-sagas", ROOM, "stack-jobs"),
     *(() if "monitoring" in extras.chosen() else ("prometheus", "alertmanager", "grafana", "tempo")),
 )
-OPTIONAL = {"IMAGE_GRAFANA": "grafana", "IMAGE_TEMPO": "tracing"}  # and the profile that asks for it
+OPTIONAL = {"IMAGE_GRAFANA": "grafana", "IMAGE_TEMPO": "tracing"}  # each with the profile that needs it
 PATIENCE_SECONDS = 8.0
 
 
 @dataclass(frozen=True)
 class Images:
-    """A set: the env files that name it, and in words where it comes from."""
+    """A set of images: the env files that name them, and a description of their origin for messages."""
 
     files: tuple[Path, ...]
     where: str
 
     @property
     def variables(self) -> dict[str, str]:
-        """What the files say together."""
+        """The merged variables of the env files."""
         return env_file.read(*self.files)
 
     @property
     def options(self) -> list[str]:
-        """For `docker compose`."""
+        """The options that pass the env files to `docker compose`."""
         return [word for file in self.files for word in ("--env-file", str(file))]
 
 
-SETS = {  # as IMAGE_SET names them
+SETS = {  # by the value of IMAGE_SET
     "official": Images((OFFICIAL,), "the official images"),
     "debian13": Images((OFFICIAL, OFFLINE), "the images of infra/offline"),
     "today": Images((OFFICIAL, OFFLINE, TODAY), "today's images of infra/offline"),
@@ -52,7 +52,7 @@ SETS = {  # as IMAGE_SET names them
 
 
 def choose() -> Images:
-    """The set that IMAGE_SET names, else the first that can be had. Raises `StackError` where none can."""
+    """Return the set that IMAGE_SET names, or else the first available one. Raises `StackError` without any."""
     if name := os.environ.get("IMAGE_SET"):
         if name not in SETS:
             raise StackError(f"IMAGE_SET={name} is invalid: choose one of {', '.join(SETS)}")
@@ -64,7 +64,7 @@ def choose() -> Images:
 
 
 def from_registry() -> Images:
-    """The official ones. Raises `StackError` where no registry has them."""
+    """Return the official set. Raises `StackError` if an image is missing and its registry does not respond."""
     official = SETS["official"]
     missing = _missing(official)
     try:
@@ -79,9 +79,9 @@ def from_registry() -> Images:
 
 
 def in_use(running: Iterable[str]) -> Images | None:
-    """The set that these are of, in whatever version, if they are of one: what was written with it stays with it."""
+    """Return the set that these images belong to, in any version. A stack keeps the set that wrote its data."""
     here = {_repository(image) for image in running}
-    for one in reversed(SETS.values()):  # each has images in its last file that those before it have not
+    for one in reversed(SETS.values()):  # a set's last file names images that the earlier sets lack
         last = env_file.read(one.files[-1])
         if here & {_repository(image) for name, image in last.items() if name.startswith("IMAGE_")}:
             return replace(one, where=f"{one.where}, which it runs on already")
@@ -94,7 +94,7 @@ def is_built(project: str, name: str) -> bool:
 
 
 def remove_built(project: str) -> None:
-    """Remove the images that the project has built of itself. They are of no use to another one."""
+    """Remove the images that the project has built, which no other project can use."""
     built = {f"{project}-{name}" for name in BUILT}
     here = [row["ID"] for row in docker.rows("image", "ls") if row["Repository"] in built]
     if here:
@@ -102,10 +102,10 @@ def remove_built(project: str) -> None:
 
 
 def _missing(one: Images) -> list[str]:
-    """The images of a set that the engine does not have.
+    """Return the images of a set that the engine lacks.
 
-    Those that ours are built from count too, even when ours are there: `up` builds, and whoever builds asks a registry
-    for a base that is not in the list of images, however much of it is in the builder's cache.
+    Base images count even if ours are already built: `up` always builds, and the builder requests a missing base from
+    its registry, however much of it is cached.
     """
     values = one.variables
     profiles = values.get("COMPOSE_PROFILES", "").split(",")
@@ -117,12 +117,12 @@ def _missing(one: Images) -> list[str]:
 
 
 def tagged(image: str) -> str:
-    """Its name without the digest, `redis:8.2.10@sha256:..`, that .env may have."""
+    """Strip the digest from a reference such as `redis:8.2.10@sha256:..`."""
     return image.partition("@")[0]
 
 
 def _listed(image: str) -> str:
-    """What was pulled by its digest has no tag here."""
+    """Return the name under which the engine lists an image. One that was pulled by digest has no tag."""
     _, at, digest = image.partition("@")
     return f"{_repository(image)}@{digest}" if at else image
 

@@ -1,11 +1,11 @@
-"""The host ports of a project: the same block as natively, a variable in .env for each, because Compose cannot add."""
+"""A project's host ports: the same block as on the native runtime. Each has a variable, because Compose cannot add."""
 
 from collections.abc import Mapping
 
 from quicksand.base import simulators
 from quicksand.base.ports import OFFSETS, Ports
 
-# by the port's name in the block: the variable, and which service's port it is
+# By port name: the variable in .env, the Compose service, and the container port.
 PUBLISHED = {
     "edge": ("EDGE_PORT", "edge", 8080),
     "edge-metrics": ("EDGE_METRICS_PORT", "edge", 8404),
@@ -21,19 +21,19 @@ PUBLISHED = {
     "pushgateway": ("PUSHGATEWAY_PORT", "pushgateway", 9091),
     "loadtest": ("LOADTEST_PORT", "loadtest", 8089),
 }
-OPTIONAL = {"grafana", "loadtest"}  # only where COMPOSE_PROFILES names them
+OPTIONAL = {"grafana", "loadtest"}  # published only if COMPOSE_PROFILES names them
 
 
 def block(base: int) -> dict[str, str]:
-    """Every variable, for a block that begins at this port. Raises `StackError` for one that cannot be."""
+    """Return all port variables for the block that starts at `base`. Raises `StackError` for an invalid base."""
     ports = Ports(base)
     return {variable: str(ports[name]) for name, (variable, _, _) in PUBLISHED.items()}
 
 
 def kept(published: Mapping[str, int]) -> dict[str, str]:
-    """The variables that leave a project's ports as they are, those of components that do not run now included.
+    """Return the variables that keep a project's current ports, including those of stopped components.
 
-    None for a project that does not run: then .env decides.
+    The result is empty if the project is not running. Then .env decides.
     """
     now = {PUBLISHED[name][0]: str(port) for name, port in published.items()}
     if "edge" not in published:

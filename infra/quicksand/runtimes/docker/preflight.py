@@ -1,4 +1,4 @@
-"""What would keep a project from coming up, found before anything is started: one sentence that says what to do."""
+"""Preflight checks for containers: finds what would keep a project from starting, before anything is started."""
 
 import json
 import os
@@ -20,8 +20,8 @@ from quicksand.stack import StackError
 PASSWORDS = (*FILES.values(), "grafana/admin")
 TOKEN_KEYS, SIGNING_KEY = "token-keys/token_keys.json", "tokens/signing_key.json"  # services see all of token-keys
 SECRETS = (*PASSWORDS, TOKEN_KEYS)  # tokens may be signed elsewhere
-ETCD = ETCD_KEY, ETCD_CERTIFICATE = "etcd/key.pem", "etcd/certificate.pem"  # needed where it is on several machines
-COOKIE = "erlang/cookie"  # by which the brokers on Kubernetes know each other. It cannot be rotated while they serve
+ETCD = ETCD_KEY, ETCD_CERTIFICATE = "etcd/key.pem", "etcd/certificate.pem"  # needed if etcd spans several hosts
+COOKIE = "erlang/cookie"  # the brokers' shared secret on Kubernetes; it cannot be rotated while they run
 PRODUCTION = "production"
 DEVELOPMENT = "development"
 ENVIRONMENTS = (DEVELOPMENT, PRODUCTION)
@@ -29,7 +29,7 @@ NODES = {"postgres-1-data", "postgres-2-data"}
 
 
 def refuse(project: str, variables: Mapping[str, str], chosen: Images) -> None:
-    """Raises `StackError` for a variable, a file, a port or a volume that is wrong, missing or in the way."""
+    """Run all checks. Raises `StackError` for the first wrong variable, file, port or volume."""
     refuse_environment()
     refuse_forgotten_production(project)
     refuse_secrets(secrets_directory())
@@ -45,14 +45,14 @@ def refuse(project: str, variables: Mapping[str, str], chosen: Images) -> None:
 
 
 def secrets_directory() -> Path:
-    """Where the passwords are: SECRETS, from the top of the checkout. Raises `StackError` if it is not set."""
+    """Return the directory that SECRETS names, relative to the checkout. Raises `StackError` if it is not set."""
     if not (value := os.environ.get("SECRETS") or _written("SECRETS")):
         raise StackError(f"SECRETS is not set: put the line SECRETS=./infra/compose/secrets into {images.OFFICIAL}")
     return CHECKOUT / env_file.path(value)
 
 
 def shared_file(shared: SharedSecret) -> Path:
-    """The file that containers get. Raises `StackError` if its variable names one that cannot be used."""
+    """Return the file that containers get for a shared secret. Raises `StackError` if that is unusable."""
     if not (value := os.environ.get(shared.variable, _written(shared.variable))):
         return CHECKOUT / DEFAULT.format(environment())
     file = CHECKOUT / env_file.path(value)
@@ -64,13 +64,13 @@ def shared_file(shared: SharedSecret) -> Path:
 
 
 def refuse_environment() -> None:
-    """Many a shell exports a variable of this name, for something else."""
+    """Reject an unknown ENVIRONMENT. Shells often export that variable for other programs."""
     if (value := environment()) not in ENVIRONMENTS:
         raise StackError(f"ENVIRONMENT={value} is invalid: choose {' or '.join(ENVIRONMENTS)}, or unset it")
 
 
 def refuse_forgotten_production(project: str) -> None:
-    """A new shell has development's passwords, which the databases of a stack in production reject."""
+    """Reject a development shell for a production stack, whose databases would not accept its passwords."""
     if "ENVIRONMENT" not in os.environ and environment() != PRODUCTION and containers.in_production(project):
         raise StackError(
             f"'{project}' is in production, and this shell is not: write ENVIRONMENT=production and its SECRETS into"
@@ -79,7 +79,7 @@ def refuse_forgotten_production(project: str) -> None:
 
 
 def environment() -> str:
-    """What containers get as ENVIRONMENT: the shell's, else that of .env."""
+    """Return the value of ENVIRONMENT that containers get: the shell's, or else that of .env."""
     return os.environ.get("ENVIRONMENT", _written("ENVIRONMENT"))
 
 
@@ -95,7 +95,7 @@ def configuration(variables: Mapping[str, str], chosen: Images) -> containers.Ro
 
 
 def bind_sources(variables: Mapping[str, str], chosen: Images) -> list[Path]:
-    """The host's files and directories that containers see."""
+    """Return the host paths that containers mount."""
     found = {
         volume["source"]
         for service in configuration(variables, chosen)["services"].values()
@@ -106,7 +106,7 @@ def bind_sources(variables: Mapping[str, str], chosen: Images) -> list[Path]:
 
 
 def refuse_closed(sources: Iterable[Path]) -> None:
-    """A checkout that was made under umask 027 or 077 is closed to the containers, which are other users."""
+    """Reject files that the containers' users cannot read, as in a checkout made under umask 027 or 077."""
     for source in sources:
         for file in (source, *(file for file in source.rglob("*") if "__pycache__" not in file.parts)):
             if not (file.is_file() or file.is_dir()):  # the engine's socket, an editor's link, or yet to be created
@@ -120,7 +120,7 @@ def refuse_closed(sources: Iterable[Path]) -> None:
 
 
 def refuse_to_delete(project: str, confirmed: str) -> None:
-    """Production's data goes only where its stack is named. Raises `StackError` otherwise.
+    """Raise `StackError` before production data is deleted, unless `confirmed` is the project's name.
 
     A misspelt or missing ENVIRONMENT counts as production. A shell's value for another program is ignored.
     """
@@ -135,9 +135,9 @@ def refuse_to_delete(project: str, confirmed: str) -> None:
 
 
 def refuse_secrets(directory: Path, places: Iterable[str] = SECRETS) -> None:
-    """Raises `StackError` for the first secret that is missing, empty, closed, or development's in production.
+    """Raise `StackError` for a secret that is missing, empty, unreadable, or a development secret in production.
 
-    Containers run as users of their own and read the very files: everybody must be allowed to.
+    The files must be world-readable, because containers mount them and run as other users.
     """
     production = environment() == PRODUCTION
     for place in places:
@@ -156,7 +156,7 @@ def refuse_secrets(directory: Path, places: Iterable[str] = SECRETS) -> None:
 
 
 def refuse_closed_file(file: Path) -> None:
-    """Raises `StackError` for a secret that the containers' users cannot read."""
+    """Raise `StackError` for a secret that the containers' users cannot read."""
     if not file.stat().st_mode & 0o004:
         raise StackError(
             f"{file} is not readable by the containers' users: chmod 644 it, in a directory only you can enter"
@@ -164,7 +164,7 @@ def refuse_closed_file(file: Path) -> None:
 
 
 def refuse_ports(project: str, variables: Mapping[str, str], chosen: Images) -> None:
-    """Raises `StackError` naming the first port that somebody else has."""
+    """Raise `StackError` for the first needed port that another program occupies."""
     wanted = chosen.variables | dict(variables)
     alive = {name: one for name, one in containers.of(project).items() if one.state != "exited"}
     ours = {port for one in alive.values() for port in one.ports.values()}
@@ -174,7 +174,7 @@ def refuse_ports(project: str, variables: Mapping[str, str], chosen: Images) -> 
         if service not in ports.OPTIONAL or service in wanted.get("COMPOSE_PROFILES", "")
         if (port := _port(variable, wanted.get(variable, ""))) not in ours
     )
-    # That container holds every port on ::1, also those of components that are stopped.
+    # The `localhost` container holds every port on ::1, even those of stopped components.
     refuse_taken(needed, [HOST] if containers.LOCALHOST in alive else LOOPBACKS)
 
 
@@ -185,7 +185,7 @@ def _port(variable: str, value: str) -> int:
 
 
 def refuse_half_a_cluster(project: str) -> None:
-    """etcd remembers a cluster whose nodes' data is gone: they would wait for each other for ever."""
+    """Reject etcd data without Postgres data: the nodes would wait for each other forever."""
     there = containers.volumes(project)
     if "etcd-data" in there and not NODES & there:
         raise StackError(

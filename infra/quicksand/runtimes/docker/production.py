@@ -1,7 +1,7 @@
-"""A directory of secrets of one's own, laid out as infra/compose/secrets: what `ENVIRONMENT=production` asks for.
+"""Creates and rotates the secrets directory that `ENVIRONMENT=production` needs. Its layout is infra/compose/secrets.
 
-Containers read the files as users of their own. So the files are open to everybody, in a directory that only its owner
-can enter.
+Containers read the files as other users. The files are therefore world-readable, in a directory that only its owner can
+enter.
 """
 
 import json
@@ -24,10 +24,7 @@ OWNER_ENTERS, EVERYBODY_ENTERS, EVERYBODY_READS = 0o700, 0o755, 0o644
 
 
 def make_secrets(directory: Path) -> int:
-    """Make what is missing, each password and the tokens' key at random; what is there stays. Returns how many files.
-
-    Raises `StackError` where the directory cannot be written.
-    """
+    """Generate the missing passwords and keys, and return the number of new files. Raises `StackError`."""
     try:
         directory.mkdir(parents=True, exist_ok=True)
         directory.chmod(OWNER_ENTERS)
@@ -51,7 +48,7 @@ def select(directory: Path) -> Path:
 
 
 def refuse_switch(project: str, directory: Path) -> None:
-    """Raises `StackError` for the committed secrets, and if new passwords would lock a stack out of its databases."""
+    """Raise `StackError` for the committed secrets, or if new passwords would lock a stack out of its databases."""
     refuse_committed(directory)
     try:
         has_data = bool(NODES & containers.volumes(project))
@@ -65,7 +62,7 @@ def refuse_switch(project: str, directory: Path) -> None:
 
 
 def refuse_committed(directory: Path) -> None:
-    """Raises `StackError` for the checkout's own secrets."""
+    """Raise `StackError` if this is the directory of development secrets that is committed to git."""
     if directory.resolve() == COMMITTED:
         raise StackError(
             f"what {directory} holds is development's and stays: generate production secrets"
@@ -74,11 +71,11 @@ def refuse_committed(directory: Path) -> None:
 
 
 def rotate_key(directory: Path, tell_services: Callable[[], None] = lambda: None) -> None:
-    """Sign with a new key from now on, without a restart: services look at the directory of the public ones.
+    """Switch to a new signing key without a restart: the services watch the directory of public keys.
 
-    On Swarm they do not, and `tell_services` lets them see it.
+    On Swarm they cannot, and `tell_services` delivers the new key.
 
-    Raises `StackError` where a key is missing, and for the committed directory: its key stays marked as development's.
+    Raises `StackError` if a key is missing, and for the committed directory, whose key must stay a development key.
     """
     refuse_committed(directory)
     private, public = directory / SIGNING_KEY, directory / TOKEN_KEYS
@@ -95,7 +92,7 @@ def _missing(directory: Path) -> dict[Path, str]:
     files = [directory / place for place in (*PASSWORDS, COOKIE, *(shared.place for shared in SHARED_SECRETS))]
     made = {file: secrets.token_urlsafe(24) for file in files if not file.exists()}
     private, public = directory / SIGNING_KEY, directory / TOKEN_KEYS
-    if not (private.exists() or public.exists()):  # one alone: tokens are signed elsewhere, or it is lost
+    if not (private.exists() or public.exists()):  # with only one, tokens are signed elsewhere, or a key is lost
         key = keys.new_key()
         made |= {private: json.dumps(key), public: json.dumps(keys.jwks(key))}
     pair = [directory / place for place in ETCD]

@@ -1,1 +1,1 @@
-"""Kubernetes as a runtime."""
+"""The Kubernetes runtime, which installs a stack as a Helm release. See docs/how-to/kubernetes.md."""

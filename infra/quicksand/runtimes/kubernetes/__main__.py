@@ -1,4 +1,4 @@
-"""The commands that only a stack on Kubernetes has: docs/how-to/kubernetes.md."""
+"""Commands for a stack on Kubernetes. See docs/how-to/kubernetes.md."""
 
 import json
 import sys
@@ -13,7 +13,6 @@ from quicksand.stack import StackError, remembered
 
 
 def main() -> None:
-    """A failure is one sentence and exit status 1."""
     parser = Parser(prog="quicksand kubernetes", description=__doc__)
     commands = parser.add_subparsers(dest="command", required=True)
     text = "Print the chart's Secret, for kubectl apply --server-side -f -"

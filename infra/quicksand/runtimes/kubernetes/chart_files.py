@@ -38,7 +38,7 @@ BINARY_UNITS = {"k": "Ki", "m": "Mi", "g": "Gi"}
 
 
 def files(sources: Mapping[str, bytes], version: str) -> dict[str, bytes]:
-    """Each file by its path below the checkout. `sources` has the checkout's files as they are being generated."""
+    """Return the generated files by path. `sources` has the checkout's files, with other generators' output."""
     copies = {found[1]: content for path, content in sources.items() if (found := COPIED.fullmatch(path))}
     del copies["edge/compose.cfg"]
     if b" file pages/openapi.json " not in copies["edge/front.cfg"]:  # a large one is in the control room's image
@@ -70,7 +70,7 @@ def project(sources: Mapping[str, bytes], copies: Mapping[str, bytes]) -> Row:
     containers = compose["services"]
     components = {name: _component(one, compose["secrets"]) for name, one in containers.items()}
     mounts = {"edge": "/etc/edge"} | {_directory(one.name): f"/{one.place}" for one in FRONTENDS.values()}
-    # No job renders the broker's users for this one, so it needs their passwords.
+    # On Kubernetes no job renders the broker's users, so the topology job needs their passwords.
     components["topology"]["secrets"] = {f"{user}_password": secret.key(FILES[user]) for user in RABBITMQ_USERS}
     elsewhere = {
         *SERVICES,
@@ -100,19 +100,19 @@ def project(sources: Mapping[str, bytes], copies: Mapping[str, bytes]) -> Row:
 
 
 def host_ports(base: int = DEFAULT_BASE) -> dict[str, str]:
-    """The variables that say where a browser finds the simulators."""
+    """Return the variables with the simulators' host ports, for links in a browser."""
     return {port.host_variable: str(base + port.offset) for port in PORTS}
 
 
 def environment(container: Row, variables: Mapping[str, str]) -> dict[str, str]:
-    """A Compose service's environment with these variables put in, without what has no value."""
+    """Return a Compose service's environment with these variables substituted. Empty values are dropped."""
     written = {name: str(value) for name, value in container.get("environment", {}).items() if value is not None}
     found = {name: env_file.interpolate(value, variables) for name, value in written.items() if name not in NOT_PASSED}
     return {name: value for name, value in found.items() if value}
 
 
 def _component(container: Row, secrets: Row) -> Row:
-    """What the chart takes from a Compose service."""
+    """Extract the chart's networks, variables, secrets and command from a Compose service."""
     keys = {
         each["target"]: secret.key_of(each["source"], secrets[each["source"]]["file"])
         for each in container.get("secrets", [])
@@ -171,7 +171,7 @@ def _simulator(one: Simulator, container: Row, components: Mapping[str, Row]) ->
 
 
 def _volumes(container: Row) -> Iterator[str]:
-    """Where it mounts named volumes."""
+    """Yield the mount paths of a Compose service's named volumes."""
     for each in container.get("volumes", []):
         if isinstance(each, dict) and each["type"] == "volume":
             yield each["target"]
@@ -180,7 +180,7 @@ def _volumes(container: Row) -> Iterator[str]:
 
 
 def _quantity(size: str) -> str:
-    """Compose's 256m is Kubernetes' 256Mi."""
+    """Convert a Compose size such as 256m into a Kubernetes quantity such as 256Mi."""
     return re.sub(r"([kmg])b?$", lambda unit: BINARY_UNITS[unit[1]], str(size).lower())
 
 

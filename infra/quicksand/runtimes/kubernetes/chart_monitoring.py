@@ -24,7 +24,7 @@ COPIED = {  # from a directory of the project to one in the chart's files
 }
 SUFFIXES = {".yml", ".yaml", ".json", ".html"}
 HEAD = "# Generated from {} by `quicksand generate`.\n"
-NAMESPACE = "${NAMESPACE}"  # the template puts the release's in its place
+NAMESPACE = "${NAMESPACE}"  # the template substitutes the release's namespace
 
 POD = "__meta_kubernetes_pod_name"
 WORKLOAD = "__meta_kubernetes_pod_label_app_kubernetes_io_name"
@@ -54,7 +54,7 @@ ENDPOINT_FIELDS = {
 class Pods:
     """A job's targets: a named port of the workloads that match a regular expression.
 
-    The label `instance` is the pod's name. If there is only a `single` pod it is the workload's, as under Compose.
+    The `instance` label is the pod's name. With `single`, it is the workload's name, as under Compose.
     """
 
     workloads: str
@@ -79,7 +79,7 @@ TARGETS = {
 
 
 def files(sources: Mapping[str, bytes]) -> dict[str, bytes]:
-    """Each by its path below the chart's `files`. `sources` has the checkout's files as they are being generated."""
+    """Return the files by their path below the chart's `files`. `sources` has the checkout's files by path."""
     config = yaml.safe_load(sources[SCRAPING])
     # This exporter's labels `workload` and `pod` name what it describes.
     jobs = [*config["scrape_configs"], {"job_name": "workloads", "honor_labels": True}]
@@ -101,7 +101,7 @@ def files(sources: Mapping[str, bytes]) -> dict[str, bytes]:
 
 
 def _scrape_job(job: Row) -> Row:
-    """The job with pod discovery. One that the project has added in config/scrape.yml stays as it is."""
+    """Convert a scrape job to pod discovery. A job that the project adds in config/scrape.yml stays unchanged."""
     if job["job_name"] not in TARGETS:
         return job
     port = {
@@ -137,7 +137,7 @@ def _endpoint(job: Row) -> Row:
 
 
 def _namespaced_groups(sources: Mapping[str, bytes]) -> list[Row]:
-    """All rules, reading and writing one namespace's series only: TargetDown would else cover the whole cluster."""
+    """Return all rule groups, restricted to one namespace. Otherwise TargetDown would cover the whole cluster."""
     documents = [
         yaml.safe_load(sources[path]) for path in sorted(sources) if PurePosixPath(path).match(f"{RULES}/*.yml")
     ]

@@ -1,4 +1,4 @@
-"""`kubectl` and `helm` for one namespace of one context: every call has a timeout, every failure is one sentence."""
+"""Runs `kubectl` and `helm` in one namespace of one context, with timeouts and readable error messages."""
 
 import json
 import os
@@ -41,15 +41,15 @@ class Cluster:
         return self.context == lab.CONTEXT
 
     def kubectl(self, *words: str) -> list[str]:
-        """The command line. Raises `StackError` if there is no `kubectl`, or the lab is down."""
+        """Return a `kubectl` command line. Raises `StackError` if `kubectl` is missing, or the lab is down."""
         return [*self._program("kubectl"), f"--context={self.context}", f"--namespace={self.namespace}", *words]
 
     def run(self, *words: str, stdin: str = "", timeout_seconds: float = TIMEOUT_SECONDS) -> str:
-        """What `kubectl` prints. Raises `StackError`."""
+        """Run `kubectl`, and return its output. Raises `StackError`."""
         return self._run(self.kubectl(*words), f"kubectl {words[0]}", stdin, timeout_seconds)
 
     def helm(self, *words: str, stdin: str = "", timeout_seconds: float = 300.0) -> str:
-        """What `helm` prints. Raises `StackError`."""
+        """Run `helm`, and return its output. Raises `StackError`."""
         command = [*self._program("helm"), f"--kube-context={self.context}", f"--namespace={self.namespace}", *words]
         return self._run(command, f"helm {words[0]}", stdin, timeout_seconds)
 
@@ -58,7 +58,7 @@ class Cluster:
         return subprocess.run(self.kubectl(*words), check=False).returncode  # noqa: S603  no shell
 
     def get(self, *words: str) -> list[Row]:
-        """The objects that `kubectl get` finds. One that is named and missing is left out."""
+        """Return the objects that `kubectl get` finds. A missing object is not an error."""
         found = json.loads(self.run("get", *words, "--output=json", "--ignore-not-found", REQUEST_TIMEOUT) or "{}")
         rows: list[Row] = found.get("items", [found] if found else [])
         return rows
@@ -67,7 +67,7 @@ class Cluster:
         self.run("patch", kind, name, "--type=merge", f"--patch={json.dumps(change)}", REQUEST_TIMEOUT)
 
     def apply(self, document: Row, manager: str = "quicksand") -> None:
-        """Set these fields, and keep what other managers have set. The document is on no command line."""
+        """Apply a document server-side, keeping other managers' fields. It goes through stdin, so it may be secret."""
         options = ("--server-side", "--force-conflicts", f"--field-manager={manager}")
         self.run("apply", *options, "--filename=-", stdin=json.dumps(document))
 

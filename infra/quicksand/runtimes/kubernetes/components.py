@@ -1,7 +1,7 @@
-"""Stopping, starting and breaking one component.
+"""Stops, starts and injects faults into single components on Kubernetes.
 
-Kubernetes restarts what is killed and replaces what is deleted. So a component stays down only by a lower number of
-replicas, or for a Postgres member by the file `hold` in its volume. Freezing and network partitions need the lab.
+Kubernetes restarts killed containers and replaces deleted pods. So a component stays down through fewer replicas, or
+for a Postgres member through the file `hold` in its volume. Freezing and network partitions need the lab.
 """
 
 from collections.abc import Callable, Iterable, Iterator, Mapping
@@ -22,13 +22,13 @@ _changing = Lock()  # instances get their names by counting, so they are stopped
 
 
 class Components:
-    """Each method raises `StackError` for a name that is none, and for what cannot be done here."""
+    """Actions on a release's components. Methods raise `StackError` for an unknown name or unsupported action."""
 
     def __init__(self, cluster: Cluster, read: Callable[[], Release]) -> None:
         self._cluster, self._read = cluster, read
 
     def pods(self, component: str, release: Release | None = None) -> list[Pod]:
-        """Its pod, if it has one. `rabbitmq` is all brokers."""
+        """Return a component's pod, if it has one. The name `rabbitmq` selects all brokers."""
         release = release or self._read()
         if component == "rabbitmq" and component in release.workloads:
             return release.pods_of(component)
@@ -42,12 +42,12 @@ class Components:
         raise StackError(f"{component} does not run: start it with: quicksand start {component}")
 
     def execute(self, pod: Pod, *command: str, stdin: str = "", timeout_seconds: float = 60) -> str:
-        """What a command prints in the pod's main container."""
+        """Run a command in the pod's main container, and return its output."""
         words = ("exec", "--stdin", pod.name, f"--container={pod.container['name']}", "--", *command)
         return self._cluster.run(*words, stdin=stdin, timeout_seconds=timeout_seconds)
 
     def kill(self, component: str) -> None:
-        """Outside the lab, where no signal can be sent, the pod gets one second to stop."""
+        """Kill a component. Outside the lab no signal can be sent, so the pod gets one second to stop."""
         for pod in (pods := self.running(component)):
             if self._cluster.is_lab:
                 lab.kill_container(pod.node, pod.container_id)
@@ -66,7 +66,7 @@ class Components:
             pods, workload = self.pods(component, release), release.workload_of(component)
             if workload.name == "rabbitmq" != component:
                 raise StackError("a StatefulSet cannot stop one member: stop rabbitmq, or its node")
-            if workload.name == "postgres":  # every step, because an earlier call may have been interrupted
+            if workload.name == "postgres":  # repeat every step: an earlier call may have been interrupted
                 self._record(workload, [*workload.stopped, component], workload.replicas)
                 self._wait(lambda: self._in_member(component, "touch", HOLD), f"{component} does not run")
             elif component not in workload.stopped:
@@ -79,7 +79,7 @@ class Components:
             self.kill(component)
 
     def launch(self, component: str) -> None:
-        """Undo `stop`, without waiting until it is ready."""
+        """Undo `stop`, without waiting for readiness."""
         with _changing:
             release = self._read()
             self.pods(component, release)
@@ -99,14 +99,14 @@ class Components:
         return bool(stopped)
 
     def release_holds(self, release: Release) -> None:
-        """Start the Postgres members that are on hold. The file outlasts an uninstall, and the annotation does not."""
+        """Start the Postgres members that are on hold. Unlike the annotation, the file survives an uninstall."""
         for pod in release.pods_of("postgres"):
             if pod.container_id and not pod.ready:
                 with suppress(StackError):  # its container has ended
                     self.execute(pod, "rm", "-f", HOLD)
 
     def scale(self, wanted: Mapping[str, int]) -> None:
-        """Return when each of these services has so many pods, all ready. With 0, its instances count as stopped."""
+        """Scale services, and wait until all their pods are ready. With 0, the instances count as stopped."""
         workloads = self._read().workloads
         for service, replicas in wanted.items():
             all_ = [instance(service, number + 1) for number in range(workloads[service].full_replicas)]
@@ -130,7 +130,7 @@ class Components:
 
     @contextmanager
     def cut(self, component: str, servers: Iterable[str]) -> Iterator[None]:
-        """The component's pod drops every packet to and from these components' pods and Services."""
+        """Drop all packets between a component's pod and these servers' pods and Services for the block."""
         release, (pod,) = self._read(), self.running(component)
         others = [other for server in servers for other in self.pods(server, release)]
         names = {name for other in others for name in (other.name, other.workload)}
@@ -175,13 +175,13 @@ class Components:
         self._cluster.patch(workload.kind, workload.name, {"metadata": metadata, "spec": {"replicas": replicas}})
 
     def _in_member(self, member: str, *command: str) -> bool:
-        with suppress(StackError):  # its container is between two starts
+        with suppress(StackError):  # its container is restarting
             self.execute(self.running(member)[0], *command)
             return True
         return False
 
     def _wait_ended(self, pods: list[Pod]) -> None:
-        """Until Kubernetes knows it: before that, they count as ready."""
+        """Wait until Kubernetes has noticed that these containers ended. Until then, they count as ready."""
         ids = {pod.container_id for pod in pods} - {""}
         self._wait(lambda: not ids & {pod.container_id for pod in self._read().pods}, "a container does not stop")
 

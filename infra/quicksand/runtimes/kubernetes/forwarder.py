@@ -1,7 +1,7 @@
 """A background process that forwards a stack's ports on 127.0.0.1 to its Services, as Compose publishes them.
 
-It connects to the lab directly, and to any other cluster through `kubectl port-forward`, which it starts on demand and
-ends when it is idle. It ends with `quicksand down` or `quicksand kubernetes disconnect`, and with the lab.
+The process connects to the lab directly. For any other cluster it starts `kubectl port-forward` on demand, and stops it
+when idle. It exits on `quicksand down` or `quicksand kubernetes disconnect`, and when the lab stops.
 """
 
 import asyncio
@@ -33,14 +33,14 @@ SERVICES = {name: (service, port) for name, (_, service, port) in PUBLISHED.item
 SERVICES |= {f"postgres-{number}": (f"postgres-{number}", 5432) for number in range(1, 6)}
 SERVICES["edge-metrics"] = ("edge-metrics", 8404)
 START_SECONDS, STOP_SECONDS = 30.0, 10.0
-CONNECT_SECONDS = 1.0  # a Service keeps the pods of a lost node for most of a minute, and the next attempt gets another
+CONNECT_SECONDS = 1.0  # a Service keeps a lost node's pods for most of a minute; a retry may get another pod
 ATTEMPTS = 5
 IDLE_SECONDS = 5.0  # `kubectl` notices that its pod has gone only by failing the next connection
 Streams = tuple[asyncio.StreamReader, asyncio.StreamWriter]
 
 
 def ports(cluster: Cluster, base: int | None = None, *, otherwise: int | None = None) -> dict[str, int]:
-    """Its ports by name. Starts it unless it runs on the block `base`. Raises `StackError`.
+    """Return the forwarded ports by name. Starts a forwarder unless one runs at `base`. Raises `StackError`.
 
     Without `base`, any block will do, and a new forwarder prefers `otherwise`.
     """
@@ -58,14 +58,14 @@ def ports(cluster: Cluster, base: int | None = None, *, otherwise: int | None = 
         process = subprocess.Popen(  # noqa: S603  our own program
             command, env=environment, stdin=subprocess.DEVNULL, stdout=log, stderr=log, start_new_session=True
         )
-    Thread(target=process.wait, daemon=True).start()  # it leaves no zombie if it ends before this process
+    Thread(target=process.wait, daemon=True).start()  # reaps it if it exits before this process
     if not until(lambda: bool(_running(cluster)), START_SECONDS):
         raise StackError(f"the ports could not be forwarded: see {_file(cluster, 'log')}")
     return ports(cluster)
 
 
 def stop(cluster: Cluster) -> None:
-    """End it, if it runs."""
+    """Stop the forwarder, if it is running."""
     if _running(cluster):
         _file(cluster, "state").unlink(missing_ok=True)  # it runs for as long as this file exists
         until(lambda: not _is_locked(cluster), STOP_SECONDS)
@@ -86,7 +86,7 @@ def _is_locked(cluster: Cluster) -> bool:
 
 
 def _running(cluster: Cluster) -> dict[str, int]:
-    """Its ports. Empty if it has ended."""
+    """Return the running forwarder's ports, or an empty dict."""
     with suppress(OSError, ValueError):
         found: dict[str, int] = json.loads(_file(cluster, "state").read_text())
         return found if _is_locked(cluster) else {}
@@ -94,7 +94,7 @@ def _running(cluster: Cluster) -> dict[str, int]:
 
 
 class Route:
-    """The way to one port of one Service."""
+    """Opens connections to one port of one Service."""
 
     def __init__(self, cluster: Cluster, service: str, port: int) -> None:
         self._cluster, self._service, self._port = cluster, service, port
@@ -106,7 +106,7 @@ class Route:
 
     @contextmanager
     def in_use(self) -> Iterator[None]:
-        """Inside, it is not idle."""
+        """Keep the route from being closed as idle during the block."""
         self._users += 1
         try:
             yield
@@ -114,7 +114,7 @@ class Route:
             self._users, self._last_used = self._users - 1, time.monotonic()
 
     async def connect(self) -> Streams:
-        """Raises `OSError` or `StackError`."""
+        """Open a connection to the Service. Raises `OSError` or `StackError`."""
         # With this source address nothing follows the default route once the lab is gone.
         source = (HOST_ADDRESS, 0) if self._cluster.is_lab else None
         for _ in range(ATTEMPTS):
@@ -161,7 +161,7 @@ class Route:
 
 
 async def _drain(output: asyncio.StreamReader) -> None:
-    """`kubectl` prints a line for each connection, and stops when nobody reads them."""
+    """Discard the line that `kubectl` prints for each connection. It would block on a full pipe."""
     while await output.read(2**16):
         pass
 
@@ -212,7 +212,7 @@ async def _serve(cluster: Cluster, base: int) -> None:
 def main() -> None:
     context, namespace, base = sys.argv[1:]
     cluster = Cluster(context, namespace)
-    for _ in range(ATTEMPTS):  # whoever looks whether it runs holds the lock for a moment
+    for _ in range(ATTEMPTS):  # `_is_locked` in another process may hold the lock briefly
         with try_lock(_file(cluster, "lock")) as held:
             if held:
                 _file(cluster, "state").unlink(missing_ok=True)

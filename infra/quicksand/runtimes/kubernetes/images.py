@@ -1,4 +1,4 @@
-"""Building the project's images, and bringing them to where a cluster finds them."""
+"""Builds the project's images, and pushes them to a registry or loads them into the lab."""
 
 import os
 from collections.abc import Mapping
@@ -65,13 +65,13 @@ def provide(stack: str, cluster: Cluster, registry: str, report: Report, values:
         report(f"pushing {len(copies)} images to {registry}")
         for copy in copies:
             docker.run("push", "--quiet", copy, timeout_seconds=TRANSFER_SECONDS)
-    if cluster.is_lab or pushes:  # else each build's images would stay in the engine for ever
+    if cluster.is_lab or pushes:  # otherwise every build's images would pile up in the engine
         docker.both("image", "rm", "--no-prune", *(copy for copy in copies if copy.startswith(prefix)))
     return {"image": {"prefix": prefix, "tags": tags}, "images": others, "grafana": {"enabled": "grafana" in others}}
 
 
 def check_architecture(cluster: Cluster, built: str, values: Row, report: Report) -> None:
-    """Raises `StackError` if no node can run images of this architecture, and warns if only some can."""
+    """Raise `StackError` if no node can run images of this architecture, and warn if only some can."""
     selector = (values.get("pod") or {}).get("nodeSelector") or {}
     if ARCHITECTURE in selector:  # an autoscaler may have no such node yet
         found = {selector[ARCHITECTURE]}
@@ -102,7 +102,7 @@ def _build(stack: str, chosen: sets.Images, report: Report) -> None:
 
 
 def _third_party(chosen: sets.Images) -> dict[str, str]:
-    """The images that the chart knows, by its names for them. Grafana's only if the set has it."""
+    """Return the third-party images by their names in the chart. Grafana is included only if its profile is on."""
     variables = chosen.variables | {name: value for name, value in os.environ.items() if name in chosen.variables}
     known = yaml.safe_load((CHECKOUT / CHART / "files" / "project.yaml").read_bytes())["images"].keys() - UNUSED
     if "grafana" not in variables.get("COMPOSE_PROFILES", "").split(","):

@@ -1,4 +1,4 @@
-"""`quicksand up` and `down` on Kubernetes: Helm, with the values that follow from this checkout and the options."""
+"""Implements `quicksand up` and `down` on Kubernetes: derives the chart's values, and runs Helm."""
 
 import json
 import os
@@ -29,14 +29,14 @@ from quicksand.stack import Report, Settings
 
 CHART = CHECKOUT / chart_files.CHART
 LAB_VALUES = str(INFRA / "kubernetes" / "lab" / "values.yaml")
-PATRONI = "app.kubernetes.io/name=postgres,patroni-cluster"  # its ConfigMaps, which Helm does not know
+PATRONI = "app.kubernetes.io/name=postgres,patroni-cluster"  # selects Patroni's ConfigMaps, which Helm does not own
 STOP_SECONDS = 300.0
 
 
 def install(
     name: str, wanted: Target, *, base_port: int | None, replicas: int | None, settings: Settings, report: Report
 ) -> bool:
-    """Install or upgrade the release, without waiting for it. Returns False if it is as wanted. Raises `StackError`.
+    """Install or upgrade the release, without waiting. Returns false if nothing changes. Raises `StackError`.
 
     Values, the cluster and the secrets are checked before anything is built or created.
     """
@@ -65,7 +65,7 @@ def install(
     release = Release(cluster, name)
     data = _secret_data(cluster, release, directory, environment) if makes_secret else {}
     options = _options(replicas, settings)
-    # The Secret is not there yet.
+    # The Secret does not exist yet, so the dry run must not require it.
     unchecked = ("--set=existingSecret=", "--set=environment=development") if makes_secret else ()
     _upgrade(cluster, name, [values, own, options], "--dry-run=server", *unchecked)
 
@@ -78,13 +78,13 @@ def install(
     layers = [values, _addresses(forwarder.ports(cluster, base_port)["edge"]), own, options]
     layers.append({"image": values["image"]})  # a file that was written for Helm names images that were not pushed
     description = f"quicksand up, {_digest(layers)}"
-    # A job's cause of failure may lie outside the values. A new revision has new jobs.
+    # A job may have failed for a reason outside the values. A new revision runs the jobs again.
     if (before.get("status"), before.get("description")) == ("deployed", description) and not release.failed_jobs:
         return False
-    # The conflicts are with `kubectl scale`, by which a component is stopped. Helm 3 has none.
+    # Stopping a component changes `replicas`, which conflicts with Helm 4's server-side apply, but not with Helm 3.
     forcing = [] if cluster.helm("version", "--short").startswith("v3") else ["--force-conflicts"]
     _upgrade(cluster, name, layers, f"--description={description}", *forcing)
-    if release.failed_jobs:  # Helm leaves those of a revision that has failed
+    if release.failed_jobs:  # Helm leaves the jobs of a failed revision behind
         cluster.run("delete", "jobs", *release.failed_jobs, "--ignore-not-found")
     return True
 
@@ -99,9 +99,9 @@ def provide_chart(report: Report) -> None:
 
 
 def status(cluster: Cluster, name: str) -> Row:
-    """Helm's `info` on the release; empty if there is none.
+    """Return Helm's `info` on the release, or an empty dict if there is none.
 
-    Raises `StackError` if the cluster cannot be asked, or the release is of another chart.
+    Raises `StackError` if the cluster is unreachable, or the release belongs to another chart.
     """
     try:
         found: Row = json.loads(cluster.helm("status", name, "--output=json", timeout_seconds=60))["info"]
@@ -116,7 +116,7 @@ def status(cluster: Cluster, name: str) -> Row:
 
 
 def uninstall(name: str, known: Target, *, volumes: bool, confirmed: str) -> None:
-    """Return when its pods are gone. Production's volumes go only if `confirmed` is its name. Raises `StackError`."""
+    """Uninstall and wait for the pods. Deleting production volumes needs `confirmed == name`. Raises `StackError`."""
     cluster, ours = Cluster(known.context, known.namespace), f"--selector={INSTANCE}={name}"
     is_installed = bool(status(cluster, name))
     has_volumes = bool(cluster.get("persistentvolumeclaims", ours))
@@ -149,7 +149,7 @@ def uninstall(name: str, known: Target, *, volumes: bool, confirmed: str) -> Non
 
 
 def _refuse_forgotten_variables(cluster: Cluster, name: str, values: Row, own: Row) -> None:
-    """Another shell or clone would restart the servers with the public development passwords."""
+    """Reject an upgrade from a shell or clone that would restart the servers with the development passwords."""
     deployed = _deployed_values(cluster, name)
     is_stated = "environment" in own or "ENVIRONMENT" in os.environ
     if deployed["environment"] == preflight.PRODUCTION != values["environment"] and not is_stated:
@@ -168,7 +168,7 @@ def _deployed_values(cluster: Cluster, name: str) -> Row:
 
 
 def _secret_data(cluster: Cluster, release: Release, directory: Path, environment: str) -> dict[str, bytes]:
-    """Bundled servers keep their passwords, and Postgres must keep its repository. Helm cannot roll the Secret back."""
+    """Return the Secret's new data. Rejects a change of passwords or repository in use: Helm cannot roll it back."""
     stored = secret.stored(cluster, secret.NAME)
     data = secret.contents(directory, environment=environment, deployed=stored)
     volumes = {row["metadata"]["name"] for row in cluster.get("persistentvolumeclaims")}
@@ -181,7 +181,7 @@ def _secret_data(cluster: Cluster, release: Release, directory: Path, environmen
         "rabbitmq": has_postgres and has_broker,
         "patroni": rotates,
         "redis": rotates,
-        "token-keys": rotates and (directory / preflight.SIGNING_KEY).exists(),  # else they are an issuer's
+        "token-keys": rotates and (directory / preflight.SIGNING_KEY).exists(),  # or an external issuer owns them
     }
     if place := secret.first_outdated(stored, directory, [folder for folder, used in in_use.items() if used]):
         raise StackError(
@@ -190,19 +190,19 @@ def _secret_data(cluster: Cluster, release: Release, directory: Path, environmen
         )
     if has_postgres and re.search(rb"^\s*\[", stored.get(secret.BACKUP_CONF, b""), re.MULTILINE):
         backup_settings.reject_forgotten(f"a file that is in the Secret {secret.NAME}")
-    secret.add_cookie(directory, data[secret.key(preflight.COOKIE)].decode().strip())  # or `secrets` would invent one
+    secret.add_cookie(directory, data[secret.key(preflight.COOKIE)].decode().strip())  # so that it is not regenerated
     return data
 
 
 def _stop_gracefully(cluster: Cluster, selector: str) -> None:
-    """Clients first, and Patroni needs its Role until it has stopped."""
+    """Delete clients, then servers. This precedes the uninstall, because Patroni needs its Role while it stops."""
     for kinds in ("deployments,jobs", "statefulsets"):
         cluster.run("delete", kinds, selector, "--wait=false", "--cascade=foreground")
         _wait_gone(cluster, kinds, selector)
 
 
 def _kill_servers(cluster: Cluster, selector: str) -> None:
-    """A broker without its peers uses up its grace period, which the kubelet does not shorten once it has begun."""
+    """Kill the servers' pods. A broker without peers uses up its grace period, which cannot be shortened later."""
     cluster.run("delete", "statefulsets", selector, "--cascade=orphan")
     cluster.run("delete", "pods", f"{selector},statefulset.kubernetes.io/pod-name", "--wait=false", "--grace-period=1")
     cluster.run("delete", "controllerrevisions", selector)
@@ -226,7 +226,7 @@ def _upgrade(cluster: Cluster, name: str, layers: list[Row], *options: str) -> N
             "--values=-",
             "--history-max=10",
             *options,
-            stdin=json.dumps(merged, default=str),  # YAML reads a date as one
+            stdin=json.dumps(merged, default=str),  # YAML may have produced date objects
         )
     except StackError as error:
         _, schema, reasons = str(error).partition(" - at ")
@@ -256,7 +256,7 @@ def _own_values(files: list[str]) -> Row:
 
 
 def _options(replicas: int | None, settings: Settings) -> Row:
-    """From `--replicas` and `--set`, and the settings of the shell and .env."""
+    """Return the values that follow from `--replicas`, `--set`, and the settings of the shell and .env."""
     services: Row = {name: {"env": dict(variables)} for name, variables in settings.items() if name != "edge"}
     passed = {name: {"env": found} for name, one in SERVICES.items() if (found := one.passed("kubernetes"))}
     services = _merged(passed, services)
@@ -267,7 +267,7 @@ def _options(replicas: int | None, settings: Settings) -> Row:
 
 
 def _addresses(base: int) -> Row:
-    """Where a browser on this machine finds the pages that others link to."""
+    """Return the values with the forwarded addresses, so that links between pages work in a local browser."""
     block, containers = ports.block(base), compose_files.merged()["services"]
     linked = {variable: port for variable, port in block.items() if variable != "LOADTEST_PORT"}
     url = {
@@ -285,7 +285,7 @@ def _addresses(base: int) -> Row:
 
 
 def _create_namespace(cluster: Cluster) -> None:
-    with suppress(StackError):  # an account for one namespace may not ask
+    with suppress(StackError):  # an account may be limited to its namespace
         if not cluster.get("namespace", cluster.namespace):
             metadata = {"name": cluster.namespace, "labels": {"pod-security.kubernetes.io/enforce": "restricted"}}
             cluster.apply({"apiVersion": "v1", "kind": "Namespace", "metadata": metadata})

@@ -1,4 +1,4 @@
-"""Stopping, starting and breaking a node of the lab. No other cluster's nodes are ever touched."""
+"""Stops, starts and injects faults into the lab's nodes. The nodes of other clusters are never touched."""
 
 from quicksand.runtimes.kubernetes import lab
 from quicksand.runtimes.kubernetes.cluster import Cluster, Row
@@ -8,14 +8,14 @@ DRAIN_SECONDS = 600
 
 
 class Nodes:
-    """Has the actions of `Components`, for the names in `names`. Each method raises `StackError`."""
+    """The actions of `Components`, for the nodes in `names`. Each method may raise `StackError`."""
 
     def __init__(self, cluster: Cluster) -> None:
         self._cluster = cluster
         self.names = lab.NODES if cluster.is_lab else ()
 
     def kill(self, node: str) -> None:
-        """A power loss, and a boot."""
+        """Simulate a power failure, and boot the node again."""
         lab.kill(node)
         lab.start(node)
 
@@ -24,7 +24,7 @@ class Nodes:
         self.launch(node)
 
     def stop(self, node: str, *, gracefully: bool = True) -> None:
-        """Evict its pods as the disruption budgets allow. Otherwise, a power loss."""
+        """Drain the node as the disruption budgets allow. Unless `gracefully`, simulate a power failure instead."""
         if gracefully:
             options = ("--ignore-daemonsets", "--delete-emptydir-data", "--force", f"--timeout={DRAIN_SECONDS}s")
             self._cluster.run("drain", node, *options, timeout_seconds=DRAIN_SECONDS + 10)
@@ -32,12 +32,12 @@ class Nodes:
             lab.kill(node)
 
     def launch(self, node: str) -> None:
-        """Undo `stop`, without waiting until it is ready."""
+        """Undo `stop`, without waiting for readiness."""
         lab.start(node)
         self._cluster.run("uncordon", node)
 
     def freeze(self, node: str) -> None:
-        """Partition it from the others; it keeps running. Of `control-plane`, freeze the API server."""
+        """Partition a node from the others while it keeps running. For `control-plane`, freeze the API server."""
         if node == CONTROL:
             lab.freeze_api_server()
         else:
@@ -53,7 +53,7 @@ class Nodes:
         return self.states()[node] == "ready" and node in lab.ready_nodes()
 
     def states(self) -> dict[str, str]:
-        """By name: down, partitioned, drained, not ready or ready."""
+        """Return each node's state: down, partitioned, drained, not ready or ready."""
         return {row["metadata"]["name"]: _state(row) for row in self._cluster.get("nodes")} if self.names else {}
 
 

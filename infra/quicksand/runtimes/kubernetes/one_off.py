@@ -1,4 +1,4 @@
-"""Running one command in a new pod, from one of the chart's PodTemplates."""
+"""Runs one command in a new pod, made from one of the chart's PodTemplates."""
 
 import json
 from collections.abc import Sequence
@@ -12,7 +12,7 @@ START_SECONDS = 300.0
 
 
 def run(cluster: Cluster, template: str, command: Sequence[str] = ()) -> int:
-    """Print its output on this terminal, and return its exit status. The pod is deleted. Raises `StackError`."""
+    """Print the command's output, delete the pod, and return the exit status. Raises `StackError`."""
     if not (found := cluster.get("podtemplate", template)):
         raise StackError(f"the namespace {cluster.namespace} has no PodTemplate {template}: run quicksand up")
     document = found[0]["template"] | {"apiVersion": "v1", "kind": "Pod"}

@@ -1,4 +1,4 @@
-"""Waiting for a release after an install or an upgrade, and saying why it does not get ready."""
+"""Waits for a release to become ready after an install or upgrade, and explains why it does not."""
 
 import time
 from collections.abc import Callable, Iterator
@@ -12,13 +12,13 @@ from quicksand.stack import Report, probes
 START_SECONDS = 600.0  # three brokers and three databases, on two cores that do much else
 POLL_SECONDS = 2.0
 REPORT_SECONDS = 60.0
-RESTARTS = 3  # of a new pod, after which it is given up
+RESTARTS = 3  # a pod that restarts this often during the wait has failed
 HOPELESS = {"InvalidImageName", "ErrImageNeverPull", "ImagePullBackOff", "CreateContainerConfigError"}
 LOG_LINES = 8
 
 
 def unfinished(release: Release) -> str:
-    """The workloads that are not rolled out and the jobs that have not succeeded. Empty if there are none."""
+    """Name the workloads that are not rolled out and the jobs that have not succeeded. Empty if there are none."""
     names = [name for name, workload in release.workloads.items() if not workload.rolled_out or workload.stopped]
     names += [
         job["spec"]["template"]["metadata"]["labels"][NAME]
@@ -29,7 +29,7 @@ def unfinished(release: Release) -> str:
 
 
 def routes(metrics_port: int) -> bool:
-    """Whether the edge has an instance of the first service."""
+    """Whether the edge can route to an instance of the first service."""
     return probes.http_ok(metrics_port, "/routes")
 
 
@@ -40,7 +40,7 @@ def wait(
     waiting: Callable[[str], str],
     report: Report,
 ) -> None:
-    """Until nothing is lacking. Raises `StackError` at once for a failed job, and for a pod that cannot start."""
+    """Poll until `lacking` returns nothing. Raises `StackError` at once for a failed job or a pod that cannot start."""
     started = last_report = time.monotonic()
     restarts = {pod.name: pod.status.get("restartCount", 0) for pod in read().pods}
     while missing := lacking(release := read()):

@@ -1,4 +1,4 @@
-"""A Helm release's workloads, jobs and pods at one moment, under the names that `quicksand` uses on every runtime."""
+"""A snapshot of a Helm release's workloads, jobs and pods, mapped to the component names of `quicksand`."""
 
 from collections.abc import Iterator
 from dataclasses import dataclass
@@ -11,8 +11,8 @@ from quicksand.runtimes.kubernetes.cluster import Cluster, Row
 
 NAME, INSTANCE = "app.kubernetes.io/name", "app.kubernetes.io/instance"
 OURS = "app.kubernetes.io/part-of=quicksand"
-STOPPED = "quicksand/stopped"  # a workload's annotation: the components that were stopped, with commas
-REPLICAS = "quicksand/replicas"  # another: how many there were before that
+STOPPED = "quicksand/stopped"  # workload annotation: the stopped components, separated by commas
+REPLICAS = "quicksand/replicas"  # workload annotation: the number of replicas before they were stopped
 CLUSTERED = ("postgres", "rabbitmq")  # their members have fixed names
 
 
@@ -38,24 +38,24 @@ class Pod:
 
     @property
     def container(self) -> Row:
-        """The main one, without sidecars."""
+        """The main container's spec."""
         main: Row = self.row["spec"]["containers"][0]
         return main
 
     @property
     def status(self) -> Row:
-        """Of the main container. Empty before the pod is scheduled."""
+        """The main container's status. Empty before the pod is scheduled."""
         statuses: list[Row] = self.row["status"].get("containerStatuses", [])
         return next((each for each in statuses if each["name"] == self.container["name"]), {})
 
     @property
     def container_id(self) -> str:
-        """Empty unless it runs."""
+        """The main container's id. Empty unless it is running."""
         return str(self.status["containerID"].partition("//")[2]) if self.started else ""
 
     @property
     def started(self) -> float:
-        """UNIX time; 0 unless it runs."""
+        """The UNIX time of the main container's start. 0 unless it is running."""
         running = self.status.get("state", {}).get("running")
         return datetime.fromisoformat(running["startedAt"]).timestamp() if running else 0.0
 
@@ -70,7 +70,7 @@ class Pod:
 
     @property
     def state(self) -> str:
-        """`ready`, `starting`, `stopping`, or Kubernetes' reason why it does not run."""
+        """`ready`, `starting`, `stopping`, or Kubernetes' reason why the pod is not running."""
         if self.terminating or self.ready:
             return "ready" if self.ready else "stopping"
         reasons = (each.get("reason") for each in self.status.get("state", {}).values())
@@ -97,7 +97,7 @@ class Workload:
 
     @property
     def full_replicas(self) -> int:
-        """With those that are stopped. An upgrade may have started them again, so they are not simply added."""
+        """The replicas including stopped ones. It is a maximum, because an upgrade may have restarted them."""
         return max(self.replicas, int(self.row["metadata"].get("annotations", {}).get(REPLICAS, 0)))
 
     @property
@@ -110,14 +110,14 @@ class Workload:
 
     @property
     def rolled_out(self) -> bool:
-        """Whether it has as many pods as it should, all of its newest template, and all available."""
+        """Whether the workload has the desired number of pods, all up to date and available."""
         status = self.row["status"]
         counts = {status.get(each, 0) for each in ("replicas", "updatedReplicas", "availableReplicas")}
         return status.get("observedGeneration") == self.row["metadata"]["generation"] and counts == {self.replicas}
 
 
 class Release:
-    """Reading it takes one call of `kubectl`, and raises `StackError` if that fails."""
+    """A snapshot, taken with one call of `kubectl`. The constructor raises `StackError` if that fails."""
 
     def __init__(self, cluster: Cluster, name: str) -> None:
         everything = cluster.get("deployments,statefulsets,jobs,pods", f"--selector={OURS}")
@@ -131,7 +131,7 @@ class Release:
 
     @property
     def failed_jobs(self) -> list[str]:
-        """The names of those that Kubernetes does not retry any more."""
+        """The names of the jobs that have failed and are no longer retried."""
         return [
             job["metadata"]["name"]
             for job in self.jobs
@@ -141,12 +141,12 @@ class Release:
         ]
 
     def pods_of(self, workload: str) -> list[Pod]:
-        """Oldest first, with those that are terminating, and without those that were evicted."""
+        """Return a workload's pods, the oldest first. Terminating pods are included; evicted ones are not."""
         return [pod for pod in self.pods if pod.workload == workload and pod.row["status"]["phase"] != "Failed"]
 
     @cached_property
     def components(self) -> dict[str, Pod | None]:
-        """`None` for what is stopped or has no pod yet. A service's instances are counted from 1, the oldest first."""
+        """Pods by component name; `None` if stopped or not created yet. Instances are numbered oldest first."""
         return {name: pod for workload in self.workloads.values() for name, pod in sorted(self._named(workload))}
 
     def _named(self, workload: Workload) -> Iterator[tuple[str, Pod | None]]:
@@ -162,5 +162,5 @@ class Release:
         yield from ((name, None) for name in workload.stopped)
 
     def workload_of(self, component: str) -> Workload:
-        """Raises `KeyError` if there is none."""
+        """Return the workload that a component belongs to. Raises `KeyError` if there is none."""
         return self.workloads.get(component) or self.workloads[component.rpartition("-")[0]]

@@ -1,4 +1,4 @@
-"""Giving running pods the secrets of a directory. None is replaced: a mounted Secret follows its changes."""
+"""Delivers rotated secrets to running pods. No pod is replaced, because the kubelet updates a mounted Secret."""
 
 import time
 from collections.abc import Callable, Collection, Mapping
@@ -13,7 +13,7 @@ from quicksand.runtimes.kubernetes.cluster import Cluster
 from quicksand.runtimes.kubernetes.components import Components
 from quicksand.runtimes.kubernetes.release import Pod, Release
 
-SYNC_SECONDS = 300.0  # a kubelet looks once a minute, and may cache for another
+SYNC_SECONDS = 300.0  # the kubelet syncs once a minute, and may cache for another
 
 
 def publish(cluster: Cluster, read: Callable[[], Release], name: str, data: Mapping[str, bytes]) -> None:
@@ -30,7 +30,7 @@ def publish(cluster: Cluster, read: Callable[[], Release], name: str, data: Mapp
 
     def all_current() -> bool:
         pods = [pod for pod in read().pods if pod.name in behind and pod.container_id]
-        with suppress(StackError):  # a change of its pod makes the kubelet look at once
+        with suppress(StackError):  # changing a pod makes the kubelet sync it at once
             cluster.run("annotate", "--overwrite", "pods", *behind, f"quicksand/secrets-changed={time.time()}")
         with ThreadPoolExecutor(2) as pool:
             left = [pod.name for pod, current in zip(pods, pool.map(is_current, pods), strict=True) if not current]
@@ -44,7 +44,7 @@ def publish(cluster: Cluster, read: Callable[[], Release], name: str, data: Mapp
 
 
 def restart_exporters(cluster: Cluster, release: Release, kinds: Collection[str]) -> None:
-    """They read their password once. The kubelet restarts the container, and the server beside it keeps running."""
+    """Restart the exporter sidecars, which read their password only once. The servers keep running."""
     for pod in release.pods:
         if pod.workload in kinds and any(each["name"] == "exporter" for each in pod.row["spec"]["containers"]):
             with suppress(StackError):  # the command ends with its container
@@ -52,7 +52,7 @@ def restart_exporters(cluster: Cluster, release: Release, kinds: Collection[str]
 
 
 def _files(pod: Pod, name: str, data: Mapping[str, bytes]) -> dict[str, bytes]:
-    """What its main container must see of the Secret, by path."""
+    """Return the expected content of the Secret's files in the pod's main container, by path."""
     mounts = {each["name"]: each["mountPath"] for each in pod.container.get("volumeMounts", [])}
     return {
         f"{mounts[volume['name']]}/{item['path']}": data[item["key"]]

@@ -1,4 +1,4 @@
-"""The Secret that the chart reads. A key is a file's place in a directory of secrets, with a dot for the slash."""
+"""Builds and compares the chart's Secret. A key is a path in the secrets directory, with a dot for the slash."""
 
 import base64
 import os
@@ -18,7 +18,7 @@ from quicksand.runtimes.docker.preflight import COOKIE, SIGNING_KEY
 from quicksand.runtimes.kubernetes.cluster import Cluster
 from quicksand.stack import rotation
 
-NAME = "quicksand"  # of the one that `quicksand up` makes
+NAME = "quicksand"  # the Secret that `quicksand up` creates
 DEVELOPMENT = "infra/compose/secrets"
 BACKUP_CONF = "backup.conf"
 KEYS = (preflight.TOKEN_KEYS, SIGNING_KEY)
@@ -31,18 +31,18 @@ def key(place: str) -> str:
 
 
 def required_keys() -> list[str]:
-    """Those without which a pod of the default installation does not start."""
+    """Return the keys that the pods of a default installation need to start."""
     return sorted(map(key, REQUIRED))
 
 
 def key_of(source: str, file: str) -> str:
-    """The key of a Compose secret, from its name and its file as the Compose files write them."""
+    """Return the key for a Compose secret, given its `source` and `file` as the Compose files write them."""
     places = {shared.source: shared.place for shared in SHARED_SECRETS} | {"backup-conf": BACKUP_CONF}
     return key(places.get(source) or (file.removeprefix("${SECRETS}/") if file.startswith("${SECRETS}/") else source))
 
 
 def development(sources: Mapping[str, bytes]) -> dict[str, str]:
-    """The committed development secrets by key, from the checkout's files by path."""
+    """Return the committed development secrets by key. `sources` has the checkout's files by path."""
     paths = {place: f"{DEVELOPMENT}/{place}" for place in (*REQUIRED, SIGNING_KEY) if place != COOKIE}
     paths |= {shared.place: DEFAULT.format("development") for shared in SHARED_SECRETS}
     paths[BACKUP_CONF] = "infra/compose/backup.conf"
@@ -51,10 +51,10 @@ def development(sources: Mapping[str, bytes]) -> dict[str, str]:
 
 
 def contents(directory: Path, *, environment: str, deployed: Mapping[str, bytes] = NONE) -> dict[str, bytes]:
-    """The Secret's data from a directory of secrets, BACKUP_CONF and the simulators' variables. Raises `StackError`.
+    """Build the Secret's data from the directory, BACKUP_CONF and the shared secrets' files. Raises `StackError`.
 
-    What is `deployed` stays where nothing replaces it: the brokers' cookie, and a shared secret whose variable is
-    unset. Without a cookie in either place, the directory gets one.
+    Two kinds of `deployed` values are kept unless a file replaces them: the brokers' Erlang cookie, and shared secrets
+    whose variable is unset. If there is no cookie at all, a new one is written to the directory.
     """
     production.refuse_committed(directory)
     preflight.refuse_secrets(directory)
@@ -81,7 +81,7 @@ def stored(cluster: Cluster, name: str) -> dict[str, bytes]:
 
 
 def first_outdated(data: Mapping[str, bytes], directory: Path, folders: Collection[str]) -> str:
-    """The first place in these folders of the directory that would change the Secret, or "". Raises `StackError`."""
+    """Return the first file in these folders that does not match the Secret's data, or "". Raises `StackError`."""
     for place in (*passwords.FILES.values(), preflight.TOKEN_KEYS, COOKIE):
         file, content = directory / place, data.get(key(place))
         if content and file.exists() and place.partition("/")[0] in folders:
@@ -94,7 +94,7 @@ def first_outdated(data: Mapping[str, bytes], directory: Path, folders: Collecti
 
 
 def is_current(data: Mapping[str, bytes], directory: Path) -> bool:
-    """Whether the Secret was made from this directory, also in the middle of a rotation. Raises `StackError`."""
+    """Whether the Secret was made from this directory, even during a rotation. Raises `StackError`."""
     places = (*passwords.FILES.values(), preflight.TOKEN_KEYS)
     deployed = {place: data[key(place)].decode() for place in places if key(place) in data}
     return bool(deployed) and rotation.is_current(directory, deployed)
@@ -106,7 +106,7 @@ def manifest(name: str, data: Mapping[str, bytes]) -> dict[str, object]:
 
 
 def add_cookie(directory: Path, cookie: str) -> None:
-    """Write it, unless the directory has one. Raises `StackError`."""
+    """Write the Erlang cookie to the directory, unless it already has one. Raises `StackError`."""
     file = directory / COOKIE
     try:
         if not file.exists():

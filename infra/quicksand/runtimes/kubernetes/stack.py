@@ -1,4 +1,4 @@
-"""A stack that is a Helm release. In the lab a node is a component, too: `lose("node-2")`."""
+"""The `Stack` implementation for a Helm release. In the lab, nodes are components too: `lose("node-2")`."""
 
 import json
 import os
@@ -45,7 +45,6 @@ class KubernetesStack(stack.Stack):
         return Cluster(self.target.context, self.target.namespace)
 
     def release(self) -> Release:
-        """As it is now."""
         return Release(self.cluster, self.name)
 
     @cached_property
@@ -65,7 +64,7 @@ class KubernetesStack(stack.Stack):
         """Nothing has to be installed."""
 
     def up(self, *, replicas: int | None = None, settings: Settings | None = None) -> bool:
-        from quicksand.runtimes.kubernetes.install import install  # noqa: PLC0415  needs PyYAML, as nobody else here
+        from quicksand.runtimes.kubernetes.install import install  # noqa: PLC0415  only this needs PyYAML
 
         started = time.monotonic()
         self._report(f"{self.name}: in the namespace {self.cluster.namespace} of {self.cluster.context}")
@@ -90,7 +89,7 @@ class KubernetesStack(stack.Stack):
         return self.lacking(release)
 
     def lacking(self, release: Release | None = None) -> str:
-        """What is not as it should be, in a few words. Empty if all is."""
+        """Describe briefly what is not ready. Empty if everything is."""
         try:
             release = release or self.release()
             if unfinished := readiness.unfinished(release):
@@ -102,14 +101,14 @@ class KubernetesStack(stack.Stack):
         return "" if readiness.routes(self.published["edge-metrics"]) else "the edge does not route yet"
 
     def down(self, *, volumes: bool = False) -> None:
-        from quicksand.runtimes.kubernetes.install import uninstall  # noqa: PLC0415  likewise
+        from quicksand.runtimes.kubernetes.install import uninstall  # noqa: PLC0415  needs PyYAML
 
         self._report(f"{self.name}: in the namespace {self.cluster.namespace} of {self.cluster.context}")
         uninstall(self.name, self.target, volumes=volumes, confirmed=os.environ.get("CONFIRM", ""))
 
     @property
     def running(self) -> bool:
-        """Raises `StackError` if the cluster cannot be asked, or the namespace has another release."""
+        """Whether the release has workloads. Raises `StackError` without a cluster, or for another release."""
         release = self.release()
         if release.others and not release.workloads:
             other = release.others[0]
@@ -150,14 +149,14 @@ class KubernetesStack(stack.Stack):
         self._actor(component).stop(component, gracefully=False)
 
     def freeze(self, component: str) -> None:
-        """A node is partitioned from the others, and keeps running. Of `control-plane`, the API server is frozen."""
+        """Freeze a container. A node is partitioned instead; for `control-plane`, the API server is frozen."""
         self._freezer(component).freeze(component)
 
     def resume(self, component: str) -> None:
         self._freezer(component).resume(component)
 
     def stop(self, component: str) -> None:
-        """A node is drained."""
+        """Stop a component, or drain a node."""
         self._actor(component).stop(component)
 
     def launch(self, component: str) -> None:
@@ -172,7 +171,7 @@ class KubernetesStack(stack.Stack):
         self.wait_ready(component)
 
     def check(self, component: str) -> Callable[[], bool]:
-        """An instance that starts is the youngest, whatever its name was. So all of its service's must be ready."""
+        """Return a readiness probe. It checks a whole Deployment, because a restart changes the instances' names."""
         if component in self._nodes.names:
             return partial(self._nodes.is_ready, component)
         self._components.pods(component)
@@ -189,7 +188,7 @@ class KubernetesStack(stack.Stack):
         return is_ready
 
     def wait_ready(self, component: str) -> None:
-        if not until(self.check(component), stack.READY_SECONDS, poll_seconds=1):  # each look starts `kubectl`
+        if not until(self.check(component), stack.READY_SECONDS, poll_seconds=1):  # each poll runs `kubectl`
             advice = self.waiting(component) or f"quicksand logs {component}"
             raise StackError(f"{component} is not ready after {stack.READY_SECONDS:.0f} s: {advice}")
 
@@ -211,7 +210,7 @@ class KubernetesStack(stack.Stack):
 
     start_extra = configured = _refuse_settings
 
-    # -- what is known of it
+    # -- inspection
 
     def components(self) -> list[Component]:
         release = self.release()
@@ -243,13 +242,13 @@ class KubernetesStack(stack.Stack):
 
     @property
     def published(self) -> Mapping[str, int]:
-        """Starts the forwarder if it does not run."""
+        """The forwarded ports. Starts the forwarder if it is not running."""
         opened = forwarder.ports(self.cluster, otherwise=remembered.base_port(self.name)) if self._services else {}
         return {name: port for name, port in opened.items() if forwarder.SERVICES[name][0] in self._services}
 
     @property
     def addresses(self) -> dict[str, str]:
-        """Without a primary or a synchronous standby, the Postgres members are named in their order."""
+        """The stack's address variables. Postgres members without a known role are taken in numerical order."""
         places = self.places
         found = {"QUICKSAND_STACK": self.name, "QUICKSAND_SECRETS": str(self.secrets)} | addresses.variables(places)
         if "postgres-1" not in places:
@@ -274,7 +273,7 @@ class KubernetesStack(stack.Stack):
             self.cluster.show("logs", f"--selector={INSTANCE}={self.name}{only}", *several, *options)
 
     def cpu_seconds(self) -> dict[str, float]:
-        """Only in the lab."""
+        """Return each component's CPU time. It can be measured only in the lab."""
         found = {}
         for name, pod in self.release().components.items() if self.cluster.is_lab else ():
             if pod and pod.container_id:
@@ -320,7 +319,7 @@ class KubernetesStack(stack.Stack):
     @property
     def own_secrets(self) -> Path:
         production.refuse_committed(self.secrets)
-        # Not whether they are ready: a standby that has restarted during an interrupted rotation needs the next one.
+        # Readiness is not required: a standby that restarted during an interrupted rotation needs the next rotation.
         if down := [name for name, pod in self.release().components.items() if not (pod and pod.container_id)]:
             raise StackError(f"secrets are rotated only while everything runs: start {down[0]} first")
         if not {"postgres", "rabbitmq", "redis"} <= self.release().workloads.keys():
@@ -334,7 +333,7 @@ class KubernetesStack(stack.Stack):
         self.tell_services()  # the tools sign with the new key
 
     def tell_services(self) -> None:
-        """Only what a rotation changes: the shell may lack the variables that name the other files."""
+        """Publish only the files that a rotation changes: this shell may lack the variables for the others."""
         name, places = self._values["existingSecret"], (*passwords.FILES.values(), *secret.KEYS)
         data = {
             secret.key(place): (self.secrets / place).read_bytes()
@@ -416,11 +415,11 @@ class KubernetesStack(stack.Stack):
     # -- scaling
 
     def declared_replicas(self, service: str) -> int:
-        """What the release's values ask for."""
+        """Return the number of replicas that the release's values specify."""
         own = self._values["services"].get(service, {})
         least = own.get("minReplicas", self._values["service"]["minReplicas"])
         return int(own.get("replicas", max(least, SERVICES[service].replicas)))
 
     def scale(self, wanted: Mapping[str, int]) -> None:
-        """Return when each of these services has so many pods, all ready. Raises `StackError`."""
+        """Scale services, and wait until all their pods are ready. Raises `StackError`."""
         self._components.scale(wanted)

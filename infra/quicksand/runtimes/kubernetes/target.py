@@ -1,4 +1,4 @@
-"""Which cluster and namespace a stack is in. Both are always named: `kubectl`'s current context is never used.
+"""Resolves a stack's cluster and namespace. Both must be explicit: `kubectl`'s current context is never used.
 
 They come from the shell, or from the last `quicksand up` of this clone, which keeps its options in a file.
 """
@@ -25,11 +25,11 @@ class Target:
     registry: str = ""
     values: list[str] = field(default_factory=list)  # files for Helm
     secrets: str = ""  # the directory
-    environment: str = ""  # of the release; empty if this clone has not installed it
+    environment: str = ""  # the release's ENVIRONMENT; empty if this clone has not installed it
 
     @property
     def directory(self) -> Path:
-        """Of its secrets. It stays the one that was used, unless the shell names another."""
+        """The secrets directory: the one that was used before, unless the shell sets SECRETS."""
         from quicksand.runtimes.docker import preflight  # noqa: PLC0415  every command imports this module
 
         kept = self.secrets and not os.environ.get("SECRETS")
@@ -41,14 +41,14 @@ def in_shell() -> bool:
 
 
 def find(stack: str) -> Target:
-    """Raises `StackError` unless a context and a namespace were named."""
+    """Return a stack's target. Raises `StackError` unless a context and a namespace were named."""
     known = _read(stack)
     context, namespace = os.environ.get(CONTEXT) or known.context, os.environ.get(NAMESPACE) or known.namespace
     if not (context and namespace):
         raise StackError(
             f"name the cluster: quicksand up --context NAME --namespace NAME, or set {CONTEXT} and {NAMESPACE}"
         )
-    if (context, namespace) != (known.context, known.namespace):  # one cluster's options are not another's
+    if (context, namespace) != (known.context, known.namespace):  # saved options apply only to their cluster
         known = Target(context, namespace)
     values = [str(Path(each).resolve()) for each in os.environ.get(VALUES, "").split(os.pathsep) if each]
     return replace(

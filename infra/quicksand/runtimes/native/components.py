@@ -1,4 +1,4 @@
-"""All components of a stack: what supervisord is told of, and the configuration each is given."""
+"""Collects all components of a native stack: their programs for supervisord, and their configuration files."""
 
 import os
 from collections.abc import Iterable
@@ -27,12 +27,12 @@ from quicksand.runtimes.native.plan import Plan
 from quicksand.runtimes.native.program import Program
 from quicksand.stack import StackError
 
-# Stopped after everything that talks to them.
+# These stop after their clients.
 SERVERS = {*postgres.NODES, *postgres.PAIR, "etcd", "epmd", "rabbitmq", "redis", *SIMULATORS}
 
 
 def programs(layout: Layout, plan: Plan) -> dict[str, Program]:
-    """By name, in the order in which they are shown."""
+    """Return all programs by name, in display order."""
     everything = [
         *_postgres(plan).programs(layout, plan),
         *rabbitmq.programs(layout, plan),
@@ -47,16 +47,16 @@ def programs(layout: Layout, plan: Plan) -> dict[str, Program]:
 
 
 def supervised(layout: Layout, plan: Plan) -> dict[str, Program]:
-    """The same, and those who stand in for an instance while it is replaced."""
+    """Return all programs, plus the substitutes that serve while an instance is replaced."""
     found = (services.stand_in(layout, plan, service) for service in SERVICES)
     return programs(layout, plan) | {program.name: program for program in found if program}
 
 
 def configure(layout: Layout, plan: Plan, names: Iterable[str]) -> None:
-    """Make the directories of these components, the passwords and every configuration file."""
+    """Create the named components' data directories, the secrets, and all configuration files."""
     for directory in (layout.root, layout.config, layout.logs, layout.root / "data", layout.root / "run"):
         directory.mkdir(parents=True, exist_ok=True)
-        directory.chmod(0o755)  # whatever the umask: the server that runs as another user has to get through
+        directory.chmod(0o755)  # regardless of the umask: Postgres may run as another user
     _refuse_closed(layout.root)
     _refuse_other_nodes(layout, plan)
     passwords.generate(layout)
@@ -68,7 +68,7 @@ def configure(layout: Layout, plan: Plan, names: Iterable[str]) -> None:
 
 
 def environment(layout: Layout, plan: Plan, component: str) -> dict[str, str]:
-    """The variables that it is started with, to start one by hand. Raises `StackError` for one that takes none."""
+    """Return a component's variables, for starting it by hand. Raises `StackError` if it takes none."""
     if component == "topology":
         return rabbitmq.topology_environment(layout, plan)
     takers = {program.name: program.environment for program in programs(layout, plan).values() if program.environment}
@@ -78,12 +78,13 @@ def environment(layout: Layout, plan: Plan, component: str) -> dict[str, str]:
 
 
 def stages(plan: Plan | None, known: Iterable[str], *, kept: bool) -> list[set[str]]:
-    """What runs, in the order in which it is to stop: the control room, clients, servers, the leading node, etcd.
+    """Group the components in shutdown order: control room, clients, servers, Postgres primary, etcd.
 
-    The room needs the others to undo its fault, and the Pushgateway to take back what it has said of it. A standby that
-    goes first is not promoted, and a leader that can still reach etcd gives its key back: otherwise the next start
-    would wait until that has expired. Where no data is `kept` there are only the Postgres nodes, which would leave
-    their shared memory behind if they were killed.
+    The control room needs the others to undo its fault, and the Pushgateway to delete that fault's metrics. The standby
+    stops before the primary, so that it is not promoted. The primary needs etcd to release the leader lock, which the
+    next start would otherwise wait for.
+
+    If no data is `kept`, only the Postgres nodes stop gracefully: killing them would leak their shared memory.
     """
     everything = set(known)
     if not kept:
@@ -97,14 +98,14 @@ def _postgres(plan: Plan) -> ModuleType:
 
 
 def _refuse_closed(root: Path) -> None:
-    """Started by root, PostgreSQL runs as another user, who has to get into the directory."""
+    """Reject a directory that the user postgres cannot enter. Postgres runs as that user if root starts it."""
     closed = [parent for parent in root.parents if not parent.stat().st_mode & 0o001]
     if os.geteuid() == 0 and closed:
         raise StackError(f"the user postgres cannot enter {closed[-1]}: choose another directory with QUICKSAND_STATE")
 
 
 def _refuse_other_nodes(layout: Layout, plan: Plan) -> None:
-    """The databases of a plain pair are not those of the nodes under Patroni, and the other way round."""
+    """Reject data from the other Postgres mode: a plain pair and Patroni cannot use each other's databases."""
     others = postgres.nodes(replace(plan, patroni=not plan.patroni))
     if any(postgres.cluster(layout, node).exists() for node in others):
         kind = "as a plain pair" if plan.patroni else "under Patroni"

@@ -1,4 +1,4 @@
-"""HAProxy, the edge: infra/edge/haproxy.cfg and front.cfg, and where the instances of this stack are."""
+"""Runs the edge (HAProxy) with infra/edge/haproxy.cfg, front.cfg, and a generated list of this stack's instances."""
 
 import os
 import re
@@ -17,10 +17,10 @@ from quicksand.runtimes.native.program import Program, installed
 from quicksand.runtimes.native.reaper import children_of
 from quicksand.stack import StackError, probes
 
-LEAVING_SECONDS = 15.0  # a worker that has been replaced has 5: hard-stop-after
+LEAVING_SECONDS = 15.0  # above hard-stop-after, which gives a replaced worker 5 s
 ROUTED = re.compile(r'^haproxy_backend_active_servers\{proxy="([^"]+)"\} [1-9]', re.MULTILINE)
 
-# What the pages lead to, by the variables that .env has for Compose.
+# The ports that the edge's pages link to, by the variable that Compose uses for each.
 LINKED = {
     "PROMETHEUS_PORT": "prometheus",
     **{one.http.host_variable: one.http.name for one in SIMULATORS.values()},
@@ -29,7 +29,7 @@ LINKED = {
 
 
 def program(layout: Layout, plan: Plan) -> Program:
-    """A master and a worker. `reload` has a new worker read the files; it takes over the listening sockets."""
+    """Return HAProxy in master-worker mode. On `reload`, a new worker reads the files and takes over the sockets."""
     metrics = plan.ports["edge-metrics"]
     files = (INFRA / "edge" / "haproxy.cfg", INFRA / "edge" / "front.cfg", layout.config / "backends.cfg")
     command = (installed("haproxy"), "-W", "-db", *(word for file in files for word in ("-f", str(file))))
@@ -58,13 +58,13 @@ def program(layout: Layout, plan: Plan) -> Program:
         environment=environment,
         files=(*files, INFRA / "edge" / "pages", *(one.directory for one in FRONTENDS.values()), token),
         reload=reload,
-        stop_signal="USR1",  # graceful: finish what was begun; hard-stop-after bounds it
+        stop_signal="USR1",  # graceful stop, bounded by hard-stop-after
         stop_seconds=10,
     )
 
 
 def _replace_worker(master: int) -> None:
-    """Returns when the former worker has ended what it had begun. Raises `StackError` where it goes on."""
+    """Reload HAProxy, and wait until the old worker has exited. Raises `StackError` if it keeps running."""
     former = set(children_of(master))
     os.kill(master, signal.SIGUSR2)
     if not until(lambda: former.isdisjoint(children_of(master)), LEAVING_SECONDS):
@@ -83,7 +83,7 @@ def configure(layout: Layout, plan: Plan) -> None:
 
 
 def backend(plan: Plan, service: str) -> str:
-    """A service's instances, and who stands in for a single one. Each is asked for its health on its internal port."""
+    """Return a service's backend section: its instances and any substitute, checked on their internal ports."""
     ports, names = plan.ports, plan.instances(service)
     if stand_in := plan.stand_in(service):
         names.append(stand_in)

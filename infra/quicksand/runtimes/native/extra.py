@@ -1,4 +1,4 @@
-"""One more instance of a service. It carries the stack's mark, so that `down` ends it too, should nobody else do it."""
+"""Runs an additional instance of a service. Its environment has the stack's marker, so `down` also stops it."""
 
 import subprocess
 from collections.abc import Mapping
@@ -11,12 +11,12 @@ STOP_SECONDS = 15.0
 
 
 class Extra:
-    """A process of its own, beside the supervisor's."""
+    """An instance that runs as a child of this process, outside of supervisord."""
 
     def __init__(self, service: str, environment: Mapping[str, str], log: Path) -> None:
         self.log = str(log)
         with log.open("wb") as output:
-            # A session of its own: Ctrl-C is for this process, which then ends it.
+            # A separate session keeps Ctrl-C away from the child. This process stops it instead.
             self._process = subprocess.Popen(  # noqa: S603  our own program
                 [PYTHON, "-m", "chassis", "serve", service],
                 env=environment,
@@ -32,7 +32,7 @@ class Extra:
         self._process.terminate()
 
     def end(self) -> None:
-        """SIGTERM, and SIGKILL where that does not help."""
+        """Send SIGTERM, and SIGKILL after a timeout."""
         self.stop()
         with suppress(subprocess.TimeoutExpired):
             self._process.wait(STOP_SECONDS)

@@ -1,7 +1,7 @@
-"""Cuts a service off from servers: packets vanish, and neither side is told.
+"""Simulates a network partition between an instance and servers, by silently dropping packets with nftables.
 
-All processes of a stack talk over 127.0.0.1. So each instance of a service has a group of its own, by which nftables
-knows whose connections they are. That takes root.
+All processes of a stack use 127.0.0.1. Each instance therefore runs with its own group id, by which nftables recognises
+its connections. This needs root.
 """
 
 import os
@@ -13,7 +13,7 @@ from contextlib import AbstractContextManager, contextmanager
 from quicksand.runtimes.native.program import PLACES, installed
 from quicksand.stack import StackError
 
-# The client's ports are remembered: a connection that it has closed is cut, too.
+# The rules remember the client's ports, so that they also match connections that the client has closed.
 RULES = """\
 add table {table} {{ flags owner; }}
 add set {table} cut {{ type inet_service; flags dynamic; size 65535; }}
@@ -27,15 +27,15 @@ list chain {table} input
 
 
 def member(group: int) -> tuple[str, ...]:
-    """What a command begins with whose connections can be cut: nothing where we may not."""
+    """Return the command prefix that runs a process with this group id. Empty without root."""
     return (installed("setpriv"), f"--regid={group}", "--keep-groups") if os.geteuid() == 0 else ()
 
 
 def cut(group: int, ports: Iterable[int]) -> AbstractContextManager[None]:
-    """Inside, no packet passes between this group's processes and these ports. Raises `StackError` if it cannot be."""
+    """Drop all packets between this group's processes and these ports for the block. Raises `StackError`."""
     if (nft := shutil.which("nft", path=PLACES)) is None:
         raise StackError("connections are cut by nft, which is not installed: apt-get install nftables")
-    refused = subprocess.run([nft, "list", "tables"], capture_output=True, text=True, check=False).stderr  # noqa: S603  words
+    refused = subprocess.run([nft, "list", "tables"], capture_output=True, text=True, check=False).stderr  # noqa: S603  no shell
     if refused:
         raise StackError(f"connections are cut by nft, which takes root for that: {refused.splitlines()[0]}")
     return _cut([installed("stdbuf"), "--output=L", nft, "--interactive"], group, ", ".join(map(str, ports)))
@@ -43,8 +43,8 @@ def cut(group: int, ports: Iterable[int]) -> AbstractContextManager[None]:
 
 @contextmanager
 def _cut(nft: list[str], group: int, ports: str) -> Iterator[None]:
-    """The rules belong to the process that made them. It ends with us, even if we are killed, and they end with it."""
-    with subprocess.Popen(  # noqa: S603  likewise
+    """Install the rules through a child process. They vanish when it exits, even if this process is killed."""
+    with subprocess.Popen(  # noqa: S603  no shell
         nft, stdin=subprocess.PIPE, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True
     ) as process:
         print(RULES.format(table=f"inet quicksand-{group}", group=group, ports=ports), file=process.stdin, flush=True)

@@ -1,4 +1,4 @@
-"""Programs that run once and must succeed. Their output goes to a log of their own and is shown only when they fail."""
+"""Runs one-off programs that must succeed. Each has its own log, which is shown only if it fails."""
 
 import subprocess
 from collections.abc import Mapping, Sequence
@@ -15,7 +15,7 @@ PATH = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin"
 
 
 def environment(layout: Layout) -> dict[str, str]:
-    """What every process of the stack starts with: nothing of the caller's shell (proxies, PYTHON settings, QS_)."""
+    """Return the base environment of all processes. Nothing is inherited, such as proxies or PYTHON variables."""
     return {"PATH": PATH, "HOME": str(layout.root), "LANG": "C.UTF-8", "PYTHONUNBUFFERED": "1", MARK: str(layout.root)}
 
 
@@ -28,7 +28,7 @@ def run(
     user: str | None = None,
     stdin: str = "",
     timeout_seconds: float = TIMEOUT_SECONDS,
-    cwd: Path = Path("/"),  # the caller's directory may be closed to `user`
+    cwd: Path = Path("/"),  # `user` may not be allowed into the caller's directory
 ) -> str:
     """Run the job and return what it printed. Raises `StackError` with the last lines of its output."""
     log = layout.log(name)
@@ -58,7 +58,7 @@ def run(
 
 
 def tail(log: Path, *, since_bytes: int = 0) -> str:
-    """The last lines written after `since_bytes`, cut and indented."""
+    """Return a log's last lines after `since_bytes`, truncated and indented."""
     if not log.exists():
         return "    (it wrote nothing)"
     with log.open(errors="replace") as file:

@@ -1,4 +1,4 @@
-"""Starting one component, and replacing an instance of a service while others serve."""
+"""Starts one component, and replaces a service's instance without downtime."""
 
 import threading
 import time
@@ -10,14 +10,14 @@ from quicksand.runtimes.native.supervisor import Supervisor
 from quicksand.stack import READY_SECONDS, WAITING_SECONDS, StackError
 
 POLL_SECONDS = 0.1
-TROUBLE_SECONDS = 10.0  # so long may a component be in trouble before it is given up
+TROUBLE_SECONDS = 10.0  # how long to wait before checking for a problem that waiting cannot fix
 
 
 def start(layout: Layout, program: Program, failed: threading.Event) -> None:
-    """Start it and wait until it serves, or until something else has `failed`.
+    """Start a program, and wait until it is ready or another step has `failed`.
 
-    Raises `StackError` if it ends meanwhile: it will not be better the next time. Also if a service has waited for
-    the same dependency for `WAITING_SECONDS`; that one keeps running.
+    Raises `StackError` if it exits meanwhile, because a restart would not help. Also raises if a service has waited for
+    one dependency for `WAITING_SECONDS`; that service keeps running.
     """
     supervisor, log = Supervisor(layout), layout.log(program.name)
     written_bytes = log.stat().st_size if log.exists() else 0
@@ -27,7 +27,7 @@ def start(layout: Layout, program: Program, failed: threading.Event) -> None:
     deadline = started + READY_SECONDS
     while not program.ready():
         if time.monotonic() > started + TROUBLE_SECONDS and (trouble := program.trouble() or _stuck(program)):
-            raise StackError(trouble)  # it goes on: who empties its queues gets on with that
+            raise StackError(trouble)  # not stopped, so that a user can still empty a full broker's queues
         how = ""
         if supervisor.process(program.name)["pid"] != pid:
             how = "ended while starting"
@@ -55,7 +55,7 @@ def _stuck(program: Program) -> str:
 
 
 def has_read(layout: Layout, program: Program) -> bool:
-    """Whether it has its files as they are now, if it can read them again without a restart."""
+    """Whether a reloadable program has loaded the current version of its files. True for all other programs."""
     file = layout.config / _read(program)
     return program.reload is None or (file.exists() and file.read_text() == program.fingerprint())
 
@@ -65,10 +65,10 @@ def _read(program: Program) -> str:
 
 
 def replace(layout: Layout, program: Program, stand_in: Program | None, failed: threading.Event) -> None:
-    """Stop it gracefully and start it as it is configured now.
+    """Stop a program gracefully, and start it with its new configuration.
 
-    It goes on until its `stand_in` is ready. That one leaves again when the successor is ready, and not before: what
-    does not start causes no downtime.
+    The old process serves until its `stand_in` is ready. The stand-in stops only once the successor is ready, so a
+    failed start causes no downtime.
     """
     supervisor = Supervisor(layout)
     if stand_in:
@@ -76,10 +76,10 @@ def replace(layout: Layout, program: Program, stand_in: Program | None, failed: 
         try:
             start(layout, stand_in, failed)
         except StackError:
-            supervisor.stop([stand_in.name])  # if it waited on, it could begin to serve beside the old instance
+            supervisor.stop([stand_in.name])  # otherwise it could later start to serve beside the old instance
             raise
     if not failed.is_set():
         supervisor.renew([program.name])
         start(layout, program, failed)
     if stand_in and program.ready():
-        supervisor.tell("stopProcess", stand_in.name)  # it needs seconds to leave, for which nobody has to wait
+        supervisor.tell("stopProcess", stand_in.name)  # takes seconds, so do not wait for it

@@ -1,4 +1,4 @@
-"""Where a stack keeps its files. Everything it writes is below one directory, named after the stack."""
+"""The paths of a native stack. It writes everything below one directory, which is named after the stack."""
 
 import os
 import re
@@ -11,10 +11,10 @@ from quicksand.base.services import ROOM
 from quicksand.stack import StackError
 
 SOCKET_PATH_BYTES = 107  # the kernel's limit for the name of a unix socket
-# What supervisord's configuration cannot quote; and what other servers would expand, or take for the end of a name.
+# Characters that supervisord cannot quote, and characters that other servers would expand or treat as delimiters.
 UNQUOTABLE = re.compile(r"[\"\\\x00-\x1f]|\s[;#]")
 EXPANDED = re.compile(r"[',*?\[\]{}$]")
-# All that a stack's directory can have, also after a deletion that was interrupted.
+# Everything that a stack's directory may contain, even after an interrupted deletion.
 OWN = {"backups", "data", "etc", "logs", "run", "secrets", "stack.json", "supervisor.sock", "supervisord.pid"}
 
 
@@ -23,8 +23,8 @@ class Layout:
 
     def __init__(self, root: Path) -> None:
         self.root = root
-        self.config = root / "etc"  # made anew by every `up`
-        self.backups = root / "backups"  # pgBackRest's store
+        self.config = root / "etc"  # rewritten by every `up`
+        self.backups = root / "backups"  # pgBackRest's repository
         self.journal = self.data(ROOM) / "fault.json"  # while a fault of the control room is active
         self.logs = root / "logs"  # one file per component, rotated
         self.secrets = root / "secrets"  # generated passwords, mode 0700
@@ -32,7 +32,7 @@ class Layout:
 
     @classmethod
     def of(cls, stack: str) -> "Layout":
-        """The stack's place: QUICKSAND_STATE, or /var/lib for root, or the user's own state directory."""
+        """Return a stack's layout below QUICKSAND_STATE, /var/lib (for root), or the user's state directory."""
         if not re.fullmatch(r"[a-z0-9][a-z0-9-]{0,30}", stack):
             raise StackError(f"'{stack}' is no name for a stack: use up to 31 of a-z, 0-9 and '-'")
         layout = cls(_states() / stack)
@@ -51,7 +51,7 @@ class Layout:
         return layout
 
     def refuse_foreign(self) -> None:
-        """Raises `StackError` if the directory is somebody else's: `down --volumes` deletes all of it."""
+        """Raise `StackError` if the directory holds other files, because `down --volumes` would delete them."""
         if self.root.is_dir() and not (self.config / "supervisord.conf").exists():
             others = sorted({each.name for each in self.root.iterdir()} - OWN)
             if others:
@@ -64,11 +64,11 @@ class Layout:
         write(self.config / name, text)
 
     def data(self, component: str) -> Path:
-        """What the component keeps, and its working directory: that is how a left-over process is recognised."""
+        """Return a component's data directory. It is also its working directory, which identifies leftovers."""
         return self.root / "data" / component
 
     def postgres_socket(self, node: str) -> Path:
-        """The directory of the node's socket. Whoever may enter it is superuser, so it is mode 0700."""
+        """Return a node's socket directory. Access to it grants superuser rights, so its mode is 0700."""
         return self.root / "run" / node
 
     def log(self, component: str) -> Path:
@@ -76,7 +76,7 @@ class Layout:
 
 
 def write(file: Path, text: str) -> None:
-    """A file that may hold passwords: for its owner only."""
+    """Write a file that only its owner can read, because it may hold passwords."""
     file.parent.mkdir(mode=0o700, parents=True, exist_ok=True)
     write_atomically(file, text, mode=0o600)
 

@@ -1,4 +1,4 @@
-"""Bringing a native stack up and down."""
+"""Starts, reconfigures and stops a whole native stack."""
 
 import fcntl
 import shutil
@@ -35,16 +35,16 @@ APPLIED_BY_STEPS = (
     INFRA / "redis" / "rights",
 )
 MB = 1_000_000
-FULL_MB = 100  # with less free, somebody may have failed to write: etcd takes 64 at once
+FULL_MB = 100  # with less free space, a write may have failed: etcd allocates 64 MB at once
 
 
 @contextmanager
 def alone(layout: Layout, report: Report = lambda _: None) -> Iterator[None]:
-    """One `up` or `down` of a stack at a time. Whoever has to wait is told."""
+    """Hold the lock that serialises a stack's `up` and `down`. Reports if it has to wait."""
     states = layout.root.parent
     if not states.exists():
         states.mkdir(parents=True)
-        states.chmod(0o755)  # whatever the umask: PostgreSQL may run as another user
+        states.chmod(0o755)  # regardless of the umask: PostgreSQL may run as another user
     with (states / f".{layout.root.name}.lock").open("w") as lock:
         try:
             fcntl.flock(lock, fcntl.LOCK_EX | fcntl.LOCK_NB)
@@ -56,7 +56,7 @@ def alone(layout: Layout, report: Report = lambda _: None) -> Iterator[None]:
 
 @contextmanager
 def naming_a_full_disk(layout: Layout) -> Iterator[None]:
-    """Whatever fails on a full disk fails for that: each server says it in its own way, or not at all."""
+    """Blame errors in the block on the disk if it is full. Servers report that inconsistently, or not at all."""
     try:
         yield
     except (StackError, OSError) as error:
@@ -69,7 +69,7 @@ def naming_a_full_disk(layout: Layout) -> Iterator[None]:
 
 
 def up(layout: Layout, plan: Plan, report: Report) -> bool:
-    """Start what the plan has and does not run, and wait until all of it serves; `False` where it already did."""
+    """Start or update the plan's components, and wait until all are ready. Returns false if nothing changes."""
     started, supervisor = time.monotonic(), Supervisor(layout)
     programs, supervised = components.programs(layout, plan), components.supervised(layout, plan)
     pid = supervisor.pid()
@@ -88,9 +88,9 @@ def up(layout: Layout, plan: Plan, report: Report) -> bool:
         if complete and not any(changes) and all(settled) and not rabbitmq.is_empty(layout, plan):
             return False
         outdated = frozenset(name for name in changes.changed & running if split_instance(name)[0] in SERVICES)
-        if ROOM in changes.added:  # a service has taken its name, and the process of that name holds its port
+        if ROOM in changes.added:  # the control room was renamed for a service, and its old process holds the port
             outdated -= ROOM_NAMES
-        supervisor.stop(changes.removed & ROOM_NAMES)  # likewise, when that service is removed
+        supervisor.stop(changes.removed & ROOM_NAMES)  # the reverse, when that service is removed
         supervisor.renew(changes.changed - outdated)
     else:
         _end_leftovers(layout)
@@ -119,7 +119,7 @@ def supervise(layout: Layout, plan: Plan) -> None:
 
 @contextmanager
 def configured(layout: Layout, plan: Plan, service: str, settings: Mapping[str, str]) -> Iterator[None]:
-    """Inside, the service runs with these settings beside the plan's. The next `up` would undo that, too."""
+    """Run a service with these additional settings for the block. An `up` would also undo them."""
     changed = {**plan.settings, service: {**plan.settings.get(service, {}), **settings}}
     try:
         _restart_changed(layout, replace(plan, settings=changed), service)
@@ -146,7 +146,7 @@ def _restart_changed(layout: Layout, plan: Plan, service: str) -> None:
 
 
 def restart(layout: Layout, plan: Plan, instance: str) -> None:
-    """Replace a service's only instance, for which another one serves meanwhile."""
+    """Restart a service's only instance, while a substitute serves."""
     service, _ = split_instance(instance)
     program = components.programs(layout, plan)[instance]
     launching.replace(layout, program, services.stand_in(layout, plan, service), threading.Event())
@@ -161,10 +161,10 @@ def end_drill(layout: Layout) -> None:
 
 
 def down(layout: Layout, *, volumes: bool) -> None:
-    """Stop everything, clients before servers, and leave no process. The data stays, unless `volumes`."""
+    """Stop all components, clients before servers. The data stays, unless `volumes` is true."""
     supervisor = Supervisor(layout)
     if pid := supervisor.pid():
-        processes.resume(pid)  # what is frozen cannot stop
+        processes.resume(pid)  # a frozen process cannot stop
         for names in components.stages(plans.read(layout), supervisor.processes(), kept=not volumes):
             supervisor.stop(names)
         if volumes:
@@ -178,7 +178,7 @@ def down(layout: Layout, *, volumes: bool) -> None:
 
 
 def _end_leftovers(layout: Layout) -> None:
-    """End what a supervisord that died has left behind. Raises `StackError` where something survives SIGKILL."""
+    """Kill the processes that a dead supervisord left behind. Raises `StackError` if one survives SIGKILL."""
     left = processes.of_directory(layout.root)
     for number in (signal.SIGTERM, signal.SIGKILL):
         send(left, number)

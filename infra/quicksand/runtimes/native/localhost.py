@@ -1,4 +1,4 @@
-"""What people open answers on ::1, too: infra/localhost says why."""
+"""Forwards the user-facing ports from ::1 to 127.0.0.1. infra/localhost explains why."""
 
 import subprocess
 from collections.abc import Iterable
@@ -12,14 +12,14 @@ FILES = (INFRA / "localhost" / "localhost", INFRA / "localhost" / "localhost.cfg
 
 
 def program(others: Iterable[Program]) -> Program:
-    """It has no port of its own, but the others' once more."""
+    """Return the forwarder. It declares no ports, because it listens on those of the other programs."""
     ports = {name: port for other in others for name, port in other.ports.items()}
     passed_on = [str(port) for name, port in ports.items() if name in PASSED_ON or _is_node(name)]
     return Program(
         name="localhost",
         command=(str(FILES[0]), "listen", *passed_on),
         waits_for="responds on ::1, if there is one",
-        ready=lambda: not subprocess.run([FILES[0], "check", *passed_on], check=False).returncode,  # noqa: S603  our own
+        ready=lambda: not subprocess.run([FILES[0], "check", *passed_on], check=False).returncode,  # noqa: S603  our own script
         ports={},
         files=FILES,
         stop_seconds=5,

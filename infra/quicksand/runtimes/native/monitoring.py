@@ -1,4 +1,4 @@
-"""What watches: Prometheus, Alertmanager, Redis' exporter, and where programs that end leave their metrics."""
+"""Runs and configures the monitoring: Prometheus, Alertmanager, the Pushgateway and the Redis exporter."""
 
 import json
 import os
@@ -23,7 +23,7 @@ NAMES = ("prometheus", "alertmanager", "pushgateway", "redis-exporter")
 INFRA = extras.monitoring_root() / "infra"
 RULES = INFRA / "prometheus" / "rules"
 GRAFANA = "{{ $externalLabels.grafana_url }}"  # in the alerts' links; Grafana runs in containers only
-SINGLE = {  # one target each, by the port that is asked
+SINGLE = {  # the port to scrape, for each job with a single target
     **{name: name for name in ("prometheus", "alertmanager", "pushgateway", "load")},
     **{one.name: one.http.name for one in SIMULATORS.values() if one.metrics},
     "edge": "edge-metrics",
@@ -53,7 +53,7 @@ def programs(layout: Layout, plan: Plan) -> list[Program]:
             f"--config.file={alertmanager}",
             f"--storage.path={layout.data('alertmanager')}",
             f"--web.external-url=http://{HOST}:{plan.ports['alertmanager']}",
-            "--cluster.listen-address=",  # one of them is enough
+            "--cluster.listen-address=",  # no clustering
             files=(alertmanager,),
         ),
         _program(plan, "pushgateway", f"--persistence.file={layout.data('pushgateway')}/metrics"),
@@ -91,7 +91,7 @@ def _program(
 
 
 def configure(layout: Layout, plan: Plan) -> None:
-    """Their configuration, and who is to be asked. Redis' exporter gets its password as a file."""
+    """Write the configuration files, the scrape targets, and the Redis exporter's password file."""
     extras.render_monitoring()
     layout.configure("prometheus/prometheus.yml", (INFRA / "prometheus" / "prometheus.yml").read_text())
     shutil.rmtree(layout.config / "prometheus" / "rules", ignore_errors=True)
@@ -111,7 +111,7 @@ def configure(layout: Layout, plan: Plan) -> None:
 
 
 def targets(plan: Plan) -> dict[str, list[dict[str, object]]]:
-    """The target files: name -> groups, as file_sd_configs reads them."""
+    """Return the target groups for `file_sd_configs`, by file name."""
     ports = plan.ports
     instances = [(service, name) for service in SERVICES for name in plan.instances(service)]
     return {

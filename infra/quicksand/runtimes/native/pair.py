@@ -1,4 +1,4 @@
-"""Postgres as a plain pair: a primary and a synchronous streaming replica that stay what they are. Up in two seconds.
+"""Runs Postgres without Patroni: a primary and a synchronous replica with fixed roles. Starts in two seconds.
 
 For tests and drills that want to fail over by hand, or not at all.
 """
@@ -24,7 +24,7 @@ from quicksand.stack import probes
 
 FILES = ("postgresql.conf", "primary.conf", "replica.conf", "pg_hba.conf")
 STARTED_WITH = ("node.conf", "postgresql.conf", "primary.conf", "replica.conf")
-# From now on the primary keeps what the replica has not read.
+# The slot makes the primary keep the WAL that the replica has not read yet.
 SLOT = """
     SELECT pg_create_physical_replication_slot('replica', true)
     WHERE NOT EXISTS (SELECT FROM pg_replication_slots WHERE slot_name = 'replica')
@@ -63,20 +63,20 @@ def configure(layout: Layout, plan: Plan) -> None:
 
 
 def initialise(layout: Layout) -> None:
-    """Create the primary's files, once."""
+    """Create the primary's data directory, unless it exists."""
     data = cluster(layout, PRIMARY)
     if (data / "PG_VERSION").exists():
         return
     shutil.rmtree(data, ignore_errors=True)
-    # pg_hba.conf is ours: what initdb would write there is never read
+    # We supply pg_hba.conf, so the one that initdb writes is never read.
     options = ["--data-checksums", "--encoding=UTF8", "--locale=C.UTF-8", "--auth=reject"]
     jobs.run(layout, "initdb", [binaries(layout) / "initdb", "-D", data, "-U", "postgres", *options], user=user())
 
 
 def copy(layout: Layout, plan: Plan) -> None:
-    """Fill the replica from the primary, once."""
+    """Copy the primary's data to the replica, unless that is done."""
     data = cluster(layout, REPLICA)
-    done = data / "standby.signal"  # which also tells the server what it is
+    done = data / "standby.signal"  # also makes the server start as a standby
     if done.exists():
         return
     postgres.execute(layout, plan, "psql", "-c", SLOT)

@@ -1,8 +1,8 @@
-"""Passwords, made at random by the first `up` and kept in files of mode 0600 below the stack's directory.
+"""Generates a stack's random passwords on the first `up`, in files of mode 0600 below the stack's directory.
 
-`postgres/<role>`, `rabbitmq/<user>`, `redis/<user>` and `patroni/api` hold each password once, and
-`<simulator>/<name>` each secret that a simulator shares. Every process gets a directory of its own, `for/<process>`,
-with only the secrets it is meant to know, named as its settings are (QS_SECRETS_DIR).
+The originals are `postgres/<role>`, `rabbitmq/<user>`, `redis/<user>`, `patroni/api`, and `<simulator>/<name>` for
+secrets shared with a simulator. Each process gets copies of only the secrets that it needs, in `for/<process>` (its
+QS_SECRETS_DIR), named after its settings.
 """
 
 import secrets
@@ -15,7 +15,7 @@ from quicksand.runtimes.native.layout import Layout, write
 
 
 def generate(layout: Layout) -> None:
-    """Make what is missing; existing passwords stay."""
+    """Create the missing passwords, and distribute all of them. Existing passwords stay."""
     layout.secrets.mkdir(mode=0o700, parents=True, exist_ok=True)
     for place in (*FILES.values(), *(shared.place for shared in SHARED_SECRETS)):
         file = layout.secrets / place
@@ -30,7 +30,7 @@ def generate(layout: Layout) -> None:
 
 
 def hand_out(layout: Layout) -> None:
-    """Give each process its own, and those that they replace."""
+    """Copy each process's password files into its directory, including old passwords during a rotation."""
     told = {service: of_service(service) for service in SERVICES}
     told |= {f"migrate-{service}": {"owner_password": f"{service}_owner"} for service in SERVICES}
     told["topology"] = {f"{user}_password": user for user in RABBITMQ_USERS}

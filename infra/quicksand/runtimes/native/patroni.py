@@ -1,6 +1,6 @@
-"""Postgres under Patroni: etcd, and two nodes of which either can lead. infra/postgres/patroni.yml says how.
+"""Runs Postgres under Patroni: etcd, and two nodes of which either can be the primary. See infra/postgres/patroni.yml.
 
-A node is Patroni and the server it started, and they live and die as one (reaper.py).
+A node consists of Patroni and the server that it started. reaper.py makes sure that they exit together.
 """
 
 import json
@@ -32,7 +32,7 @@ COPIED = (
 )
 ARCHIVE = PACKAGE / "archive"
 SECRETS = (*POSTGRES_ROLES, "patroni")
-# Patroni reads a directory's files in order, the later ones win.
+# Patroni reads a directory's files in order, and later ones take precedence.
 OWN, NATIVE, PASSWORDS = (f"patroni/{name}.yml" for name in ("10-patroni", "20-native", "30-passwords"))
 STARTED_WITH = (OWN, NATIVE, "postgresql.conf", "start.sh", "renew_settings.py", "reaper.py")  # no passwords
 
@@ -54,7 +54,7 @@ def configure(layout: Layout, plan: Plan) -> None:
 
 
 def pgbackrest_conf(layout: Layout, plan: Plan) -> str:
-    """Ours and the user's in a row, as pgBackRest itself joins the files of conf.d. It reads them at every call."""
+    """Concatenate our configuration and the user's, as pgBackRest does with conf.d. It is read on every call."""
     theirs = text.read(Path(plan.backup_conf)) if plan.backup_conf else ""
     elsewhere = option_in(theirs, "repo1-path") or option_in(theirs, "repo1-type") not in {None, "posix"}
     local = "" if elsewhere else f"repo1-path={layout.backups}\n"
@@ -64,7 +64,7 @@ def pgbackrest_conf(layout: Layout, plan: Plan) -> str:
 
 
 def places(layout: Layout, node: str) -> str:
-    """What differs from the containers' paths, and has no variable. A JSON string is a YAML string that is quoted."""
+    """Return the YAML for native paths that have no Patroni variable. `json.dumps` serves to quote strings."""
     place = directory(layout, node)
     bootstrap = f"{binaries(layout)}/psql -X -q -f {shlex.quote(f'{place}/bootstrap.sql')} -d"
     return f"""bootstrap:
@@ -104,7 +104,7 @@ def environment(layout: Layout, plan: Plan, node: str) -> dict[str, str]:
 
 
 def archive(layout: Layout, plan: Plan, node: str, command: str) -> list[str]:
-    """The words that run `quicksand.archive` as this node would."""
+    """Return the command line that runs `quicksand.archive` with this node's user and environment."""
     variables = jobs.environment(layout) | environment(layout, plan, node)
     owner = ["setpriv", f"--reuid={user()}", f"--regid={user()}", "--clear-groups"] if user() else []
     alone = ["env", "--ignore-environment", "--chdir=/", *(f"{name}={value}" for name, value in variables.items())]
@@ -112,20 +112,20 @@ def archive(layout: Layout, plan: Plan, node: str, command: str) -> list[str]:
 
 
 def reload(layout: Layout, plan: Plan, node: str, pid: int) -> None:
-    """Let a node that runs use the passwords that are in its directory now."""
+    """Make a running node use the passwords that are now in its directory."""
     command: list[str | Path] = ["/bin/sh", directory(layout, node) / "passwords.sh"]
     jobs.run(layout, "postgres-passwords", command, env=environment(layout, plan, node), user=user())
     os.kill(pid, signal.SIGHUP)
 
 
 def forget(layout: Layout) -> None:
-    """What etcd knows of a cluster whose databases are gone would let both nodes wait for the other for ever."""
+    """Delete etcd's data if the databases are gone. Otherwise both nodes would wait for each other forever."""
     if not any((cluster(layout, node) / "PG_VERSION").exists() for node in NODES):
         shutil.rmtree(layout.data(ETCD) / "data", ignore_errors=True)
 
 
 def interpreter(layout: Layout) -> Path:
-    """The Python that Patroni is installed in: beside the stacks, where the server's user can read it."""
+    """Return the Python that has Patroni installed. It is beside the stacks, where the server's user can read it."""
     lock = sha256((KIT / "infra/postgres/requirements.txt").read_bytes()).hexdigest()[:12]  # as in bootstrap
     python = layout.root.parent / f".patroni-{lock}" / "bin" / "python"
     if not python.exists():
@@ -143,9 +143,9 @@ def _etcd(layout: Layout, plan: Plan) -> Program:
         "listen-peer-urls": peers,
         "initial-advertise-peer-urls": peers,
         "initial-cluster": f"etcd={peers}",
-        "auto-compaction-mode": "periodic",  # under load Patroni writes every second: old versions go
+        "auto-compaction-mode": "periodic",  # under load Patroni writes every second, so drop old revisions
         "auto-compaction-retention": "1h",
-        "backend-batch-interval": "1s",  # a timer; its WAL has each write before the response
+        "backend-batch-interval": "1s",  # fewer wake-ups; safe, because its WAL has each write before the response
         "logger": "zap",
         "log-level": "warn",
     }

@@ -1,4 +1,4 @@
-"""What was asked for: which stack, where, how many instances, with which settings. Kept in stack.json."""
+"""The options of an `up`: ports, number of instances and settings. They are saved in stack.json."""
 
 import json
 from dataclasses import asdict, dataclass, field, fields
@@ -18,9 +18,9 @@ CONFIGURABLE = (*SERVICES, *SIMULATORS, "edge")
 
 @dataclass(frozen=True)
 class Plan:
-    """One `up`. `settings` maps a service to QS_ variables that all its instances get.
+    """The desired state of a stack. `settings` maps a service to QS_ variables that all its instances get.
 
-    Without `patroni` Postgres is a plain pair: a primary and a replica that stay what they are. It starts sooner.
+    Without `patroni`, Postgres is a primary and a replica with fixed roles, which starts faster.
     """
 
     base_port: int = DEFAULT_BASE
@@ -54,11 +54,11 @@ class Plan:
         return [instance(service, number) for number in range(1, count + 1)]
 
     def stand_in(self, service: str) -> str | None:
-        """The further instance that serves while a service's only one is replaced; `None` where there are others."""
+        """Name the substitute that serves while a service's only instance is replaced. `None` if it has several."""
         return instance(service, 2) if len(self.instances(service)) == 1 else None
 
     def refuse_conflict(self, stack: str, running: "Plan | None") -> None:
-        """Raises `StackError` where what runs under this name is another checkout's, or on other ports."""
+        """Raise `StackError` if the stack already runs from another checkout, or on other ports."""
         if running is None:
             return
         if running.checkout != self.checkout:
@@ -73,7 +73,7 @@ class Plan:
             )
 
     def write(self, layout: Layout, *, complete: bool) -> None:
-        """Remember it for the commands that come later, and whether every job and component was done with."""
+        """Save the plan for later commands. `complete` means that all steps of `up` have succeeded."""
         file, text = _file(layout), json.dumps({"plan": asdict(self), "complete": complete}, indent=2) + "\n"
         is_secret = any(name.endswith(("_DSN", "_HEADERS")) for each in self.settings.values() for name in each)
         if is_secret and file.exists():
@@ -82,12 +82,12 @@ class Plan:
 
 
 def read(layout: Layout) -> Plan | None:
-    """What the last `up` was asked for; `None` where the stack never was up."""
+    """Return the plan of the last `up`, or `None` if there was none."""
     return _read(layout)[0]
 
 
 def is_complete(layout: Layout) -> bool:
-    """Whether the last `up` got to its end."""
+    """Whether the last `up` has succeeded."""
     return _read(layout)[1]
 
 

@@ -1,6 +1,7 @@
-"""PostgreSQL: two nodes of the distribution's newest version, under Patroni (patroni.py) or as a plain pair (pair.py).
+"""PostgreSQL helpers for both modes: two nodes under Patroni (patroni.py), or a plain pair (pair.py).
 
-Started by root they run as `postgres`, because the server refuses root; otherwise as whoever started the stack.
+If root starts the stack, the nodes run as `postgres`, because the server rejects root. Otherwise they run as the
+current user.
 """
 
 import os
@@ -19,25 +20,25 @@ from quicksand.runtimes.native.layout import Layout, write
 from quicksand.runtimes.native.plan import Plan
 from quicksand.stack import StackError, probes
 
-PAIR = PRIMARY, REPLICA = "postgres-primary", "postgres-replica"  # they stay what they are
-NODES = ("postgres-1", "postgres-2")  # under Patroni, where either may lead
+PAIR = PRIMARY, REPLICA = "postgres-primary", "postgres-replica"  # without Patroni: fixed roles
+NODES = ("postgres-1", "postgres-2")  # under Patroni: either may be the primary
 STREAMS = "SELECT count(*) > 0 FROM pg_stat_replication WHERE sync_state = 'sync' AND state = 'streaming'"
 CONFIGURATION = INFRA / "postgres"
-# By name. A project has only the generated ones, and takes the others from its pinned version.
+# By file name. A project contains only the generated files, and takes the others from its pinned Quicksand.
 FILES = {file.name: file for folder in (KIT / "infra" / "postgres", CONFIGURATION) for file in folder.glob("*.*")}
 SQL = [FILES[name] for name in sorted(FILES) if name.endswith(".sql")]
 INSTALLED = Path("/usr/lib/postgresql")  # Debian's versions, side by side
 
 
 def user() -> str | None:
-    """Who the server runs as, where that is not us."""
+    """Return the user that the server runs as, or `None` for the current one."""
     return "postgres" if os.geteuid() == 0 else None
 
 
 def binaries(layout: Layout | None = None) -> Path:
-    """The programs of the version that made the stack's databases; the newest installed ones where there are none.
+    """Return the bin directory of the version that created the stack's databases, or else of the newest one.
 
-    Raises `StackError` if they are not installed.
+    Raises `StackError` if that version is not installed.
     """
     found = {path.parent.name: path for path in INSTALLED.glob("*/bin") if (path / "postgres").exists()}
     if not found:
@@ -57,13 +58,13 @@ def nodes(plan: Plan) -> tuple[str, str]:
 
 
 def primary_first(plan: Plan) -> tuple[str, str]:
-    """Both nodes, the one that leads now first; as they are named where none does."""
+    """Return both nodes, the current primary first. Without a primary, they are ordered by name."""
     first, second = nodes(plan)
     return (second, first) if plan.patroni and _leads(plan, second) else (first, second)
 
 
 def primary(plan: Plan) -> str:
-    """The node that leads now. Raises `StackError` where none does."""
+    """Return the current primary. Raises `StackError` if there is none."""
     first, _ = primary_first(plan)
     if plan.patroni and not _leads(plan, first):
         raise StackError("no Postgres node is the primary: see quicksand status; after a loss it takes up to 20 s")
@@ -71,17 +72,17 @@ def primary(plan: Plan) -> str:
 
 
 def hosts(plan: Plan) -> str:
-    """Both nodes, as the services are told: they find out by themselves which is which."""
+    """Return both nodes' addresses for the services, which find the primary themselves."""
     return ",".join(f"{HOST}:{plan.ports[node]}" for node in nodes(plan))
 
 
 def cluster(layout: Layout, node: str) -> Path:
-    """PGDATA: below the working directory, so that it can be thrown away as a whole."""
+    """Return a node's PGDATA. It is a subdirectory of the working directory, so that it can be deleted as a whole."""
     return layout.data(node) / "cluster"
 
 
 def _version(layout: Layout) -> str:
-    """Which major version has made the databases; empty where there are none."""
+    """Return the major version that created the databases, or an empty string if there are none."""
     files = (cluster(layout, node) / "PG_VERSION" for node in (*NODES, *PAIR))
     return next((file.read_text().strip() for file in files if file.exists()), "")
 
@@ -92,7 +93,7 @@ def has_data(layout: Layout) -> bool:
 
 
 def directory(layout: Layout, node: str) -> Path:
-    """The node's rendered configuration."""
+    """Return the directory with a node's rendered configuration."""
     return layout.config / node
 
 
@@ -109,13 +110,13 @@ def configure(layout: Layout, node: str, files: Mapping[str, str]) -> None:
 
 
 def own(path: Path) -> None:
-    """Give it to the server's user."""
+    """Make the server's user the owner of a path."""
     if owner := user():
         shutil.chown(path, owner, owner)
 
 
 def create_roles(layout: Layout, plan: Plan) -> None:
-    """Databases, roles and rights; again at every start, which changes nothing. Both nodes read pg_hba.conf again."""
+    """Create databases, roles and privileges, and reload pg_hba.conf on both nodes. Idempotent: every `up` runs it."""
     for file in SQL:  # they include each other, so they need one directory
         layout.configure(f"roles/{file.name}", file.read_text())
     command = [*client(layout, plan, primary(plan)), "-f", layout.config / "roles" / "bootstrap.sql"]
@@ -134,10 +135,10 @@ def execute(
     stdin: str = "",
     timeout_seconds: float = 60.0,
 ) -> str:
-    """What one of PostgreSQL's programs prints, as superuser on this node or the primary. Raises `StackError`."""
+    """Run a client program as superuser on `node` or the primary, and return its output. Raises `StackError`."""
     node = node or primary(plan)
     try:
-        done = subprocess.run(  # noqa: S603  words, never a shell's line
+        done = subprocess.run(  # noqa: S603  no shell
             [*client(layout, plan, node, program), *arguments],
             env=jobs.environment(layout),
             input=stdin,
@@ -154,7 +155,7 @@ def execute(
 
 
 def says_yes(layout: Layout, plan: Plan, sql: str) -> bool:
-    """Whether the primary answers "t", at once."""
+    """Whether a query on the primary returns true within the probes' timeout."""
     try:
         return execute(layout, plan, "psql", "-Atc", sql, timeout_seconds=probes.TIMEOUT_SECONDS).strip() == "t"
     except StackError:
@@ -167,7 +168,7 @@ def streams(layout: Layout, plan: Plan) -> bool:
 
 
 def client(layout: Layout, plan: Plan, node: str, program: str = "psql") -> list[str | Path]:
-    """psql, or another program, as superuser over the node's socket."""
+    """Return the command line that runs a client program as superuser over the node's socket."""
     place = ["-h", str(layout.postgres_socket(node)), "-p", str(plan.ports[node]), "-U", "postgres"]
     return [binaries(layout) / program, *place, *(["-X", "-v", "ON_ERROR_STOP=1"] if program == "psql" else [])]
 

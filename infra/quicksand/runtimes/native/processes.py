@@ -1,6 +1,6 @@
-"""Process trees: to kill and freeze a component with everything it started.
+"""Kills and freezes process trees: a component together with everything that it started.
 
-A signal to the process group is not enough: every PostgreSQL backend is a group of its own.
+A signal to the process group is not enough, because every PostgreSQL backend has its own group.
 """
 
 import os
@@ -20,7 +20,7 @@ def tree(pid: int) -> list[int]:
 
 
 def trees(pids: Mapping[str, int]) -> dict[str, list[int]]:
-    """The `tree` of each process by name, from one scan of /proc. The id 0, of a stopped component, has none."""
+    """Return each named process's `tree`, from one scan of /proc. Pid 0, a stopped component, has an empty one."""
     children: dict[int, list[int]] = {}
     for child, parent in parents().items():
         children.setdefault(parent, []).append(child)
@@ -32,7 +32,7 @@ def trees(pids: Mapping[str, int]) -> dict[str, list[int]]:
 
 
 def freeze(pid: int) -> list[int]:
-    """Stop the whole tree, and again until it has not grown: a child may have been born while we looked."""
+    """SIGSTOP the whole tree, and return its pids. Repeats until no new child has appeared meanwhile."""
     frozen: list[int] = []
     while (now := tree(pid)) != frozen:
         send(now, signal.SIGSTOP)
@@ -41,7 +41,7 @@ def freeze(pid: int) -> list[int]:
 
 
 def kill(pid: int) -> None:
-    """SIGKILL the whole tree at one instant, as a machine that loses power: frozen first, so that nobody reacts."""
+    """Simulate a power failure: freeze the whole tree so that no process can react, then SIGKILL it."""
     send(reversed(freeze(pid)), signal.SIGKILL)
 
 
@@ -54,17 +54,17 @@ def is_frozen(pid: int) -> bool:
 
 
 def of_directory(directory: Path) -> list[int]:
-    """Every process that was started for the stack in `directory`, even one that left its parent and group.
+    """Return all processes of the stack in `directory`, even those that left their parent and group.
 
-    It carries MARK in its environment. PostgreSQL and Redis write their titles over that and are known by where they
-    work.
+    They have `MARK` in their environment. PostgreSQL and Redis overwrite that with their process titles, and are found
+    by their working directory instead.
     """
     mark = os.fsencode(f"{MARK}={directory}")
     return list({*left_in(directory), *(pid for pid in parents() if mark in _environment(pid))})
 
 
 def wait_gone(pids: Iterable[int], timeout_seconds: float) -> list[int]:
-    """Wait until they are gone; returns those that are not."""
+    """Wait until these processes have exited, and return those that remain after the timeout."""
     left = list(pids)
     for _ in attempts(timeout_seconds, 0.05):
         if not (left := [pid for pid in left if stat(pid)[:1] not in ([], ["Z"])]):

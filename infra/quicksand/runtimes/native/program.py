@@ -1,4 +1,4 @@
-"""What a component is to the supervisor: a program with a command, an environment and a test for being ready."""
+"""`Program` describes a component to supervisord: its command, environment and readiness probe."""
 
 import shutil
 from collections.abc import Callable, Iterable, Mapping
@@ -11,26 +11,27 @@ from quicksand.stack import StackError
 from quicksand.stack.probes import Waiting
 
 Check = Callable[[], bool]
-PLACES = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin"  # whatever the caller's PATH has
+PLACES = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin"  # independent of the caller's PATH
 
 
 def installed(binary: str) -> str:
-    """Where a server's program is. Raises `StackError` if it is missing."""
+    """Return the path of a server's program. Raises `StackError` if it is missing."""
     found = shutil.which(binary, path=PLACES)
     if found is None:
         raise StackError(f"{binary} is not installed: run {script('infra/native/bootstrap')}")
     return found
 
 
-# For servers written in Go. With more threads, each timer wakes several of them, which then look for work.
+# For servers written in Go. With more threads, each timer wakes several of them, which wastes CPU time.
 ONE_THREAD = {"GOMAXPROCS": "1"}
 
 
 @dataclass(frozen=True)
 class Program:
-    """One supervised process. `ready` tells, without waiting, whether it serves; `waits_for` says that in words.
+    """A supervised process.
 
-    `trouble` is a sentence where waiting does not help. `waiting` is what a service says that it lacks for its start.
+    `ready` probes it once, and `waits_for` describes that probe in progress messages. `trouble` returns an error
+    message if waiting cannot help. `waiting` returns the dependency that a service says it is waiting for.
     """
 
     name: str
@@ -45,10 +46,10 @@ class Program:
     trouble: Callable[[], str] = str
     waiting: Callable[[], Waiting] = Waiting
     files: tuple[Path, ...] = ()  # configuration and code; a change of them restarts the component at the next `up`
-    reload: Callable[[int], None] | None = None  # has the process with this id read changed `files`, without a restart
+    reload: Callable[[int], None] | None = None  # given the pid, reloads changed `files` without a restart
 
     def fingerprint(self) -> str:
-        """Changes when one of `files` does."""
+        """Return a digest that changes whenever one of `files` does."""
         return fingerprint(self.files)
 
 

@@ -1,7 +1,7 @@
-"""RabbitMQ: the distribution's server, without the wrapper that changes user and directory.
+"""Runs the distribution's RabbitMQ server directly, without the wrapper that changes user and directory.
 
-Every stack has its own epmd (Erlang's port mapper) on its own loopback port, supervised like everything else: the one
-that Erlang would start by itself outlives the broker and listens on every address.
+Every stack has its own supervised epmd (Erlang's port mapper) on a loopback port. The one that Erlang would start by
+itself outlives the broker, and listens on every address.
 """
 
 import os
@@ -20,10 +20,10 @@ from quicksand.topology.management import Management, ManagementError
 
 SERVER = "/usr/lib/rabbitmq/bin/rabbitmq-server"
 CONTROL = "/usr/lib/rabbitmq/bin/rabbitmqctl"
-# For `control`: the broker blocks publishers; it has as much memory as rabbitmq.conf says.
+# Arguments for `control`: raise a memory alarm that blocks publishers, and restore the limit of rabbitmq.conf.
 NO_MEMORY = ("set_vm_memory_high_watermark", "0.00001")
 MEMORY = ("set_vm_memory_high_watermark", "absolute", "512MiB")
-# Not users.json: a running broker is given what is new in it by the topology job.
+# A change of these restarts the broker. users.json is not listed, because the topology job applies it.
 FILES = ("10-rabbitmq.conf", "20-native.conf", "advanced.config", "enabled_plugins")
 LOOPBACK = "{127,0,0,1}"
 DATA_LOST = (
@@ -58,11 +58,11 @@ def programs(layout: Layout, plan: Plan) -> list[Program]:
 
 
 def environment(layout: Layout, plan: Plan) -> dict[str, str]:
-    """What makes the server a stack's own; rabbitmqctl needs the same to find it."""
+    """Return the variables that isolate this stack's broker. rabbitmqctl needs the same ones to find it."""
     data = layout.data("rabbitmq")
     return {
         "HOME": str(data),  # the Erlang cookie
-        "RABBITMQ_CONF_ENV_FILE": "/dev/null",  # the distribution's own settings
+        "RABBITMQ_CONF_ENV_FILE": "/dev/null",  # ignore the distribution's settings
         "RABBITMQ_NODENAME": "rabbit@localhost",  # a fixed host name, or a renamed machine loses the data
         "RABBITMQ_NODE_IP_ADDRESS": HOST,
         "RABBITMQ_NODE_PORT": str(plan.ports["rabbitmq"]),
@@ -84,9 +84,9 @@ def environment(layout: Layout, plan: Plan) -> dict[str, str]:
 
 
 def configure(layout: Layout, plan: Plan) -> None:
-    """Render everything but the users."""
+    """Write the broker's configuration files, except the users."""
     for name in ("rabbitmq.conf", "advanced.config", "enabled_plugins"):
-        prefix = "10-" if name.endswith(".conf") else ""  # read in order, the later ones win
+        prefix = "10-" if name.endswith(".conf") else ""  # read in order; later files take precedence
         layout.configure(f"rabbitmq/{prefix}{name}", (INFRA / "rabbitmq" / name).read_text())
     layout.configure(
         "rabbitmq/20-native.conf",
@@ -100,7 +100,7 @@ load_definitions = {_plain_path(layout, _users(layout))}
 
 
 def _plain_path(layout: Layout, path: Path) -> str:
-    """A name for `path` in ASCII and without blanks: if need be, by way of the server's working directory.
+    """Return an ASCII name without spaces for `path`, through the server's working directory if necessary.
 
     RabbitMQ 3.10's disk monitor gives its directory to a shell unquoted. Its .conf files and its management plugin
     fail on letters beyond Latin-1.
@@ -111,7 +111,7 @@ def _plain_path(layout: Layout, path: Path) -> str:
 
 
 def render_users(layout: Layout) -> None:
-    """Users, vhosts and permissions, with hashed passwords, for the broker to load."""
+    """Write the users, vhosts and permissions that the broker loads at boot. Passwords are hashed."""
     secrets = {"QS_SECRETS_DIR": str(passwords.directory(layout, "topology"))}
     text = jobs.run(layout, "rabbitmq-users", [PYTHON, "-m", "quicksand.topology", "users"], env=secrets)
     write(_users(layout), text)
@@ -122,9 +122,9 @@ def _users(layout: Layout) -> Path:
 
 
 def apply_topology(layout: Layout, plan: Plan, *, while_serving: bool = False) -> list[str]:
-    """Declare exchanges, queues, bindings and policies, and compare them with what the broker then has.
+    """Declare exchanges, queues, bindings and policies, and verify them. Returns warnings about removed services.
 
-    `while_serving`: but for what consumers that run may not know. Returns warnings of what services that are gone left.
+    With `while_serving`, skip the changes that running consumers may not be able to handle.
     """
     command: list[str | Path] = [PYTHON, "-m", "quicksand.topology", "apply", "--users", _users(layout)]
     command += ["--while-serving"] if while_serving else []
@@ -149,7 +149,7 @@ def topology_environment(layout: Layout, plan: Plan) -> dict[str, str]:
 
 
 def control(layout: Layout, plan: Plan, *words: str, stdin: str = "") -> str:
-    """What rabbitmqctl answers: `control(layout, plan, *NO_MEMORY)`."""
+    """Run rabbitmqctl and return its output, as in `control(layout, plan, *NO_MEMORY)`."""
     quiet = [] if stdin else ["--quiet"]  # with an option it reads no input
     return jobs.run(layout, "rabbitmqctl", [CONTROL, *quiet, *words], env=environment(layout, plan), stdin=stdin)
 

@@ -1,4 +1,4 @@
-"""Redis, the cache."""
+"""Runs and configures Redis, with one ACL user for each service."""
 
 import os
 import shutil
@@ -13,12 +13,12 @@ from quicksand.runtimes.native.plan import Plan
 from quicksand.runtimes.native.program import Program, installed
 from quicksand.stack import Client, StackError, probes
 
-# Reading and writing values, calling the functions that are there, and what a connection begins with; no scripts, no
-# administration, no look at other keys.
+# The services' ACL: read and write values, call the loaded functions, and set up a connection. It allows no scripts, no
+# administration, and no listing of keys.
 MAY = (INFRA / "redis" / "rights").read_text().strip()
 
 FUNCTIONS = INFRA / "redis" / "functions.rdb"
-LOOKS = "-@all +ping +info +config|get +slowlog +latency"  # what its exporter needs
+LOOKS = "-@all +ping +info +config|get +slowlog +latency"  # the exporter's ACL
 
 
 def program(layout: Layout, plan: Plan) -> Program:
@@ -34,10 +34,10 @@ def program(layout: Layout, plan: Plan) -> Program:
 
 
 def configure(layout: Layout, plan: Plan) -> None:
-    """Render its configuration: a file, because a password on the command line is everybody's.
+    """Write the configuration. It is a file, because a password on a command line would be visible to all users.
 
-    The common part is copied into it: Redis takes an `include` of a path with a blank for two words, and expands `[`.
-    The users are beside it, named from the working directory.
+    The common part is copied in, because Redis splits an `include` path at spaces, and expands `[`. For the same
+    reason, the users' file is included by a relative path.
     """
     layout.configure(
         "redis/redis.conf",
@@ -54,27 +54,27 @@ include {os.path.relpath(layout.config / "redis" / "users.conf", layout.data("re
 
 
 def users(layout: Layout) -> list[str]:
-    """A user for each service, who gets at nothing but the keys that begin with the service's name."""
+    """Return the ACL rules: the exporter's, and a user for each service that may use only keys with its prefix."""
     secrets = {service: passwords.password(layout, redis_user(service)) for service in SERVICES}
     exporter = f"exporter on >{passwords.password(layout, 'redis_exporter')} {LOOKS}"
     return [*(f"{name} on >{secret} ~{name}:* -@all {MAY}" for name, secret in secrets.items()), exporter]
 
 
 def admit_users(layout: Layout, plan: Plan) -> None:
-    """Let a running server know them, too. Connections stay what they are. Raises `StackError` where it refuses one."""
+    """Apply the users to a running server. Open connections stay. Raises `StackError` if Redis rejects a user."""
     answers = control(layout, plan, stdin="".join(f"ACL SETUSER {user}\n" for user in users(layout)))
     if refused := set(answers.split("\n")) - {"OK", ""}:
         raise StackError(f"redis rejects a user: {' '.join(refused)}")
 
 
 def client(layout: Layout, plan: Plan, *words: str) -> Client:
-    """redis-cli as the default user, who may do everything. A secret is not for the command line."""
+    """Return redis-cli as the unrestricted default user. The password stays off the command line."""
     command = [installed("redis-cli"), "-e", "-p", str(plan.ports["redis"]), *words]
     return Client(command, {"REDISCLI_AUTH": passwords.password(layout, "redis")})
 
 
 def control(layout: Layout, plan: Plan, *words: str, stdin: str = "") -> str:
-    """What redis-cli prints."""
+    """Run redis-cli, and return its output."""
     cli = client(layout, plan, *words)
     return jobs.run(layout, "redis-cli", cli.command, env=cli.environment, stdin=stdin)
 

@@ -1,4 +1,4 @@
-"""The control room, which the edge leads to. It may do here what the command line does: break every component."""
+"""Runs the control room behind the edge. On this runtime it can inject faults into every component."""
 
 from quicksand.base import addresses, extras
 from quicksand.base.checkout import CHECKOUT, PACKAGE, PYTHON
@@ -16,7 +16,7 @@ CODE = (
     *(CHECKOUT / "loadtest" / name for name in ("drills", PROJECT.package)),
     CHECKOUT / FILE,
     extras.monitoring_root() / "grafana" / "dashboards",
-    DEFINITIONS,  # the map's lanes
+    DEFINITIONS,  # the message flows on its map
 )
 ASKED = (*addresses.URLS, *addresses.SERVERS)
 IN_CONTAINERS = {"grafana"}
@@ -53,5 +53,5 @@ def program(layout: Layout, plan: Plan) -> Program:
             **of_sidecars,
         },
         files=CODE,
-        stop_seconds=60,  # it undoes what is broken from there
+        stop_seconds=60,  # time to undo an active fault
     )

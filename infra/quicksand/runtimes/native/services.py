@@ -1,4 +1,4 @@
-"""The Python processes: the services, their migrations, and the simulators of third-party systems."""
+"""The Python programs of a native stack: the services, their migrations, and the simulators."""
 
 from pathlib import Path
 
@@ -19,7 +19,7 @@ def programs(layout: Layout, plan: Plan) -> list[Program]:
 
 
 def stand_in(layout: Layout, plan: Plan, service: str) -> Program | None:
-    """One more instance, which runs only while the service's single one is replaced."""
+    """Return the substitute that runs only while a service's single instance is replaced."""
     name = plan.stand_in(service)
     return _service(layout, plan, name) if name else None
 
@@ -46,9 +46,9 @@ def environment(layout: Layout, plan: Plan, component: str) -> dict[str, str]:
 
 
 def migrate(layout: Layout, plan: Plan, service: str, *, while_serving: bool = False) -> str:
-    """Bring the service's tables up to date, as the role that owns them.
+    """Run a service's migrations, as the role that owns its tables.
 
-    `while_serving`: if what runs could not work with them, do nothing, and return the name of the first such migration.
+    With `while_serving`, do nothing if a migration would break the running instances, and return its name instead.
     """
     secrets = passwords.directory(layout, f"migrate-{service}")
     variables = {"QS_DATABASE_HOSTS": postgres.hosts(plan), "QS_SECRETS_DIR": str(secrets)}

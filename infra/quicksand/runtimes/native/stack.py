@@ -1,4 +1,4 @@
-"""A native stack: supervised processes below one directory.
+"""The `Stack` implementation for processes on this host, supervised by supervisord. For example:
 
 stack = NativeStack("mine", base_port=12000)
 stack.up(replicas=2, settings={"booking": {"QS_LOG_LEVEL": "debug"}})
@@ -67,15 +67,12 @@ class NativeStack(stack.Stack):
         return "the native runtime runs anywhere"
 
     def prepare(self) -> None:
-        """Install the distribution's packages and the Python environment; does nothing where they are there."""
+        """Install the distribution's packages and the Python environment, unless they are present."""
         if subprocess.run([KIT / "infra" / "native" / "bootstrap"], check=False).returncode:  # noqa: S603  our own program
             raise StackError("this host is not ready: see above")
 
     def up(self, *, replicas: int | None = None, settings: Settings | None = None, patroni: bool = True) -> bool:
-        """Bring the stack to what is asked for and wait until all of it serves; `False` where it already did.
-
-        Without `patroni` the Postgres nodes are `postgres-primary` and `postgres-replica`, and stay what they are.
-        """
+        """Start or update the stack. Without `patroni`, the Postgres nodes have fixed roles and other names."""
         _refuse_production()
         self.layout.refuse_foreign()
         with lifecycle.naming_a_full_disk(self.layout), lifecycle.alone(self.layout, self._report):
@@ -117,7 +114,7 @@ class NativeStack(stack.Stack):
 
     def lose(self, component: str) -> None:
         if pid := self._pid(component):
-            processes.freeze(pid)  # it does not hear what only supervisord has to know: that it shall stay away
+            processes.freeze(pid)  # so that it cannot handle the stop signal, which only prevents a restart
             self.supervisor.tell("stopProcess", component)
             processes.kill(pid)
         self.supervisor.stop([component])
@@ -142,7 +139,7 @@ class NativeStack(stack.Stack):
         self.supervisor.start(component)
 
     def restart(self, component: str) -> None:
-        """As any stack does; a service's only instance goes on until another one stands in for it."""
+        """Restart without downtime: the edge reloads, and a service's only instance gets a substitute."""
         service, _ = split_instance(component)
         stand_in = self.plan.stand_in(service) if service in SERVICES else None
         if self._pid(component) and stand_in in self.supervisor.processes():
@@ -160,13 +157,13 @@ class NativeStack(stack.Stack):
         return self._program(component).waiting().reason
 
     def pid(self, component: str) -> int:
-        """Its main process. Raises `StackError` where it does not run."""
+        """Return a component's main process. Raises `StackError` if it is not running."""
         if pid := self._pid(component):
             return pid
         raise StackError(f"{component} does not run: start it with: quicksand start {component}")
 
     def _pid(self, component: str) -> int:
-        """The same; 0 where it does not run. Raises `StackError` where there is no such component."""
+        """Return a component's main process, or 0 if it is not running. Raises `StackError` for an unknown name."""
         self._program(component)
         return int(self.supervisor.process(component)["pid"])
 
@@ -183,11 +180,11 @@ class NativeStack(stack.Stack):
         refuse_production(there=self.variables(service).get("ENVIRONMENT") == "production")
         return lifecycle.configured(self.layout, self.plan, service, settings)
 
-    # -- what is known of it
+    # -- inspection
 
     @property
     def plan(self) -> Plan:
-        """What the last `up` was asked for."""
+        """The plan of the last `up`."""
         if (plan := plans.read(self.layout)) is None:
             raise StackError(f"there is no stack '{self.name}': start it with: quicksand up --stack {self.name}")
         return plan
@@ -218,7 +215,7 @@ class NativeStack(stack.Stack):
 
     @property
     def ports(self) -> Ports:
-        """Who listens where: `stack.ports["rabbitmq-management"]`, `stack.ports.internal("slot-2")`."""
+        """The stack's ports, as in `stack.ports["rabbitmq-management"]` or `stack.ports.internal("slot-2")`."""
         return self.plan.ports
 
     @property
@@ -227,7 +224,7 @@ class NativeStack(stack.Stack):
 
     @property
     def addresses(self) -> dict[str, str]:
-        """Where it answers, and what makes psql the superuser on the node that leads."""
+        """The stack's address variables, plus those that connect psql to the primary as superuser."""
         primary = self.nodes[0]
         socket = {"PGHOST": str(self.layout.postgres_socket(primary)), "PGPORT": str(self.ports[primary])}
         return super().addresses | {"QUICKSAND_DIRECTORY": str(self.layout.root), **socket, "PGUSER": "postgres"}
@@ -240,7 +237,7 @@ class NativeStack(stack.Stack):
         return components.environment(self.layout, self.plan, component)
 
     def show_log(self, component: str | None, *, lines: int, follow: bool) -> None:
-        """Become `tail` of one component's log, or of all."""
+        """Replace this process with `tail` of one component's log, or of all logs."""
         names = [component] if component else list(self.programs)
         files = [str(file) for name in names if (file := self.layout.log(name)).exists()]
         if not files:
@@ -313,7 +310,7 @@ class NativeStack(stack.Stack):
 
     @property
     def primary(self) -> str:
-        """The node that leads now. Raises `StackError` where none does."""
+        """The current Postgres primary. Raises `StackError` if there is none."""
         return postgres.primary(self.plan)
 
     def execute(self, program: str, *arguments: str, stdin: str = "") -> str:
@@ -352,7 +349,7 @@ class NativeStack(stack.Stack):
 
 
 def _refuse_production() -> None:
-    """Raises `StackError` where production is asked for: whoever opens the control room may break everything."""
+    """Raise `StackError` in production, because the control room lets any visitor inject faults."""
     if os.environ.get("ENVIRONMENT") == "production":
         raise StackError(
             "the native runtime is for development, and ENVIRONMENT=production: start an engine for containers"

@@ -1,4 +1,4 @@
-"""The order in which a stack comes up: what may run beside what, and what has to be there first."""
+"""The steps of a native `up`, and the dependencies between them."""
 
 import os
 import threading
@@ -22,12 +22,12 @@ POLL_SECONDS = 0.1
 # More services that start at once would starve the broker, until their connections to it time out.
 STARTING_AT_ONCE = max(4, os.cpu_count() or 1)
 DATABASES = "postgres-roles"
-One = Callable[..., Step]  # of a component's name, and the steps it follows
+One = Callable[..., Step]  # makes the step for a component, given its name and the steps that it follows
 
 
 @dataclass(frozen=True)
 class Start:
-    """One `up`. Instances that run and are `outdated` are replaced. `warnings` gets what a person should look at."""
+    """The steps of one `up`. Running instances in `outdated` are replaced. `warnings` collects notes for the user."""
 
     layout: Layout
     plan: Plan
@@ -38,7 +38,7 @@ class Start:
     running: bool = False  # services may publish events meanwhile
 
     def steps(self) -> Iterator[Step]:
-        """Servers first, jobs as soon as their server is there, services when the jobs are done, the edge last."""
+        """Yield the steps: servers first, each job after its server, services after their jobs, and the edge last."""
         layout, plan = self.layout, self.plan
         yield from (_under_patroni if plan.patroni else _pair)(layout, plan, self.one)
         yield Step("rabbitmq-users", "are rendered", lambda _: rabbitmq.render_users(layout))
@@ -54,27 +54,27 @@ class Start:
             for step in self._service(service, "topology", "redis-users", *SIMULATORS):
                 yield replace(step, after=(*step.after, *earlier.get(service, ())))
         instances = [name for service in SERVICES for name in plan.instances(service)]
-        if self.outdated:  # until now some consumers did not know all events
+        if self.outdated:  # the old consumers may not have known all events
             yield Step("bindings", "are complete", partial(self._declare, while_serving=False), tuple(instances))
         yield self.one("edge", *instances)
-        # The edge finds by itself that instances are back: a moment after they are ready.
+        # The edge's health checks notice the instances a moment after they are ready.
         yield _condition("routes", "come through to every service", lambda: edge.routes(plan), ("edge",))
 
     def one(self, name: str, *after: str) -> Step:
-        """One component."""
+        """Return the step that starts one component."""
         program = self.programs[name]
         return Step(name, program.waits_for, lambda failed: launching.start(self.layout, program, failed), after)
 
     def _service(self, service: str, *jobs: str) -> Iterator[Step]:
-        """Its tables, then its instances: the outdated ones after the others, one at a time."""
+        """Yield a service's steps: migrate, start its instances, then replace the outdated ones one at a time."""
         migration, names = f"migrate-{service}", self.plan.instances(service)
         databases = (DATABASES, *(() if self.plan.patroni else (postgres.REPLICA,)))  # without it, commits would wait
-        queues = ("topology",) if self.running else ()  # events are due to a new service from its first migration on
+        queues = ("topology",) if self.running else ()  # a new service needs all events from its first migration on
         yield Step(migration, "is done", lambda _: self._migrate(service), (*databases, *queues))
         ready = [name for name in names if name not in self.outdated]
         if (
             self.was_up and not self.outdated
-        ):  # they wait for their database by themselves, and load their code meanwhile
+        ):  # start early: they load their code, and wait for their database themselves
             yield Step(f"{service}-process", "is started", lambda _: self._launch(names), jobs)
             jobs = (f"{service}-process",)
         for name in ready:
@@ -90,7 +90,7 @@ class Start:
             Supervisor(self.layout).start(name)
 
     def _migrate(self, service: str) -> None:
-        """While the outdated instances serve; they are stopped first if they cannot work with the new tables."""
+        """Migrate while the outdated instances serve. Stop them first if the new schema would break them."""
         migrate = partial(services.migrate, self.layout, self.plan, service)
         running = [name for name in self.outdated if split_instance(name)[0] == service]
         if refused := migrate(while_serving=bool(running)):
@@ -109,7 +109,7 @@ def _under_patroni(layout: Layout, plan: Plan, start: One) -> Iterator[Step]:
     yield start("etcd", "etcd-data")
     for node in postgres.NODES:
         yield start(node, "etcd")
-    # After a power cut the node that led leads again for a moment, and gives the lead away while it recovers.
+    # After a power failure, the old primary may be primary again briefly, and then step down while it recovers.
     yield _condition("postgres", "has settled", lambda: postgres.streams(layout, plan), postgres.NODES)
     yield Step(DATABASES, "exist", lambda _: postgres.create_roles(layout, plan), ("postgres",))
 

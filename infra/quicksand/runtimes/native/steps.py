@@ -1,4 +1,4 @@
-"""Doing many things as early as possible: every step runs in a thread of its own once those it follows are done."""
+"""Runs a graph of steps concurrently: each starts in its own thread as soon as its dependencies are done."""
 
 import threading
 import time
@@ -14,7 +14,7 @@ SLOW_SECONDS = 5.0
 
 @dataclass(frozen=True)
 class Step:
-    """Something to do. `run` is given an event that is set as soon as another step has failed."""
+    """A unit of work. `what` describes its goal in progress messages. `run` gets an event that is set on failure."""
 
     name: str
     what: str
@@ -23,7 +23,7 @@ class Step:
 
 
 def run_all(steps: Iterable[Step], report: Report) -> None:
-    """Run them; a line when one is done, and one for each that is waited for long. Raises the first error."""
+    """Run the steps, and report each one that finishes or is slow. Raises the first error."""
     todo = {step.name: step for step in steps}
     sorter = TopologicalSorter({step.name: step.after for step in todo.values()})
     sorter.prepare()
@@ -43,7 +43,7 @@ def run_all(steps: Iterable[Step], report: Report) -> None:
                 if not done:
                     for step, since in started.values():
                         report(_line(step, since, " ... waiting"))
-        except BaseException:  # a person's Ctrl-C too: the others must not go on waiting
+        except BaseException:  # including Ctrl-C: the other steps must stop waiting
             failed.set()
             raise
 

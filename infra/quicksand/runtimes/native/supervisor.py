@@ -1,4 +1,4 @@
-"""supervisord: restarts what dies, rotates what is logged, and is told over its own socket what to start and stop."""
+"""Configures and controls supervisord, which restarts crashed components and rotates their logs."""
 
 import os
 import re
@@ -23,11 +23,11 @@ SETTLED = ("STOPPED", "FATAL")
 ALREADY_STARTED, NOT_RUNNING = 60, 70  # supervisor's fault codes
 OPEN_FILES = 16384
 START_TIMEOUT_SECONDS = 15.0
-UNKNOWN = {"statename": "UNKNOWN", "pid": 0, "start": 0}  # what supervisord does not know of
+UNKNOWN = {"statename": "UNKNOWN", "pid": 0, "start": 0}  # for a process that supervisord does not know
 
 
 class Changes(NamedTuple):
-    """How a configuration differs from the one before it: names of components."""
+    """The names of the components that differ from the previous configuration."""
 
     added: frozenset[str] = frozenset()
     changed: frozenset[str] = frozenset()
@@ -45,30 +45,30 @@ class Supervisor:
             return getattr(proxy.supervisor, method)(*arguments)
 
     def tell(self, method: str, name: str) -> None:
-        """Start or stop without waiting; that somebody else just did the same is what was wanted."""
+        """Start or stop a process without waiting. It is no error if it is already started or stopped."""
         try:
-            self._call(method, name, False)  # noqa: FBT003  the protocol knows no names
+            self._call(method, name, False)  # noqa: FBT003  XML-RPC has no keyword arguments
         except xmlrpc.client.Fault as fault:
             if fault.faultCode not in (ALREADY_STARTED, NOT_RUNNING):
                 raise
 
     def pid(self) -> int | None:
-        """Its process id, or `None` where none answers."""
+        """Return supervisord's pid, or `None` if it does not respond."""
         try:
             return int(self._call("getPID"))
         except OSError:
             return None
 
     def processes(self) -> dict[str, dict[str, Any]]:
-        """What supervisord knows of each component: statename, pid, start, stop, now, spawnerr."""
+        """Return supervisord's record of each component: statename, pid, start, stop, now, spawnerr."""
         return {info["name"]: info for info in self._call("getAllProcessInfo")}
 
     def pids(self) -> dict[str, int]:
-        """The main process of each component; 0 where it does not run."""
+        """Return each component's main process, or 0 if it is not running."""
         return {name: int(info["pid"]) for name, info in self.processes().items()}
 
     def running(self) -> frozenset[str]:
-        """The components that run, or are about to."""
+        """Return the components that are running or starting."""
         return frozenset(name for name, info in self.processes().items() if info["statename"] in RUNS)
 
     def process(self, name: str) -> dict[str, Any]:
@@ -81,59 +81,56 @@ class Supervisor:
             raise StackError(f"supervisord does not respond: read {self._layout.log('supervisord')}")
 
     def read(self) -> Changes:
-        """Read a changed configuration. What runs goes on as it is, until `renew` or `remove`."""
+        """Reload the configuration file. Running processes are unaffected until `renew` or `remove`."""
         changes = Changes(*map(frozenset, self._call("reloadConfig")[0]))
         for name in changes.added:
             self._call("addProcessGroup", name)
         return changes
 
     def renew(self, names: Iterable[str]) -> None:
-        """Stop these, and let them have the configuration that was read last. They are not started."""
+        """Stop these components, and give them the configuration that was loaded last. Does not start them."""
         names = list(names)
         self.remove(names)
         for name in names:
             self._call("addProcessGroup", name)
 
     def remove(self, names: Iterable[str]) -> None:
-        """Stop these, and forget them."""
+        """Stop these components, and remove them from supervisord."""
         names = list(names)
         self.stop(names)
         for name in names:
             self._call("removeProcessGroup", name)
 
     def start(self, name: str) -> int:
-        """Start one component without waiting for it and return its pid; one that runs already stays as it is."""
+        """Start a component unless it is running, and return its pid. Does not wait for readiness."""
         if self.process(name)["statename"] not in RUNS:
-            self.stop([name])  # one that waits to be tried again counts as started
+            self.stop([name])  # a process in backoff counts as started
             self.tell("startProcess", name)
         return int(self.process(name)["pid"])
 
     def stop(self, names: Iterable[str]) -> None:
-        """Stop these, all at once, and wait until they are gone (supervisord kills those that ignore it)."""
+        """Stop these components concurrently, and wait for them. supervisord kills those that ignore the signal."""
         known = self.processes()
         stopping = [name for name in names if name in known]
         while stopping := [name for name in stopping if known[name]["statename"] not in SETTLED]:
-            for name in stopping:  # again and again: one that has just ended is about to be started anew
+            for name in stopping:  # repeated, because a process that has just exited is about to be restarted
                 self.tell("stopProcess", name)
             time.sleep(0.05)
             known = self.processes()
 
     def shut_down(self) -> None:
-        """End supervisord, and with it whatever still runs."""
+        """Stop supervisord, and with it all remaining components."""
         self._call("shutdown")
 
 
 def render(layout: Layout, programs: Iterable[Program]) -> str:
-    """The text of supervisord.conf. Its paths are relative to the stack's directory, where supervisord works.
-
-    Others would be expanded by it, once or twice, where they hold a `%`.
-    """
+    """Return the text of supervisord.conf. Its paths are relative, because supervisord would expand a `%`."""
 
     def relative(path: Path) -> Path:
         return path.relative_to(layout.root)
 
     limit = resource.getrlimit(resource.RLIMIT_NOFILE)[1]
-    owner = "user=root\n" if os.geteuid() == 0 else ""  # said on purpose: supervisord warns otherwise
+    owner = "user=root\n" if os.geteuid() == 0 else ""  # supervisord warns unless root is explicit
     return f"""[supervisord]
 {owner}pidfile=supervisord.pid
 logfile={relative(layout.log("supervisord"))}
@@ -175,7 +172,7 @@ stdout_logfile_backups=3
 
 
 def _assignment(program: Program, name: str, value: str) -> str:
-    """supervisord has no escapes, strips quotes from both ends, and sees comments within quotes."""
+    """Quote a variable. supervisord has no escapes, strips quotes at both ends, and finds comments within quotes."""
     quote = "'" if '"' in value else '"'
     if quote in value or value != value.strip("'\"") or re.search(r"[\r\n]|\s[#;]", value):
         raise StackError(
@@ -186,5 +183,5 @@ def _assignment(program: Program, name: str, value: str) -> str:
 
 
 def _escaped(text: str) -> str:
-    """supervisord expands %(name)s."""
+    """Escape `%`, because supervisord expands %(name)s."""
     return text.replace("%", "%%")

@@ -16,14 +16,14 @@ from quicksand.runtimes.native import postgres
 from quicksand.stack import READY_SECONDS
 
 INITDB = ("--username=postgres", "--auth=trust", "--encoding=UTF8", "--locale=C.UTF-8", "--no-sync")
-# No port: whoever may enter the socket's directory is superuser. Its data is thrown away, so it need not be durable.
+# No TCP port, because access to the socket's directory grants superuser rights. The data need not be durable.
 OPTIONS = ("--listen_addresses=", "--fsync=off")
 WITH_ITS_PARENT = ("setpriv", "--pdeathsig", "QUIT")  # a test run that is killed leaves no server
 
 
 @contextmanager
 def temporary_postgres() -> Iterator[str]:
-    """Its address, for as long as the block. Raises `StackError` if PostgreSQL is not installed."""
+    """Run a server for the block, and yield its URL. Raises `StackError` if PostgreSQL is not installed."""
     try:
         programs, user = postgres.binaries(), postgres.user()
     except StackError:
@@ -31,7 +31,7 @@ def temporary_postgres() -> Iterator[str]:
             "this needs a PostgreSQL: on Debian or Ubuntu run make dev, elsewhere start one and set"
             " TEST_DATABASE_URL=postgresql://user:password@host:port"
         ) from None
-    place = Path(tempfile.mkdtemp(prefix="quicksand-postgres-", dir="/tmp"))  # TMPDIR may be closed to its user
+    place = Path(tempfile.mkdtemp(prefix="quicksand-postgres-", dir="/tmp"))  # its user may not be allowed into TMPDIR
     there: dict[str, Any] = {"cwd": place, "user": user, "group": user, "extra_groups": [] if user else None}
     there["start_new_session"] = True  # after Ctrl-C the caller may still need it
     try:

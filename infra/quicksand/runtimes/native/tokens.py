@@ -1,7 +1,7 @@
-"""The key that bearer tokens are signed with, made by the first `up`, and the public keys that they are checked with.
+"""Generates and rotates the key that signs bearer tokens, and distributes the public keys that verify them.
 
-`tokens/signing_key.json` is for issuing tokens: `quicksand token` and the tests. The services get `token_keys.json`
-in their QS_SECRETS_DIR and look at it every second. `tokens/visitor` is for the forms of the API's documentation.
+`quicksand token` and the tests sign with `tokens/signing_key.json`. The services reread `token_keys.json` in their
+QS_SECRETS_DIR every second. `tokens/visitor` is the token for the forms in the API documentation.
 """
 
 import json
@@ -14,7 +14,7 @@ from quicksand.base.tokens import Signer
 from quicksand.runtimes.native.layout import Layout, write
 from quicksand.stack import StackError
 
-VISITOR_SECONDS = 10 * 365 * 86400  # a rotation of the key ends it sooner
+VISITOR_SECONDS = 10 * 365 * 86400  # a key rotation invalidates it sooner
 
 
 def signing_key(layout: Layout) -> Path:
@@ -26,7 +26,7 @@ def visitor(layout: Layout) -> Path:
 
 
 def generate(layout: Layout) -> None:
-    """Make a key where there is none; hand the public ones out."""
+    """Create a signing key unless there is one, and distribute the public keys."""
     public, *handed_out = _public_keys(layout)
     if not signing_key(layout).exists():
         new = keys.new_key()
@@ -39,11 +39,11 @@ def generate(layout: Layout) -> None:
 
 
 def rotate(layout: Layout, tell_services: Callable[[], None] = lambda: None) -> None:
-    """Sign with a new key from now on. Tokens of the one before stay valid until the next rotation."""
+    """Switch to a new signing key. Tokens of the previous key stay valid until the next rotation."""
     if not signing_key(layout).exists():
         raise StackError(f"'{layout.root.name}' has no keys yet: start it first (quicksand up)")
     keys.replace(signing_key(layout), _public_keys(layout), tell_services)
-    _sign_visitor(layout)  # the edge has it from the next `up` on; until the next rotation the old one is valid, too
+    _sign_visitor(layout)  # the edge gets it at the next `up`; the old token is valid until the next rotation
 
 
 def _sign_visitor(layout: Layout) -> None:
@@ -51,6 +51,6 @@ def _sign_visitor(layout: Layout) -> None:
 
 
 def _public_keys(layout: Layout) -> list[Path]:
-    """The file that is kept, and the services' own."""
+    """Return the original file of public keys, followed by each service's copy."""
     places = ["tokens", *(f"for/{service}" for service in SERVICES)]
     return [layout.secrets / place / "token_keys.json" for place in places]

@@ -1,4 +1,4 @@
-"""What components use, read from /proc. A tree's CPU time is that of its living processes, and what ended ones left."""
+"""Reads the resource usage of components from /proc. CPU time includes children that have exited."""
 
 import os
 from collections.abc import Collection, Mapping
@@ -11,12 +11,12 @@ TICKS_PER_SECOND = os.sysconf("SC_CLK_TCK")
 
 
 def cpu_seconds(pids: Mapping[str, int]) -> dict[str, float]:
-    """By name, of each tree since it began."""
+    """Return the CPU time of each named process tree since its start."""
     return {name: sum(map(_cpu_seconds, tree)) for name, tree in trees(pids).items()}
 
 
 def footprint(pids: Mapping[str, int]) -> tuple[dict[str, float], dict[str, float]]:
-    """Bytes of memory, and bytes written to disk so far, by name; only of processes that are ours to look at."""
+    """Return each tree's memory use and total disk writes, in bytes. Unreadable processes count as 0."""
     found = trees(pids)
     memory = {name: sum(1024 * _field(pid, "smaps_rollup", "Pss:") for pid in tree) for name, tree in found.items()}
     written = {name: sum(_field(pid, "io", "write_bytes:") for pid in tree) for name, tree in found.items()}
@@ -24,7 +24,7 @@ def footprint(pids: Mapping[str, int]) -> tuple[dict[str, float], dict[str, floa
 
 
 def of(pids: Collection[int]) -> tuple[float, float]:
-    """CPU seconds and bytes written so far by these processes, and by their children that have ended."""
+    """Return the CPU seconds and bytes written by these processes, including their children that have exited."""
     return sum(map(_cpu_seconds, pids)), sum(_field(pid, "io", "write_bytes:") for pid in pids)
 
 
@@ -35,6 +35,6 @@ def _cpu_seconds(pid: int) -> float:
 def _field(pid: int, file: str, name: str) -> float:
     try:
         lines = Path(PROC, str(pid), file).read_text().splitlines()
-    except OSError:  # it has ended, or is not ours to look at
+    except OSError:  # exited, or another user's
         return 0.0
     return next((float(line.split()[1]) for line in lines if line.startswith(name)), 0.0)

@@ -1,8 +1,7 @@
-"""A stack whose parts are reached over the network, with the rights that development gives: RUNTIME=reached.
+"""A remote stack with fault injection over the network, for development only: RUNTIME=reached.
 
-It is `remote`, and can break what breaks itself when it is asked to: services and Redis end or freeze, and Patroni
-restarts a Postgres node or lets the other one lead. The control room breaks containers in this way, without their
-engine.
+It uses the faults that components offer themselves: services and Redis exit or freeze on request, and Patroni restarts
+a Postgres node or switches over. The control room injects faults this way without access to the container engine.
 """
 
 import json
@@ -30,9 +29,9 @@ INTERNAL_PORT = 8081  # of every service's container
 PATRONI_PORT = 8008
 ANSWER_SECONDS = 3.0
 RESTART_SECONDS = 120.0
-PAUSE_MS = "1000"  # Redis cannot be woken from a pause, so it is frozen by many short ones
+PAUSE_MS = "1000"  # a pause of Redis cannot be ended early, so a freeze consists of many short ones
 REDIS = "redis"
-OTHERS = ("rabbitmq", *(one.container for one in SIMULATORS.values()), "edge")  # they offer nothing of this kind
+OTHERS = ("rabbitmq", *(one.container for one in SIMULATORS.values()), "edge")  # they offer no faults
 NODE_ACTIONS = frozenset({"restart", "failover"})
 ACTIONS = {
     **dict.fromkeys(SERVICES, frozenset({"kill", "freeze"})),
@@ -47,12 +46,12 @@ class ReachedStack(stack.RemoteStack):
         self, name: str = DEFAULT_STACK, *, base_port: int | None = None, report: Report = lambda _: None
     ) -> None:
         super().__init__(name, base_port=base_port, report=report)
-        self._hosts: dict[str, str] = {}  # of the instances, when they were named last
-        self._thaw: dict[str, Callable[[], None]] = {}  # what wakes a frozen component
+        self._hosts: dict[str, str] = {}  # each instance's address when it was last listed
+        self._thaw: dict[str, Callable[[], None]] = {}  # resumes a frozen component
 
     @property
     def places(self) -> dict[str, str]:
-        """By the names of the ports, what has a URL."""
+        """The `host:port` of each component that has a URL, by port name."""
         known = self.addresses
         return {name: urlsplit(known[variable]).netloc for name, (variable, _) in URLS.items() if variable in known}
 
@@ -62,7 +61,7 @@ class ReachedStack(stack.RemoteStack):
 
     @property
     def nodes(self) -> tuple[str, str]:
-        """The primary and its synchronous standby. If a role is vacant, the first of the other nodes stands in."""
+        """The primary and its synchronous standby. A vacant role is filled with the first remaining node."""
         names = self.postgres_nodes
         primary = next((name for name in names if _patroni(name).leads()), names[0])
         others = [name for name in names if name != primary]
@@ -81,7 +80,7 @@ class ReachedStack(stack.RemoteStack):
         ]
 
     def components(self) -> list[Component]:
-        """Those that can be asked."""
+        """Return the components whose readiness can be probed."""
         names = [name for name in self.names() if name not in OTHERS]
         return [Component(name, "ready" if self.is_ready(name) else "away", 0, 0.0, ()) for name in names]
 
@@ -105,7 +104,7 @@ class ReachedStack(stack.RemoteStack):
         return serves
 
     def _serves(self, name: str) -> bool:
-        """Only one standby is synchronous. Another one serves if it runs, and that role is taken."""
+        """Whether a node is healthy. An asynchronous standby counts only if another standby is synchronous."""
         node, others = _patroni(name), (_patroni(other) for other in self.postgres_nodes if other != name)
         if node.leads() or node.follows_synchronously():
             return True
@@ -131,14 +130,14 @@ class ReachedStack(stack.RemoteStack):
             self._thaw[component] = over.set
         else:
             place = self._hosts[component], json.loads(self._harm(component, "/freeze"))["port"]
-            self._thaw[component] = socket.create_connection(place, ANSWER_SECONDS).close  # also when we are killed
+            self._thaw[component] = socket.create_connection(place, ANSWER_SECONDS).close  # or when we are killed
 
     def resume(self, component: str) -> None:
         if thaw := self._thaw.pop(component, None):
             thaw()
 
     def restart(self, component: str) -> None:
-        """A Postgres node's server, by its Patroni."""
+        """Restart a Postgres node's server through its Patroni."""
         login = http.basic("patroni", self.secret("patroni"))
         try:
             _ask("POST", f"{component}:{PATRONI_PORT}/restart", login, RESTART_SECONDS)
@@ -163,7 +162,7 @@ class ReachedStack(stack.RemoteStack):
         raise StackError(f"{service} needs new containers for other settings: use quicksand drill")
 
     def control(self, server: str, *words: str, stdin: str = "") -> str:
-        """What Redis answers; other servers take commands inside their containers only."""
+        """Run a Redis command. Other servers accept such commands only inside their containers."""
         if server != REDIS or stdin:
             raise StackError(f"{server} takes such commands inside its container only: use quicksand drill")
         with self._redis() as client:
@@ -186,7 +185,7 @@ class ReachedStack(stack.RemoteStack):
             raise StackError(f"a command to Redis has failed: {error}") from None
 
     def _pause_redis(self, over: Event) -> None:
-        """Each command waits for the end of the pause before it, and is the first to be served then."""
+        """Pause Redis until `over` is set. Each command waits for the previous pause, and is then served first."""
         with self._redis() as client:
             while not over.is_set():
                 client.execute_command("CLIENT", "PAUSE", PAUSE_MS)
@@ -202,7 +201,7 @@ class ReachedStack(stack.RemoteStack):
 
 
 def _instances(service: str) -> dict[str, str]:
-    """The addresses of a service's instances by their names, as the network knows them now."""
+    """Resolve a service's instances in DNS, and return their addresses by component name."""
     name = service + os.environ.get("INSTANCES_SUFFIX", "")  # on Kubernetes, the plain name is one address for all
     try:
         found = socket.getaddrinfo(name, INTERNAL_PORT, socket.AF_INET, socket.SOCK_STREAM)
@@ -217,7 +216,7 @@ def _patroni(node: str) -> Node:
 
 
 def _ask(method: str, place: str, authorization: str = "", seconds: float = ANSWER_SECONDS) -> bytes:
-    """What is answered there, past any proxy. Raises `OSError` where that is no success, or nothing."""
+    """Send a request without a proxy, and return the body. Raises `OSError` unless it succeeds."""
     headers = {"Authorization": authorization} if authorization else {}
     response = http.request(method, f"http://{place}", headers=headers, timeout_seconds=seconds)
     if not response.ok:

@@ -1,4 +1,4 @@
-"""The Postgres nodes of a stack that is reached over the network: POSTGRES_NODES, host names with commas."""
+"""Parses POSTGRES_NODES, the comma-separated host names of a remote stack's Postgres nodes."""
 
 import re
 from collections.abc import Mapping
@@ -13,7 +13,7 @@ HOST = re.compile(r"[A-Za-z0-9][\w.-]*", re.ASCII)
 
 
 def names(given: Mapping[str, str]) -> tuple[str, ...]:
-    """Their host names. Raises `StackError` if the variable is malformed."""
+    """Return the nodes' host names. Raises `StackError` if the variable is malformed."""
     if not (value := given.get(VARIABLE)):
         return DEFAULT
     found = tuple(name.strip() for name in value.split(","))
@@ -23,5 +23,5 @@ def names(given: Mapping[str, str]) -> tuple[str, ...]:
 
 
 def addresses(given: Mapping[str, str]) -> dict[str, str]:
-    """`host:port` by name; empty if the variable is not set. Raises `StackError` if it is malformed."""
+    """Return `host:port` by node; empty if the variable is unset. Raises `StackError` if it is malformed."""
     return {name: f"{name}:{PORT}" for name in names(given)} if given.get(VARIABLE) else {}

@@ -1,7 +1,7 @@
-"""A stack that is known by its addresses alone: RUNTIME=remote.
+"""A stack of which only the addresses are known: RUNTIME=remote.
 
-The variables that `quicksand env` prints say where it answers and which directory has its passwords.
-Whatever only looks at a stack or sends it requests works with them. Nothing can be started, stopped or broken.
+The variables that `quicksand env` prints give its addresses and its secrets directory. Tools can inspect such a stack
+and send it requests, but cannot start it, stop it or inject faults.
 """
 
 import os
@@ -39,15 +39,15 @@ class RemoteStack(stack.Stack):
         return known | {name: _variable(name) for name in NEEDED if name not in absent}
 
     def components(self) -> list[Component]:
-        """None: they cannot be seen."""
+        """Return no components, because they are not visible from here."""
         return []
 
     def instances(self, service: str) -> list[str]:
-        """The first one. How many there are is not known."""
+        """Return only the first instance, because their number is unknown."""
         return [service]
 
     def cpu_seconds(self) -> dict[str, float]:
-        """Nothing: it is not known."""
+        """Return no measurements, because they are not available from here."""
         return {}
 
     @property
@@ -55,14 +55,14 @@ class RemoteStack(stack.Stack):
         return Path(_variable("QUICKSAND_SECRETS"))
 
     def dsn(self, role: str, database: str) -> str:
-        """All nodes are named, and the client finds the one that leads now."""
+        """Return a URL that lists all nodes, so that the client finds the current primary."""
         hosts = ",".join(postgres.addresses(os.environ).values() or map(_variable, NODES))
         address = f"{role}:{self.secret(role)}@{hosts}/{database}"
         return f"postgresql://{address}?sslmode=disable&target_session_attrs=primary"
 
 
 def _variable(name: str) -> str:
-    """Raises `StackError` where it is not set."""
+    """Return a required environment variable. Raises `StackError` if it is not set."""
     if value := os.environ.get(name):
         return value
     raise StackError(f"RUNTIME=remote needs {name}: quicksand env prints it where the stack runs")

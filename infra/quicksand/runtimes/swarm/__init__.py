@@ -1,4 +1,4 @@
-"""The stack on several machines, under Docker Swarm: docs/how-to/docker-swarm.md is the manual."""
+"""The Docker Swarm runtime, which runs the stack on three hosts. See docs/how-to/docker-swarm.md."""
 
 from quicksand.runtimes.swarm.stack import SwarmStack
 

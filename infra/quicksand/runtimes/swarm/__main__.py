@@ -21,7 +21,6 @@ PORTS = "{{(index .Spec.EndpointSpec.Ports 0).PublishedPort}}"
 
 
 def main() -> None:
-    """Build, push and deploy; a mistake of the user's is one sentence and exit status 1."""
     parser = Parser(
         prog="quicksand swarm deploy",
         description="Deploy or update the stack on a Swarm cluster.",
@@ -45,7 +44,7 @@ def _deploy(name: str, registry: str, manager: str, *, encrypted: bool) -> None:
     ask = docker.at(manager)
     refuse_unlabelled(ask)
     refuse_other_passwords(name, ask, secrets)
-    port = os.environ.get("EDGE_PORT") or edge_port(name, ask)  # the only one: it may be 443
+    port = os.environ.get("EDGE_PORT") or edge_port(name, ask)  # the only published port; may be 443
     certificate = encryption.certificate(secrets)
     encrypted = encryption.networks_are_encrypted(name, ask, wanted=encrypted)
     variables = images.build(name, parse_base(os.environ.get("BASE_PORT")))
@@ -68,7 +67,7 @@ def _deploy(name: str, registry: str, manager: str, *, encrypted: bool) -> None:
 
 
 def refuse_development() -> None:
-    """Raises `StackError` unless the stack is to run in production: its edges answer whoever reaches these machines."""
+    """Raise `StackError` unless ENVIRONMENT=production, because the edges listen on the hosts' public addresses."""
     if (environment := preflight.environment()) != preflight.PRODUCTION:
         raise StackError(
             f"ENVIRONMENT={environment} is for a host that only you can reach: export ENVIRONMENT=production and"
@@ -77,7 +76,7 @@ def refuse_development() -> None:
 
 
 def refuse_unlabelled(ask: Callable[..., str]) -> None:
-    """Raises `StackError` unless this is a swarm's manager that knows machines 1, 2 and 3 by their labels."""
+    """Raise `StackError` unless this is a Swarm manager whose nodes have the labels 1, 2 and 3."""
     try:
         nodes = ask("node", "ls", "--quiet").split()
     except StackError as error:
@@ -90,7 +89,7 @@ def refuse_unlabelled(ask: Callable[..., str]) -> None:
 
 
 def refuse_other_passwords(name: str, ask: Callable[..., str], secrets: Path) -> None:
-    """Raises `StackError` where the stack runs with other database passwords: its databases would refuse these."""
+    """Raise `StackError` if the stack runs with other database passwords than those in `secrets`."""
     used = _of_service(f"{name}_postgres-1", ask, MOUNTED).split()
     for role in POSTGRES_ROLES:
         key = f"postgres-{role}"
@@ -103,7 +102,7 @@ def refuse_other_passwords(name: str, ask: Callable[..., str], secrets: Path) ->
 
 
 def edge_port(name: str, ask: Callable[..., str]) -> str:
-    """The one that the stack's edges have now; empty where it does not run."""
+    """Return the port that the stack's edges publish, or an empty string if it is not running."""
     return _of_service(f"{name}_edge", ask, PORTS).strip()
 
 

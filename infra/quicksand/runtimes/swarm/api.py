@@ -1,4 +1,4 @@
-"""An engine's HTTP API, for what its command line cannot do. That carries the request, so ssh:// and TLS work."""
+"""Calls the Docker API for what the CLI cannot do. `docker system dial-stdio` is the transport, so SSH and TLS work."""
 
 import json
 import socket
@@ -13,13 +13,13 @@ from quicksand.stack import StackError
 
 
 def ask(engine: Sequence[str], path: str, body: object = None) -> Any:
-    """What it answers to a GET, or with a body to a POST. Raises `StackError` where it refuses, or does not answer."""
+    """Send a GET, or a POST if there is a body, and return the JSON response. Raises `StackError` on failure."""
     ours, theirs = socket.socketpair()
     ours.settimeout(TIMEOUT_SECONDS)
     command = ["docker", *engine, "system", "dial-stdio"]
     with theirs:
         end = theirs.fileno()
-        carrier = subprocess.Popen(command, stdin=end, stdout=end, stderr=subprocess.DEVNULL)  # noqa: S603  words
+        carrier = subprocess.Popen(command, stdin=end, stdout=end, stderr=subprocess.DEVNULL)  # noqa: S603  no shell
     with carrier, closing(HTTPConnection("docker")) as connection:
         connection.sock = ours
         try:

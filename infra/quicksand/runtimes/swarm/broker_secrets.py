@@ -1,6 +1,6 @@
-"""The two secrets of the brokers that no file holds: their users, and the cookie by which members know each other.
+"""Derives the two broker secrets that have no file in the secrets directory: the users, and the Erlang cookie.
 
-The same passwords give the same secrets, so that deploying again changes nothing.
+The derivation is deterministic, so that a redeployment with the same passwords changes nothing.
 """
 
 import hashlib
@@ -18,7 +18,7 @@ def write(secrets: Path, directory: Path) -> None:
 
 
 def rendered(secrets: Path) -> dict[str, str]:
-    """Both, by the name of their file."""
+    """Return the content of both secrets, by file name."""
     definitions = read_definitions()
     found = {name: passwords.read(secrets, name) for name in users_of(definitions)}
     users = [user(name, password, _derived(password, name)[:4]) for name, password in found.items()]
@@ -26,7 +26,7 @@ def rendered(secrets: Path) -> dict[str, str]:
 
 
 def cookie(secrets: Path) -> str:
-    """It follows from the administrator's password: whoever has that may do everything with the broker anyway."""
+    """Derive the cookie from the administrator's password, which grants full control of the broker anyway."""
     return _derived(passwords.read(secrets, "topology"), "cookie").hex()
 
 

@@ -1,6 +1,6 @@
-"""Three of everything that must not be lost, in Compose's own terms: what is one there is a cluster of three here.
+"""Turns Compose's RabbitMQ, etcd and Postgres services into clusters of three members, still in Compose's format.
 
-RabbitMQ, etcd and Postgres need a majority to go on, so that two of three machines must be there.
+These clusters need a majority to work, so two of the three hosts must be up.
 """
 
 import json
@@ -13,22 +13,22 @@ Row = dict[str, Any]
 
 MEMBERS = (1, 2, 3)
 PAIR = "postgres-1:5432,postgres-2:5432"
-CLUSTERS = ("etcd", "rabbitmq", "postgres")  # by the beginning of their members' names
-POSTGRES_MEMORY = "1536m"  # each service has two instances at least, so there are twice as many connections
+CLUSTERS = ("etcd", "rabbitmq", "postgres")  # prefixes of their members' names
+POSTGRES_MEMORY = "1536m"  # each service has at least two instances, and so twice as many connections
 PEERS = {f"etcd-{member}": f"https://etcd-{member}:2381" for member in MEMBERS}
-# One key and one certificate for all members of etcd, and for Patroni, who is its only client.
+# All etcd members share one key and certificate with Patroni, their only client.
 KEY, CERTIFICATE = "/run/secrets/etcd_key", "/run/secrets/etcd_certificate"
 PROOFS = [{"source": f"etcd-{each}", "target": f"etcd_{each}"} for each in ("key", "certificate")]
 
 
 def refuse_project() -> None:
-    """Raises `StackError` in a project made by `quicksand init`, for which no stack file is generated."""
+    """Raise `StackError` in a project made by `quicksand init`, for which no stack file is generated."""
     if KIT != CHECKOUT:
         raise StackError("Swarm runs only Quicksand's own example, not a project of yours: use RUNTIME=compose")
 
 
 def in_threes(services: Row) -> Row:
-    """Compose's services, with three members of each cluster."""
+    """Return Compose's services with three members for each cluster."""
     found: Row = _named(services, PAIR, ",".join(f"postgres-{member}:5432" for member in MEMBERS))
     etcd, rabbitmq = found.pop("etcd"), found.pop("rabbitmq")
     found["topology"] = _topology(found["topology"])
@@ -42,7 +42,7 @@ def in_threes(services: Row) -> Row:
 
 
 def is_member(name: str) -> bool:
-    """Whether this service is one of a cluster: `postgres-3` is, `postgres-exporter-3` is not."""
+    """Whether this service is a cluster member: `postgres-3` is, `postgres-exporter-3` is not."""
     cluster, _, number = name.rpartition("-")
     return cluster in CLUSTERS and number.isdigit()
 
@@ -52,7 +52,7 @@ def _named(part: Any, old: str, new: str) -> Any:
 
 
 def _postgres(one: Row) -> Row:
-    """Its Patroni finds the leader's key in any member of etcd, with which it proves who it is."""
+    """Configure a Postgres node to use all etcd members, with the client certificate."""
     etcd = {
         "PATRONI_ETCD3_HOSTS": ",".join(f"{name}:2379" for name in PEERS),
         "PATRONI_ETCD3_PROTOCOL": "https",
@@ -68,7 +68,7 @@ def _postgres(one: Row) -> Row:
 
 
 def _etcd(one: Row, name: str) -> Row:
-    """Who has no certificate is refused, by the port for clients and by that for members."""
+    """Configure an etcd member. Its client port and its peer port both require a certificate."""
     addresses = {
         "ETCD_NAME": name,
         "ETCD_DATA_DIR": "/var/lib/etcd",
@@ -89,8 +89,8 @@ def _etcd(one: Row, name: str) -> Row:
             "CLIENT_CERT_AUTH": "true",
         }.items()
     }
-    # A member would look up all names of a certificate to see whether the other's address is among them. The name of a
-    # machine that is lost takes seconds.
+    # Otherwise a member resolves all names in a peer's certificate to compare them with its address. Resolving the name
+    # of a lost host takes seconds.
     tls["ETCD_EXPERIMENTAL_PEER_SKIP_CLIENT_SAN_VERIFICATION"] = "true"
     client = {
         "ETCDCTL_API": "3",
@@ -110,7 +110,7 @@ def _etcd(one: Row, name: str) -> Row:
 
 
 def _topology(one: Row) -> Row:
-    """It waits for all brokers, and has new users as these have them."""
+    """Configure the topology job to wait for all brokers, and to read the users from the same secret as they do."""
     found: Row = _named(one, "/rendered/users.json", "/run/secrets/users.json")
     return found | {
         "command": [*found["command"], "--brokers", str(len(MEMBERS))],
@@ -120,10 +120,10 @@ def _topology(one: Row) -> Row:
 
 
 def _rabbitmq(one: Row, name: str) -> Row:
-    """The others know it by its name, and it is one of the machines behind `rabbitmq`.
+    """Configure a broker with its own host name, and with the shared network alias `rabbitmq`.
 
-    Its users come as a secret, as no job can write into the volumes of three machines. Erlang reads the cluster's
-    cookie in its HOME.
+    Its users come from a secret, because no job can write to the volumes of three hosts. Erlang reads the cluster's
+    cookie from HOME.
     """
     volumes = [volume for volume in one["volumes"] if "rendered" not in json.dumps(volume)]
     volumes = _named(volumes, "infra/rabbitmq/compose.conf", "infra/swarm/rabbitmq.conf")

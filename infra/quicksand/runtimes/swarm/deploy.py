@@ -1,7 +1,7 @@
-"""Hands infra/swarm/stack.yml to a swarm.
+"""Deploys infra/swarm/stack.yml to a swarm.
 
-Swarm's configs and secrets never change. So each is named after what it holds. A service whose file has changed gets
-another one, and is updated.
+Swarm's configs and secrets are immutable, so each name contains a hash of the content. When a file changes, its
+services refer to a new name, and Swarm updates them.
 """
 
 import hashlib
@@ -21,7 +21,7 @@ from quicksand.runtimes.swarm import broker_secrets, encryption
 Row = dict[str, Any]
 
 FILE = CHECKOUT / "infra" / "swarm" / "stack.yml"
-NAME_LENGTH = 64  # Swarm takes no longer ones
+NAME_LENGTH = 64  # Swarm's limit
 SECONDS = 120.0
 
 
@@ -37,11 +37,10 @@ def deploy(
     certificate: Path | None = None,
     encrypted: bool = False,
 ) -> dict[str, str]:
-    """Create the stack, or update what differs; returns the image that each service was given.
+    """Create or update the stack, and return the image of each service.
 
-    `images` says which one stands for each that the file names. `docker` asks a manager of the swarm. The services in
-    `without` are left as they are, if they are there. With a `certificate` the edges speak TLS. `encrypted` are the
-    networks that are made now.
+    `images` maps the file's image references to the actual ones. `docker` runs a command on a manager. Services in
+    `without` are left unchanged. With a `certificate`, the edges use TLS. `encrypted` applies only to new networks.
     """
     login.check_origins()
     document = yaml.safe_load(FILE.read_text())
@@ -70,19 +69,19 @@ def deploy(
 
 
 def _resolved(environment: Row) -> Row:
-    """As Compose does it: a variable without a value gets that of the shell or of .env, or is left out."""
+    """Fill in variables without a value from the shell or .env, or drop them, as Compose does."""
     given = login.given(*(name for name, value in environment.items() if value is None))
     written = {name: value for name, value in environment.items() if value is not None}
     return written | {name: value.replace("$", "$$") for name, value in given.items()}
 
 
 def images_of() -> set[str]:
-    """Those that the file names, with their variables."""
+    """Return the image references in the stack file, with their variables unexpanded."""
     return {one["image"] for one in yaml.safe_load(FILE.read_text())["services"].values()}
 
 
 def named(stack: str, key: str, place: str, places: Mapping[str, str]) -> Row:
-    """A config or secret, with a name that nothing else has."""
+    """Return the definition of a config or secret, with its resolved path and a name based on its content."""
     for variable, directory in places.items():
         place = place.replace(variable, directory)
     file = (FILE.parent / place).resolve()
@@ -90,5 +89,5 @@ def named(stack: str, key: str, place: str, places: Mapping[str, str]) -> Row:
 
 
 def name_of(stack: str, key: str, content: bytes) -> str:
-    """What a swarm calls the config or secret of infra/swarm/stack.yml while it holds this."""
+    """Return the name in Swarm for a config or secret of the stack file that has this content."""
     return f"{stack}_{hashlib.sha256(content).hexdigest()[:12]}_{key}"[:NAME_LENGTH]

@@ -1,7 +1,7 @@
-"""A stack on any swarm, the lab or machines of one's own: its servers, and how they get other secrets while it serves.
+"""The base class of stacks on a swarm, in the lab or external: scales services, and rotates secrets without downtime.
 
-A container's secrets never change, so whoever reads them is replaced. Services go instance by instance. Of a cluster
-only one member is away at a time, and the leading Postgres node hands over first.
+A container's secrets are immutable, so a rotation replaces the containers. Services are replaced one instance at a
+time. Only one member of a cluster is down at a time, and the Postgres primary switches over first.
 """
 
 from abc import abstractmethod
@@ -32,7 +32,7 @@ STANDBY = "SELECT application_name FROM pg_stat_replication WHERE sync_state IN 
 FOLLOWERS = "SELECT application_name FROM pg_stat_replication WHERE state = 'streaming'"
 REPLICAS = ("service", "inspect", "--format", "{{.Spec.Mode.Replicated.Replicas}}")
 MIN_REPLICAS = 2
-LISTENS = ("bash", "-c", ": <> /dev/tcp/127.0.0.1/5672")  # a broker does when it has joined the others
+LISTENS = ("bash", "-c", ": <> /dev/tcp/127.0.0.1/5672")  # a broker listens once it has joined the cluster
 
 
 class DeployedStack(container_stack.ContainerStack):
@@ -41,7 +41,7 @@ class DeployedStack(container_stack.ContainerStack):
     @property
     @abstractmethod
     def manager(self) -> Sequence[str]:
-        """Tells the `docker` command of an engine that answers for the swarm."""
+        """The options of `docker` that select a manager's engine."""
 
     @property
     def in_production(self) -> bool:
@@ -58,7 +58,7 @@ class DeployedStack(container_stack.ContainerStack):
 
     @property
     def nodes(self) -> tuple[str, str]:
-        """The one that leads, and its synchronous standby."""
+        """The primary and its synchronous standby."""
         leader = self.primary
         if standby := self.control(leader, "-Atc", STANDBY).strip():
             return leader, standby
@@ -66,7 +66,7 @@ class DeployedStack(container_stack.ContainerStack):
 
     def reopening(self) -> Callable[[], None]:
         wanted = {service: int(docker.run(*self.manager, *REPLICAS, f"{self.name}_{service}")) for service in SERVICES}
-        # Nothing tells how many there were before a restore that has not ended.
+        # After an interrupted restore the count is 0, and the earlier one is unknown.
         return partial(self._scale, {service: count or MIN_REPLICAS for service, count in wanted.items()})
 
     def close(self) -> Callable[[], None]:
@@ -84,7 +84,7 @@ class DeployedStack(container_stack.ContainerStack):
         self._scale({component: 1})
 
     def _scale(self, wanted: Mapping[str, int]) -> None:
-        """Return when each of these services has so many containers that run and are ready, and no others."""
+        """Scale services, and wait until each has exactly that many running containers, all ready."""
         counts = [f"{self.name}_{service}={count}" for service, count in wanted.items()]
         insist(partial(docker.run, *self.manager, "service", "scale", "--detach", *counts), ASK_SECONDS)
 
@@ -103,7 +103,7 @@ class DeployedStack(container_stack.ContainerStack):
             raise StackError(f"'{self.name}' does not use the secrets in SECRETS={self.secrets}")
 
     def _secrets_in_use(self) -> dict[str, str]:
-        """One of each kind, by place: a kind is rotated as a whole."""
+        """Read one deployed secret of each kind, by relative path. A kind is always rotated as a whole."""
         primary = self.find(self.primary)
         files = {passwords.FILES[user]: (primary, f"/run/secrets/{user}") for user in ("replicator", "patroni")}
         if instance := next((one for one in self.containers.values() if one.service in SERVICES and one.runs), None):
@@ -125,7 +125,7 @@ class DeployedStack(container_stack.ContainerStack):
             self._replace(handover, "redis")  # the services do without it meanwhile
 
     def tell_exporters(self, kinds: Collection[str]) -> None:
-        """Jobs get them, too, and run once more."""
+        """Replace all remaining services that read the secrets. This includes the jobs, which then run again."""
         handover = self._handover(newest=True)
         servers = (*SERVICES, *self.postgres, *BROKERS, "redis")
         self._replace(handover, *(name for name in handover.services if name not in servers))
@@ -136,7 +136,7 @@ class DeployedStack(container_stack.ContainerStack):
         return Handover(self.name, self.manager, self.secrets, newest=newest)
 
     def _replace(self, handover: "Handover", *services: str) -> None:
-        """Return when all instances of these run with what is handed over. Nobody waits for a job."""
+        """Replace these services' instances with ones that have the new secrets, and wait for all but jobs."""
         if outdated := [service for service in services if handover.outdated(service)]:
             self._report(f"replacing {', '.join(outdated)}")
         for service in outdated:
@@ -149,7 +149,7 @@ class DeployedStack(container_stack.ContainerStack):
                 )
 
     def _replace_postgres(self, handover: "Handover") -> None:
-        """First a node that an interruption has left behind, and the leader last."""
+        """Replace the Postgres nodes: first any that an interruption left unhealthy, and the primary last."""
         leader, followers = insist(lambda: (self.primary, self._followers()))
         for node in sorted(self.postgres, key=lambda node: (node == leader, node in followers)):
             insist(partial(self._relieve, node))
@@ -169,7 +169,7 @@ class DeployedStack(container_stack.ContainerStack):
             raise StackError(f"{node} does not replicate from the primary: see docker service logs {self.name}_{node}")
 
     def _replace_brokers(self, handover: "Handover") -> None:
-        """First a member that is away. Each comes back with a new cookie, so the others are told to expect that."""
+        """Replace the brokers, first any that is down. Each restarts with a new cookie, which its peers get first."""
         there = self._brokers()
         for member in sorted(BROKERS, key=lambda member: member in there):
             insist(partial(self._expect, member, handover.cookie))
@@ -177,7 +177,7 @@ class DeployedStack(container_stack.ContainerStack):
             insist(partial(self._refuse_away, member))
 
     def _brokers(self) -> dict[str, Container]:
-        """The members that serve."""
+        """Return the brokers that accept connections."""
         found, serving = self.containers, {}
         for member in BROKERS:
             with suppress(StackError, KeyError):
@@ -186,7 +186,7 @@ class DeployedStack(container_stack.ContainerStack):
         return serving
 
     def _expect(self, member: str, cookie: str) -> None:
-        """Raises `StackError` while a queue would lose its majority with this member."""
+        """Give the other brokers this member's new cookie. Raises `StackError` if a queue's quorum needs it."""
         others = self._brokers()
         if leaving := others.pop(member, None):
             if missing := {*BROKERS} - {member, *others}:

@@ -1,4 +1,4 @@
-"""For machines of one's own, and not in the lab: TLS at the edges, and encrypted networks between the machines."""
+"""Optional encryption for external swarms, not the lab: TLS at the edges, and IPsec between the hosts."""
 
 import json
 import ssl
@@ -10,14 +10,14 @@ from quicksand.stack import StackError
 
 Row = dict[str, Any]
 
-CERTIFICATE = "edge/certificate.pem"  # below the directory of secrets: whoever deploys without it has none at all
-PORT = 8443  # inside; services go on asking each other at 8080
-MEMORY = "352m"  # beside the 256 of every edge, TLS takes 20 KB for each of 4,000 connections
+CERTIFICATE = "edge/certificate.pem"  # in the secrets directory, so that no deployment can omit it by mistake
+PORT = 8443  # in the container; services still call each other on 8080
+MEMORY = "352m"  # the usual 256 MB, plus 20 KB of TLS state for each of 4,000 connections
 FIRST_NETWORK = "data"
 
 
 def certificate(secrets: Path) -> Path | None:
-    """The edges' own, with its private key, if there is one. Raises `StackError` where HAProxy could not use it."""
+    """Return the edges' file with certificate and key, if any. Raises `StackError` if HAProxy could not use it."""
     file = secrets / CERTIFICATE
     if not file.exists():
         return None
@@ -32,7 +32,7 @@ def certificate(secrets: Path) -> Path | None:
 
 
 def answer_over_tls(stack: Row, file: Path) -> None:
-    """Let the edges' published port speak TLS."""
+    """Change the stack document so that the edges' published port uses TLS."""
     edge, target = stack["services"]["edge"], "edge_certificate"
     edge["environment"] |= {"EDGE_TLS_BIND": f"0.0.0.0:{PORT}", "EDGE_CERTIFICATE": f"/run/secrets/{target}"}
     edge["ports"][0]["target"] = PORT
@@ -43,15 +43,15 @@ def answer_over_tls(stack: Row, file: Path) -> None:
 
 
 def encrypt_networks(stack: Row) -> None:
-    """Let the engines encrypt what containers on different machines say to each other (IPsec)."""
+    """Change the stack document so that traffic between hosts is encrypted with IPsec."""
     for network in stack["networks"].values():
         network["driver_opts"] = {"encrypted": "true"}
 
 
 def networks_are_encrypted(name: str, ask: Callable[..., str], *, wanted: bool) -> bool:
-    """Whether those that the stack has are, else whether it is wanted: a stack's networks stay as they were made.
+    """Whether the stack's existing networks are encrypted, or `wanted` if it has none. Networks are immutable.
 
-    Raises `StackError` where it is wanted, and they are not.
+    Raises `StackError` if encryption is wanted, and the existing networks lack it.
     """
     network = f"{name}_{FIRST_NETWORK}"
     if network not in ask("network", "ls", "--format", "{{.Name}}").split():

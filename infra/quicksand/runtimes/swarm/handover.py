@@ -1,8 +1,8 @@
-"""Gives a service that runs other passwords and keys, and changes nothing else of it.
+"""Updates the passwords and keys of a running Swarm service, and nothing else.
 
-Swarm's secrets never change, so the service gets new ones, and its instances are replaced. It is left exactly as
-`docker stack deploy` would leave it, so that the next deploy replaces nothing. `docker service update` cannot do that:
-it lists secrets in a random order, which is a change to Swarm, and all Postgres nodes would restart at once.
+Swarm's secrets are immutable, so the service gets new ones, and its instances are replaced. The result is exactly what
+`docker stack deploy` would produce, so that the next deployment replaces nothing. `docker service update` cannot do
+that: it lists secrets in random order, which Swarm treats as a change, and all Postgres nodes would restart at once.
 """
 
 import json
@@ -24,11 +24,11 @@ from quicksand.stack.rotation import read
 
 Row = dict[str, Any]
 
-KINDS = {"secrets": "Secret", "configs": "Config"}  # as files and paths say, and as the API's documents do
+KINDS = {"secrets": "Secret", "configs": "Config"}  # the name in files and URLs, and the name in API documents
 
 
 class Handover:
-    """What a directory of secrets holds now. With `newest`, without the passwords that are being replaced."""
+    """Rolls out a secrets directory's current content. With `newest`, it omits the passwords being replaced."""
 
     def __init__(self, stack: str, manager: Sequence[str], secrets: Path, *, newest: bool) -> None:
         self.cookie = broker_secrets.cookie(secrets)
@@ -46,15 +46,15 @@ class Handover:
 
     @property
     def services(self) -> list[str]:
-        """All that read any of it."""
+        """The services that read any of these secrets."""
         return [name for name in self._document["services"] if any(self._wanted(name, kind) for kind in KINDS)]
 
     def outdated(self, service: str) -> bool:
-        """Whether an instance of it would start with something else."""
+        """Whether a service's spec refers to outdated secrets."""
         return not self._has(service, self._service(service)["Spec"]["TaskTemplate"])
 
     def begin(self, service: str) -> None:
-        """Let Swarm replace its instances, if it is outdated. Does not wait for that."""
+        """Start replacing a service's instances if it is outdated, without waiting."""
         row = self._service(service)
         task = row["Spec"]["TaskTemplate"]
         if self._has(service, task):
@@ -68,7 +68,7 @@ class Handover:
         api.ask(self._manager, f"/services/{row['ID']}/update?version={row['Version']['Index']}", row["Spec"])
 
     def succeeded(self, service: str) -> bool:
-        """Whether all instances were replaced, or else Swarm went back. Raises `StackError` until that is decided."""
+        """Return true if all instances were replaced, and false after a rollback. Raises `StackError` until then."""
         row = self._service(service)
         if not self._has(service, row["Spec"]["TaskTemplate"]):
             return False
@@ -84,7 +84,7 @@ class Handover:
         return row
 
     def _wanted(self, service: str, kind: str) -> dict[str, tuple[str, bytes]]:
-        """Name and content, by the file that the container finds them in."""
+        """Return the name and content of a service's secrets or configs, by their file in the container."""
         found = {}
         for each in self._document["services"][service].get(kind, []):
             if content := self._contents.get(self._document[kind][each["source"]]["file"]):
@@ -92,7 +92,7 @@ class Handover:
         return found
 
     def _has(self, service: str, task: Row) -> bool:
-        """Whether this description of an instance names what is wanted."""
+        """Whether a task spec refers only to the current secrets and configs."""
         for kind, word in KINDS.items():
             wanted = self._wanted(service, kind)
             for reference in task["ContainerSpec"].get(f"{word}s", []):
@@ -101,7 +101,7 @@ class Handover:
         return True
 
     def _stored(self, kind: str, name: str, content: bytes) -> str:
-        """Its id in the swarm. With the label, it is removed with the stack."""
+        """Create a secret or config unless it exists, and return its id. The label ties it to the stack."""
         there = [row for row in api.ask(self._manager, f"/{kind}") if row["Spec"]["Name"] == name]
         labels = {"com.docker.stack.namespace": self._stack}
         new = {"Name": name, "Labels": labels, "Data": b64encode(content).decode()}

@@ -1,4 +1,4 @@
-"""The stack's images: built by this machine's engine, and copied to the lab's machines or pushed to a registry."""
+"""Builds the stack's images on this host, and copies them to the lab's machines or pushes them to a registry."""
 
 import tempfile
 from collections.abc import Iterable, Mapping
@@ -26,12 +26,12 @@ def build(stack: str, base_port: int | None) -> dict[str, str]:
 
 
 def named(wanted: Iterable[str], variables: Mapping[str, str]) -> dict[str, str]:
-    """Each image as it is here. Our own are named after what is in them: a change of code is a new image to Swarm."""
+    """Resolve image references to local tags. Ours are tagged with their id, so that Swarm notices a code change."""
     return {image: _tagged(Template(image).substitute(variables)) for image in wanted}
 
 
 def copy(wanted: Iterable[str], machines: Iterable[Machine]) -> None:
-    """Let every machine have them. What is there stays."""
+    """Copy images to each machine that lacks them."""
     here = {image: _id(image) for image in sorted(set(wanted))}
     lacking = {machine: missing for machine in machines if (missing := _missing(here, machine))}
     if not lacking:
@@ -49,7 +49,7 @@ def copy(wanted: Iterable[str], machines: Iterable[Machine]) -> None:
 
 
 def push(image: str, registry: str) -> str:
-    """Push it, and return its name there: `prom/prometheus:v3` becomes `<registry>/prometheus:v3`."""
+    """Push an image, and return its new name: `prom/prometheus:v3` becomes `<registry>/prometheus:v3`."""
     pushed = f"{registry}/{image.rpartition('/')[2]}"
     docker.run("tag", image, pushed)
     docker.run("push", "--quiet", pushed, timeout_seconds=COPY_SECONDS)
@@ -57,7 +57,7 @@ def push(image: str, registry: str) -> str:
 
 
 def _tagged(image: str) -> str:
-    """Its name with a tag and no digest: who copies or pushes an image by that loses its name."""
+    """Return a tagged name without a digest, because an image that is copied or pushed by digest loses its name."""
     if ":" in image and "@" not in image:
         return image
     tagged = sets.tagged(image) if "@" in image else f"{image}:{_id(image).removeprefix('sha256:')[:12]}"

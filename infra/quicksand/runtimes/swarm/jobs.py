@@ -1,4 +1,4 @@
-"""The stack's jobs. A stack file has no such kind: they are services whose task is restarted until it succeeds."""
+"""Reruns a job. A stack file has no jobs, so each is a service whose task is restarted until it succeeds."""
 
 import json
 import time
@@ -24,7 +24,7 @@ class Task(NamedTuple):
 
 
 def run_again(manager: Sequence[str], job: str) -> None:
-    """Start the job, unless it is under way, and return when it has succeeded.
+    """Start a job unless it is running, and wait until it has succeeded.
 
     Raises `StackError` after `ATTEMPTS` failures, if no node takes it, or if no manager responds.
     """

@@ -1,6 +1,6 @@
-"""Three machines on one: each a network namespace with an engine of its own, joined by a bridge, and in one swarm.
+"""The Swarm lab: three simulated machines on one host, each a network namespace with its own Docker engine.
 
-The bridge is in a namespace, too, so that no firewall rule of the host sees what the machines say to each other.
+A bridge connects them. It is in a namespace too, so that the host's firewall does not see their traffic.
 """
 
 import os
@@ -18,7 +18,7 @@ from quicksand.stack import StackError
 MACHINES = tuple(map(Machine, MEMBERS))
 SWITCH = "quicksand-switch"
 HOST_LINK = "qs-host"
-POOL = "10.98.0.0/16"  # of the stack's networks
+POOL = "10.98.0.0/16"  # addresses for the stack's networks
 NEEDED = ("ip", "iptables", "nsenter", "unshare", "dockerd")
 ELECTION_SECONDS = 60.0
 POLL_SECONDS = 1.0
@@ -26,7 +26,7 @@ PATH = f"{os.environ.get('PATH', '')}:/usr/sbin:/sbin"
 
 
 def refuse_unfit() -> None:
-    """Raises `StackError` naming what this machine lacks."""
+    """Raise `StackError` if this host cannot run the lab."""
     if os.geteuid() != 0:
         raise StackError("three Docker engines on one host need root")
     if missing := [program for program in NEEDED if shutil.which(program, path=PATH) is None]:
@@ -34,19 +34,19 @@ def refuse_unfit() -> None:
 
 
 def up() -> None:
-    """Join the machines by a bridge, switch them on, and make them one swarm."""
+    """Connect and start the machines, and join them into one swarm."""
     if not _namespace(SWITCH):
         _wire()
     with ThreadPoolExecutor() as pool:
         list(pool.map(Machine.start, MACHINES))
     state = MACHINES[0].docker("info", "--format", "{{.Swarm.LocalNodeState}}")
-    if state.strip() == "inactive":  # and was so before it was switched off
+    if state.strip() == "inactive":  # a restarted machine remembers its swarm
         _found()
     manager()  # waits for one
 
 
 def down() -> None:
-    """Switch the machines off; no process, namespace, link or control group is left. Their data stays."""
+    """Stop the machines, leaving no process, namespace, link or cgroup behind. Their data stays."""
     with ThreadPoolExecutor() as pool:
         list(pool.map(Machine.stop, MACHINES))
     if _namespace(SWITCH):
@@ -59,17 +59,17 @@ def down() -> None:
 
 
 def cut(machine: Machine) -> None:
-    """Unplug its cable: it goes on, alone."""
+    """Partition a machine from the network. It keeps running."""
     _ip("-n", SWITCH, "link", "set", machine.name, "down")
 
 
 def join(machine: Machine) -> None:
-    """Plug it in again."""
+    """Reconnect a machine after `cut`."""
     _ip("-n", SWITCH, "link", "set", machine.name, "up")
 
 
 def replace(machine: Machine) -> None:
-    """It is lost with its disk, and an empty one of the same name takes its place in the swarm."""
+    """Destroy a machine with its disk, and add an empty one of the same name to the swarm."""
     machine.kill()
     machine.forget()
     other = manager()
@@ -80,15 +80,12 @@ def replace(machine: Machine) -> None:
 
 
 def connected(machine: Machine) -> bool:
-    """Whether it is on, and its cable plugged in."""
+    """Whether a machine is running and not partitioned."""
     return machine.runs and ",UP" in _ip("-n", SWITCH, "-oneline", "link", "show", machine.name)
 
 
 def manager() -> Machine:
-    """One that answers for the whole swarm. Waits while a majority is there and has no leader yet.
-
-    Raises `StackError` where none answers.
-    """
+    """Return a manager with a quorum, waiting for an election if a majority is connected. Raises `StackError`."""
     for _ in attempts(ELECTION_SECONDS, POLL_SECONDS):
         if len(there := list(filter(connected, MACHINES))) <= len(MACHINES) / 2:
             break
@@ -98,7 +95,7 @@ def manager() -> Machine:
 
 
 def _leads(machine: Machine) -> bool:
-    """Whether it belongs to a majority of managers."""
+    """Whether a machine belongs to a majority of the managers."""
     try:
         return bool(machine.docker("node", "ls", "--quiet", timeout_seconds=10))
     except StackError:
@@ -125,7 +122,7 @@ def _plug(port: str, address: str, link: str, inside: Iterable[str]) -> None:
 
 
 def _found() -> None:
-    """All three are managers, so that any of them may be lost. One that is silent for 6 s is taken for lost."""
+    """Create the swarm. All three are managers, so any one may fail. A node counts as down after 6 s of silence."""
     first, *others = MACHINES
     networks = ["--default-addr-pool", POOL, "--default-addr-pool-mask-length", "24"]
     first.docker("swarm", "init", "--advertise-addr", first.address, "--dispatcher-heartbeat", "2s", *networks)
@@ -149,8 +146,8 @@ def _namespace(name: str) -> bool:
 
 
 def _ip(*words: str) -> str:
-    done = subprocess.run(  # noqa: S603  words, not a shell's line
-        ["ip", *words],  # noqa: S607  root's own
+    done = subprocess.run(  # noqa: S603  no shell
+        ["ip", *words],  # noqa: S607  the system's program
         env={"PATH": PATH},
         capture_output=True,
         text=True,

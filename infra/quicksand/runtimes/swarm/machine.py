@@ -1,4 +1,4 @@
-"""One machine of the lab: namespaces of its own for network, processes and mounts, and a container engine in them."""
+"""One machine of the Swarm lab: a Docker engine in its own network, process and mount namespaces."""
 
 import os
 import shutil
@@ -17,19 +17,19 @@ from quicksand.stack import StackError
 
 HOME = Path("/var/lib/quicksand-swarm")
 NETWORK = "10.97.0"
-VISITOR = f"{NETWORK}.254"  # the host
+VISITOR = f"{NETWORK}.254"  # the host's address
 PROGRAM = INFRA / "swarm" / "lab" / "machine"
 SEED = INFRA / "swarm" / "lab" / "seed"
 PATH = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin"
 CGROUPS = Path("/sys/fs/cgroup")
-ALONE = 'echo $$ > "$0/pid"; exec "$@"'  # it outlives whoever starts it
+ALONE = 'echo $$ > "$0/pid"; exec "$@"'  # records the pid, because the machine outlives its starter
 START_SECONDS = 60.0
 STOP_SECONDS = 60.0
 
 
 @dataclass(frozen=True)
 class Machine:
-    """`node-1`, `node-2` or `node-3`."""
+    """A simulated host: `node-1`, `node-2` or `node-3`."""
 
     number: int
 
@@ -43,7 +43,7 @@ class Machine:
 
     @property
     def directory(self) -> Path:
-        """Its engine's images, volumes, socket and log."""
+        """The directory with the engine's images, volumes, socket and log."""
         return HOME / self.name
 
     @property
@@ -52,17 +52,17 @@ class Machine:
 
     @property
     def namespace(self) -> Path:
-        """Its network."""
+        """The file of the machine's network namespace."""
         return Path("/run/netns") / f"quicksand-{self.name}"
 
     @property
     def docker(self) -> Callable[..., str]:
-        """`docker.run`, asked on this machine."""
+        """`docker.run` for this machine's engine."""
         return partial(docker.run, *self.engine)
 
     @property
     def engine(self) -> list[str]:
-        """For the `docker` command."""
+        """The options of `docker` that select this machine's engine."""
         return ["--host", f"unix://{self.directory}/docker.sock"]
 
     @property
@@ -76,7 +76,7 @@ class Machine:
         return False
 
     def start(self) -> None:
-        """Switch it on, and wait until its engine answers."""
+        """Start the machine, and wait until its engine responds."""
         if self.runs:
             return
         self.directory.mkdir(parents=True, exist_ok=True)
@@ -86,9 +86,9 @@ class Machine:
         program = [str(PROGRAM), self.name, str(self.directory), VISITOR]
         inside = ["nsenter", f"--net={self.namespace}", "unshare", *separate, *program]
         with (self.directory / "log").open("ab") as log:
-            subprocess.run(  # noqa: S603  words, not a shell's line
-                ["setsid", "--fork", "sh", "-c", ALONE, str(self.directory), *inside],  # noqa: S607  root's own
-                env={"PATH": PATH},  # no proxy: there is nothing outside
+            subprocess.run(  # noqa: S603  the script is a constant
+                ["setsid", "--fork", "sh", "-c", ALONE, str(self.directory), *inside],  # noqa: S607  the system's program
+                env={"PATH": PATH},  # no proxy: the lab has no route out
                 stdin=subprocess.DEVNULL,
                 stdout=log,
                 stderr=log,
@@ -98,28 +98,28 @@ class Machine:
             raise StackError(f"the engine of {self.name} did not come up: see {self.directory / 'log'}")
 
     def _seed(self) -> None:
-        """Begin with the images of the host's engine. Where this is impossible, they are copied later."""
+        """Seed the image store from the host's engine. If that is impossible, the images are copied later."""
         store = docker.run("info", "--format", "{{.DockerRootDir}}").strip()
-        done = subprocess.run(["unshare", "--mount", SEED, store, self._data], capture_output=True, check=False)  # noqa: S603, S607  root's own
+        done = subprocess.run(["unshare", "--mount", SEED, store, self._data], capture_output=True, check=False)  # noqa: S603, S607  the system's program
         if done.returncode:
             shutil.rmtree(f"{self._data}.new", ignore_errors=True)
 
     def stop(self) -> None:
-        """Let its engine stop all containers and end."""
+        """Stop the engine and its containers gracefully."""
         if first := self._first():
             os.kill(first, signal.SIGTERM)
             if not until(lambda: not self.runs, STOP_SECONDS):
                 self.kill()
 
     def kill(self) -> None:
-        """The power fails: engine and containers are gone at one instant."""
+        """Simulate a power failure: kill the engine and all containers at once."""
         if first := self._first():
             os.kill(first, signal.SIGKILL)
             if not until(lambda: not self.runs, STOP_SECONDS):
                 raise StackError(f"process {first} of {self.name} does not exit")
 
     def forget(self) -> None:
-        """Remove its images and volumes."""
+        """Delete the machine's images and volumes."""
         shutil.rmtree(self.directory, ignore_errors=True)
 
     def sweep(self) -> None:
@@ -129,10 +129,10 @@ class Machine:
                 group.rmdir()
 
     def _first(self) -> int:
-        """The machine's process 1, as the host counts; 0 where it is off."""
+        """Return the host pid of the machine's process 1, or 0 if the machine is off."""
         with suppress(OSError, ValueError):
             outside = int((self.directory / "pid").read_text())
             if str(self.directory) in Path(f"/proc/{outside}/cmdline").read_text():
                 children = Path(f"/proc/{outside}/task/{outside}/children").read_text().split()
-                return int(children[0]) if children else 0  # none: it has just ended, or is about to begin
+                return int(children[0]) if children else 0  # no child while it is exiting or starting
         return 0

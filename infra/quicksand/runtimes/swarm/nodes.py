@@ -1,4 +1,4 @@
-"""The machines, as a manager of the swarm knows them."""
+"""Reads and sets the state of the lab's machines as Swarm nodes."""
 
 from quicksand.runtimes import docker
 from quicksand.runtimes.swarm import lab
@@ -9,12 +9,12 @@ NAMES = tuple(machine.name for machine in lab.MACHINES)
 
 
 def find(component: str) -> Machine | None:
-    """The machine of this name, if it is one."""
+    """Return the machine with this name, or `None` for any other component."""
     return lab.MACHINES[NAMES.index(component)] if component in NAMES else None
 
 
 def state(machine: Machine) -> str:
-    """`ready`, `drained`, or `lost`, which it may be although it lives."""
+    """Return `ready`, `drained`, `off`, `unknown` without a manager, or `lost` if Swarm cannot reach it."""
     if not machine.runs:
         return "off"
     query = ["--format", "{{.Status.State}} {{.Spec.Availability}}"]
@@ -28,8 +28,5 @@ def state(machine: Machine) -> str:
 
 
 def set_availability(machine: Machine, availability: str) -> None:
-    """`drain`: Swarm stops what runs there, and starts it elsewhere where it may. `active` is the opposite.
-
-    The managers refuse it where they have just written something else about the machine.
-    """
+    """Set a node to `drain` or `active`. Retries, because managers reject an update right after another."""
     docker.insist(*lab.manager().engine, "node", "update", "--availability", availability, machine.name)

@@ -1,4 +1,4 @@
-"""A stack on machines of one's own, reached through their engines. It is there to replace the stack's secrets."""
+"""A stack on an external swarm, controlled through its hosts' Docker engines, mainly to rotate its secrets."""
 
 import os
 from collections.abc import Sequence
@@ -11,7 +11,7 @@ from quicksand.stack import DEFAULT_STACK, Report, StackError, stack
 
 
 class OwnSwarmStack(deployed.DeployedStack):
-    """`hosts` are the engines of all machines, such as ssh://root@10.0.0.1. The first one is a manager."""
+    """A stack on the engines in `hosts`, such as ssh://root@10.0.0.1. The first one must be a manager."""
 
     runtime = "swarm"
 
@@ -37,10 +37,10 @@ class OwnSwarmStack(deployed.DeployedStack):
 
 
 def find(name: str | None, hosts: Sequence[str], report: Report = lambda _: None) -> stack.Stack:
-    """The stack of this name, or of that in STACK, on the swarm of these engines.
+    """Return the stack with this name, or the one in STACK, on the swarm of these engines.
 
-    Raises `StackError` where it does not run, or a machine is not among them: a server's own client runs beside the
-    server, and any machine may have Redis or the leading Postgres node.
+    Raises `StackError` if it is not running, or a node is missing from `hosts`. All are needed, because a server's
+    client runs in the server's container, and Redis or the Postgres primary may be on any node.
     """
     name = name or os.environ.get("STACK") or DEFAULT_STACK
     named = {docker.at(host)("info", "--format", "{{.Swarm.NodeID}}").strip() for host in hosts}

@@ -1,4 +1,4 @@
-"""Where the lab's machines answer. On real ones only the edge has a port; the lab's are reached from its host alone."""
+"""The ports that the lab publishes. It is private to its host, so it can publish more than a real swarm's edge port."""
 
 from collections.abc import Iterable, Mapping
 from typing import Any
@@ -10,13 +10,13 @@ from quicksand.runtimes.swarm.clusters import MEMBERS
 from quicksand.runtimes.swarm.tasks import Task
 
 EDGE = "edge"
-# by the port's name: which service's port it is. A member of a cluster has a machine of its own, and so the same port.
+# By port name: the service and its container port. Cluster members are on different machines, so they share a port.
 INSIDE = {name: (service, port) for name, (_, service, port) in PUBLISHED.items() if service not in OPTIONAL}
 INSIDE["postgres-3"] = ("postgres-3", 5432)
 
 
 def opened(base: int | None) -> dict[str, list[dict[str, Any]]]:
-    """What the lab publishes besides the edge's port, by service."""
+    """Return the ports that the lab publishes in addition to the edge's, by service."""
     block = Ports(base or DEFAULT_BASE)
     found: dict[str, list[dict[str, Any]]] = {}
     for name, (service, inside) in INSIDE.items():
@@ -27,7 +27,7 @@ def opened(base: int | None) -> dict[str, list[dict[str, Any]]]:
 
 
 def places(tasks: Mapping[str, Task]) -> dict[str, str]:
-    """Where each port answers now, as `host:port`. Of a cluster's members, and of the edges, the first one ready."""
+    """Return each port's current `host:port`. Among cluster members or edges, the first ready one is chosen."""
     found: dict[str, str] = {}
     connected = [machine for machine in lab.MACHINES if lab.connected(machine)]
     reached = [task for task in tasks.values() if task.machine in connected]
@@ -39,7 +39,7 @@ def places(tasks: Mapping[str, Task]) -> dict[str, str]:
 
 
 def edges(tasks: Iterable[Task]) -> list[str]:
-    """Where the edge of each machine answers."""
+    """Return the address of each machine's edge."""
     return sorted(f"{task.machine.address}:{task.ports[8080]}" for task in tasks if task.service == EDGE and task.ports)
 
 

@@ -15,11 +15,10 @@ from quicksand.stack import DEFAULT_STACK, StackError
 
 SERVICE = "label=com.docker.swarm.service.name"
 NODE = "{{.Hostname}} {{.Status}}"
-SECONDS = 300.0  # until RabbitMQ has forgotten a member: for each queue it looks for the lost one first
+SECONDS = 300.0  # removing a RabbitMQ member is slow: each queue first tries to reach it
 
 
 def main() -> None:
-    """A mistake of the user's is one sentence and exit status 1."""
     parser = Parser(prog="quicksand swarm replace", description=__doc__)
     parser.add_argument("number", type=int, choices=MEMBERS, help="the label of the lost node")
     parser.add_argument("--manager", default="", help="a remaining node, such as ssh://root@10.0.0.1 (this host)")
@@ -36,7 +35,7 @@ def main() -> None:
 
 
 def refuse_ready(number: int, ask: Callable[..., str]) -> None:
-    """Raises `StackError` if a node with this label is up: while another is lost, the clusters need it for a quorum."""
+    """Raise `StackError` if the node with this label is up: the clusters may need it for a quorum."""
     for line in ask("node", "ls", f"--filter=node.label=quicksand={number}", "--format", NODE).splitlines():
         host, _, status = line.partition(" ")
         if status == "Ready":
@@ -47,9 +46,9 @@ def refuse_ready(number: int, ask: Callable[..., str]) -> None:
 
 
 def expect(stack: str, number: int, ask: Callable[..., str]) -> None:
-    """Let both clusters expect an empty member. `ask` is `docker` on another machine of the three.
+    """Prepare etcd and RabbitMQ for an empty member. `ask` runs `docker` on one of the two remaining nodes.
 
-    The old member's service is stopped first, so that nothing starts half-way. May be repeated.
+    The old member's service is stopped first, so that it cannot start halfway through. Safe to repeat.
     """
     etcd, rabbitmq = f"etcd-{number}", f"rabbitmq-{number}"
     node = f"rabbit@{rabbitmq}"
@@ -66,7 +65,7 @@ def expect(stack: str, number: int, ask: Callable[..., str]) -> None:
 
 
 def _inside(stack: str, cluster: str, ask: Callable[..., str], *words: str) -> str:
-    """What the asked machine's own member of this cluster says."""
+    """Run a command in the cluster's member on the engine's own node, and return its output."""
     for member in MEMBERS:
         if found := ask("ps", "--quiet", "--filter", f"{SERVICE}={stack}_{cluster}-{member}").split():
             return ask("exec", found[0], *words, timeout_seconds=SECONDS)

@@ -1,4 +1,4 @@
-"""Repeating a step while the swarm is not ready for it."""
+"""Retries a step while the swarm is not ready for it."""
 
 from collections.abc import Callable
 from typing import TypeVar
@@ -8,13 +8,13 @@ from quicksand.stack import StackError
 
 T = TypeVar("T")
 
-STEP_SECONDS = 600.0  # a broker's start, or all instances of the services, on machines that do much else
-ASK_SECONDS = 20.0  # managers refuse an update where they have just written something else about the service
+STEP_SECONDS = 600.0  # enough to start a broker, or all instances of the services, on busy hosts
+ASK_SECONDS = 20.0  # managers reject an update right after another change to the service
 POLL_SECONDS = 2.0
 
 
 def insist(step: Callable[[], T], seconds: float = STEP_SECONDS) -> T:
-    """Repeat a step until it raises no `StackError`, for at most `seconds`."""
+    """Retry a step until it raises no `StackError`, for at most `seconds`."""
     for _ in attempts(seconds, POLL_SECONDS):
         try:
             return step()

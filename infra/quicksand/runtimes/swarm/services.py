@@ -1,4 +1,4 @@
-"""The stack's services, as a manager of the swarm knows them."""
+"""Inspects, scales and updates a stack's Swarm services through a manager of the lab."""
 
 import json
 from collections import Counter
@@ -11,9 +11,9 @@ from quicksand.stack import StackError
 
 
 def incomplete(stack: str) -> list[str]:
-    """Those with fewer instances than they should have; jobs end, and are left out.
+    """Return the services that have too few running instances, except jobs.
 
-    On a machine that has come back, old instances run until new ones take their place. `counts` takes them for new.
+    `counts` is not enough: it includes the old instances that briefly run on a machine that has come back.
     """
     wanted = {name: number for name, (_, number) in counts(stack).items() if number and not name.startswith(JOBS)}
     query = ["--filter", "desired-state=running", "--format", "{{.Name}} {{.CurrentState}}"]
@@ -24,7 +24,7 @@ def incomplete(stack: str) -> list[str]:
 
 
 def counts(stack: str) -> dict[str, tuple[int, int]]:
-    """How many instances run, and how many should, by service."""
+    """Return the running and the desired number of instances, by service."""
     query = ["--filter", f"label=com.docker.stack.namespace={stack}", "--format", "{{.Name}} {{.Replicas}}"]
     found: dict[str, tuple[int, int]] = {}
     for line in lab.manager().docker("service", "ls", *query).splitlines():
@@ -35,7 +35,7 @@ def counts(stack: str) -> dict[str, tuple[int, int]]:
 
 
 def unfinished(stack: str) -> str:
-    """The first job that has not succeeded yet, in words; empty where all have."""
+    """Describe the first job that has not succeeded yet. Empty if all have."""
     manager = lab.manager()
     for name in (f"{stack}_{name}" for name in counts(stack) if name.startswith(JOBS)):
         state = manager.docker("service", "ps", "--format", "{{.CurrentState}}", name).partition(" ")[0]
@@ -49,12 +49,12 @@ def images(stack: str) -> dict[str, str]:
 
 
 def updating(stack: str) -> list[str]:
-    """Those whose instances are being replaced, or which go back to the image before."""
+    """Return the services that are being updated or rolled back."""
     return [name for name, (_, state) in _updates(stack).items() if state in {"updating", "rollback_started"}]
 
 
 def _updates(stack: str) -> dict[str, tuple[str, str]]:
-    """The image of each service, and how far its last update is."""
+    """Return each service's image, and the state of its last update."""
     manager = lab.manager()
     ids = manager.docker("service", "ls", "--quiet", "--filter", f"label=com.docker.stack.namespace={stack}").split()
     if not ids:
@@ -70,23 +70,23 @@ def _updates(stack: str) -> dict[str, tuple[str, str]]:
 
 
 def update(stack: str, service: str, image: str) -> None:
-    """Let Swarm replace its instances by those of another image. Does not wait for that.
+    """Start a rolling update of a service to another image, without waiting.
 
-    The label is where `docker stack deploy` looks whether it has to change the image.
+    `docker stack deploy` compares the label to decide whether the image has changed.
     """
     options = ["--detach", "--no-resolve-image", "--label-add", f"com.docker.stack.image={image}", "--image", image]
     lab.manager().docker("service", "update", *options, f"{stack}_{service}")
 
 
 def refuse_unless_alone(stack: str, component: str) -> None:
-    """Raises `StackError` where Swarm would put another instance in its place."""
+    """Raise `StackError` unless the component is a single-instance service. Swarm would replace any other."""
     if counts(stack).get(component) not in {(0, 1), (1, 1)}:
         service, _ = split_instance(component)
         raise StackError(f"Swarm replaces an instance of {service} at once: kill it, or lose a whole node (C=node-2)")
 
 
 def remove(stack: str, names: Iterable[str]) -> None:
-    """Stop all instances of these gracefully. Does not wait for that."""
+    """Remove these services, without waiting for their instances to stop gracefully."""
     if wanted := [f"{stack}_{name}" for name in names]:
         lab.manager().docker("service", "rm", *wanted)
 

@@ -1,4 +1,4 @@
-"""A stack on the lab's three machines, each of which can be lost or stopped like a component: `lose("node-2")`."""
+"""The `Stack` implementation for the Swarm lab. Its three machines are components too: `lose("node-2")`."""
 
 import os
 import time
@@ -23,11 +23,11 @@ from quicksand.stack import WAITING_SECONDS, Component, Settings, StackError
 from quicksand.topology import members
 from quicksand.topology.management import Management, ManagementError
 
-OWNER = HOME / "stack"  # whose data the lab has: `down` for another name must not delete it
+OWNER = HOME / "stack"  # names the stack whose data the lab has, so that another stack's `down` spares it
 START_SECONDS = 420.0  # three brokers and three databases, on two cores that do much else
 STOP_SECONDS = 120.0
 PROBE_SECONDS = 2.0
-POLL_SECONDS = 3.0  # each look asks three engines for all of their containers
+POLL_SECONDS = 3.0  # each poll lists the containers of three engines
 
 
 class SwarmStack(deployed.DeployedStack):
@@ -41,7 +41,7 @@ class SwarmStack(deployed.DeployedStack):
         return f"{engine.refuse_unfit()} are available, with {sets.choose().where}"
 
     def up(self, *, replicas: int | None = None, settings: Settings | None = None) -> bool:
-        from quicksand.runtimes.swarm.deploy import deploy, images_of  # noqa: PLC0415  needs PyYAML, as nobody else here
+        from quicksand.runtimes.swarm.deploy import deploy, images_of  # noqa: PLC0415  only this needs PyYAML
 
         if settings or replicas:
             raise StackError("a stack takes settings and replicas from infra/swarm/stack.yml, which is generated")
@@ -61,7 +61,7 @@ class SwarmStack(deployed.DeployedStack):
         self._report(f"three nodes form a Swarm cluster after {time.monotonic() - started:.1f} s")
         images.copy(found.values(), lab.MACHINES)
         self._report(f"each node has its images after {time.monotonic() - started:.1f} s")
-        # First without the services: they would ask in vain for brokers and databases that still start.
+        # Deploy the servers first, because the services would fail while brokers and databases are still starting.
         for without in (tuple(SERVICES), ()):
             wanted = deploy(
                 self.name,
@@ -78,7 +78,7 @@ class SwarmStack(deployed.DeployedStack):
         return True
 
     def _unprepared(self) -> str:
-        """What services need and is not there yet: they would not become healthy, and Swarm would go back."""
+        """Describe a missing prerequisite of the services, without which Swarm would roll them back as unhealthy."""
         try:
             if unfinished := services.unfinished(self.name) or ", ".join(services.updating(self.name)):
                 return unfinished
@@ -87,9 +87,9 @@ class SwarmStack(deployed.DeployedStack):
             return str(error)
 
     def update(self, service: str, image: str) -> None:
-        """Replace a service's instances, one after the other, by those of another image that the host's engine has.
+        """Roll a service's instances over to another image of the host's engine, one at a time.
 
-        Raises `StackError` where the new ones did not become healthy, and Swarm went back to the image before.
+        Raises `StackError` if the new instances did not become healthy, and Swarm rolled back.
         """
         refuse_project()
         images.copy([image], lab.MACHINES)
@@ -97,7 +97,7 @@ class SwarmStack(deployed.DeployedStack):
         self._finish({service: image})
 
     def _finish(self, wanted: Mapping[str, str]) -> None:
-        """Wait until every instance has the image that is wanted, or Swarm has gone back to the one before."""
+        """Wait until every instance runs its wanted image. Raises `StackError` if Swarm has rolled back."""
         self._wait(lambda: self._outdated(wanted) or self.lacking())
         there = services.images(self.name)
         if back := [name for name, image in wanted.items() if there[name] != image]:
@@ -107,7 +107,7 @@ class SwarmStack(deployed.DeployedStack):
             )
 
     def _outdated(self, wanted: Mapping[str, str]) -> str:
-        """Which services still have instances of another image, though Swarm has not gone back to it."""
+        """Name the instances that still run an old image, except in services that Swarm has rolled back."""
         aimed = {name for name, image in services.images(self.name).items() if wanted.get(name) == image}
         old = [
             one.name for one in self.containers.values() if one.service in aimed and one.image != wanted[one.service]
@@ -115,7 +115,7 @@ class SwarmStack(deployed.DeployedStack):
         return f"{', '.join(old)} is to be replaced" if old else ""
 
     def _wait(self, look: Callable[[], str]) -> None:
-        """Until nothing is lacking. Reports once what an instance has been waiting for."""
+        """Poll until the check returns an empty string. Reports once what each slow instance is waiting for."""
         next_look, reported = time.monotonic() + WAITING_SECONDS, set[str]()
         for _ in attempts(START_SECONDS, POLL_SECONDS):
             if not (lacking := look()):
@@ -132,9 +132,10 @@ class SwarmStack(deployed.DeployedStack):
         return {f"{one.service} cannot start yet: {one.waiting.reason}" for one in long}
 
     def lacking(self) -> str:
-        """What is not as it should be, in a few words; nothing, where all is.
+        """Describe briefly what is not ready. Empty if everything is.
 
-        Each service has its instances, RabbitMQ all members, Postgres a synchronous standby, and every edge routes.
+        Ready means: all services have their instances, RabbitMQ all members, Postgres a synchronous standby, and every
+        edge a route.
         """
         try:
             if unfinished := services.updating(self.name):
@@ -165,10 +166,10 @@ class SwarmStack(deployed.DeployedStack):
             return
         if volumes:
             preflight.refuse_to_delete(self.name, os.environ.get("CONFIRM", ""))
-            for machine in lab.MACHINES:  # what is deleted need not be stopped with care
+            for machine in lab.MACHINES:  # the data is deleted, so a graceful stop is pointless
                 machine.kill()
         else:
-            with suppress(StackError):  # without a majority of the machines nobody can be told
+            with suppress(StackError):  # without a quorum, no manager accepts commands
                 self._leave()
         lab.down()
         if volumes:
@@ -177,7 +178,7 @@ class SwarmStack(deployed.DeployedStack):
             OWNER.unlink(missing_ok=True)
 
     def _leave(self) -> None:
-        """Stop every service; etcd last, as a Postgres node takes its leave there."""
+        """Stop every service. etcd stops last, because the Postgres nodes deregister there."""
         services.remove(self.name, [name for name in services.counts(self.name) if not name.startswith("etcd-")])
         self._wait_gone(lambda task: not task.service.startswith("etcd-"))
         lab.manager().docker("stack", "rm", self.name)
@@ -192,7 +193,7 @@ class SwarmStack(deployed.DeployedStack):
 
     @property
     def _other(self) -> str:
-        """The stack whose data the lab has, if it is another one."""
+        """The name of the stack whose data the lab has, if that is another stack."""
         return OWNER.read_text() if OWNER.exists() and not self.exists else ""
 
     # -- one component, or a whole machine
@@ -213,7 +214,7 @@ class SwarmStack(deployed.DeployedStack):
             services.scale(self.name, component, 0)
 
     def freeze(self, component: str) -> None:
-        """A machine is cut off from the others, and goes on alone."""
+        """Freeze a container. A machine is partitioned from the others instead, and keeps running."""
         if machine := nodes.find(component):
             lab.cut(machine)
         else:
@@ -226,9 +227,9 @@ class SwarmStack(deployed.DeployedStack):
             super().resume(component)
 
     def stop(self, component: str) -> None:
-        """A machine is drained: Postgres leads elsewhere, and Swarm moves to others what may run there.
+        """Stop a component, or drain a machine after moving the Postgres primary off it.
 
-        Refused while something is lacking, as the other two might not be a majority then.
+        A drain is rejected while anything is unhealthy, because the other two machines might then lack a quorum.
         """
         if machine := nodes.find(component):
             if lacking := self.lacking():
@@ -251,7 +252,7 @@ class SwarmStack(deployed.DeployedStack):
     def check(self, component: str) -> Callable[[], bool]:
         if machine := nodes.find(component):
             return lambda: nodes.state(machine) == "ready"
-        # While Swarm replaces it, there may be none.
+        # The container may be missing while Swarm replaces it.
         return lambda: component in [name for name, one in self.containers.items() if one.ready]
 
     def cut(self, instance: str, servers: Iterable[str]) -> NoReturn:
@@ -262,7 +263,7 @@ class SwarmStack(deployed.DeployedStack):
 
     start_extra = configured = _refuse_settings
 
-    # -- what is known of it
+    # -- inspection
 
     @property
     def containers(self) -> dict[str, Task]:
@@ -286,7 +287,7 @@ class SwarmStack(deployed.DeployedStack):
 
     @property
     def edges(self) -> list[str]:
-        """Where each machine's edge answers: a client that has all three loses no request with a machine."""
+        """The address of each machine's edge. A client that uses all three survives the loss of a machine."""
         return ports.edges(self.containers.values())
 
     def variables(self, component: str) -> NoReturn:

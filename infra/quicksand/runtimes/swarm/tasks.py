@@ -18,24 +18,24 @@ T = TypeVar("T", bound=Container)
 
 @dataclass(frozen=True, kw_only=True)
 class Task(Container):
-    """A container of Swarm's. The edge's number is its machine's, and `pid` is as its machine counts."""
+    """A Swarm container. An edge has its machine's number. `pid` is from the machine's pid namespace."""
 
     machine: Machine
 
 
 def of(stack: str) -> dict[str, Task]:
-    """Those on the lab's machines."""
+    """Return a stack's containers on the lab's machines, by component name."""
     with ThreadPoolExecutor() as pool:
         return _by_name(chain.from_iterable(pool.map(partial(_on, stack), MACHINES)))
 
 
 def at(stack: str, engines: Sequence[Sequence[str]]) -> dict[str, Container]:
-    """Those of these engines, which are numbered in turn. Raises `StackError` where one does not answer."""
+    """Return a stack's containers on these engines, numbered in order. Raises `StackError` if one is unreachable."""
     return _by_name(one for number, engine in enumerate(engines, 1) for one in _read(Container, stack, engine, number))
 
 
 def _by_name(found: Iterable[T]) -> dict[str, T]:
-    """Jobs are left out. Of two in the same place, while one replaces the other, the newer one that runs."""
+    """Index containers by name, without jobs. During a replacement, the newest running one wins."""
     wanted = [task for task in found if not task.service.startswith(JOBS)]
     ranked = sorted(wanted, key=lambda task: (task.service, task.number, task.runs, task.started))
     return {task.name: task for task in ranked}
@@ -44,14 +44,14 @@ def _by_name(found: Iterable[T]) -> dict[str, T]:
 def _on(stack: str, machine: Machine) -> list[Task]:
     try:
         return list(_read(Task, stack, machine.engine, machine.number, machine=machine)) if machine.runs else []
-    except StackError:  # it has just been lost
+    except StackError:  # the machine has just died
         return []
 
 
 def _read(kind: type[T], stack: str, engine: Sequence[str], number: int, **own: object) -> Iterator[T]:
     for row in _rows(stack, engine):
         labels = row["Config"]["Labels"]
-        place = labels["com.docker.swarm.task.name"].split(".")[-2]  # a global service's is its machine
+        place = labels["com.docker.swarm.task.name"].split(".")[-2]  # the slot number, or a global service's node id
         yield kind.read(
             row,
             row["NetworkSettings"]["Ports"],
@@ -63,7 +63,7 @@ def _read(kind: type[T], stack: str, engine: Sequence[str], number: int, **own: 
 
 
 def _rows(stack: str, engine: Sequence[str]) -> list[Row]:
-    """Asks again where Swarm has removed an old container between listing and inspecting it."""
+    """Inspect the stack's containers. Retries if Swarm removes one between listing and inspecting."""
     while True:
         try:
             return inspected(f"com.docker.stack.namespace={stack}", *engine)

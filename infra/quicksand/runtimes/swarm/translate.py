@@ -1,4 +1,4 @@
-"""From Compose's terms to those of `docker stack deploy`, service by service.
+"""Translates each Compose service into a service for `docker stack deploy`.
 
 A Compose key that Swarm lacks is rejected unless it has a replacement: docs/how-to/docker-swarm.md lists them.
 """
@@ -22,15 +22,15 @@ TRANSLATED = ("restart", "scale", "mem_limit", "cpus", "pids_limit", "volumes", 
 DROPPED = ("build", "pull_policy", "env_file", "depends_on", "security_opt", "profiles", "extra_hosts")
 EDGE = "edge"
 MONITORING = ("prometheus", "alertmanager", "pushgateway", "postgres-exporter", "redis-exporter")
-REPLICAS = 2  # of each service at least: one may go with its machine
-KEEPER = 3  # the machine of those who are alone and have a volume
+REPLICAS = 2  # minimum for each service, because one instance may die with its machine
+KEEPER = 3  # the machine for single services that have a volume
 LABEL = "node.labels.quicksand"
-# Docker's DNS forgets the name of what is lost, and gives no answer where the machine has no resolver. By default a
-# process asks for ten seconds: for so much longer nobody would lead Postgres.
+# Docker's DNS drops the name of a lost container, and never responds if the host has no resolver. A lookup then takes
+# ten seconds by default, which would delay a Postgres failover by as much.
 BRIEF = {"RES_OPTIONS": "timeout:1 attempts:1"}
-START = "180s"  # so long may a container take on a machine that starts everything at once, before it is replaced
-# It includes the time in which the engine starts the check's process. A short one lets Swarm replace the healthy
-# containers of a busy node. The probe has its own timeout for the response.
+START = "180s"  # start period before Swarm replaces a container, on a host that starts everything at once
+# This includes the time that the engine takes to start the check's process. With a short timeout, Swarm replaces the
+# healthy containers of a busy node. The probe has its own timeout for the response.
 CHECK_TIMEOUT = "20s"
 HEALTH = "/health"
 ONCE = ["CMD", "bash", "/ready-once"]
@@ -38,11 +38,11 @@ TOKEN_KEYS = {"source": "token-keys", "target": "/token-keys/token_keys.json"}  
 
 
 class Octal(int):
-    """A file's mode, written as people do."""
+    """A file mode, which is dumped to YAML in octal."""
 
 
 def service(name: str, one: Row, sources: Row) -> Row:
-    """One service of the stack. The files that it reads are added to `sources`. Raises `KeyError` for a new key."""
+    """Translate one service, and add the files that it reads to `sources`. Raises `KeyError` for an unknown key."""
     if unknown := [key for key in one if key not in (*KEPT, *TRANSLATED, *DROPPED) and not key.startswith("x-")]:
         raise KeyError(f"{name}: say in quicksand.runtimes.swarm.translate what Swarm makes of {', '.join(unknown)}")
     found = {key: one[key] for key in KEPT if key in one}
@@ -71,7 +71,7 @@ def _mounts(one: Row, sources: Row) -> Row:
             configs += _configs(each, sources)
     volumes += [{"type": "tmpfs", "target": target} for target in one.get("tmpfs", [])]
     if "shm_size" in one:
-        volumes.append({"type": "tmpfs", "target": "/dev/shm", "tmpfs": {"size": 128 * 1024**2}})  # noqa: S108  its place
+        volumes.append({"type": "tmpfs", "target": "/dev/shm", "tmpfs": {"size": 128 * 1024**2}})  # noqa: S108  the standard path
     owner = one["user"].partition(":")[0]
     secrets = [{**secret, "uid": owner, "mode": Octal(0o400)} for secret in one.get("secrets", [])]
     found = {"volumes": volumes, "configs": configs, "secrets": secrets}
@@ -79,7 +79,7 @@ def _mounts(one: Row, sources: Row) -> Row:
 
 
 def _long(volume: str | Row) -> Row:
-    """Compose's short way of writing a mount, in the long one."""
+    """Convert a mount from Compose's short syntax into the long one."""
     if not isinstance(volume, str):
         return volume
     source, target, *options = volume.split(":")
@@ -88,7 +88,7 @@ def _long(volume: str | Row) -> Row:
 
 
 def _configs(mount: Row, sources: Row) -> Iterator[Row]:
-    """A config for the file, or for each of those in the directory."""
+    """Yield a config for the mounted file, or for each file in the mounted directory."""
     source = CHECKOUT / mount["source"]
     below = (file for file in source.rglob("*") if file.is_file() and "__pycache__" not in file.parts)
     for file in [source] if source.is_file() else sorted(below):
@@ -99,16 +99,16 @@ def _configs(mount: Row, sources: Row) -> Iterator[Row]:
 
 
 def is_job(one: Row) -> bool:
-    """Whether it runs once and must succeed."""
+    """Whether the service runs once and must succeed."""
     return bool(one.get("restart") == "no")
 
 
 def _health(name: str, one: Row) -> Row:
-    """Swarm replaces what is not healthy, and tells nobody its name before it is.
+    """Translate a health check. Swarm replaces unhealthy containers, and adds only healthy ones to its DNS.
 
-    So members of a cluster have no check: they need each other's names to become healthy. The monitoring has none
-    either, as each check is a process in the container. The edge is asked whether it answers, and a service whether it
-    has been ready once and lives since. Each check runs its command once, without `infra/compose/health`.
+    Cluster members therefore have no check: they need each other's names to become healthy. The monitoring has none
+    either, because each check costs a process. The edge only has to respond, and a service has to be alive after being
+    ready once. Each check runs its command once, without `infra/compose/health`.
     """
     if is_member(name) or name.startswith(MONITORING):
         return {"disable": True}
@@ -122,11 +122,10 @@ def _health(name: str, one: Row) -> Row:
 
 
 def _deploy(name: str, one: Row, *, keeps: bool) -> Row:
-    """Volumes are local: whoever keeps something in one stays where it is.
+    """Return the `deploy` section. A service that `keeps` data is pinned to one machine, because volumes are local.
 
-    No machine has more of a service's replicas than any two machines must hold, so none has all of them. Without this
-    limit, the replicas of a machine that was lost stay where they were started instead. Sooner or later both are on one
-    machine.
+    The replicas per node are limited so that two machines can hold them all, but one cannot. Swarm does not move
+    replicas back after a failure, so without the limit they would all end up on one machine.
     """
     limits = {"cpus": str(one["cpus"]), "memory": one["mem_limit"], "pids": one["pids_limit"]}
     found: Row = {"endpoint_mode": "dnsrr", "resources": {"limits": limits}}
@@ -143,9 +142,9 @@ def _deploy(name: str, one: Row, *, keeps: bool) -> Row:
 
 
 def _updates(name: str, one: Row) -> Row:
-    """One at a time. A new instance is ready before an old one goes; where two cannot be, the old one goes first.
+    """Return the update policy: one instance at a time, the new one first where two can run side by side.
 
-    A job ends, which Swarm takes for a failure of its update.
+    A job's update continues on failure, because Swarm counts the job's exit as one.
     """
     first = "start-first" if name in SERVICES else "stop-first"
     action = "continue" if is_job(one) else "pause" if is_member(name) else "rollback"

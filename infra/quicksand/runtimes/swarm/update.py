@@ -1,4 +1,4 @@
-"""`quicksand swarm update SERVICE IMAGE`: another image for one service of the lab's stack."""
+"""`quicksand swarm update SERVICE IMAGE`: a rolling update of one service in the lab."""
 
 import sys
 
@@ -8,7 +8,6 @@ from quicksand.stack import StackError, remembered
 
 
 def main() -> None:
-    """Exit status 1, and a sentence, where Swarm went back to the image before."""
     parser = Parser(prog="quicksand swarm update", description="A rolling update of one service.")
     parser.add_argument("service", help="its name, as in services/")
     parser.add_argument("image", help="an image in this host's Docker engine")

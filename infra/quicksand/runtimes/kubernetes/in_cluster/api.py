@@ -1,4 +1,7 @@
-"""A read-only client of the Kubernetes API, for the namespace of the pod that it runs in."""
+"""A read-only client of the Kubernetes API, for the namespace of the pod that it runs in.
+
+It is separate from `lab.api`, which writes as the lab's administrator from the host: this one needs only a token.
+"""
 
 import json
 import os
@@ -21,7 +24,7 @@ GROUPS = {"pods": "api/v1", "deployments": "apis/apps/v1", "statefulsets": "apis
 
 @dataclass(frozen=True)
 class Api:
-    """`account` is the directory with the ServiceAccount's `token`, `namespace` and `ca.crt`."""
+    """An API client. `account` is the directory with the ServiceAccount's `token`, `namespace` and `ca.crt`."""
 
     host: str
     port: int

@@ -1,4 +1,4 @@
-"""What the API's description of a pod says about its life cycle."""
+"""Reads a pod's life-cycle state from its Kubernetes API object."""
 
 from collections.abc import Iterable
 from datetime import datetime, timedelta
@@ -20,17 +20,17 @@ def of_workload(workload: Resource, pods: Iterable[Resource]) -> list[Resource]:
 
 
 def is_new(resource: Resource, now: datetime) -> bool:
-    """Whether it was created within `START_TIMEOUT`."""
+    """Whether the object was created within `START_TIMEOUT`."""
     return now - datetime.fromisoformat(resource["metadata"]["creationTimestamp"]) < START_TIMEOUT
 
 
 def condition(resource: Resource, kind: str) -> Resource:
-    """The condition of this type in its status; empty if it has none."""
+    """Return the status condition of this type, or an empty dict."""
     return next((one for one in resource["status"].get("conditions", []) if one["type"] == kind), {})
 
 
 def is_starting(pod: Resource, now: datetime) -> bool:
-    """Whether it is new, has never been ready, and has not crashed."""
+    """Whether the pod is new, has never been ready, and has not crashed."""
     ready, containers = condition(pod, "Ready"), pod["status"].get("containerStatuses", [])
     if not is_new(pod, now) or ready.get("status") == "True" or any(one["restartCount"] for one in containers):
         return False
@@ -40,10 +40,10 @@ def is_starting(pod: Resource, now: datetime) -> bool:
 
 
 def is_terminating(pod: Resource) -> bool:
-    """Whether it has been deleted. On an unreachable node it stays so until the node is back."""
+    """Whether the pod has been deleted. On an unreachable node it stays terminating until the node is back."""
     return "deletionTimestamp" in pod["metadata"]
 
 
 def is_shutting_down(pod: Resource, now: datetime) -> bool:
-    """Whether it is terminating, and still within its grace period."""
+    """Whether the pod is terminating, and still within its grace period."""
     return is_terminating(pod) and now <= datetime.fromisoformat(pod["metadata"]["deletionTimestamp"])

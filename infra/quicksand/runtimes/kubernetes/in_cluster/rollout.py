@@ -66,13 +66,13 @@ def is_superseded(api: Api, pod_name: str) -> bool:
 
 
 def main(command: list[str]) -> None:
-    """Raises `StackError`."""
+    """Wait for the rollout, then replace this process with the command. Raises `StackError`."""
     api = Api.of_pod()
     wait(api)
     if command and is_superseded(api, socket.gethostname()):
         print("a later upgrade has replaced this job")
     elif command:
-        os.execvp(command[0], command)  # noqa: S606  the chart's own
+        os.execvp(command[0], command)  # noqa: S606  the chart supplies the command
 
 
 if __name__ == "__main__":

@@ -1,4 +1,4 @@
-"""A Prometheus exporter for the chart's Deployments and StatefulSets: alerts tell a rollout from a failure by it.
+"""A Prometheus exporter for the chart's Deployments and StatefulSets. Alerts use it to tell rollouts from failures.
 
 Each scrape of /metrics reads the API, and gets a 503 if that fails. /healthz does not depend on the API.
 """

@@ -12,7 +12,6 @@ from quicksand.stack import StackError
 
 
 def main() -> None:
-    """A failure is one sentence and exit status 1."""
     parser = Parser(prog="quicksand lab", description=__doc__)
     commands = parser.add_subparsers(dest="command", required=True)
     commands.add_parser("up", help="install the programs, start what is down, and wait until the nodes are ready")

@@ -1,4 +1,7 @@
-"""Requests to the lab's API server, as its administrator."""
+"""Sends requests from the host to the lab's API server, with the administrator's client certificate.
+
+It is separate from `in_cluster.api`, which only reads one namespace from inside a pod, with a ServiceAccount's token.
+"""
 
 import json
 import ssl

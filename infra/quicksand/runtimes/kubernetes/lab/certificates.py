@@ -31,7 +31,7 @@ SERVER_NAMES = {
 
 
 def create() -> None:
-    """Write them all, unless the cluster has them. Only root can read them."""
+    """Create all certificates and kubeconfigs, unless they exist. Only root can read them."""
     if KUBECONFIG.exists():
         return
     PKI.mkdir(mode=0o700, parents=True, exist_ok=True)

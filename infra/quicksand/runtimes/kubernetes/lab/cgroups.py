@@ -93,14 +93,14 @@ def thaw(group: Path) -> None:
 
 
 def is_frozen(group: Path) -> bool:
-    """False for a group that does not exist."""
+    """Whether the group is frozen. False if it does not exist."""
     if _unified():
         return "frozen 1" in _read(group / "cgroup.events")
     return _read(group / "freezer.state").strip() == "FROZEN"
 
 
 def kill(group: Path) -> None:
-    """SIGKILL all of the group's processes, so that none sees another die, and wait until they have exited."""
+    """Freeze and SIGKILL the group's processes, so that none sees another die. Waits until they have exited."""
 
     def gone() -> bool:
         found = processes(group)

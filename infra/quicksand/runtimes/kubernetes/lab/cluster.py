@@ -1,4 +1,4 @@
-"""Starting and stopping the whole lab."""
+"""Starts and stops the whole lab."""
 
 import shutil
 from collections.abc import Callable
@@ -26,8 +26,8 @@ def running() -> bool:
 def up(report: Report = host.quiet) -> None:
     """Install the programs, start what is down, and wait until every node accepts pods.
 
-    Also heals partitions, uncordons nodes, resumes the API server and recycles volumes. Can be repeated, also after an
-    interruption.
+    Also heals partitions, uncordons nodes, resumes the API server and recycles volumes. It is idempotent, and safe to
+    run again after an interruption.
     """
     with host.locked("cluster"):
         host.require_programs()
@@ -74,7 +74,7 @@ def down(volumes: bool = False) -> None:  # noqa: FBT001, FBT002  mirrors the op
 
 
 def ready_nodes() -> set[str]:
-    """The nodes that Kubernetes schedules pods on, or would but for a cordon."""
+    """Return the nodes that are ready for pods, including cordoned ones."""
     # The condition Ready may date from a node's last run. Its lease shows that the present kubelet has reported.
     renewed = {lease["metadata"]["name"]: lease["spec"].get("renewTime") for lease in api.items(LEASES)}
     unready = {"node.kubernetes.io/not-ready", "node.kubernetes.io/unreachable"}

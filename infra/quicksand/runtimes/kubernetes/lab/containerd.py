@@ -19,7 +19,7 @@ IMPORT_SECONDS = 1800.0
 
 
 def ctr(node: str, *arguments: str | Path, stdin: bytes = b"", timeout_seconds: float = host.TIMEOUT_SECONDS) -> str:
-    """The output of containerd's client, in the namespace that the kubelet uses."""
+    """Run containerd's client in the kubelet's namespace, and return its output."""
     client = programs.debian() / "usr" / "bin" / "ctr"
     options = ("--address", directory(node) / "containerd.sock", "--namespace", "k8s.io")
     return host.run(client, *options, *arguments, stdin=stdin, timeout_seconds=timeout_seconds)
@@ -34,7 +34,7 @@ def responds(node: str) -> bool:
 
 
 def references(node: str) -> set[str]:
-    """The full names of its images."""
+    """Return the full names of the node's images."""
     return set(ctr(node, "images", "list", "--quiet").split())
 
 
@@ -55,7 +55,7 @@ def link_layers(node: str, layers: Mapping[str, tuple[str, Path]]) -> None:
         if chain_id in present:
             continue
         draft = f"draft-{chain_id}"
-        if draft in present:  # of an interrupted run
+        if draft in present:  # left by an interrupted run
             ctr(node, "snapshots", "remove", draft)
         mounts = ctr(node, "snapshots", "prepare", "--mounts", draft, *filter(None, [parent]))
         # The snapshot's own directory is the upper one of an overlay mount, or the source of a bind mount.
@@ -111,7 +111,7 @@ def add_pause_image(node: str) -> None:
 
 
 def digest(content: bytes) -> str:
-    """As OCI writes it: `sha256:` and 64 hexadecimal digits."""
+    """Return the OCI digest: `sha256:` and 64 hexadecimal digits."""
     return f"sha256:{hashlib.sha256(content).hexdigest()}"
 
 

@@ -1,7 +1,6 @@
 """Fault injection and measurements for one container.
 
-A container is given by its node and by containerd's id: `containerID` in the pod's status, without the scheme.
-Unless it says otherwise, each function raises `StackError` if that container does not run.
+Unless documented otherwise, each function raises `StackError` if that container is not running.
 """
 
 from contextlib import suppress
@@ -14,13 +13,13 @@ START_TIME = 19  # in /proc/PID/stat, counted from the field after the command's
 
 
 def kill_container(node: str, container: str) -> None:
-    """SIGKILL all of its processes, also if it is paused. The kubelet restarts it as the pod's policy says."""
+    """SIGKILL all of a container's processes, even if paused. The pod's restart policy then applies."""
     host.require_root()
     cgroups.kill(_group(node, container))
 
 
 def pause_container(node: str, container: str) -> None:
-    """Suspend all of its processes. Its connections stay open, and its probes fail."""
+    """Suspend all of a container's processes. Its connections stay open, and its probes fail."""
     host.require_root()
     if not cgroups.freeze(group := _group(node, container)):
         cgroups.thaw(group)
@@ -35,13 +34,13 @@ def resume_container(node: str, container: str) -> None:
 
 
 def is_paused(node: str, container: str) -> bool:
-    """False if the container is gone."""
+    """Whether the container is paused. False if it is gone."""
     group = _find(node, container)
     return group is not None and cgroups.is_frozen(group)
 
 
 def container_pid(node: str, container: str) -> int:
-    """The host's id of its first process, for `nsenter --target`."""
+    """Return the host pid of the container's first process, for `nsenter --target`."""
     started = []
     for pid in cgroups.processes(_group(node, container)):
         with suppress(OSError):
@@ -53,7 +52,7 @@ def container_pid(node: str, container: str) -> int:
 
 
 def container_cpu_seconds(node: str, container: str) -> float:
-    """The user and system time of all of its processes since it started."""
+    """Return the user and system time of the container's processes since its start."""
     try:
         return cgroups.cpu_seconds(_group(node, container))
     except OSError:

@@ -1,4 +1,4 @@
-"""What the lab needs of the host, and how it runs the host's programs."""
+"""Checks the lab's requirements on the host, and runs the host's programs."""
 
 import os
 import shutil
@@ -29,7 +29,7 @@ LOCK_SECONDS = 600.0
 
 
 def require_root() -> None:
-    """Raises `StackError` unless this is root on Linux."""
+    """Raise `StackError` unless this process runs as root on Linux."""
     if sys.platform != "linux":
         raise StackError("the lab needs Linux: run it in a virtual machine, or use another Kubernetes cluster")
     if os.geteuid() != 0:
@@ -37,7 +37,7 @@ def require_root() -> None:
 
 
 def require_programs() -> None:
-    """Raises `StackError` naming the programs that the host lacks."""
+    """Raise `StackError` naming the programs that the host lacks."""
     if missing := [name for name in PACKAGES if shutil.which(name, path=PATH) is None]:
         packages = " ".join(sorted({PACKAGES[name] for name in missing}))
         raise StackError(f"the lab needs {', '.join(missing)}: apt-get install {packages}")
@@ -45,7 +45,7 @@ def require_programs() -> None:
 
 @contextmanager
 def locked(name: str) -> Iterator[None]:
-    """Excludes other processes and threads that use the same name. Raises `StackError` without root."""
+    """Hold the named lock against other processes and threads. Raises `StackError` without root."""
     require_root()
     HOME.mkdir(exist_ok=True)
     for _ in attempts(LOCK_SECONDS):
@@ -62,10 +62,10 @@ def run(
     environment: Mapping[str, str] | None = None,
     timeout_seconds: float = TIMEOUT_SECONDS,
 ) -> str:
-    """The command's output. Raises `StackError` with the end of its error output if it fails."""
+    """Run a command, and return its output. Raises `StackError` with the end of stderr if it fails."""
     name = Path(command[0]).name
     try:
-        done = subprocess.run(  # noqa: S603  arguments, not a shell's line
+        done = subprocess.run(  # noqa: S603  no shell
             command,
             input=stdin,
             env={**os.environ, "PATH": PATH} if environment is None else environment,

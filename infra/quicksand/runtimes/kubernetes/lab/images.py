@@ -1,4 +1,4 @@
-"""Copying images from the host's Docker engine to the nodes.
+"""Copies images from the host's Docker engine to the lab's nodes.
 
 Docker's `overlay2` driver and containerd keep unpacked layers in the same format. So the nodes get hard links to
 Docker's files, and no layer is read, hashed or written. Any other engine's images go through `docker save`.
@@ -82,7 +82,7 @@ def _inspect(references: list[str]) -> list[Image]:
 
 
 def _link(images: list[Image]) -> bool:
-    """Returns False, having changed nothing, if the engine's files cannot be linked."""
+    """Load images as hard links. Returns false, having changed nothing, if the engine's files cannot be linked."""
     root, *security = docker.run("info", "--format", "{{.DockerRootDir}}\n{{.SecurityOptions}}").splitlines()
     configs = {each.name: Path(root, "image/overlay2/imagedb/content", *each.id.split(":")) for each in images}
     remapped = any(option in "".join(security) for option in ("rootless", "userns"))  # the files have other owners
@@ -108,7 +108,7 @@ def _link(images: list[Image]) -> bool:
 
 
 def _linkable(file: Path) -> bool:
-    """Not if the engine is on another host, or its files are on another file system."""
+    """Whether a file of the engine can be hard-linked. It cannot on another host or file system."""
     with tempfile.TemporaryDirectory(dir=STATE) as work:
         try:
             host.hard_link(file, Path(work, "link"))
@@ -141,7 +141,7 @@ def _on_each_node(action: Callable[[str], None]) -> None:
 
 
 def _loaded(node: str) -> dict[str, str]:
-    """Docker's id for each name on the node. It is recorded, because containerd's own ids can differ."""
+    """Return Docker's id for each image name on the node, from a record: containerd's own ids can differ."""
     try:
         recorded = json.loads((directory(node) / "images.json").read_text())
     except (FileNotFoundError, ValueError):

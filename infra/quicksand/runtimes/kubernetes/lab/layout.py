@@ -33,12 +33,12 @@ def pod_network(node: str) -> str:
 
 
 def directory(machine: str) -> Path:
-    """Holds the machine's /var/lib as `lib` and its /var/log as `log`."""
+    """Return the directory that holds the machine's /var/lib as `lib` and its /var/log as `log`."""
     return STATE / known(machine)
 
 
 def known(machine: str) -> str:
-    """Returns the name. Raises `StackError` if the lab has no such machine."""
+    """Validate and return a machine's name. Raises `StackError` if the lab has no such machine."""
     if machine not in MACHINES:
         raise StackError(f"the lab has no node {machine!r}: name one of {', '.join(NODES)}")
     return machine

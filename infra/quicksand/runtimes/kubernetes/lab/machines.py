@@ -1,4 +1,4 @@
-"""Starting and killing the nodes and the control plane. `infra/kubernetes/lab/machine` is what runs on them."""
+"""Starts and kills the lab's machines (nodes and control plane), which run `infra/kubernetes/lab/machine`."""
 
 import os
 import signal
@@ -46,12 +46,12 @@ def boot(machine: str) -> None:
 
 
 def booted_at(machine: str) -> float:
-    """When it was last started, in seconds since the epoch."""
+    """Return the UNIX time of the machine's last start."""
     return (directory(machine) / "booted").stat().st_mtime
 
 
 def kill(node: str) -> None:
-    """A power failure: all of the node's processes die at one instant, and no peer gets a FIN or a reset.
+    """Simulate a power failure: all of the node's processes die at once, and no peer gets a FIN or a reset.
 
     The node stays down until `start` or `up`. Its volumes keep what was written, even without `fsync`.
     """
@@ -70,13 +70,13 @@ def freeze_api_server() -> None:
 def resume_api_server() -> None:
     """Undo `freeze_api_server`. Does nothing if the API server is not frozen."""
     if _signal("kube-apiserver", 0, state="T"):
-        # In a real cluster it has lost its lease by now, and restarts. This one would take every node for lost.
+        # A real controller manager would have lost its lease and restarted. This one would consider all nodes lost.
         _signal("kube-controller", signal.SIGKILL)
         _signal("kube-apiserver", signal.SIGCONT)
 
 
 def _signal(program: str, number: int, state: str = "") -> bool:
-    """Whether the control plane has a process of this name (15 characters at most), and in this state."""
+    """Signal the control plane's process of this name (15 characters at most) and state. False if there is none."""
     host.require_root()
     for pid in cgroups.processes(cgroups.of(CONTROL)):
         with suppress(OSError):
@@ -87,7 +87,7 @@ def _signal(program: str, number: int, state: str = "") -> bool:
 
 
 def _environment(machine: str) -> dict[str, str]:
-    """Nothing of the caller's is passed on: a proxy, for one, would be unreachable."""
+    """Return the boot script's environment. It inherits nothing: a proxy, for example, would be unreachable."""
     return {
         "PATH": programs.search_path(),
         "MACHINE": machine,

@@ -33,7 +33,7 @@ def namespace(machine: str) -> Path:
 
 
 def create() -> None:
-    """Create the bridge and the host's link to it, in place of what an interrupted run has left."""
+    """Create the bridge and the host's link to it, replacing any leftovers of an interrupted run."""
     remove()
     _ip(None, f"netns add {SWITCH.name}", f"link add {HOST_LINK} type veth peer name host netns {SWITCH.name}")
     _ip(SWITCH, "link add bridge up type bridge", "link set host master bridge up")
@@ -90,7 +90,7 @@ def heal(node: str) -> None:
 
 
 def is_partitioned(node: str) -> bool:
-    """False for a node that is down. Needs root."""
+    """Whether the node is partitioned. False if it is down. Needs root."""
     host.require_root()
     return not _ports().get(known(node), True)
 
@@ -104,9 +104,9 @@ def _ports() -> dict[str, bool]:
 
 
 def _route_services() -> None:
-    """The host reaches ClusterIPs through a connected node's kube-proxy, and never by its default route.
+    """Route the host's ClusterIP traffic through a connected node's kube-proxy, never through its default route.
 
-    It stays with that node while it can: another one knows none of the open connections, or is still booting.
+    The route keeps its node if possible: another one knows none of the open connections, or is still booting.
     """
     hops = {route.get("gateway") for route in json.loads(host.run("ip", "-json", "route", "show", SERVICE_NETWORK))}
     connected = filter(_ports().get, reversed(NODES))  # drills break the last node least often

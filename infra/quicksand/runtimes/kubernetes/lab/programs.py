@@ -25,7 +25,7 @@ DOWNLOAD_SECONDS = 1800.0
 
 
 def cache() -> Path:
-    """The directory that holds all of them. It can be deleted while the lab is down."""
+    """Return the cache directory for the downloads. It can be deleted while the lab is down."""
     base = os.environ.get("XDG_CACHE_HOME") or os.path.expanduser("~/.cache")  # noqa: PTH111  never raises
     return Path(base, "quicksand").resolve()
 

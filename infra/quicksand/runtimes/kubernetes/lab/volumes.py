@@ -60,7 +60,7 @@ def _phases() -> dict[str, str]:
 
 
 def _empty(name: str) -> None:
-    """A new directory also loses the group and the mode that a pod's `fsGroup` gave the old one."""
+    """Recreate a volume's directory, which also resets the group and mode that a pod's `fsGroup` has set."""
     node, number = VOLUMES[name]
     path = Path(directory(node), "lib", "volumes", str(number))
     if path.exists():

@@ -1,6 +1,6 @@
-"""The profile `hands`: what the control room cannot do over the network, done by the container engine.
+"""The fault-injection agent (Compose profile `hands`): injects the faults that need the container engine.
 
-Whoever has the engine's socket is root on its machine. So the room does not get it. A small server has it, which only
-the room reaches, and which does six things to the containers of its own project: kill, stop, start, pause, unpause, and
-cut off from others.
+Access to the engine's socket equals root on its host, so the control room does not get it. This small server does, and
+only the control room can reach it. It offers six actions on its own project's containers: kill, stop, start, pause,
+unpause, and network partition.
 """

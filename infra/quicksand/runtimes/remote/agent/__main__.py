@@ -1,4 +1,4 @@
-"""Serves the hands for the project STACK at HANDS_HOST and HANDS_PORT. Refuses to start in production."""
+"""Serves the agent for the Compose project STACK at HANDS_HOST and HANDS_PORT. It starts only in development."""
 
 import os
 import sys

@@ -1,4 +1,4 @@
-"""The hands over HTTP. Whatever is not listed here cannot be asked of the engine."""
+"""The agent's HTTP API. These routes are the only access to the engine that the control room has."""
 
 from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager
@@ -15,7 +15,7 @@ ANSWER_SECONDS = 90.0  # a container may take a minute to stop
 
 
 def create_app(socket: str, project: str) -> FastAPI:
-    """For this project's containers, in the engine that answers at this socket. At its end, nothing stays cut off."""
+    """Create the app for a project's containers in the engine at `socket`. It heals all partitions on shutdown."""
     engine: Engine
 
     @asynccontextmanager

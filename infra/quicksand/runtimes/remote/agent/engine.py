@@ -1,4 +1,4 @@
-"""One project's containers, by the engine's API: https://docs.docker.com/reference/api/engine/"""
+"""Injects faults into one project's containers, through https://docs.docker.com/reference/api/engine/"""
 
 import asyncio
 import json
@@ -18,11 +18,11 @@ from quicksand.runtimes.docker.containers import JOBS, LABEL
 Verb = Literal["kill", "stop", "start", "pause", "unpause"]
 Row = dict[str, Any]
 UNDONE_BY: dict[Verb, Verb] = {"kill": "start", "stop": "start", "pause": "unpause"}
-SPARED = {"hands", ROOM, *JOBS}  # nobody could undo that
+SPARED = {"hands", ROOM, *JOBS}  # a fault in these could not be undone
 
 
 class Engine:
-    """Every method raises `StackError` for what is not this project's, and with the words of an engine that refuses.
+    """A Docker API client. Methods raise `StackError` for another project's container, or if the engine fails.
 
     A fault that is not undone within `deadline_seconds` ends by itself.
     """
@@ -33,10 +33,10 @@ class Engine:
         self._http = http
         self._project = project
         self._cuts: dict[str, AsyncExitStack] = {}
-        self._deadlines: dict[tuple[str, str], asyncio.Task[None]] = {}  # by container, and what undoes its fault
+        self._deadlines: dict[tuple[str, str], asyncio.Task[None]] = {}  # by container and undoing verb
 
     async def states(self) -> dict[str, str]:
-        """By name: `ready`, `frozen`, or the engine's word for what else it is."""
+        """Return each container's state: `ready`, `frozen`, or the engine's own state."""
         return {name: _state(row) for name, row in (await self._containers()).items()}
 
     async def tell(self, name: str, verb: Verb) -> None:
@@ -47,7 +47,7 @@ class Engine:
             self._clear_deadline(name, verb)
 
     async def cut(self, name: str, server: str) -> None:
-        """Take it out of the networks that it shares with the server, until `join`."""
+        """Disconnect a container from the networks that it shares with the server, until `join`."""
         own = await self._id(name)
         networks, others = await self._networks(own), await self._networks(await self._id(server))
         undoing = self._cuts.setdefault(name, AsyncExitStack())
@@ -58,7 +58,7 @@ class Engine:
             undoing.push_async_callback(self._ask, "POST", f"/networks/{network}/connect", again)
 
     async def join(self, name: str) -> None:
-        """Undo its cuts, if it has any."""
+        """Reconnect a container to the networks that `cut` removed it from, if any."""
         self._clear_deadline(name, "join")
         if undoing := self._cuts.pop(name, None):
             await undoing.aclose()
@@ -115,7 +115,7 @@ class Engine:
 
 
 def _state(row: Row) -> str:
-    """`Status` reads "Up 2 minutes (healthy)"; without brackets where nobody checks its health."""
+    """Derive a container's state. `Status` reads "Up 2 minutes (healthy)", or has no brackets without a check."""
     if row["State"] == "running" and ("(healthy)" in row["Status"] or "(" not in row["Status"]):
         return "ready"
     return "frozen" if row["State"] == "paused" else str(row["State"])

@@ -1,4 +1,4 @@
-"""A stack that is reached over the network, and has hands for the rest."""
+"""A remote stack that injects container faults through the agent."""
 
 import json
 import os
@@ -19,7 +19,7 @@ BY_THE_ENGINE = frozenset({"kill", "lose", "freeze", "stop", "restart"})
 
 
 def with_hands(found: stack.Stack) -> stack.Stack:
-    """The same stack with hands, where HANDS_URL names some that answer."""
+    """Return the stack with the agent's additional faults, if an agent responds at HANDS_URL."""
     if isinstance(found, network_faults.ReachedStack) and os.environ.get("HANDS_URL"):
         with suppress(StackError):
             _ask("GET", "/containers")
@@ -44,7 +44,7 @@ class AgentStack(network_faults.ReachedStack):
         return super().actions(component) | BY_THE_ENGINE
 
     def kill(self, component: str) -> None:
-        """The engine takes a container that was killed on request for one that shall stay away."""
+        """Kill a container and start it again, because Docker's restart policy does not apply after a kill."""
         self.lose(component)
         _ask("POST", f"/containers/{component}/start")
 
@@ -52,7 +52,7 @@ class AgentStack(network_faults.ReachedStack):
         _ask("POST", f"/containers/{component}/kill")
 
     def freeze(self, component: str) -> None:
-        """The engine refuses it for a container that starts processes at that moment."""
+        """Pause a container, with retries: the engine rejects that while the container is starting a process."""
         for _ in range(TRIES - 1):
             with suppress(StackError):
                 _ask("POST", f"/containers/{component}/pause")
@@ -86,7 +86,7 @@ class AgentStack(network_faults.ReachedStack):
 
 
 def _ask(method: str, path: str) -> Any:
-    """What the hands answer. Raises `StackError` with their words where they refuse."""
+    """Send a request to the agent, and return its JSON. Raises `StackError` with the agent's error message."""
     try:
         response = http.request(method, os.environ["HANDS_URL"] + path, timeout_seconds=ANSWER_SECONDS)
     except OSError as error:
