@@ -2,7 +2,7 @@
 
 import gc
 
-gc.disable()  # modules make hardly any garbage while they are imported: this saves a fifth of the CPU of a start
+gc.disable()  # importing creates little garbage, so this saves a fifth of the CPU time of a start
 
 import argparse
 import importlib.util
@@ -47,7 +47,7 @@ def main() -> None:
     if arguments.command == "migrate":
         migrate(arguments.service, while_serving=arguments.while_serving, wait_seconds=arguments.wait_seconds)
     elif arguments.command == "check":
-        from chassis.check import command  # noqa: PLC0415  a service starts sooner without it
+        from chassis.check import command  # noqa: PLC0415  a service starts faster without it
 
         import_models(arguments.service)
         raise SystemExit(command.run(arguments.service, arguments.definitions))

@@ -33,7 +33,7 @@ PENDING = text("""
 
 
 def add_commands(commands: Any) -> None:
-    """`parked list|show|replay|drop` and `outbox list|drop|republish`."""
+    """Add the commands `parked list|show|replay|drop` and `outbox list|drop|republish`."""
     parking = commands.add_parser("parked", help="events and effects that are parked for manual handling")
     parking.add_argument("action", choices=("list", "show", "replay", "drop"))
     parking.add_argument("service")
@@ -54,7 +54,7 @@ def add_commands(commands: Any) -> None:
 
 
 def add_one_off_commands(commands: Any) -> None:
-    """`run-script` and `run-job`, which `chassis.one_off` runs."""
+    """Add the commands `run-script` and `run-job`, which `chassis.one_off` runs."""
     script = commands.add_parser("run-script", help="run a Python file with a service's database")
     script.add_argument("service")
     script.add_argument("file", help="it defines `async def main(database)`")

@@ -5,7 +5,7 @@ from zoneinfo import ZoneInfo, ZoneInfoNotFoundError
 
 from cronsim import CronSim, CronSimError
 
-NICKNAMES = {  # of crontab(5), which `cronsim` lacks
+NICKNAMES = {  # defined by crontab(5); `cronsim` lacks them
     "@hourly": "0 * * * *",
     "@daily": "0 0 * * *",
     "@midnight": "0 0 * * *",
@@ -17,9 +17,9 @@ NICKNAMES = {  # of crontab(5), which `cronsim` lacks
 
 
 class Schedule:
-    """Raises `ValueError` for a wrong expression or time zone.
+    """A cron expression in a time zone. Raises `ValueError` if either is invalid.
 
-    Its results are in UTC, because Python compares two times of one zone by their wall clock.
+    All results are in UTC, because Python compares two times of one zone by their wall clock.
     """
 
     def __init__(self, expression: str, timezone: str) -> None:
@@ -40,12 +40,12 @@ class Schedule:
         return f"{self._expression} {self.zone.key}"
 
     def after(self, time: datetime) -> datetime:
-        """The first due time after this one."""
+        """Return the first due time after `time`."""
         times = (each.astimezone(UTC) for each in CronSim(self._expression, time.astimezone(self.zone)))
         return next(each for each in times if each > time)  # in a repeated hour, the first may be in the past
 
     def latest(self, due: datetime, now: datetime) -> datetime:
-        """The last due time from `due` up to `now`."""
+        """Return the last due time from `due` up to `now`."""
         # The backward search only saves steps: it can miss a time when the clock has just changed.
         near = next(CronSim(self._expression, now.astimezone(self.zone), reverse=True), due).astimezone(UTC)
         if due < near <= now:

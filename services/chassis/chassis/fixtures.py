@@ -56,7 +56,7 @@ def database_of(database_address: str) -> "Callable[[str], Awaitable[Database]]"
             await database.close()
     ```
     """
-    from chassis.testing.databases import create  # noqa: PLC0415  pytest loads this plugin where no service is, too
+    from chassis.testing.databases import create  # noqa: PLC0415  pytest also loads it without a service
 
     return partial(create, database_address)
 
@@ -109,7 +109,7 @@ async def owner_database(database: "Database") -> "AsyncIterator[Database]":
 async def _rolled_back(database: "Database") -> "AsyncIterator[Transaction]":
     from chassis.testing.transactions import UndoCommits, without_commits  # noqa: PLC0415  as above
 
-    # Tests from before the switch may commit in order to show their rows to the fixture `database`.
+    # Without `test_with_roles`, a test may commit so that the fixture `database` sees its rows.
     async with (
         without_commits(database) if UndoCommits in database.shared else nullcontext(database) as inner,
         inner.transaction("test") as transaction,

@@ -39,7 +39,7 @@ KILL_SECONDS = 10.0  # for code that ignores its cancellation
 
 
 def packed_files(arguments: argparse.Namespace) -> bytes:
-    """The files that the arguments name, as one line. Raises `SystemExit` if one cannot be read."""
+    """Encode the files that the arguments name as one line. Raises `SystemExit` if one cannot be read."""
     paths = {key: path for key in ("file", "input") if (path := getattr(arguments, key, None)) is not None}
     try:
         files = {key: base64.b64encode(Path(path).read_bytes()).decode() for key, path in paths.items()}
@@ -120,7 +120,7 @@ async def _with_database(service: Service, work: Work) -> None:
     database.listeners.clear()
     if isinstance(runner := database.shared.get(HandOver), HandOver):
         database.shared[HandOver] = HandOver(give_up_seconds=runner.give_up_seconds)
-    for engine in database.engines.values():  # closing them would bury the script's output
+    for engine in database.engines.values():  # their messages about closing would bury the script's output
         logging.getLogger(type(engine.pool).__module__).setLevel(logging.WARNING)
     context = copy_of(copy_context())
     context.run(current_job.set, "run-script")

@@ -1,5 +1,5 @@
 """Backfills a subscriber: runs its handlers on the events in its publishers' outboxes, while its consumers pause.
 
-`history` reads the events, `survey` compares them with the inbox, `rebuild` has what only a rebuild needs, and `job`
-has the steps. The inbox is the only record of progress, so a repeated command continues where the last one stopped.
+`job` runs the steps, `history` reads the events, `survey` compares them with the inbox, and `rebuild` refills a read
+model. The inbox is the only record of progress, so a repeated command resumes where the last one stopped.
 """

@@ -1,4 +1,4 @@
-"""`python -m chassis.backfill SERVICE`, with the subscriber's code and settings. `quicksand backfill` runs it."""
+"""The command `python -m chassis.backfill SERVICE`, which `quicksand backfill` runs with the subscriber's settings."""
 
 import argparse
 import asyncio
@@ -35,7 +35,7 @@ def main() -> None:
         job, databases = _create(arguments)
     except BackfillError as error:
         raise SystemExit(str(error)) from None
-    signal.signal(signal.SIGINT, signal.default_int_handler)  # a script's background job ignores it
+    signal.signal(signal.SIGINT, signal.default_int_handler)  # a background job inherits "ignore"
     signal.signal(signal.SIGTERM, lambda *_: signal.raise_signal(signal.SIGINT))
     try:
         asyncio.run(_run(arguments, job, *databases))
@@ -55,7 +55,7 @@ def main() -> None:
 
 
 def _create(arguments: argparse.Namespace) -> tuple[Backfill, Collection[Database]]:
-    """The job and its databases; the subscriber's is the first."""
+    """Return the job and its databases. The subscriber's database comes first."""
     service, options = arguments.service, Options(**{f.name: getattr(arguments, f.name) for f in fields(Options)})
     settings = importlib.import_module(f"{service}.settings").Settings.load()
     configure(service, "warning")

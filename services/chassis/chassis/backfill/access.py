@@ -4,7 +4,7 @@ import importlib
 import json
 import sys
 
-VARIABLE = "BACKFILL_PUBLISHERS"  # gives a backfill these lines, one for each publisher
+VARIABLE = "BACKFILL_PUBLISHERS"  # the environment variable that passes these lines to a backfill, one per publisher
 
 
 def main() -> None:

@@ -17,9 +17,9 @@ from chassis.messaging.publishing import invalid
 from chassis.messaging.publishing.barrier import pass_barrier
 from chassis.schema.tables import INBOX_RETENTION_DAYS, OUTBOX_RETENTION_DAYS
 
-# Only `seq` has a subject's sequence, and it has no index. A held cursor sorts once, and keeps no snapshot and no lock.
-# Unpublished events are included, because the relay flags an event after its subscribers may have handled it.
-# But an invalid event holds its subject back, as in the relay.
+# Only `seq` orders a subject's events, and it has no index. A held cursor sorts once, and keeps no snapshot or lock.
+# Unpublished events are included, because subscribers may handle an event before the relay flags it as published.
+# As in the relay, an invalid event blocks the later events of its subject.
 DECLARE = f"""
     DECLARE history SCROLL CURSOR WITH HOLD FOR
     SELECT CAST(:source AS text) AS source, id, shard AS partition, type, subject, sequence, CAST(data AS text) AS data,
@@ -29,7 +29,7 @@ DECLARE = f"""
         WHERE published_at IS NULL AND data ? '{invalid.FIELD}') -> CAST(subject AS text) AS bigint)) IS NOT TRUE
     ORDER BY seq
 """  # noqa: S608  a constant
-# The partitions tell what was dropped. The setting does not: it may have been raised since.
+# Missing daily partitions show what was dropped. The retention setting does not, because it may have been raised since.
 # An inbox may have events of the day before its first migration.
 COMPLETE_SINCE = text("""
     SELECT CAST(max(current_date - age) + 1 AS timestamp) AT TIME ZONE 'UTC'
@@ -41,20 +41,20 @@ LEAST_DAYS = {"outbox": OUTBOX_RETENTION_DAYS, "inbox": INBOX_RETENTION_DAYS}
 
 
 async def complete_since(database: Database, table: str) -> datetime | None:
-    """The time from which on the outbox or inbox has all events; `None` if it has never dropped a day."""
+    """Return the time since which the outbox or inbox is complete, or `None` if it has never dropped a day."""
     [row] = await database.fetch(COMPLETE_SINCE, {"parent": table, "days": LEAST_DAYS[table]})
     since: datetime | None = row[0]
     return since
 
 
 class History:
-    """The events that were committed when it was opened. It can be read several times."""
+    """The events that were committed when the cursors were opened. They can be read several times."""
 
     def __init__(self, cursors: Sequence[AsyncConnection]) -> None:
         self._cursors = cursors
 
     async def batches(self) -> AsyncIterator[list[Row[Any]]]:
-        """Each publisher's events in sequence, and those of several merged by the time in their ids."""
+        """Yield each publisher's events in order. Those of different publishers are merged by the time in their ids."""
         ahead = {}
         for cursor in self._cursors:
             await cursor.exec_driver_sql("MOVE ABSOLUTE 0 IN history")
@@ -78,7 +78,7 @@ async def _fetch(cursor: AsyncConnection) -> deque[Row[Any]]:
 async def opened(
     subscriber: Contract, publishers: Mapping[str, Database], since: datetime | None
 ) -> AsyncIterator[History]:
-    """The events that the subscriber consumes. No failover can undo them. Raises `StandbyTimeoutError`."""
+    """Open the subscriber's history, once no failover can undo its events. Raises `StandbyTimeoutError`."""
     async with AsyncExitStack() as stack:
         cursors = []
         for source, database in publishers.items():
@@ -86,7 +86,7 @@ async def opened(
             stack.push_async_callback(connection.invalidate)  # the cursor ends with its session
             types = [type_ for type_, vhost in subscriber.homes.items() if subscriber.owner(vhost) == source]
             await connection.execute(text(DECLARE), {"source": source, "first": first_id(since), "types": types})
-            await connection.commit()  # it sorts, which may take longer than the barrier waits
+            await connection.commit()  # the commit sorts, which may take longer than the barrier's timeout
             async with connection.begin():
                 await pass_barrier(connection)
             cursors.append(await connection.execution_options(isolation_level="AUTOCOMMIT"))

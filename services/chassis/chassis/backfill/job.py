@@ -1,4 +1,4 @@
-"""The steps of a backfill: check, pause, survey, (empty and replay,) handle the missing events, end the pause."""
+"""Runs a backfill: check, pause the consumers, count the events, rebuild if requested, handle missing ones, resume."""
 
 import time
 from collections import Counter
@@ -32,8 +32,9 @@ COUNT_PARKED = text("SELECT count(*) FROM parked WHERE id = ANY(CAST(:ids AS uui
 
 
 class Backfill:
-    """One run of the command. `publishers` are the databases of those that have an outbox. `say` gets each line.
+    """One run of the command `backfill`.
 
+    `publishers` maps each publisher that has an outbox to its database. The callback receives each line of output.
     `routes` names the subscriber's routes that write.
     """
 
@@ -60,10 +61,10 @@ class Backfill:
         database.listeners.append(self._count_outputs)
 
     async def run(self) -> int:
-        """Returns the number of past events that are parked afterwards.
+        """Run the backfill, and return the number of past events that are parked afterwards.
 
-        Raises `BackfillError`, `LostPartitionError` and the database's errors. From the first change on, the consumers
-        then stay paused.
+        Raises `BackfillError`, `LostPartitionError` or a database error. If data has been changed by then, the
+        consumers stay paused.
         """
         async with self._database.transaction("partitions", serializable=False) as transaction:
             before = await pause.current(transaction)
@@ -153,7 +154,7 @@ class Backfill:
             )
 
     async def _check_rebuild(self, paused: Pause | None) -> list[str]:
-        """The tables to empty."""
+        """Raise `BackfillError` unless a rebuild is safe and confirmed. Returns the tables to empty."""
         contract, options = self._consumer.contract, self._options
         if options.since:
             loss = f"what the events before {format_time(options.since)} have written is lost for good"
@@ -199,11 +200,11 @@ class Backfill:
         return survey
 
     async def _remembered(self) -> UUID:
-        """The least id from which on the inbox has all handled events."""
+        """Return the smallest event id from which on the inbox is complete."""
         return first_id(await history.complete_since(self._database, "inbox"))
 
     async def _prepare(self, paused: Pause, survey: Survey, tables: list[str]) -> Pause:
-        """The holder's name changes in the transaction that empties the tables, so that they are emptied once."""
+        """Withdraw parked events, and empty `tables`. The same commit renames the holder, so they are emptied once."""
         async with self._database.transaction("parking") as transaction:
             await pause.require(transaction, paused)
             subjects = survey.parked if tables else survey.blocked
@@ -215,7 +216,7 @@ class Backfill:
             return await pause.take(transaction, self._name)
 
     async def _replay(self, events: History, survey: Survey, paused: Pause) -> None:
-        """Restore what the subscriber had, before any missing event: the effects of those may depend on it."""
+        """Replay the events that were handled before. This comes first, because missing events may depend on them."""
         remembered, count = await self._remembered(), 0
         async for batch in self._pass(events, "replaying", survey):
             due = await self._envelopes(_to_replay(batch, remembered, paused.since))
@@ -254,7 +255,7 @@ class Backfill:
                 said_at = time.monotonic()
 
     async def _envelopes(self, events: Iterable[Row[Any]]) -> list[Envelope]:
-        """These events as the broker would deliver them. One that cannot be parsed is parked, as a consumer does."""
+        """Return the events as the broker would deliver them. A malformed one is parked, as by a consumer."""
         envelopes = []
         for event in events:
             body = body_of(event.source, [event])
@@ -274,7 +275,7 @@ class Backfill:
 
 
 def _to_replay(batch: Compared, remembered: UUID, emptied_at: datetime | None = None) -> list[Row[Any]]:
-    """An overtaken event is replayed, too, because the later one may have had its effects in its place."""
+    """Select the events to replay. Overtaken ones count, because a later event may have caused their effects."""
     return [
         event
         for event, found in batch

@@ -8,12 +8,12 @@ ABOUT = "let a subscriber handle past events, in sequence per subject; repeat th
 
 
 class BackfillError(Exception):
-    """The backfill cannot begin or go on. The message says what to do."""
+    """The backfill cannot start or continue. The message says what to do."""
 
 
 @dataclass(frozen=True)
 class Options:
-    """See `add_arguments`."""
+    """The options of a backfill. `add_arguments` describes each."""
 
     since: datetime | None = None
     dry_run: bool = False

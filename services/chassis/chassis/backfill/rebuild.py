@@ -37,14 +37,14 @@ FORGET = text("DELETE FROM inbox WHERE id = ANY(CAST(:ids AS uuid[])) AND handle
 
 
 async def tables_of(database: Database) -> list[str]:
-    """The service's own tables. None can be spared: a replay would apply its handlers' writes to it a second time."""
+    """Return all of the service's own tables. If one were kept, a replay would repeat its handlers' writes to it."""
     if await database.fetch(IS_SIDECAR):
         raise BackfillError("a sidecar cannot be rebuilt, because the tables are its application's: omit --rebuild")
     return [row.name for row in await database.fetch(ALL_TABLES) if row.name not in CHASSIS_TABLES]
 
 
 async def other_writers(database: Database) -> list[str]:
-    """What may have written the tables besides event handlers, as far as it has left traces."""
+    """Return the kinds of code besides event handlers that may have written the tables, as far as is recorded."""
     return [row[0] for row in await database.fetch(OTHER_WRITERS)]
 
 
@@ -67,7 +67,7 @@ def check_readable(contract: Contract, events: Sequence[Row[Any]]) -> None:
 
 
 async def empty(transaction: Transaction, tables: Sequence[str]) -> None:
-    """One statement deletes all rows, so that foreign keys hold. A service's role may not truncate."""
+    """Delete all rows of the tables, in one statement so that foreign keys hold. A service's role may not truncate."""
     fetch = transaction.access.fetch
     if pending := await fetch(UNFINISHED_EFFECT, {}):
         raise BackfillError(
@@ -83,7 +83,7 @@ async def empty(transaction: Transaction, tables: Sequence[str]) -> None:
 
 @asynccontextmanager
 async def deletable(transaction: Transaction, tables: Sequence[str]) -> AsyncIterator[AsyncConnection]:
-    """A connection that can delete all rows of the tables. Raises `BackfillError` if a policy prevents that."""
+    """Yield a connection that can delete all rows of the tables. Raises `BackfillError` if a row policy prevents it."""
     try:
         async with all_rows(transaction, tables, "DELETE") as connection:
             yield connection

@@ -1,4 +1,4 @@
-"""Finds a service's routes that write. A request without an idempotency key or an event leaves no other trace."""
+"""Finds a service's routes that write, by inspecting its code: a request may leave no trace in the database."""
 
 import importlib
 import pkgutil
@@ -16,7 +16,7 @@ DECORATOR = re.compile(r"(\s*)@[\w.]+\.(?:post|put|patch|delete|api_route)\(")
 
 
 def writing(service: str) -> list[str]:
-    """The method and the path of each, or else its place in the source. Imports the service's modules."""
+    """Return `METHOD path`, or else `file:line`, of each route that writes. Imports the service's modules."""
     routes = (each.original_route for router in _routers(service) for each in iter_route_contexts(router.routes))
     named = sorted(
         {
@@ -30,7 +30,7 @@ def writing(service: str) -> list[str]:
 
 
 def _in_source(service: str) -> Iterator[str]:
-    """Those that only the service's start would create: in `app.py`, or inside a function."""
+    """Yield `file:line` of the routes that are only created at startup: in `app.py`, or inside a function."""
     for file in sorted(Path(importlib.import_module(service).__path__[0]).rglob("*.py")):
         for number, line in enumerate(file.read_text(encoding="utf-8", errors="replace").splitlines(), 1):
             if (found := DECORATOR.match(line)) and (found[1] or file.stem in NOT_IMPORTED):

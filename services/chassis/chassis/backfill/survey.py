@@ -26,7 +26,7 @@ LATEST = text("""
           AND NOT EXISTS (SELECT FROM parked WHERE parked.id = inbox.id OFFSET 0)) AS sequence
     FROM unnest(CAST(:sources AS text[]), CAST(:subjects AS uuid[])) AS stream (source, subject)
 """)
-# An inbox's sequence counts per source. So this keeps an accepted exception apart from a fault.
+# Event order is checked per source. A separate source keeps an event that `--late` accepted from counting as a fault.
 MARK_LATE = text("""
     UPDATE inbox SET source = 'late:' || source
     WHERE id = ANY(CAST(:ids AS uuid[])) AND EXISTS (
@@ -36,7 +36,7 @@ MARK_LATE = text("""
 
 
 class Found(NamedTuple):
-    """What the subscriber has of an event. An `overtaken` one is missing, and a later one of its subject is handled."""
+    """A past event's state in the subscriber. An `overtaken` one is missing, but a later one was handled."""
 
     state: Literal["missing", "handled", "parked", "overtaken"]
     handled_at: datetime | None  # a dropped event counts as handled, but has no time
@@ -47,10 +47,10 @@ Compared = list[tuple[Row[Any], Found]]
 
 
 class Comparison:
-    """One pass over the history.
+    """Compares batches of events with the inbox, during one pass over the history.
 
-    It caches each subject's latest sequence, whose lookup reads all its events. The pass itself overtakes nothing.
-    With `in_sequence` it makes no such lookup.
+    Each subject's latest handled sequence is cached, because its lookup reads all its events. The pass keeps the order,
+    so the cache stays valid. `in_sequence` means that no event is overtaken, and skips the lookup.
     """
 
     cached_subjects = 2000
@@ -82,7 +82,7 @@ class Comparison:
 
 
 class Survey:
-    """The number of events in each state. `blocked` are the quarantined subjects that lack an event."""
+    """Counts the past events by state. `blocked` holds the quarantined subjects that lack an event."""
 
     def __init__(self) -> None:
         self.counts: Counter[str] = Counter()
@@ -102,10 +102,9 @@ class Survey:
 
     @property
     def is_in_sequence(self) -> bool:
-        """Whether no later pass can find an overtaken event. The instances go on retrying parked ones."""
+        """Whether no later pass can find an overtaken event. Retries of a parked event may still cause one."""
         return not (self.counts["overtaken"] or self.counts["parked"])
 
     def __str__(self) -> str:
-        """As the command prints it."""
         states = ", ".join(f"{self.counts[state]} {state}" for state in ("missing", "handled", "parked", "overtaken"))
         return f"{self.counts.total()} past events: {states}"

@@ -1,7 +1,7 @@
-"""Withdraws parked events, so that the history brings them again after the earlier ones of their subjects.
+"""Withdraws parked events, so that a backfill delivers them again after the earlier events of their subjects.
 
-The outbox may drop an event before a backfill reaches it. So its row stays in `parked` until the pause ends, with
-another id and without a subject, where it blocks nothing.
+The outbox may drop an event before the backfill reaches it. So the event's row stays in `parked` until the pause ends.
+It gets another id and no subject, so that it blocks nothing.
 """
 
 from collections.abc import Collection, Mapping
@@ -41,7 +41,7 @@ async def withdraw(transaction: Transaction, by_subject: Mapping[UUID, Collectio
 
 
 async def restore(database: Database, consumer: Consumer) -> int:
-    """Park again the withdrawn events that the history has not brought. Returns their number."""
+    """Park the withdrawn events again that the backfill has not delivered, and return their number."""
     processor, count = Processor(consumer, database), 0
     for row in await database.fetch(WITHDRAWN, {"reason": REASON}):
         try:

@@ -1,14 +1,15 @@
 """A Bloom filter in Redis, which excludes keys that do not exist without a query to the database.
 
-It never excludes an existing key, except between a row's commit and its announcement. In that time, readers with a
-consistency token do not use the filter. Until it is filled, it excludes nothing. With 100,000 keys it fails to exclude
+It never excludes an existing key, except between a row's commit and the key's addition by `part.Announcer`. Readers
+with a consistency token therefore skip the filter. Until it is filled, it excludes nothing. With 100,000 keys, 1 in 120
+unknown keys is a false positive (128 KiB, seven bits per key; Bloom, *Space/time trade-offs in hash coding*, 1970).
 1 in 120 unknown keys (128 KiB, seven bits per key; Bloom, *Space/time trade-offs in hash coding*, 1970).
 
 Filling begins with setting a random mark bit. Keys are only added while the mark is set. So if Redis loses the bits
 meanwhile (a restart, an eviction), with keys that were announced, the filter is not marked as filled.
 
-The filter expires, and is filled anew. Otherwise it would exclude a key for ever that was inserted without an
-announcement, or that Redis has lost in a failover to an older copy.
+The filter expires, and is then filled again. Otherwise it would permanently exclude a key that was inserted without
+`invalidate()`, or that Redis has lost in a failover to an older copy.
 """
 
 import hashlib
@@ -40,7 +41,7 @@ class Bloom:
         self._expires = False
 
     async def look(self, key: str) -> bool | None:
-        """Whether the key may exist, or `None` if the filter is not filled."""
+        """Return whether the key may exist, or `None` if the filter is not filled."""
         bits: list[tuple[str, int | str]] = [("u1", bit) for bit in (FILLED, *_bits(key))]
         filled, *found = await self._redis.call(lambda client: client.bitfield_ro(self._bits, *bits[0], items=bits[1:]))
         if filled and not self._expires:  # an earlier release may have filled it, without an expiry

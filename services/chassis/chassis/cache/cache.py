@@ -1,7 +1,7 @@
 """Cache-aside in Redis: a row that is read often is loaded from the database once per lifetime of its entry.
 
 Without Redis, reads are slower but correct. A reader with a consistency token never gets data older than its token.
-Other readers may get data that is some milliseconds old, until the change is announced to the cache.
+Other readers may get data that is some milliseconds old, until the entry is invalidated.
 
 Three rules ensure this. An entry is only replaced by a newer one (`entries`). If a load returns a row that is older
 than an announced version, because the replica lags behind, it is repeated on the primary. Concurrent reads of a key
@@ -53,7 +53,7 @@ class CachedRows:
 
 @dataclass(frozen=True)
 class Found:
-    """A row, read when the log was at least at the position `sees`, and where it came from."""
+    """A row's body, and its source. The WAL was at least at the given position when the row was read."""
 
     body: bytes | None
     served_by: ServedBy
@@ -105,7 +105,7 @@ class CacheReader:
         return await self._share(key, need, away=False)
 
     async def _look(self, key: str) -> Entry | None:
-        """The entry in Redis. Concurrent calls for a key share one request."""
+        """Return the key's entry in Redis. Concurrent calls for a key share one request."""
         look = self._looks.get(key)
         if look is None:
             look = self._looks[key] = asyncio.create_task(self.entries.get(key), name=f"look {self.name}")
@@ -127,7 +127,7 @@ class CacheReader:
             found = await asyncio.shield(flight)
             if found.sees >= need or (begun_later and found.served_by == "primary"):
                 return found
-            begun_later = True  # from now on the primary has all that the caller wrote
+            begun_later = True  # any later load from the primary sees all of the caller's writes
         flight = asyncio.create_task(self._load(key, need, away=away), name=f"load {self.name}")
         self._flights[key] = flight
         flight.add_done_callback(partial(_land, self._flights, key))
@@ -168,7 +168,7 @@ class CacheReader:
             row = await self._cached.load(query, key)
         assert reading.served_by is not None
         if reading.served_by == "primary":
-            # A commit that waits for the standby is in the log but not yet visible, and its token may have this
+            # A commit that waits for the standby is in the WAL but not yet visible, and its token may have this
             # position.
             position = Position(position.timeline, max(0, position.lsn - 1))
         return Entry(row.version, position, row.body) if row else Entry(0, position), reading.served_by
@@ -183,7 +183,7 @@ class CacheReader:
             log_failure("the Bloom filter could not be filled", error, cache=self.name)
 
     async def _read_keys(self) -> list[str]:
-        """All keys, from the primary, because the replica may lack rows that are already announced."""
+        """Read all keys from the primary, because the replica may lack rows that were already added to the filter."""
 
         async def read(reading: Reading) -> list[str]:
             async with reading.session() as query:

@@ -1,6 +1,6 @@
 """Cache entries in Redis. An entry is only replaced by a newer one.
 
-An entry means: when the log was at least at `position`, the row had this `version` and this body. Without a body, there
+An entry states that the row had this `version` and body when the WAL was at least at `position`. Without a body, there
 was no such row (version 0). A tombstone has a timeline and a version, and invalidates all older entries.
 
 Entries are compared by timeline first, because a promotion may have discarded changes of the older timeline. In Redis
@@ -15,16 +15,15 @@ from chassis.cache.redis import Redis, Script
 from chassis.data.consistency import Position
 
 TTL_SECONDS = 60.0  # times 0.8 to 1.2, so that entries that were loaded together do not expire together
-ABSENT_SECONDS = 10.0  # the same for rows that do not exist
+ABSENT_SECONDS = 10.0  # the TTL for rows that do not exist
 TOMBSTONE_SECONDS = 60  # longer than a replica may lag (replica.MAX_LAG_SECONDS), and than any load takes
 FORMAT = 2  # part of each key, so that releases with another format do not read the entry
 
 VALUE, ABSENT, TOMBSTONE = b"=", b"-", b"x"
 
-# Stores the entry unless there is a newer one, which it returns: a read that finds a newer row replaces the older entry
-# (read repair), and never the other way round. Of two entries with the same version, the one with the
-# later position is kept, because it satisfies more tokens. Lua compares numbers as doubles, which are exact up to 2^53:
-# enough for 8 PiB of log.
+# Stores the entry, unless Redis has a newer one, which the script then returns (read repair). Of two entries with the
+# same version, the one with the later position is kept, because it satisfies more tokens. Lua compares numbers as
+# doubles, which are exact up to 2^53: enough for 8 PiB of WAL.
 PUT = Script("""
     local old = redis.call('GET', KEYS[1])
     if old then
@@ -52,7 +51,7 @@ class Entry:
     tombstone: bool = False
 
     def serves(self, need: Position) -> bool:
-        """Whether it may be returned to a reader who must see the log up to `need`."""
+        """Whether the entry may be returned to a reader that must see the WAL up to `need`."""
         return not self.tombstone and self.position >= need
 
     @property
@@ -67,7 +66,7 @@ class Entry:
 
     @property
     def milliseconds(self) -> int:
-        """Its lifetime in Redis."""
+        """The entry's TTL in Redis."""
         if self.tombstone:
             return TOMBSTONE_SECONDS * 1000
         seconds = ABSENT_SECONDS if self.body is None else TTL_SECONDS

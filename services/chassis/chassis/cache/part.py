@@ -1,9 +1,10 @@
 """The part that caches rows in Redis, and the invalidation of their entries.
 
-A transaction that changes a cached row also writes a row in the table `invalidations`. After the commit, the announcer
-invalidates the cache entry and deletes the row. If the process dies before that, another instance does it. This is the
-idea of the outbox. It has its own table because only the service's cache needs the change, and because the outbox must
-not age while only Redis is unavailable: its age makes the service shed load.
+A transaction that changes a cached row also writes a row in the table `invalidations`. After the commit, the
+`Announcer` invalidates the cache entry and deletes the row. If the process dies before that, another instance does it.
+
+This is the outbox pattern with a separate table. Only the service's cache needs the change, and an outage of Redis must
+not delay the outbox, whose age makes the service shed load.
 """
 
 from collections.abc import Collection, Mapping
@@ -32,14 +33,14 @@ NOTE = text("""
     INSERT INTO invalidations (cache, key, version) VALUES (:cache, :key, :version)
     ON CONFLICT (cache, key) DO UPDATE SET version = excluded.version, created_at = excluded.created_at
 """)
-# Rows of other caches are left to the release that has them. The newest come first: the entries of old ones expire.
+# Rows of unknown caches are left to the release that declares them. The newest come first, because old entries expire.
 NOTED = text(f"""
     SELECT cache, key, version, created_at, {TIMELINE} AS timeline FROM invalidations
     WHERE cache = ANY(CAST(:known AS text[])) AND (cache, key, version) NOT IN (
         SELECT * FROM unnest(CAST(:caches AS text[]), CAST(:keys AS text[]), CAST(:versions AS bigint[])))
     ORDER BY created_at DESC LIMIT :batch
 """)  # noqa: S608  a constant of the code
-# It does not wait for the standby. If the deletion is lost in a failover, the change is announced twice.
+# The deletion does not wait for the standby. If a failover loses it, the entry is merely invalidated twice.
 TOLD = text("""
     DELETE FROM invalidations AS noted USING set_config('synchronous_commit', 'off', true),
         unnest(CAST(:caches AS text[]), CAST(:keys AS text[]), CAST(:versions AS bigint[]))
@@ -85,14 +86,14 @@ class Announcer:
             self.announcing.wake()
 
     async def announce(self) -> bool:
-        """Announce a batch of changes. Returns whether there may be more. After a `RedisAwayError` none is lost."""
+        """Invalidate a batch of entries, and return whether there may be more. A `RedisAwayError` loses none."""
         failed = [*self._failed.values()]
         new = await self._database.poll(NOTED, {"known": list(self._caches), "batch": BATCH, **_columns(failed)})
         changed = {(row.cache, row.key) for row in new}
         announced = []
         for row in [*new, *(row for row in failed if (row.cache, row.key) not in changed)][:BATCH]:
             if not await self._attempt(row):
-                break  # each failure may cost a timeout, and newer changes may have come
+                break  # each failure may cost a timeout, and newer changes may be waiting
             announced.append(row)
         if announced:
             async with self._database.transaction("announcer", serializable=False) as transaction:

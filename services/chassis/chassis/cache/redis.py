@@ -39,20 +39,20 @@ class RedisSettings(TlsSettings):
 
 
 def policy(timeout_seconds: float) -> Policy:
-    """The limits of one call. The deadline includes connecting and waiting for a connection."""
+    """Return the limits of one call. The deadline includes connecting and waiting for a connection."""
     breaker = BreakerPolicy(slow_seconds=timeout_seconds, consecutive_failures=5)
     return Policy(timeout_seconds, CONNECTIONS, breaker, queue=WAITING)
 
 
 class RedisAwayError(OSError):
-    """Redis did not answer in time, or answered with an error."""
+    """Redis is unavailable: it did not respond in time, or responded with an error."""
 
 
 class Script:
     """A Lua script, which Redis executes atomically.
 
-    `quicksand generate` makes it a function that Redis has from its start, because services may run no other scripts
-    (`infra/redis/rights`). A Redis without the function is sent the text.
+    Services may not run arbitrary scripts (`infra/redis/rights`). So `quicksand generate` turns each script into a
+    function that Redis loads at startup. A Redis without that function is sent the script's text.
     """
 
     def __init__(self, lua: str) -> None:
@@ -62,7 +62,7 @@ class Script:
 
 
 class _Credentials(CredentialProvider):
-    """Asked for each new connection: a password that is replaced is read again. Redis accepts both meanwhile."""
+    """Provides the current password for each new connection. During a rotation, Redis also accepts the old one."""
 
     def __init__(self, settings: RedisSettings) -> None:
         self._settings = settings
@@ -75,7 +75,7 @@ class _Credentials(CredentialProvider):
 
 
 class _TlsConnection(SSLConnection):
-    """Uses the settings' TLS context. Building one for each connection would take longer than a call may."""
+    """Reuses the settings' TLS context. Building one for each connection would exceed a call's deadline."""
 
     def __init__(self, *, settings: RedisSettings, **options: Any) -> None:
         super().__init__(**options)
@@ -100,7 +100,7 @@ class Redis:
         self.prefix = settings.user
         self.guard = Guard("redis", policy(settings.timeout_seconds))
         self.guard.breaker.listeners.append(self._forget_idle)
-        self._told = ""  # the last failure of TLS that was logged
+        self._told = ""  # the last TLS error that was logged
         secured: dict[str, Any] = {"connection_class": _TlsConnection, "settings": settings} if settings.tls else {}
         self._client = Client(
             connection_pool=ConnectionPool(
@@ -125,7 +125,7 @@ class Redis:
             return await self.guard.call(lambda: command(self._client))
         except (RefusedError, TimeoutError, OSError, RedisError) as error:
             metrics.REDIS_AWAY_TOTAL.inc()
-            if isinstance(error, TlsError) and str(error) != self._told:  # callers go on, and say nothing
+            if isinstance(error, TlsError) and str(error) != self._told:  # callers catch it without logging
                 self._told = str(error)
                 get_logger().warning("going on without Redis", error=self._told)
             raise RedisAwayError(f"{type(error).__name__}: {error}") from error

@@ -1,6 +1,6 @@
-"""What a service needs of RabbitMQ: its vhosts, exchange and queues, and the rights to publish and to read.
+"""Checks what a service needs from RabbitMQ: its vhosts, exchange and queues, and permission to publish and consume.
 
-Bindings and policies cannot be seen with a service's rights.
+Bindings and policies are not checked, because a service's permissions do not allow reading them.
 """
 
 import asyncio
@@ -32,7 +32,7 @@ async def check(settings: BrokerSettings, contract: Contract, definitions: str =
 async def check_trials(
     settings: BrokerSettings, trials: list[tuple[str, str, Trial]], definitions: str
 ) -> list[Finding]:
-    """Each trial comes after its vhost and its purpose."""
+    """Run each check of a list of (vhost, purpose, check), on a connection to its vhost."""
     server = f"broker {settings.host}:{settings.port}"
 
     def missing(lack: str) -> Finding:
@@ -85,7 +85,7 @@ async def _consuming(contract: Contract, link: Link) -> str:
             await channel.get_queue(queue)
         except ChannelNotFoundEntity:
             return f"queue '{queue}' is missing"
-    # The broker looks at the permission before it looks for the queue. So no message is taken from a real one.
+    # The broker checks the permission before it looks up the queue. So an absent queue tests it, and loses nothing.
     absent = await channel.get_queue(contract.queue(rights.NO_PARTITION), ensure=False)
     with suppress(ChannelNotFoundEntity):
         await absent.get(fail=False, timeout=None)
@@ -93,7 +93,7 @@ async def _consuming(contract: Contract, link: Link) -> str:
 
 
 def repair(settings: BrokerSettings, definitions: str) -> str:
-    """A command that imports the users, vhosts, permissions and queues of all services."""
+    """Return a shell command that imports the users, vhosts, permissions and queues of all services."""
     renamed = f" --vhosts {shlex.quote(settings.vhosts)}" if settings.vhosts else ""
     return (
         "# BROKER_API is the URL of the management API. BROKER_ADMIN is an administrator: curl asks for the password.\n"

@@ -1,4 +1,4 @@
-"""Whether an OTLP collector accepts an empty export from the service's own exporter."""
+"""Checks that an OTLP collector accepts an empty export from the service's own exporter."""
 
 import asyncio
 import os
@@ -26,7 +26,7 @@ class _Settings(TlsSettings):
 
 
 class _StatusError(Exception):
-    """The collector has responded with this status."""
+    """The collector has responded with an error status, which is the exception's argument."""
 
 
 class _Session(requests.Session):
@@ -43,11 +43,11 @@ class _Session(requests.Session):
             if response.status_code < HTTPStatus.MULTIPLE_CHOICES:  # the exporter follows no redirect
                 return response
             self.failure = _StatusError(response.status_code)
-        raise RuntimeError("the export has failed")  # no connection error, so it is not retried
+        raise RuntimeError("the export has failed")  # unlike a connection error, the exporter does not retry this
 
 
 async def check(signal: str, endpoint: str) -> list[Finding]:
-    """`signal` is `traces` or `logs`."""
+    """Check the collector at `endpoint`. `signal` is `traces` or `logs`."""
     server = f"the collector of {signal} at {endpoint}"
     files = {field: _variable(signal, name) for field, name in FILES.items()}
     secure = endpoint.startswith("https://")

@@ -1,4 +1,4 @@
-"""Runs all checks of a service side by side, and prints what they have found."""
+"""Runs all checks of a service concurrently, and prints the findings."""
 
 import asyncio
 import importlib
@@ -13,9 +13,9 @@ from chassis.service import ServiceSettings, SidecarSettings
 
 
 def run(service: str, definitions: str | None = None) -> int:
-    """Returns the exit status: 1 if something is missing. `definitions` is the command that prints the broker's."""
+    """Run the checks. Returns 1 if something is missing. The command `definitions` prints the broker's topology."""
     settings = importlib.import_module(f"{service}.settings").Settings.load()
-    for library in ("aiormq", "opentelemetry"):  # they log each refusal that is a finding, too
+    for library in ("aiormq", "opentelemetry"):  # their logs would duplicate the findings
         logging.getLogger(library).setLevel(logging.CRITICAL)
     with asyncio.Runner(loop_factory=uvloop.new_event_loop) as runner:
         findings = runner.run(_findings(service, settings, definitions or broker.DEFINITIONS))

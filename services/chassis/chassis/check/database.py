@@ -1,4 +1,4 @@
-"""What a service needs of Postgres, and the SQL with which an administrator who is no superuser makes it."""
+"""Checks what a service needs from Postgres, and writes the SQL that creates it without a superuser."""
 
 import asyncio
 import os
@@ -23,7 +23,7 @@ from chassis.schema import branches, chassis_migrations, drift, migrations, name
 
 Session: TypeAlias = "asyncpg.Connection[Any]"
 
-# Each row is something that the two roles lack. $1 is the owner, and $2 the schema.
+# Returns a message for each thing that the service's role or the owner lacks. $1 is the owner, and $2 the schema.
 LACKS = """
     WITH owner AS (SELECT oid, rolcanlogin FROM pg_roles WHERE rolname = $1),
     home AS (SELECT oid FROM pg_namespace WHERE nspname = $2),
@@ -60,7 +60,7 @@ LACKS = """
     WHERE pronamespace = home.oid AND proowner = owner.oid AND NOT has_function_privilege(pg_proc.oid, 'EXECUTE')
     HAVING count(*) > 0
 """
-# The same for a role that only reads.
+# Returns a message for each thing that a read-only role lacks. $1 is the owner.
 READER_LACKS = """
     SELECT format('%s may not use schema public', current_user) WHERE NOT has_schema_privilege('public', 'USAGE')
     UNION ALL
@@ -89,8 +89,8 @@ CONNECTION_LIMIT = """
 """
 REPLAYED = "SELECT pg_last_wal_replay_lsn() - '0/0'"  # the service's own statement needs the migrated schema
 WITHOUT_POSITIONS = "reads after a write go to the primary"
-# Amazon Aurora rejects the WAL functions. These stand in for them: position 0 gives no consistency token, and the
-# timeline is always 1. They are found by the search path, because released migrations call the functions, too.
+# Amazon Aurora rejects the WAL functions, so these stubs replace them: position 0 gives no consistency token, and the
+# timeline is always 1. They shadow the functions through the search path, because released migrations call them, too.
 NO_WAL = "no_wal_positions"
 STAND_INS = {
     "pg_current_wal_lsn() RETURNS pg_lsn": "CAST('0/0' AS pg_lsn)",
@@ -98,18 +98,18 @@ STAND_INS = {
     "pg_walfile_name(pg_lsn) RETURNS text": "'000000010000000000000000'",
 }
 SEARCH_PATH = f"SET search_path = public, {NO_WAL}, pg_catalog"
-# What a pooler that shares sessions makes of a prepared statement, or of a transaction.
+# The errors that a pooler causes in prepared statements or transactions if it shares sessions among clients.
 SHARED = (asyncpg.DuplicatePreparedStatementError, asyncpg.InvalidSQLStatementNameError, asyncpg.ProtocolViolationError)
 
 
 async def check(service: str, settings: DatabaseSettings) -> list[Finding]:
-    """Every node must let the service in, and one must be the primary."""
+    """Check that the service can use every node, and that one node is the primary."""
     connector = _connector(settings)
     return await _run([_Check(service, settings, connector, node) for node in settings.nodes])
 
 
 async def check_sidecar(service: str, settings: DatabaseSettings, application_role: str) -> list[Finding]:
-    """The same in an application's database."""
+    """Like `check`, for a sidecar in an application's database."""
     connector = _connector(settings)
     checks: list[_Check] = [
         _SidecarCheck(service, settings, connector, node, application_role) for node in settings.nodes
@@ -120,7 +120,7 @@ async def check_sidecar(service: str, settings: DatabaseSettings, application_ro
 
 
 async def check_reader(service: str, settings: DatabaseSettings, password_file: str) -> list[Finding]:
-    """The same for a role that only reads the service's tables. Its password's file is below `SECRETS`."""
+    """Like `check`, for a role that only reads the service's tables. `password_file` is relative to `SECRETS`."""
     connector = _connector(settings)
     return await _run([_ReaderCheck(service, settings, connector, node, password_file) for node in settings.nodes])
 
@@ -146,8 +146,6 @@ async def _applied(session: Session, statement: str) -> list[tuple[str, Any]]:
 
 
 class _Check:
-    """The check of one node."""
-
     def __init__(self, service: str, settings: DatabaseSettings, connector: Connector, node: Node) -> None:
         self._service = service
         self._settings = settings
@@ -211,7 +209,7 @@ class _Check:
         return [*(row[0] for row in rows), *await self._unset(session)]
 
     async def _positions(self, session: Session) -> Finding | None:
-        """Asks for the timeline and the WAL position, as the service does after it connects and after each command."""
+        """Check that the node reports its timeline and WAL position. The service reads both after each command."""
         try:
             await session.fetchrow(STATE)
             lsn = (await written(session)).lsn if self.primary else await session.fetchval(REPLAYED)
@@ -227,7 +225,7 @@ class _Check:
         return None
 
     async def _shares_sessions(self, session: Session) -> bool:
-        """Whether a second client gets this client's server process, or this one another while the second is busy."""
+        """Detect a pooler that shares sessions: two clients get the same backend, or one client gets two."""
         try:
             async with session.transaction():
                 first = await session.fetchval("SELECT pg_backend_pid() AS first")
@@ -244,7 +242,7 @@ class _Check:
             raise
 
     async def _unset(self, session: Session) -> list[str]:
-        """Any time limit will do. The planner's settings are lost with a pooler that ignores them."""
+        """Return a message if a timeout is 0, or if a pooler has ignored the planner's settings."""
         now = {name: await session.fetchval("SELECT current_setting($1)", name) for name in TIME_LIMITS | PLANNER}
         wrong = [name for name in TIME_LIMITS if now[name] == "0"]
         wrong += [name for name, value in PLANNER.items() if now[name] != value]
@@ -292,7 +290,7 @@ class _SidecarCheck(_Check):
 
     async def _positions(self, session: Session) -> Finding | None:
         finding = await super()._positions(session)
-        if finding and finding.repair:  # the stand-ins would put `public` first in the search path
+        if finding and finding.repair:  # the stubs would put `public` first in the search path
             return Finding(ok=False, sentence=f"{self._server} does not report WAL positions: set wal_level = logical")
         return finding
 
@@ -318,7 +316,7 @@ class _ReaderCheck(_Check):
             yield Finding(ok=True, sentence=sentence)
 
     def _repair(self) -> str:
-        """It follows the service's own, which makes the database and the owner."""
+        """Return the command that creates the reader. The service's own repair, which creates the owner, runs first."""
         settings = self._settings
         owner, reader, database = map(psql.name, (settings.owner_of(self._service), settings.user, settings.name))
         statements = [
@@ -338,7 +336,7 @@ class _ReaderCheck(_Check):
 
 
 def repair(service: str, settings: DatabaseSettings) -> str:
-    """A call of psql that makes the roles, the database, the rights and the extensions, as far as they are missing."""
+    """Return a psql command that creates the missing roles, database, privileges and extensions."""
     roles = {"owner": settings.owner_of(service), "app": settings.user}
     files = {kind: f"postgres/{service}_{kind}" for kind in roles}
     owner, app, database = map(psql.name, (roles["owner"], roles["app"], settings.name))
@@ -381,7 +379,7 @@ def repair(service: str, settings: DatabaseSettings) -> str:
 
 
 def _without_positions(service: str, settings: DatabaseSettings) -> str:
-    """A call of psql that gives both roles the stand-ins for the WAL functions."""
+    """Return a psql command that gives both roles the stubs of the WAL functions."""
     database, roles = psql.name(settings.name), (settings.owner_of(service), settings.user)
     statements = [
         f"\\connect {database}",

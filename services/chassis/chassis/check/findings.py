@@ -1,4 +1,4 @@
-"""What a check has found, and how it is printed."""
+"""The results of the checks, and their output as a shell script."""
 
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
@@ -6,7 +6,7 @@ from dataclasses import dataclass
 from chassis.runtime.tls import TlsError, TlsSettings
 from chassis.values import printable
 
-ANSWER_SECONDS = 10.0  # for one server
+ANSWER_SECONDS = 10.0  # the timeout for one server
 
 
 @dataclass(frozen=True)
@@ -19,7 +19,7 @@ class Finding:
 
 
 def unreachable(server: str, settings: TlsSettings, error: BaseException) -> Finding:
-    """For a server with which no conversation has begun."""
+    """Return the finding for a server to which no connection could be opened."""
     if isinstance(error, TlsError):
         return Finding(ok=False, sentence=str(error))
     said = str(error) or type(error).__name__
@@ -32,7 +32,7 @@ def how(settings: TlsSettings) -> str:
 
 
 def lines(service: str, findings: Sequence[Finding]) -> Iterator[str]:
-    """A shell script. Sentences quote servers, so each is held to one line: a second would be a command."""
+    """Yield a shell script. A message may quote a server, so it is kept to one line: a second one would be run."""
     for finding in findings:
         yield f"# {'ok' if finding.ok else 'MISSING':<8}{service}: {printable(' '.join(finding.sentence.split()))}"
     for repair in dict.fromkeys(finding.repair for finding in findings if finding.repair):

@@ -1,4 +1,4 @@
-"""Whether the OpenID Connect issuer publishes keys that the service can use."""
+"""Checks that the OpenID Connect issuer publishes keys that the service can use."""
 
 from chassis.check.findings import Finding
 from chassis.http.issuer import Issuer, IssuerError

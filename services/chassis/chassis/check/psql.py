@@ -1,9 +1,9 @@
-"""The parts of a repair script for psql. Password files are named by their paths below `SECRETS`."""
+"""Builds the parts of a repair script for psql. Paths of password files are relative to `SECRETS`."""
 
 import re
 from collections.abc import Iterable
 
-# A frozen process must not keep its locks, and nobody waits long for those of others.
+# A frozen process must not keep its locks, and no statement may wait long for a lock.
 TIME_LIMITS = {"idle_in_transaction_session_timeout": "10s", "lock_timeout": "5s"}
 
 
@@ -23,7 +23,7 @@ def password(role: str, file: str) -> list[str]:
 
 
 def member_of(role: str) -> str:
-    """Names the grantee: `GRANT .. TO CURRENT_USER` restarts a Supabase server with supautils before 3.2.3."""
+    """Return SQL to join the role. `GRANT .. TO CURRENT_USER` would restart Supabase with supautils before 3.2.3."""
     grant = f"format('GRANT %I TO %I', {text(role)}, current_user)"
     return f"SELECT {grant} WHERE NOT pg_has_role({text(role)}, 'USAGE') \\gexec"
 
@@ -36,7 +36,7 @@ def command(service: str, files: Iterable[str], statements: list[str]) -> str:
             "# POSTGRES_ADMIN is the URL of a role with CREATEROLE and CREATEDB. SECRETS is the passwords' directory.",
             f"# If this service has a separate Postgres server, set {own} to such a URL there.",
             f"""SECRETS="${{SECRETS:?}}" psql "{url}" -X -q -v ON_ERROR_STOP=1 <<'SQL'""",
-            # Without it, a file that is missing would take a role's password away.
+            # Without this check, a missing file would remove a role's password.
             *map(needs_file, files),
             *statements,
             "SQL",

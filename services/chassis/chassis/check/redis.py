@@ -1,4 +1,4 @@
-"""What a service needs of Redis: to read and write its own keys, and to run scripts, within its deadline."""
+"""Checks that a service can read and write its keys in Redis, and run scripts, within its timeout."""
 
 import asyncio
 import shlex
@@ -19,11 +19,11 @@ from chassis.check.findings import Finding, how, unreachable
 from chassis.overload.rate_limit import take_shared
 from chassis.runtime import tls
 
-# Those of the stack's own Redis, and scripts as text, because another Redis lacks our functions.
+# The ACL of the stack's own Redis, plus EVAL and EVALSHA, because an external Redis lacks our functions.
 RIGHTS = "+@read +@write +fcall +@connection +time -@dangerous -scan -randomkey +eval +evalsha"
 CLUSTERED = (ClusterCrossSlotError, ClusterDownError, AskError)  # MOVED is a kind of ASK
 PATIENCE_SECONDS = 3.0
-TRIES = 5  # within the service's deadline: this process may be slow itself
+TRIES = 5  # to meet the service's timeout, because this process may be slow itself
 
 
 async def check(service: str, settings: RedisSettings) -> list[Finding]:
@@ -51,13 +51,13 @@ async def _failure(service: str, server: str, settings: RedisSettings, cause: Ba
         advice = "it must be a primary that has free memory or evicts keys, of version 7 or newer"
         return Finding(ok=False, sentence=f"{server} rejects a command of the service ({cause}): {advice}")
     if settings.tls and isinstance(cause, TimeoutError) and await _listens(settings):
-        # Without TLS, Redis takes the handshake for the beginning of a command, and waits for the rest.
+        # A Redis without TLS reads the handshake as the start of a command, and waits for the rest.
         return Finding(ok=False, sentence=f"{server} {tls.plain(settings.variables)}")
     return unreachable(server, settings, cause)
 
 
 async def _try(settings: RedisSettings) -> None:
-    """Reads as the cache does, and writes as the rate limiter does. Its two buckets expire after a second."""
+    """Read as the cache does, and write as the rate limiter does. The two test buckets expire after a second."""
     redis, caller = Redis(settings), f"check-{uuid4()}"
     try:
         await redis.call(lambda client: client.get(f"{redis.prefix}:{caller}"))
@@ -79,7 +79,7 @@ async def _listens(settings: RedisSettings) -> bool:
 
 
 def repair(service: str, settings: RedisSettings) -> str:
-    """A call of redis-cli that makes the user. The password is its last word, and is read from the pipe."""
+    """Return a redis-cli command that creates the user. The password is piped in as the last argument."""
     user = shlex.join([settings.user, "on", f"~{settings.user}:*"])
     return (
         "# REDIS_ADMIN holds the options with which redis-cli connects as an administrator: -u URL --cacert FILE\n"

@@ -1,4 +1,4 @@
-"""What a sidecar and its application need of the application's database, and the script that provides it."""
+"""Checks what a sidecar and its application need in their database, and writes the script that creates it."""
 
 import re
 from collections.abc import Iterator
@@ -37,7 +37,7 @@ HIDES_ROWS = """
         SELECT FROM pg_policy, unnest(polroles) AS role
         WHERE polrelid = to_regclass($1) AND polpermissive AND role <> 0 AND pg_has_role(role, 'USAGE'))
 """
-# Its subscriber would stop at the first row of a table that it lacks, and its slot would fill the disk.
+# A subscriber of this would stop at the first row of a table that it lacks, and its slot would fill the disk.
 PUBLISHES_ALL = "SELECT pubname FROM pg_publication WHERE puballtables"
 NARROW_IT = "a publication FOR ALL TABLES would replicate the sidecar's tables: recreate it FOR TABLES IN SCHEMA public"
 THIS_HOST = re.compile(r"localhost|127(\.\d+){3}|\[?::1\]?|host\.docker\.internal|/.*")  # or a socket
@@ -78,7 +78,7 @@ async def lacks(session: "asyncpg.Connection[Any]", service: str, application_ro
 
 
 async def obstacles(session: "asyncpg.Connection[Any]", service: str, role: str) -> list[str]:
-    """What only the application's owners may change. The script does not repair it."""
+    """Return the problems that only the application's owners may fix. The script does not repair them."""
     found = [NARROW_IT] if await session.fetchval(PUBLISHES_ALL) else []
     for table in application_tables(service):
         if await session.fetchval(HIDES_ROWS, table):
@@ -95,7 +95,7 @@ async def breaks_dumps(session: "asyncpg.Connection[Any]", service: str, applica
 
 
 def plain_text_hosts(settings: DatabaseSettings) -> list[str]:
-    """The other hosts to which the sidecar connects without TLS."""
+    """Return the remote hosts to which the sidecar connects without TLS."""
     return [] if settings.tls else [host for host, _ in settings.nodes if not THIS_HOST.fullmatch(host)]
 
 
@@ -108,7 +108,7 @@ def script(
     take_over: bool = False,
     from_any_database: bool = False,
 ) -> list[str]:
-    """Lines for psql: one idempotent transaction that creates the sidecar's roles, schema and privileges.
+    """Return psql lines for one idempotent transaction that creates the sidecar's roles, schema and privileges.
 
     It fails, and changes nothing, if a role or the schema belongs to something else. With `take_over` it accepts this
     sidecar's roles of another database or stack. Without `from_any_database`, psql must be in the database of
@@ -154,9 +154,10 @@ def script(
 
 
 def _enter(service: str, settings: DatabaseSettings, stack: str, *, from_any: bool) -> list[str]:
-    """Leave a maintenance database for the application's. Any other one is probably another environment's.
+    """Return psql lines that switch from a maintenance database to the application's database.
 
-    The URL then does not show which environment was meant. So roles that exist must name this stack already.
+    They fail in any other database, which probably belongs to another environment. A maintenance database's URL does
+    not show which environment was meant, so existing roles must already name this stack.
     """
     database, owner = psql.text(settings.name), settings.owner_of(service)
     may_leave = "true" if from_any else "current_database() IN ('postgres', 'template1', 'defaultdb')"
@@ -174,7 +175,7 @@ def _enter(service: str, settings: DatabaseSettings, stack: str, *, from_any: bo
 
 
 def claim(role: str, service: str, database: str, stack: str = "", *, take_over: bool = False) -> Iterator[str]:
-    """Create the role, unless it is ours already.
+    """Yield SQL that creates the role unless this sidecar has it already, and fails if it belongs to something else.
 
     Its comment names the sidecar, the database and the stack, so that no password of the application or of another
     environment is ever replaced. A part that the comment or the caller lacks is not compared.
@@ -197,7 +198,7 @@ def _comment(service: str, database: str = "", stack: str = "") -> str:
 
 
 def _existing(role: str) -> str:
-    """A query for the role, with its `comment` in the form of `_comment`."""
+    """Return a query for the role, with its `comment` in the format of `_comment`."""
     comment = "concat(shobj_description(oid, 'pg_authid'), ';') AS comment"
     return f"SELECT FROM pg_roles, {comment} WHERE rolname = {psql.text(role)}"
 

@@ -9,12 +9,14 @@ from chassis.runtime.contexts import in_own_context
 
 
 class Firing:
-    """Runs these jobs, which are given by kind."""
+    """Runs the jobs of one `Cron` when they are due. `jobs` maps each job's `kind` to the job."""
 
     def __init__(self, jobs: Mapping[str, Job]) -> None:
         self.jobs = jobs
-        self._adopted: set[str] = set()  # once for each start, or two versions would take turns during a rollout
-        self._foreign: dict[str, tuple[int, datetime]] = {}  # the row's version, and our first due time since
+        # Jobs are rescheduled once per start, or two versions would keep overwriting each other during a rollout.
+        self._adopted: set[str] = set()
+        # Jobs that another version has rescheduled since: the row's version, and our next due time.
+        self._foreign: dict[str, tuple[int, datetime]] = {}
 
     async def create(self, database: Database) -> None:
         """Store the first run of each new job."""
@@ -29,7 +31,7 @@ class Firing:
             job = self.jobs[stored.kind]
             if stored.next_attempt_at is None:  # its row was deleted
                 await job.create(database, stored.now)
-                more = True  # another version may have been faster
+                more = True  # another version may have created it first
                 continue
             if stored.schedule == str(job.schedule):
                 self._adopted.add(job.kind)
@@ -45,8 +47,8 @@ class Firing:
     async def _reclaim(self, database: Database, job: Job, row_version: int, now: datetime) -> bool:
         """Take the job back from another version, which may be gone, once it is due by this version's schedule.
 
-        Not sooner, or an instance that is being replaced would leave a run of its schedule behind. Any write to the
-        row starts the wait again, because another instance may have run that due time.
+        If that happened sooner, an instance that is being replaced would leave a run of its old schedule behind. Any
+        write to the row restarts the wait, because another instance may have done that run.
         """
         if job.kind not in self._foreign or self._foreign[job.kind][0] != row_version:
             self._foreign[job.kind] = row_version, job.schedule.after(now)

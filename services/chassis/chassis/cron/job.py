@@ -1,7 +1,7 @@
 """Runs one job. Its next run is a row of `timers`, which is locked and advanced in the transaction of the job's work.
 
 The row's `next_attempt_at` says when to run. Its `due_at`, which alerts and `verify` read, is the time of the first
-failure, and else `NEVER`. So neither a long run nor the row of a job that has left the code counts as overdue.
+failure, or else `NEVER`. So neither a long run nor the row of a job that was removed from the code counts as overdue.
 """
 
 import asyncio
@@ -66,7 +66,7 @@ class Run(BaseModel):
 
     schedule: str
     due: datetime
-    begun: bool = False  # a batch of it has committed
+    begun: bool = False  # whether a batch of this run has committed
 
 
 @dataclass(frozen=True)
@@ -88,7 +88,7 @@ class Job:
         await database.fetch(CREATE, self._row(self.schedule.after(now)))
 
     async def reschedule(self, database: Database) -> None:
-        """Move the next run to this code's schedule. A run that is due already stays."""
+        """Move the next run to this version's schedule, unless it is due already."""
         async with database.transaction("timers") as transaction:
             for stored in await transaction.access.fetch(LOCK, {"kind": self.kind}):
                 if Run.model_validate_json(stored.run).due > stored.read_at:

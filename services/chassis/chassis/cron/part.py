@@ -1,4 +1,4 @@
-"""The part that has a service's scheduled jobs, and runs those that are due."""
+"""The part that holds a service's scheduled jobs, and runs them when they are due."""
 
 from collections.abc import Callable
 from functools import partial

@@ -5,7 +5,7 @@ Other code, such as an `Every` job, opens them with `Database`. Models derive fr
 `StateMachine`. See docs/how-to/services.md.
 """
 
-# writing      `changes` < `transaction`; batches in `isolation`, group commit in `group`; the rows in `orm`
+# writing      `changes`, extended by `transaction`; batches in `isolation`; group commit in `group`; the rows in `orm`
 # reading      `query`; the choice of a node in `reading` and `consistency`
 # connecting   `database`, `connect`, `watch`, `cluster`; the statements in `driver`
 

@@ -1,4 +1,4 @@
-"""The tables' base classes."""
+"""The base classes of a service's models."""
 
 from typing import Any, ClassVar
 from uuid import UUID
@@ -53,9 +53,9 @@ class Aggregate(Base):
 
 @event.listens_for(Aggregate, "after_mapper_constructed", propagate=True)
 def _compare_versions(mapper: Mapper[Any], _: type) -> None:
-    """Let SQLAlchemy write a row that is not locked only if it is still the version that was read.
+    """Turn on optimistic locking: SQLAlchemy writes an unlocked row only if its version is unchanged.
 
-    Otherwise the events of two transactions could get the same version. A model may have `__mapper_args__` of its own.
+    Otherwise the events of two transactions could get the same version. A model may have its own `__mapper_args__`.
     """
     if mapper.inherits is None and mapper.version_id_col is None:
         mapper.version_id_col = mapper.local_table.c.version

@@ -1,7 +1,7 @@
-"""What one command, event or outcome changes: rows, and what `emit` and `request` add. It needs no connection.
+"""`Changes`, the unit of work: the rows, events and effects of one command, event or effect outcome.
 
-Handlers and models work on `Changes` and never write them. The boundary does: a route, the consumer or the effect
-runner. It may write the changes of several commands in one statement, with one commit (`chassis.data.group`).
+Handlers and models add to `Changes`, which needs no connection. Their caller, the *boundary*, writes them: a route, the
+consumer or the effect runner. It may write the changes of several commands in one statement (`chassis.data.group`).
 """
 
 from collections.abc import Awaitable, Callable, Iterable, Mapping, Sequence
@@ -71,7 +71,7 @@ class Changes(FormerChanges):
     closed = False
     is_replay = False
     """Whether a backfill's rebuild is repeating the handler. Its events, effects and timers are then discarded."""
-    needs_own_transaction: NeedsOwnTransactionError | Literal[False] = False  # the command may have caught it
+    needs_own_transaction: NeedsOwnTransactionError | Literal[False] = False  # kept in case the command catches it
 
     def __init__(self, cause: Cause | None = None, shared: Mapping[type, object] = MappingProxyType({})) -> None:
         self.cause = cause or Cause.new()
@@ -84,7 +84,7 @@ class Changes(FormerChanges):
         self._rules: dict[Rule, None] = {}
         self._validations: dict[Callable[[], None], None] = {}
         self._undo: list[Callable[[], object] | None] = []  # for savepoints; `None` cannot be undone
-        self._has_hooks = False  # of the service, whose writes the chassis knows nothing about
+        self._has_hooks = False  # whether the service has added hooks or rules, whose writes are unknown
 
     @cached_property
     def _buffer(self) -> Buffer:
@@ -101,7 +101,7 @@ class Changes(FormerChanges):
 
     @property
     def is_ending(self) -> bool:
-        """Whether no code of the service runs between what is written now and the commit, so none can undo it."""
+        """Whether the commit follows with no further code of the service, so that nothing can undo a write made now."""
         return True
 
     def state(self, kind: type[StateT]) -> StateT:
@@ -170,9 +170,9 @@ class Changes(FormerChanges):
         undo: Callable[[], object],
         validate: Callable[[], None] | None = None,
     ) -> None:
-        """As `defer`, for the chassis' own tables, which handlers do not read.
+        """Like `defer`, for the chassis' own tables, which handlers do not read.
 
-        `undo` is called if a savepoint around this call is rolled back. Else `validate` is, when the handler has ended.
+        `undo` is called if a savepoint around this call is rolled back. Otherwise `validate` runs after the handler.
         """
         self._require_open()
         if not self.is_replay:
@@ -210,7 +210,7 @@ class Changes(FormerChanges):
 
     @property
     def is_pending(self) -> bool:
-        """Whether changes without a connection have got more to write since `collect`."""
+        """Whether there is more to write since the last `collect`. Only for changes without a connection."""
         return bool(self._deferred or self._rules or self._buffer.pending(self._buffer.used))
 
     async def _flush(self) -> None:
@@ -236,6 +236,6 @@ class Changes(FormerChanges):
             raise ClosedError
 
     def unconnected(self, *, lasting: bool = False) -> Exception:
-        """The error for what needs a connection. It makes a route run the command again, in its own transaction."""
+        """Return the error for an operation that needs a connection. The route then reruns the command on its own."""
         self.needs_own_transaction = NeedsOwnTransactionError(lasting=lasting)
         return ClosedError() if self.closed else self.needs_own_transaction

@@ -1,7 +1,7 @@
 """The state of the database cluster, as far as this process knows it.
 
-Each promotion of a standby begins a new *timeline*, which so is a *generation clock*. A node that claims to be the
-primary on an older timeline has been replaced while it was frozen or cut off, and does not know it yet (*split brain*).
+Each promotion of a standby begins a new *timeline*, so the timeline serves as a *generation clock*. A node that claims
+to be the primary on an older timeline was replaced while it was frozen or partitioned (*split brain*).
 """
 
 import time
@@ -13,7 +13,7 @@ import asyncpg
 
 from chassis.resilience.timer import FairTimer
 
-# SQL for the timeline that a primary writes on: the name of a log file begins with it. A standby cannot tell its own.
+# SQL for a primary's current timeline, with which the name of a WAL file begins. It does not work on a standby.
 TIMELINE = "CAST(CAST('x' || left(pg_walfile_name(pg_current_wal_lsn()), 8) AS bit(32)) AS int)"
 STATE = f"""
     SELECT system_identifier AS identifier, CASE WHEN pg_is_in_recovery() THEN 0 ELSE {TIMELINE} END AS timeline,
@@ -24,11 +24,11 @@ STATE = f"""
 
 @dataclass(frozen=True)
 class State:
-    """A node's response. `timeline` is the one that it writes on, or 0 for a standby."""
+    """The state that a node has reported. `timeline` is the one that it writes on, or 0 for a standby."""
 
     identifier: int
     timeline: int
-    ahead_seconds: tuple[float, float] = field(default=(0, 0), compare=False)  # its clock of ours: at least, at most
+    ahead_seconds: tuple[float, float] = field(default=(0, 0), compare=False)  # bounds of its clock's lead
 
     @property
     def primary(self) -> bool:
@@ -38,7 +38,7 @@ class State:
 
 @dataclass
 class Clock:
-    """The primary's clock, without a query: this host's, corrected whenever a response proves it wrong."""
+    """Estimates the primary's time without a query: this host's clock, plus an offset that responses correct."""
 
     offset_seconds: float = 0.0
 
@@ -48,7 +48,7 @@ class Clock:
 
 @dataclass
 class Cluster:
-    """The cluster's identifier, and the newest timeline on which a primary has answered this process."""
+    """The cluster's identifier, and the newest timeline that a primary has reported to this process."""
 
     identifier: int | None = None
     timeline: int = 0
@@ -71,7 +71,7 @@ class Cluster:
 
 
 async def ask(connection: "asyncpg.Connection[Any]", seconds: float) -> State:
-    """Ask a node for its state. Terminates the connection if the node does not answer in time.
+    """Query a node's state. Terminates the connection if the node does not respond in time.
 
     Raises `asyncpg.PostgresError` or `asyncpg.InterfaceError`. The driver's timeouts and asyncio's are not used,
     because they open another connection to send a cancel request, and wait for it.

@@ -1,8 +1,8 @@
 """Finds the Postgres node with the wanted role, so that connection pools follow a failover.
 
-A multi-host URL is not used. It has one timeout for all hosts, so that a hanging first host would block the failover.
-Here each node has its own timeout. The last good node is tried first. A connection is used only if the node's role is
-the wanted one.
+A multi-host URL is not used: it has one timeout for all hosts, so a hanging first host would block the failover. Here
+each node has its own timeout, and the last good node is tried first. A connection is used only if its node has the
+wanted role.
 """
 
 import asyncio
@@ -39,8 +39,8 @@ Role = Literal["primary", "replica"]
 
 LEADER_TIMEOUT_SECONDS = 5.0  # for a known primary: after a failover all processes connect to it at the same time
 READER_ON_PRIMARY_SECONDS = 5.0  # then a read pool looks for a replica again; else it would stay on a promoted node
-# They detect a lost host. Without them the kernel retries for 15 minutes. They do not detect a frozen process, whose
-# kernel still acknowledges: `watch` does.
+# These options detect a lost host. Without them the kernel retries for 15 minutes. They do not detect a frozen process,
+# whose kernel still acknowledges packets: `watch` does.
 TCP_OPTIONS = {
     "TCP_USER_TIMEOUT": 10_000,  # ms that sent data may stay unacknowledged; only Linux has it
     "TCP_KEEPIDLE": 5,  # s of silence until the first keep-alive probe
@@ -50,7 +50,7 @@ TCP_OPTIONS = {
 }
 KERNEL_LIMITS = {getattr(socket, name): value for name, value in TCP_OPTIONS.items() if hasattr(socket, name)}
 AT_BREAKPOINTS = {"idle_in_transaction_session_timeout": "0"}
-# PgBouncer has one SQLSTATE for all its refusals. These are their words, and what Postgres would have raised.
+# PgBouncer uses one SQLSTATE for all rejections. This maps its messages to the errors that Postgres would have raised.
 POOLER_REFUSALS = {
     "authentication failed": asyncpg.InvalidPasswordError,
     "no such user": asyncpg.InvalidPasswordError,
@@ -81,29 +81,29 @@ DENIALS = (
 class Connector:
     """Opens connections to the node that has the wanted role. For the role `replica` it falls back to the primary.
 
-    It keeps track of its connections, so that those to a replaced node can be terminated. It opens one after the other:
-    servers that are too busy to answer in time would only get busier by more attempts.
+    It keeps track of its connections, so that those to a replaced node can be terminated. It opens one at a time,
+    because concurrent attempts would only add load to a server that is already too slow.
     """
 
-    connect_seconds = 1.5  # time limit for each node
+    connect_seconds = 1.5  # the timeout for each node
 
     def __init__(self, settings: DatabaseSettings, role: Role, cluster: Cluster) -> None:
         self.role = role
         self.cluster = cluster
         self._settings = settings
         self._nodes = settings.nodes  # the last good one first
-        self.leading: Sequence[Node] = ()  # the primary, as `watch` has found it
+        self.leading: Sequence[Node] = ()  # the current primary; `watch` sets it
         self._opened: dict[Node, WeakSet[asyncpg.Connection[Any]]] = defaultdict(WeakSet)
-        self._poolers: set[Node] = set()  # they refuse the planner's settings as start-up parameters
+        self._poolers: set[Node] = set()  # nodes that reject the planner's settings as startup parameters
         self._turn = asyncio.Lock()
         self._failed: tuple[float, ConnectError] | None = None
 
     async def connect(self) -> "asyncpg.Connection[Any]":
-        """A connection to a node of the wanted role.
+        """Open a connection to a node of the wanted role.
 
-        Raises `NoNodeError` with every node's response, or `AccessDeniedError` if all of them deny access. If a node
-        has refused for a systemic reason, the message begins with that. Whoever has waited for a search that failed
-        does not search again.
+        Raises `NoNodeError` with every node's error, or `AccessDeniedError` if all nodes deny access. If one error is
+        systemic, the message begins with it. Callers that were waiting while a search failed get its error, without
+        searching again.
         """
         asked = time.monotonic()
         async with self._turn:
@@ -117,7 +117,7 @@ class Connector:
                 raise
 
     async def _search(self, unused: ExitStack) -> "asyncpg.Connection[Any]":
-        """`unused` closes a spare connection, also if the search is cancelled while another node hangs."""
+        """Try each node in turn. `unused` closes the fallback connection, also if the search is cancelled."""
         failures: list[str] = []
         errors: list[Exception] = []
         spare: tuple[Node, asyncpg.Connection[Any]] | None = None
@@ -152,7 +152,7 @@ class Connector:
         raise NoNodeError(f"no {self.role} for database {name}: {answers}")
 
     async def open(self, node: Node) -> "asyncpg.Connection[Any]":
-        """A connection to this node, whatever its role. Raises `OSError`, `TimeoutError` or the server's error."""
+        """Open a connection to this node, whatever its role. Raises `OSError`, `TimeoutError` or the server's error."""
         refusal = asyncpg.InvalidPasswordError
         return await authenticated(self._settings.password, refusal, partial(self._open, node))
 
@@ -207,7 +207,7 @@ class Connector:
         return LEADER_TIMEOUT_SECONDS if node in self.leading else self.connect_seconds
 
     async def _mismatch(self, connection: "asyncpg.Connection[Any]", seconds: float) -> str | None:
-        """Why this connection cannot be used, or `None` if it can."""
+        """Return why this connection cannot be used, or `None` if it can."""
         state = await ask(connection, seconds)
         if role_of(connection) != self.role:
             return f"is not the {self.role}"
@@ -235,7 +235,7 @@ class Connector:
 
 
 async def _set_planner(connection: "asyncpg.Connection[Any]", seconds: float) -> None:
-    """A pooler without a free server lets this wait. So it has a time limit, of the same kind as in `ask`."""
+    """Apply the planner's settings, with a timeout: a pooler without a free server connection makes this wait."""
     limit = FairTimer(seconds, connection.terminate)
     try:
         await connection.execute(SET_PLANNER)
@@ -262,7 +262,7 @@ def role_of(connection: Any) -> Role:
 
 
 def create_engine(connector: Connector, size: int, name: str) -> AsyncEngine:
-    """An engine whose pool keeps only connections to nodes of the connector's role. `name` is the pool's in metrics."""
+    """Create an engine that only pools connections to nodes of the connector's role. `name` labels its metrics."""
 
     async def connect() -> Any:
         driver: Any = await connector.connect()
@@ -290,7 +290,7 @@ def create_engine(connector: Connector, size: int, name: str) -> AsyncEngine:
 
 
 def _reason_to_replace(record: ConnectionPoolEntry, role: Role) -> str | None:
-    """Why a pool of this role must not hand out the connection, or `None` if it may."""
+    """Return why a pool of this role must not hand out the connection, or `None` if it may."""
     driver: Any = record.driver_connection
     if role_of(driver) == role:
         return None

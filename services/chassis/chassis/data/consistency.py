@@ -1,7 +1,7 @@
 """Consistency tokens for *read-your-writes*: a client reads its own change even where a replica lags behind.
 
-The response to a command has the header `X-Consistency-Token`: the position of the write-ahead log after its COMMIT. A
-query with this token is answered by a node or a cache entry that has reached the position.
+The response to a command has the header `X-Consistency-Token`: the position of the write-ahead log (WAL) after its
+COMMIT. A query with this token is served by a node or a cache entry that has reached the position.
 
 A position is a timeline and a byte count (a `pg_lsn` minus 0/0). Each promotion begins a new timeline. The old primary
 may have written further on its own timeline, so positions are compared by timeline first.
@@ -17,7 +17,7 @@ from chassis.data.cluster import TIMELINE
 
 
 class Position(NamedTuple):
-    """A position in the cluster's log. Every position on a later timeline is later."""
+    """A position in the cluster's WAL. Every position on a later timeline is later."""
 
     timeline: int
     lsn: int
@@ -25,8 +25,8 @@ class Position(NamedTuple):
 
 HEADER = "X-Consistency-Token"
 ANYTHING = Position(0, 0)  # reached by every node
-PRIMARY_ONLY = Position(2**32, 0)  # reached by no replica: only the primary may answer
-UNKNOWN = "primary"  # the token of a command whose position is unknown; as it is malformed, the primary is read
+PRIMARY_ONLY = Position(2**32, 0)  # reached by no replica, so only the primary may serve the query
+UNKNOWN = "primary"  # the token for an unknown position; it is malformed on purpose, so the primary is read
 
 TOKEN = re.compile(r"([0-9a-f]{1,16})-([0-9a-f]{1,8})-([0-9a-f]{1,16})")  # cluster, timeline, byte count
 
@@ -49,7 +49,7 @@ def token_of(cluster: int | None, position: Position | None) -> str:
 
 
 def needed(token: str | None, cluster: int | None) -> Position:
-    """The position that a query with this token must see; `PRIMARY_ONLY` if it is not a token of this cluster."""
+    """Return the position that a query with this token must see; `PRIMARY_ONLY` if the token is not this cluster's."""
     if token is None:
         return ANYTHING
     match = TOKEN.fullmatch(token)
@@ -59,10 +59,10 @@ def needed(token: str | None, cluster: int | None) -> Position:
 
 
 async def written(driver: Any) -> Position:
-    """The position up to which the primary has written its log. To be called after a COMMIT, on the same connection."""
+    """Return the position up to which the primary has written its WAL. Call it after COMMIT, on that connection."""
     return Position(*await driver.fetchrow(WRITTEN))
 
 
 async def replayed(driver: Any) -> Position:
-    """The position that the node has reached. To be called before a transaction, so that its snapshot is not older."""
+    """Return the position that the node has reached. Call it before a transaction takes its snapshot."""
     return Position(*await driver.fetchrow(REPLAYED))

@@ -57,9 +57,9 @@ class Database:
     primary, and `"replica"`, which falls back to the primary. The chassis has a small reserve for itself.
     """
 
-    retry_seconds = 30.0  # how long requests and migrations are repeated: longer than a failover takes
-    systemic_seconds = 3.0  # how long requests are repeated on a full or read-only server; the edge waits 10 s
-    close_seconds = 2.0  # how long idle connections wait for their server to hang up
+    retry_seconds = 30.0  # how long requests and migrations are retried: longer than a failover takes
+    systemic_seconds = 3.0  # how long requests are retried on a full or read-only server; the edge waits 10 s
+    close_seconds = 2.0  # how long `close` waits for the server to close idle connections
     patience_seconds = 10.0  # how long a batch of events waits; in a longer outage the worker requeues its deliveries
 
     def __init__(self, settings: DatabaseSettings) -> None:
@@ -88,7 +88,7 @@ class Database:
 
     @cached_property
     def upkeep(self) -> "Database":
-        """This database for the chassis' leases, heartbeats and relay, which must not wait for a service's connections.
+        """A view of this database for the chassis' leases, heartbeats and relay, which must not wait for a connection.
 
         It uses the reserve while the pool `"primary"` is exhausted. Its `fetch` and `poll` bypass listeners.
         """
@@ -97,7 +97,7 @@ class Database:
         return view
 
     def engine(self, pool: Pool) -> AsyncEngine:
-        """The engine from which to take a connection of this pool at once."""
+        """Return the pool's engine, or the reserve's if this is `upkeep` and the pool is exhausted."""
         engine: AsyncEngine = self.engines[pool]
         is_exhausted = self._is_upkeep and pool == "primary" and getattr(engine.pool, "is_exhausted", False)
         return self.engines["reserve"] if is_exhausted else engine
@@ -107,7 +107,7 @@ class Database:
 
     @property
     def groups_commands(self) -> bool:
-        """Whether concurrent commands may share a transaction. Neither listeners nor the server can tell them apart."""
+        """Whether concurrent commands may share a transaction. Listeners and SERIALIZABLE need one for each command."""
         return not (self._serializable or has_listeners(self.engines["api"]))
 
     def token(self, session: CommandTransaction) -> str:
@@ -134,7 +134,7 @@ class Database:
         return self._begin(Transaction, "primary", boundary, cause, serializable=serializable)
 
     def command(self, cause: Cause | None = None) -> AbstractAsyncContextManager[CommandTransaction]:
-        """The transaction of an HTTP command. It uses the pool of HTTP, and has a consistency token."""
+        """Open the transaction of an HTTP command. It uses the pool `"api"`, and provides a consistency token."""
         return self._begin(CommandTransaction, "api", "http", cause)
 
     @asynccontextmanager
@@ -226,7 +226,7 @@ class Database:
         try:
             yield query
         except DRIVER_ERRORS as error:
-            if query.is_lost:  # whatever the driver calls it
+            if query.is_lost:  # the driver raises various errors for that
                 raise asyncpg.ConnectionDoesNotExistError(f"the connection was lost: {error}") from error
             raise
         finally:
@@ -276,7 +276,7 @@ class Database:
         try:
             async with asyncio.timeout(self.close_seconds):
                 await self._dispose()
-        except TimeoutError:  # a frozen node never hangs up
+        except TimeoutError:  # a frozen node never closes its end
             for connector in self._connectors.values():
                 for node in self.nodes:
                     connector.leave(node)
@@ -307,7 +307,7 @@ transient_checks.extend([unavailable, lock_timed_out])
 
 
 def retrying(seconds: float | None = None, *, when: Callable[[BaseException], bool] = unavailable) -> AsyncRetrying:
-    """Retries for a whole transaction, with full jitter from 50 ms to 1 s; for so many seconds, or without limit."""
+    """Return a retry loop for a whole transaction, with full jitter from 50 ms to 1 s. `seconds=None` is no limit."""
     return AsyncRetrying(
         retry=retry_if_exception(when),
         wait=wait_random_exponential(multiplier=0.05, max=1),

@@ -1,9 +1,9 @@
 """The errors that a service's domain raises, and which errors of the server are transient or systemic.
 
-Each rolls the transaction back. A transient one comes from the node or from concurrent work: the transaction is
-repeated as a whole, and in the end a request gets 503. A systemic one may come from a broken environment, and then
-lasts until somebody repairs that (`chassis.data.systemic`). Every other error of the server is about the statement or
-its data: a request gets 500. An event is set aside and retried after any of them (`chassis.data.isolation`).
+Each rolls the transaction back. A *transient* error comes from the node or from concurrent work: the transaction is
+retried, and a request finally gets 503. A *systemic* one may come from a broken environment, and then lasts until that
+is repaired (`chassis.data.systemic`). Every other error of the server is about the statement or its data, and a request
+gets 500. After any of them, an event is set aside and retried (`chassis.data.isolation`).
 """
 
 from collections.abc import Mapping
@@ -24,7 +24,7 @@ DRIVER_ERRORS = (
     BrokenMessageError,
 )
 
-# By SQLSTATE or its class (PostgreSQL's appendix A).
+# The transient errors, by SQLSTATE or its class (PostgreSQL's appendix A).
 PASSES = {
     "08": "the connection is lost, or could not be opened",
     "25006": "read only: the node is a standby now",
@@ -44,7 +44,7 @@ PASSES = {
     "XX002": "the node's index is damaged: likewise",
 }
 LOCK_NOT_AVAILABLE = "55P03"
-DEFERRED = "40002"  # a deferred constraint refuses the data: the only error of its class that stays
+DEFERRED = "40002"  # a deferred constraint is violated: the only permanent error of class 40
 
 # The causes of systemic errors, by SQLSTATE or its class. Some are transient, too: they count if retries do not help.
 SYSTEMIC = {
@@ -60,7 +60,7 @@ SYSTEMIC = {
     "53": "resources",  # no disk or no memory left
     "53300": "connections",
 }
-ROW_POLICY = "ExecWithCheckOptions"  # the server's function that refuses a single row, as if a right were missing
+ROW_POLICY = "ExecWithCheckOptions"  # the server function that rejects a single row, as if a privilege were missing
 
 
 class ParkError(Exception):
@@ -71,7 +71,7 @@ class ParkError(Exception):
 
 
 class NeedsOwnTransactionError(Exception):
-    """A command or a handler cannot share its transaction, and runs again alone. If `lasting`, it never can."""
+    """A command or handler cannot share its transaction, and is rerun alone. `lasting` means that it never can."""
 
     def __init__(self, *, lasting: bool = False) -> None:
         super().__init__("this needs a transaction of its own: take a `Transaction` instead of `Changes`")
@@ -132,7 +132,7 @@ def passes(error: BaseException | None) -> bool:
 
 
 def systemic_cause(error: BaseException) -> str | None:
-    """What is broken, if this error of the server cannot come from the data of one statement."""
+    """Return the kind of systemic fault, or `None` if the error may come from the data of one statement."""
     if not isinstance(error, asyncpg.PostgresError) or getattr(error, "server_source_function", None) == ROW_POLICY:
         return None
     state: str = getattr(error, "sqlstate", None) or ""

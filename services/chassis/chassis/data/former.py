@@ -1,4 +1,4 @@
-"""The type of handlers and commands of released programs. They get a `Transaction`, whatever they call it."""
+"""The deprecated type `Session`. Handlers and commands that are annotated with it get a `Transaction`."""
 
 from typing import TYPE_CHECKING, Any, TypeAlias
 

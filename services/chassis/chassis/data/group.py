@@ -1,7 +1,7 @@
-"""Several `Changes`, one commit: the commands of HTTP requests that arrive together.
+"""Group commit: HTTP commands that arrive together share one transaction, as its *members*.
 
-Reads that several commands ask for at the same time are combined in one query, and their writes in one statement. So a
-command that is refused has written nothing, and the others go on.
+Their concurrent reads are combined in one query, and their writes in one statement at the end. So a rejected command
+has written nothing, and the others continue.
 """
 
 import asyncio
@@ -25,7 +25,7 @@ Refused = dict[Changes, Exception]
 
 
 class CommandTransaction(Transaction):
-    """The transaction of one or several HTTP commands. `position` is the log's position after its commit."""
+    """The transaction of one or several HTTP commands. `position` is the WAL position after its commit."""
 
     position: Position | None = None
     _members: Sequence[Changes] = ()
@@ -33,7 +33,7 @@ class CommandTransaction(Transaction):
     _loader: "Loader"
 
     def members(self, causes: Iterable[Cause]) -> list[Changes]:
-        """Changes for commands that share this transaction. `write_members` writes them; `end_reads` must follow."""
+        """Create a member's `Changes` for each cause. `write_members` writes them, and `end_reads` must follow."""
         loader = self._loader = Loader(self)
         members = [Member(loader, cause, self._state) for cause in causes]
         for member in members:
@@ -48,7 +48,7 @@ class CommandTransaction(Transaction):
         await self._loader.close()
 
     async def write_members(self, members: Sequence[Changes]) -> Refused:
-        """Write these members' changes without a commit. Returns the errors of refused ones, which write nothing.
+        """Write the members' changes without a commit. Returns the errors of rejected members, which write nothing.
 
         It first waits for a read whose commands have timed out, and raises that read's error.
         """
@@ -59,7 +59,7 @@ class CommandTransaction(Transaction):
         for member in members:
             try:
                 writes[member], asked = await member.collect()
-            except Exception as error:  # noqa: BLE001  it is the member's, whose command ends with it
+            except Exception as error:  # noqa: BLE001  it fails only this member's command
                 refused[member] = error
                 continue
             for rule in asked:
@@ -84,7 +84,7 @@ class CommandTransaction(Transaction):
         crash_points.reach("http.after_commit")
 
     async def commit(self) -> None:
-        """Commit, and read the log's position on the same connection, so that the same node answers."""
+        """Commit, and read the WAL position on the same connection, so that it comes from the same node."""
         await super().commit()
         if not self.is_atomic and (driver := self.access.driver):
             with suppress(*DRIVER_ERRORS):  # the command is committed in any case
@@ -92,9 +92,9 @@ class CommandTransaction(Transaction):
 
 
 class Loader:
-    """Combines reads by key that are asked for at the same time, after Facebook's *DataLoader*.
+    """Combines concurrent reads by key, like Facebook's *DataLoader*.
 
-    A read runs in a task of its own, and goes on when a command that waits for it is cancelled or times out.
+    A read runs in a separate task, and continues if a command that waits for it is cancelled or times out.
     """
 
     def __init__(self, transaction: Transaction) -> None:
@@ -133,7 +133,7 @@ class Loader:
 
 
 class Member(Changes, FormerSession):
-    """The changes of one of several commands."""
+    """The changes of one of the commands that share a transaction."""
 
     def __init__(self, loader: Loader, cause: Cause, shared: Mapping[type, object]) -> None:
         super().__init__(cause, shared)
@@ -144,11 +144,11 @@ class Member(Changes, FormerSession):
         raise self.unconnected(lasting=True)
 
     async def locked(self, model: type[AggregateT], id_: UUID) -> AggregateT | None:
-        """Members would overwrite each other's changes of a row, and all would wait for its lock."""
+        """Request a separate transaction: members would overwrite each other's changes, and all wait for the lock."""
         raise self.unconnected()
 
     async def find(self, model: type[Base], keys: Iterable[Any]) -> dict[Any, Row[Any]]:
-        """Read rows by primary key, in one query for all commands that ask at the same time."""
+        """Read rows by primary key, in one query for all commands that read at the same time."""
         self._require_open()
         wanted = list(keys)
         if any(isinstance(each.type, TypeDecorator) for each in model.__table__.c):  # it may need this context

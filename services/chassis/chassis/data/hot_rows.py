@@ -1,9 +1,9 @@
 """Locks rows that many transactions change, so that one row that stays locked blocks only the work that needs it.
 
-Commands and events share transactions. One that waits for a row makes all its members wait. So a lock is awaited only
-briefly. After a timeout the transaction is retried, and this process no longer waits for the rows that it had asked
-for: it takes each if it is free, and reports it as locked otherwise. A row that it has got, or that others have
-changed, is awaited again. This is a circuit breaker for each row.
+Commands and events share transactions, so one wait for a row lock delays all of them. The lock timeout is therefore
+short. After a timeout the transaction is retried, and this process stops waiting for the rows involved: it locks each
+if it is free, and otherwise reports it as locked. It waits for a row again once it has locked it, or once another
+transaction has changed it. This is a circuit breaker per row.
 """
 
 import time
@@ -23,7 +23,7 @@ from chassis.data.transaction import Transaction
 
 @dataclass
 class Suspicion:
-    """When a row was first and last found locked, by the monotonic clock, and its values then."""
+    """The monotonic times at which a row was first and last found locked, and its last known values."""
 
     first: float
     last: float
@@ -38,7 +38,7 @@ class HotRows:
     each model, at module level.
     """
 
-    retry_seconds = 5.0  # for so long the work that needs a locked row is retried; after that it is rejected at once
+    retry_seconds = 5.0  # how long work that needs a locked row is retried; after that it is rejected at once
 
     def __init__(self, model: type[Base]) -> None:
         self._model = model
@@ -79,10 +79,10 @@ class HotRows:
             raise
 
     def _note(self, key: Any, row: Row[Any] | None) -> float:
-        """Record that the row is locked. Returns for how many seconds it has been, as far as this process has seen."""
+        """Record that the row is locked, and return for how many seconds this process has found it locked."""
         now, known = time.monotonic(), self._suspects.pop(key, None)
         if known and known.row and row and known.row != row:
-            return 0  # it is only busy, and who does not queue for it would never get it
+            return 0  # the row is busy, not stuck: only waiting in its lock queue can get it
         first = now if known is None or now - known.last > self.retry_seconds else known.first
         self._suspects[key] = Suspicion(first, now, row)
         return now - first

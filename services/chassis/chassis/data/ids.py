@@ -21,7 +21,7 @@ def uuid7(*arguments: Any, **options: Any) -> UUID:
 
 @contextmanager
 def generated_by(generator: Callable[[], UUID]) -> Iterator[None]:
-    """Inside, `uuid7()` returns this function's ids, so that a simulation can be replayed."""
+    """Make `uuid7()` return the generator's ids inside the block, so that a simulation can be replayed."""
     _generators.append(generator)
     try:
         yield
@@ -35,5 +35,5 @@ def age_of(id_: UUID) -> float:
 
 
 def first_id(moment: datetime | None) -> UUID:
-    """The least UUIDv7 of this time, or of all."""
+    """Return the smallest UUIDv7 of this time, or the smallest of all for `None`."""
     return UUID(int=int(moment.timestamp() * 1000) << 80 if moment else 0)

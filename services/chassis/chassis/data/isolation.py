@@ -1,8 +1,8 @@
 """Commits a batch of independent items, so that an item that fails does not fail or block the others.
 
-The class of an error does not tell whether one item is its cause, or the environment. The place of the error does: a
-transaction first does its own bookkeeping, such as writing the inbox, and only then works on the items. An error before
-that point is raised. After it, the item that fails is found and set aside.
+An error's class does not tell whether an item or the environment caused it, but its timing does. A transaction first
+does its own bookkeeping, such as writing the inbox, and only then works on the items. An error before that point is
+raised. After it, the failing item is found and set aside.
 """
 
 import math
@@ -26,24 +26,24 @@ T = TypeVar("T")
 
 @dataclass
 class Progress:
-    """How far one transaction has come. The transaction updates it, so that its error can be assigned."""
+    """The progress of one transaction, which tells whether an error belongs to an item, and to which."""
 
     lock_seconds: float = LOCK_SECONDS  # how long it may wait for a row lock
-    at_items: bool = False  # its own bookkeeping has succeeded
+    at_items: bool = False  # whether the bookkeeping has succeeded
     position: int | None = None  # of the item whose code has failed
 
 
 class Batcher(Generic[T]):
     """Divides one boundary's items into batches. `kind_of` identifies an item's handler."""
 
-    alone_seconds = 10.0  # for a reason that may pass
+    alone_seconds = 10.0  # how long a kind stays out of batches, if the reason may be temporary
 
     def __init__(self, kind_of: Callable[[T], Hashable] = type) -> None:
         self._kind_of = kind_of
         self._alone_until: dict[Hashable, float] = {}
 
     def first(self, items: Sequence[T]) -> Sequence[T]:
-        """The first item, and the following ones that may share its transaction."""
+        """Return the first item, and the following ones that may share its transaction."""
         now = time.monotonic()
         return [*takewhile(lambda item: self._alone_until.get(self._kind_of(item), 0) < now, items)] or items[:1]
 
@@ -74,7 +74,7 @@ async def run_batch(
             # A lone handler keeps the context of its transaction, which the listeners of the commit may need.
             await (in_own_context(run(position)) if rows.is_shared else run(position))
         except Exception as error:  # noqa: BLE001  it is raised again
-            if rows.error is None or isinstance(rows.error, NeedsOwnTransactionError):  # else a write of several
+            if rows.error is None or isinstance(rows.error, NeedsOwnTransactionError):  # else a bulk write failed
                 progress.position = position
             raise rows.error or error  # noqa: B904  each keeps its own cause
     rows.end_batch()
@@ -140,7 +140,7 @@ async def _failure(
 
     try:
         try:
-            await attempt()  # nearly always the only one, which is cheaper without the machinery of retries
+            await attempt()  # the first attempt nearly always succeeds, and is cheaper without tenacity
         except Exception as first:
             if not is_retried(first):
                 raise

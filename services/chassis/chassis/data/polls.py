@@ -1,8 +1,8 @@
-"""Periodic reads that are skipped while nobody writes, so that an idle service costs little.
+"""Caches the results of periodic reads while nothing writes to the database, so that an idle service costs little.
 
-A Postgres transaction gets a number when it first writes, or locks a table against readers. While no new number is
-given out, and all earlier ones have ended, the data stays the same. The polls that are due at the same time check that
-together, in one round trip. If it holds, each returns its previous rows.
+A Postgres transaction gets an id when it first writes, or locks a table against readers. While no new id is assigned,
+and all earlier ones have ended, the data stays the same. The polls that are due at the same time check that together,
+in one round trip. If it holds, each returns its previous rows.
 """
 
 import asyncio
@@ -15,9 +15,9 @@ from chassis.data.driver.compiled import Statement
 
 GATHER_SECONDS = 0.002  # the timers of one tick (`runtime.ticks`) fire within this time
 MAX_RESULTS = 100  # more are not kept, in case a poll's parameters change with each call
-WAIT_SECONDS = 0.25  # for the check of another poll, whose connection may hang
-# The next number, or NULL while a transaction has one. After a failover or a restore, another server may give the same
-# numbers to other transactions.
+WAIT_SECONDS = 0.25  # how long to wait for another poll's check, whose connection may hang
+# Returns the next transaction id, or NULL while a transaction with an id is running. It includes the server's start
+# time, because after a failover or a restore another server may reuse the ids.
 SNAPSHOT = text("""
     SELECT CASE WHEN age(CAST(oldest AS xid)) = 0 THEN concat(pg_postmaster_start_time(), ' ', oldest) END
     FROM pg_snapshot_xmin(pg_current_snapshot()) AS oldest
@@ -29,13 +29,13 @@ Fetch = Callable[[Statement, Mapping[str, Any]], Awaitable[Rows]]
 
 
 class Polls:
-    """The results of one database's polls. `fetch` runs the check on the primary."""
+    """Caches the results of one database's polls. `fetch` runs the check on the primary."""
 
     def __init__(self, fetch: Fetch) -> None:
         self._fetch = fetch
         self._snapshot: str | None = None
         self._results: dict[tuple[Statement, str], Rows] = {}  # each was read after `_snapshot`
-        self._next_check: asyncio.Event | None = None  # it has not been sent yet, and is set when it has ended
+        self._next_check: asyncio.Event | None = None  # of the check that is not sent yet; set when it has ended
 
     def forget(self, _: object = None) -> None:
         """Drop all results. After a commit of this process, this saves the check."""
@@ -44,7 +44,7 @@ class Polls:
     async def rows(
         self, statement: Statement, parameters: Mapping[str, Any], ages: Ages | None, fetch: Fetch | None = None
     ) -> Rows:
-        """As `Database.poll`. `fetch` runs the statement, if that needs another pool than the check."""
+        """Implement `Database.poll`. `fetch` runs the statement, if that needs another pool than the check."""
         key = statement, repr(parameters)
         if key in self._results:
             await self._check()

@@ -1,4 +1,4 @@
-"""Reading. A `Query` cannot write: `emit` and `request` do not take it, and it has no `create`."""
+"""`Query`: read-only access to the database. `emit` and `request` do not accept it, and it has no `create`."""
 
 import asyncio
 from collections.abc import Awaitable, Callable, Iterable
@@ -38,7 +38,7 @@ def _of_session(name: str) -> Callable[..., Awaitable[Any]]:
 
 
 class NoConnectionError(RuntimeError):
-    """A query that connects for each read was asked for its session or its connection."""
+    """The session or the connection was requested from a query that borrows a connection for each read."""
 
 
 class Query(FormerQuery):
@@ -58,7 +58,7 @@ class Query(FormerQuery):
         self._reads = 0  # in flight, or waiting for the lock
         self._released = False
         self._closing: asyncio.Task[None] | None = None
-        self.borrow: Callable[[Read[Any]], Awaitable[Any]] | None = None  # after `release`, runs a read elsewhere
+        self.borrow: Callable[[Read[Any]], Awaitable[Any]] | None = None  # runs the reads after `release`
         if TYPE_CHECKING:
             self.execute, self.scalar, self.scalars = session.execute, session.scalar, session.scalars
             self.get_one = session.get_one
@@ -75,7 +75,7 @@ class Query(FormerQuery):
         return as_in_sqlmodel(statement, await self.execute(statement, **options))
 
     async def _get_one(self, entity: type[RowT], ident: Any, **options: Any) -> RowT:
-        """As `get`, but raises `NoResultFound` if there is no such row."""
+        """Like `get`, but raises `NoResultFound` if there is no such row."""
         if (row := await self.get(entity, ident, **options)) is None:
             raise NoResultFound(f"there is no {entity.__name__} with this primary key")
         return row
@@ -91,7 +91,7 @@ class Query(FormerQuery):
         return await self.connect()
 
     async def connect(self) -> Any:
-        """As `driver`, for the chassis' own statements."""
+        """Like `driver`, for the chassis' own statements."""
         return await self._run(Query._connect)
 
     def expose(self) -> AsyncSession:
@@ -122,7 +122,7 @@ class Query(FormerQuery):
         return await self._run(partial(Query._in_transaction, read=read) if is_announced else read)
 
     async def _in_transaction(self, read: Read[T]) -> T:
-        """Autocommit would end what the listeners of `after_begin` set, such as a tenant, before the read."""
+        """Run the read in a transaction. In autocommit mode, a tenant that `after_begin` sets would not last."""
         driver = await self._connect()
         await (transaction := driver.transaction()).start()
         try:
@@ -206,7 +206,7 @@ class Query(FormerQuery):
 
 @cache
 def _by_key(model: Any, key_type: type) -> Compiled | None:
-    """The driver's statement for one row, unless SQLAlchemy has to convert its key or a column."""
+    """Compile the driver's statement for one row, unless SQLAlchemy has to convert its key or a column."""
     key, *more = model.__mapper__.primary_key
     if (
         more

@@ -1,6 +1,6 @@
 """Runs queries on the replica if it is fresh enough for the caller, else on the primary.
 
-If a query fails on the replica, or takes too long, it is repeated on the primary. So a failing replica delays queries,
+If a query fails on the replica, or takes too long, it is retried on the primary. So a failing replica delays queries,
 but causes no errors.
 
 A stream or a background task reads after its endpoint has returned. Each such *late read* borrows a connection for one
@@ -32,7 +32,7 @@ T = TypeVar("T")
 
 
 class Replica(Protocol):
-    """What queries need to know of the replica. The optional part `ReplicaReads` provides it."""
+    """The state of the replica, as queries need it. The optional part `ReplicaReads` provides it."""
 
     avoid: str | None  # the reason for not using it
 
@@ -41,13 +41,13 @@ class Replica(Protocol):
 
 
 class SlowReplicaError(NoNodeError):
-    """The replica did not answer in time."""
+    """The replica did not respond in time."""
 
 
 class Reading:
-    """One attempt at a query that must see the log up to `need`. `served_by` is set when a query is opened."""
+    """One attempt at a query that must see the WAL up to `need`. `served_by` is set when a query is opened."""
 
-    caller: str | None = None  # whose share its late reads use; anonymous callers have one together
+    caller: str | None = None  # the caller whose limit of late reads applies; anonymous callers share one
 
     def __init__(self, reads: "Reads", need: Position, avoid: str | None, deadline: asyncio.Timeout) -> None:
         self.need = need
@@ -58,11 +58,11 @@ class Reading:
         self._late = self._closed = False
 
     def session(self) -> AbstractAsyncContextManager[Query]:
-        """A query on the replica if it is fresh enough, else on the primary."""
+        """Open a query on the replica if it is fresh enough, else on the primary."""
         return self._unconnected(Reading.session) if self._late else self._on_any()
 
     def fresh(self) -> AbstractAsyncContextManager[Query]:
-        """A query on the primary, for data that must be current."""
+        """Open a query on the primary, for data that must be current."""
         return self._unconnected(Reading.fresh) if self._late else self._on_primary("primary", "fresh")
 
     def extend(self, query: Query, opener: "Opener") -> None:
@@ -70,11 +70,11 @@ class Reading:
         query.borrow = partial(self._borrow, opener)
 
     def end_attempt(self) -> None:
-        """Queries that are opened from now on make late reads."""
+        """Make all queries that are opened from now on use late reads."""
         self._late = True
 
     def close(self) -> None:
-        """Reads raise `RuntimeError` from now on."""
+        """Make all further reads raise `RuntimeError`."""
         self._late = self._closed = True
 
     async def _borrow(self, opener: "Opener", read: Read[T]) -> T:
@@ -112,7 +112,7 @@ class Reading:
 
     @asynccontextmanager
     async def _on_replica(self) -> AsyncIterator[Query]:
-        """The timeout applies only inside. After it, SQLAlchemy would wait 2 s more for a frozen node to hang up."""
+        """Open a query on the replica. The timeout excludes the cleanup, where a frozen node would cost 2 s more."""
         loop, self.served_by = asyncio.get_running_loop(), "replica"
         deadline = loop.time() + self._reads.replica_seconds
         self._deadline.reschedule(deadline)
@@ -135,7 +135,7 @@ class Reading:
             yield query
 
     async def _unfit(self, query: Query) -> str | None:
-        """Why this query of the read pool cannot be used, or `None`. To be called before its transaction."""
+        """Return why this query of the replica pool cannot be used, or `None`. Call it before its transaction."""
         driver = await query.connect()
         if role_of(driver) == "primary":
             return "away"  # the pool found no replica
@@ -166,7 +166,7 @@ class Reads:
         self._late: set[asyncio.Task[Any]] = set()
 
     async def run(self, need: Position, query: Callable[[Reading], Awaitable[T]]) -> T:
-        """Run a query and return its result. After a transient error it is repeated as a whole on the primary."""
+        """Run a query and return its result. After a transient error it is retried as a whole on the primary."""
         try:
             return await self._attempt(need, self.replica.avoid if self.replica else "none", query)
         except Exception as error:
@@ -175,10 +175,10 @@ class Reads:
         return await self.database.retrying(self.database.systemic_seconds)(self._attempt, need, "failed", query)
 
     async def run_late(self, need: Position, query: Callable[[Reading], Awaitable[T]], caller: str | None) -> T:
-        """As `run`, for a late read.
+        """Like `run`, for a late read.
 
-        It has a task of its own, which is cancelled only once. Starlette cancels a stream again at every `await`, which
-        would interrupt SQLAlchemy while it returns the connection.
+        The read runs in a separate task, which is cancelled only once. Starlette cancels a stream again at every
+        `await`, which would interrupt SQLAlchemy while it returns the connection.
         """
         share = self._caller_slots.setdefault(caller, asyncio.Semaphore(LATE_READS_PER_CALLER))
         await share.acquire()

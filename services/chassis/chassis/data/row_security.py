@@ -48,7 +48,7 @@ USED = text(r"""
     FROM pg_locks WHERE pid = pg_backend_pid() AND row_security_active(relation) GROUP BY relation
 """)
 
-current_job = ContextVar("job", default="")  # its name; a job has no request or event that would bring a tenant
+current_job = ContextVar("job", default="")  # the running job's name; a job has no request or event that sets a tenant
 
 
 class HiddenRowsError(ValueError):

@@ -54,7 +54,7 @@ class DatabaseSettings(TlsSettings):
 class MigrationSettings(CheckedSettings):
     """The settings of a migration job, which connects as the schema's owner.
 
-    Of a service's variables it reads those that say where the database is, and ignores the others.
+    It reads only those of a service's variables that locate the database, and ignores the others.
     """
 
     database_hosts: Hosts
@@ -68,7 +68,7 @@ class MigrationSettings(CheckedSettings):
     owner_password: SecretStr = Field(description="the password of the schema's owner")
 
     def database(self, service: str, usual_name: str) -> DatabaseSettings:
-        """The owner's connection. Raises `SettingsError` if a file of TLS is wrong."""
+        """Return the owner's connection settings. Raises `SettingsError` if a TLS file is invalid."""
         try:
             return DatabaseSettings(
                 hosts=self.database_hosts,

@@ -1,7 +1,7 @@
 """Systemic faults: the environment is broken, and no single event, outcome or request is the cause.
 
-The class of an error is only a hint: a bug in a rare statement has the same classes. So an activity pauses only if its
-own bookkeeping fails with such an error. It is tried again, and goes on by itself after the repair.
+An error's class is only a hint, because a bug in a rare statement raises the same classes. So an activity pauses only
+if its own bookkeeping fails with such an error. It keeps retrying, and resumes after the repair.
 """
 
 import asyncio
@@ -32,7 +32,7 @@ class SystemicError(Exception):
 
 
 def cause_of(error: BaseException) -> str | None:
-    """The one of `CAUSES` that this error has, or `None` if it may come from a single event."""
+    """Return the error's cause, one of `CAUSES`, or `None` if the error may come from a single event."""
     return error.cause if isinstance(error, SystemicError) else systemic_cause(_original(error))
 
 
@@ -42,14 +42,14 @@ def systemic(error: BaseException) -> bool:
 
 
 def _original(error: BaseException) -> BaseException:
-    """The server's own error, if this one wraps it."""
+    """Return the server's own error, if this one wraps it."""
     if isinstance(error, DBAPIError) and error.orig is not None:
         return error.orig.__cause__ or error.orig
     return (error.__cause__ if isinstance(error, ConnectError) else None) or error
 
 
 class SystemicFault:
-    """Whether one activity of this process has a systemic fault. It is logged once, and shown as long as it lasts."""
+    """The systemic fault of one activity, if any. It is logged once, and exported as a metric while it lasts."""
 
     def __init__(self, activity: Activity) -> None:
         self._activity = activity
@@ -59,11 +59,11 @@ class SystemicFault:
         preset(metrics.SYSTEMIC_FAULT, [activity], CAUSES)
 
     def describe(self) -> str | None:
-        """The cause and the error's first line, or `None` without a fault."""
+        """Return the cause and the error's first line, or `None` without a fault."""
         return self.cause and f"{self.cause}: {self._words}"
 
     def report(self, error: BaseException, seconds: float | None = None) -> None:
-        """Record a systemic error. The fault lasts until `end`, or for so many seconds."""
+        """Record a systemic error. The fault lasts until `end`, or for `seconds`."""
         cause, self._words = cause_of(error), printable(str(_original(error))).partition("\n")[0]
         if cause != self.cause:
             self._show(cause)

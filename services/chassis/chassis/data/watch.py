@@ -1,8 +1,8 @@
 """Finds the primary once a second, so that connections leave a hanging node as soon as another one is promoted.
 
-A frozen server keeps its connections open, and its kernel acknowledges data, so that clients wait without an error. So
-each node is asked for its state over a separate connection, with a time limit. When another node answers as the
-primary, the connections to the hanging one are terminated (`Connector.leave`).
+A frozen server keeps its connections open, and its kernel acknowledges data, so clients wait without an error. So each
+node's state is queried over a separate connection, with a timeout. When another node responds as the primary, the
+connections to the hanging one are terminated (`Connector.leave`).
 """
 
 import asyncio
@@ -21,13 +21,13 @@ from chassis.runtime import Loop
 from chassis.telemetry import get_logger
 
 WATCH_SECONDS = 1.0
-MISSED = 2  # consecutive missing responses until a replica is left; one may be late because this process is busy
+MISSED = 2  # missed responses in a row that mark a replica as down; one may be late because this process is busy
 
 
 class Watch:
     """Terminates connections of these connectors when their node is replaced or hangs."""
 
-    answer_seconds = 1.0  # time limit for a node's response
+    answer_seconds = 1.0  # the timeout for a node's response
 
     def __init__(self, nodes: Sequence[Node], connectors: Sequence[Connector], cluster: Cluster) -> None:
         self._nodes = nodes
@@ -77,7 +77,7 @@ class Watch:
         self._probes.clear()
 
     async def _ask(self, node: Node) -> State | None:
-        """The node's state, or `None` if it does not answer in time."""
+        """Return the node's state, or `None` if it does not respond in time."""
         try:
             probe = self._probes.get(node)
             if probe is None or probe.is_closed():

@@ -77,7 +77,7 @@ async def _execute(access: Access, writes: Sequence[Write]) -> None:
 
 
 def _joined(writes: Sequence[Write]) -> Mapping[str, Any]:
-    """The parameters of writes with the same name."""
+    """Merge the parameters of writes with the same name."""
     first, *others = (write.parameters for write in writes)
     if not others:
         return first
@@ -93,7 +93,7 @@ def _joined(writes: Sequence[Write]) -> Mapping[str, Any]:
 
 @lru_cache(maxsize=500)
 def _together(asked: tuple[tuple[str, str, bool], ...]) -> TextClause:
-    """The combined statement, cached for each combination."""
+    """Build the combined statement from each write's name, its SQL, and whether its rows are returned."""
     parts = ", ".join(f"wrote_{name} AS ({sql})" for name, sql, _ in asked)
     shown = [
         f"(SELECT CAST(coalesce(json_agg(wrote_{name}), '[]') AS text) FROM wrote_{name}) AS {name}"  # noqa: S608  names from the code

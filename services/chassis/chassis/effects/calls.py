@@ -31,8 +31,8 @@ from chassis.telemetry.tracing import NOTHING, Attributes, span, tracer
 from chassis.telemetry.transient import is_transient
 from chassis.values import printable
 
-UNANSWERED_PER_CALL = 4  # calls that may wait for a late answer without taking a place, for each that may run
-TAKE_OVER_SECONDS = 60.0  # for this time, only an instance that starts repeats an interrupted long job
+UNANSWERED_PER_CALL = 4  # per bulkhead slot: how many calls may wait for a late response without holding a slot
+TAKE_OVER_SECONDS = 60.0  # for this long, only a newly started instance resumes an interrupted long job
 
 
 class Calls:
@@ -67,7 +67,7 @@ class Calls:
         self.listeners: list[Callable[[], None]] = []
 
     def in_flight(self, dependency: Dependency, lane: Lane = Lane.NEW) -> int:
-        """How many calls of this lane run or wait for a slot. Late responses only count if there are too many."""
+        """Count the lane's calls that run or wait for a slot. Those awaiting a late response count above a limit."""
         most = UNANSWERED_PER_CALL * dependency.guard.policy.concurrency
         return self._in_flight[dependency, lane] - min(self._unanswered[dependency, lane], most)
 
@@ -138,7 +138,7 @@ class Calls:
     async def _call(
         self, attempt: Attempt, invocation: Invocation, lane: Lane, started: float
     ) -> Unanswered[Any] | None:
-        """Make the call, and add its result unless that is still to come. It lasts as long as the call's thread."""
+        """Make the call and add its result, or return `Unanswered`. A call in a thread is awaited past its timeout."""
         with _span(attempt, self._dependencies[attempt.kind].guard.name):
             result = await result_of(attempt, self._outcome(attempt, invocation, lane))
         if isinstance(result.outcome, Unanswered):
@@ -173,30 +173,30 @@ class Calls:
         self._results.add(replace(result, is_long=True) if kind in self._renewed else result)
 
     async def _wait(self, attempt: Attempt, lane: tuple[Dependency, Lane], unanswered: Unanswered[Any]) -> Result:
-        """Wait for a late answer, with a lease that lasts longer."""
+        """Extend the lease, and wait for a late response."""
         self._unanswered[lane] += 1
-        self._tell()  # its place is free
+        self._tell()  # its slot is free
         answer = asyncio.ensure_future(unanswered.answer)
         try:
             try:
                 await self._renewals.written()
                 await self._results.extend([attempt], unanswered.seconds + self._lease_seconds)
             except asyncio.CancelledError:
-                answer.cancel()  # the call must end, too, and says itself whether it may be retried soon
+                answer.cancel()  # the call must end, too; its own error then says when it may be retried
             return await result_of(attempt, answer)
         finally:
             self._unanswered[lane] -= 1
 
 
 def _cancel_outdated(task: "asyncio.Task[Any] | None", attempt: Attempt, invocation: Invocation) -> None:
-    """A thread cannot be cancelled. It keeps its slot, and its result is logged as outdated."""
+    """Cancel an outdated call. One in a thread cannot be: it keeps its slot, and its result is logged as outdated."""
     if task and not invocation.has_thread:
         get_logger().warning("cancelled the call of an outdated attempt", **attempt.log_fields)
         task.cancel()
 
 
 async def result_of(attempt: Attempt, answer: Awaitable[Any]) -> Result:
-    """The call's outcome, or its error as a reason to retry. Raises only `RefusedError`."""
+    """Await the call, and return its outcome, or its error as a reason to retry. Raises only `RefusedError`."""
     try:
         outcome = await answer
         if not isinstance(outcome, Unanswered):

@@ -1,4 +1,4 @@
-"""An external system as the effect runner sees it: how many calls it takes now, and what their results say of it."""
+"""The runner's state for one external system: how many calls it accepts now, and which calls keep failing."""
 
 import asyncio
 import math
@@ -17,15 +17,15 @@ from chassis.resilience import Guard, RefusedError, State
 
 T = TypeVar("T")
 
-LANE_SHARE = 1 / 4  # of the bulkhead, for each lane but `Lane.NEW`
+LANE_SHARE = 1 / 4  # the share of the bulkhead for each lane other than `Lane.NEW`
 FAILURES_PER_SECOND = 5.0
-FAILURES_SHARE = 0.05  # of a rate limit, if that is less
+FAILURES_SHARE = 0.05  # the share of a rate limit that may fail, if that is less
 RESERVE_SECONDS = 5.0
 TOKENS_PER_SUCCESS = 3.0
 
 
 class FailureBudget:
-    """A token bucket that limits a lane's failing calls. Those that succeed add tokens, so a backlog drains quickly."""
+    """A token bucket that limits a lane's failing calls. Successes add tokens, so a backlog drains quickly."""
 
     def __init__(self, throttle: Throttle) -> None:
         self._throttle = throttle
@@ -42,7 +42,7 @@ class FailureBudget:
 
 
 class Dependency:
-    """The state that the effects of these kinds share in one process."""
+    """An external system's guard, throttles and failure history, shared by the effects of these `kinds`."""
 
     def __init__(self, guard: Guard, kinds: Sequence[str]) -> None:
         self.guard = guard
@@ -61,7 +61,7 @@ class Dependency:
         return self.guard.breaker.state is State.CLOSED
 
     def room(self, wanted: int) -> int:
-        """How many of `wanted` calls the circuit breaker and the rate limit would admit now."""
+        """Return how many of `wanted` calls the circuit breaker and the rate limit would admit now."""
         return self.throttle.room(self.guard.breaker.room(wanted))
 
     async def call(
@@ -100,7 +100,7 @@ class Dependency:
         return outcome
 
     def _note_error(self, attempt: Attempt, began: float, error: Exception) -> bool:
-        """Returns whether the call counts against its lane's budget."""
+        """Record a failed call, and return whether it counts against its lane's budget."""
         if isinstance(error, RateLimitedError):
             self._rate_limited.inc()
             self.throttle.discount(began)
@@ -112,7 +112,7 @@ class Dependency:
                 self.throttle.slow_down(began, error.pause_seconds)
             self.failing.failed(attempt, began, blames_kind=False)
         elif isinstance(error, RetryableError) and error.alive:
-            return self.throttle.active  # asking again is normal, but takes from a limited rate
+            return self.throttle.active  # such a retry is normal, but uses up a limited rate
         else:
             self.failing.failed(attempt, began)
         return True
@@ -123,7 +123,7 @@ class Dependency:
 
 
 def dependencies(performers: Performers) -> dict[str, Dependency]:
-    """The dependency of each kind of effect. Performers that share a guard share a dependency."""
+    """Return the dependency of each kind of effect. Performers that share a guard share a dependency."""
     kinds: dict[Guard, list[str]] = {}
     for performer in performers:
         kinds.setdefault(performer.guard, []).append(performer.kind)

@@ -1,4 +1,4 @@
-"""Tells failures of particular work from failures of the dependency.
+"""Distinguishes failures of particular effects from failures of the dependency.
 
 Three things can keep failing while a dependency works: one effect, one tenant's effects of a kind, and a whole kind.
 Their failures are *isolated* while other calls succeed that began after they started to fail. In an outage no
@@ -12,7 +12,7 @@ from dataclasses import dataclass
 from chassis.effects.effect import Attempt
 from chassis.resilience.breaker import Clock
 
-# First attempts that fail in a row. A tenant is found first, so that its failures are not taken for its kind's.
+# How many first attempts must fail in a row. A tenant needs fewer, so that its failures are not blamed on its kind.
 TENANT_FAILURES, KIND_FAILURES = 5, 8
 FORGET_SECONDS = 60.0  # after the last of these failures
 # How long a success shows that the dependency works. A whole kind's failures are stronger evidence that it does not.
@@ -33,7 +33,7 @@ class Streak:
 
 
 class Failing:
-    """The work that keeps failing at one dependency, as this process has seen it."""
+    """Tracks which kinds and tenants keep failing at one dependency, in this process."""
 
     def __init__(self, clock: Clock = time.monotonic) -> None:
         self._clock = clock
@@ -47,11 +47,11 @@ class Failing:
 
     @property
     def recovering(self) -> bool:
-        """Whether a failing kind has just succeeded. Its older effects may still be bad ones."""
+        """Whether a failing kind has just succeeded. Its older effects may still fail."""
         return self._clock() - self._recovered_at < RECOVERY_SECONDS
 
     def has(self, kind: str, tenant: str | None = None) -> bool:
-        """Whether this kind keeps failing: for this tenant, or without one for all."""
+        """Whether this kind keeps failing for this tenant, or for all tenants if that is `None`."""
         return self._since((kind, tenant)) < math.inf
 
     def includes(self, attempt: Attempt) -> bool:
@@ -59,7 +59,7 @@ class Failing:
         return bool(self._streaks) and (self.has(attempt.kind) or self.has(attempt.kind, attempt.tenant))
 
     def is_representative(self, attempt: Attempt) -> bool:
-        """Whether the call says something about its kind: it is a first attempt, and not of a failing tenant."""
+        """Whether the call's result counts for its whole kind: it is a first attempt, and not of a failing tenant."""
         return attempt.tries == 1 and (attempt.tenant is None or not self.has(attempt.kind, attempt.tenant))
 
     def is_isolated(self, attempt: Attempt) -> bool:
@@ -71,7 +71,7 @@ class Failing:
         return age_seconds < PROOF_SECONDS and min(own, tenant, kind) < self._success_began
 
     def responded(self, began: float) -> None:
-        """Record that the dependency has served the call which began then."""
+        """Record a success of the dependency, in a call that started at `began`."""
         self._success_began = max(self._success_began, began)
 
     def succeeded(self, attempt: Attempt) -> None:
@@ -83,20 +83,21 @@ class Failing:
             self._streaks.pop((attempt.kind, attempt.tenant), None)
 
     def failed(self, attempt: Attempt, began: float, *, blames_kind: bool = True) -> None:
-        """Record a failed call. Only first attempts count, so that one effect cannot discredit others."""
+        """Record a failed call. Only first attempts count, so that one effect's retries cannot mark others."""
         if blames_kind and self.is_representative(attempt):
             self._extend((attempt.kind, None), began)
         if attempt.tries == 1 and attempt.tenant is not None:
             self._extend((attempt.kind, attempt.tenant), began)
 
     def forget_successes(self) -> None:
-        """Count every failure until the next success."""
+        """Treat no failure as isolated until the next success."""
         self._success_began = -math.inf
 
     def _extend(self, group: Group, began: float) -> None:
         now, streak = self._clock(), self._streaks.pop(group, None)
         if streak is None or now - streak.last > FORGET_SECONDS:
-            # A call that hangs has failed long before its timeout. But one that began with it may just miss an outage.
+            # The streak starts midway through the call. A hanging call has failed long before its timeout, but another
+            # that started with it may have succeeded just before an outage.
             streak = Streak(since=(began + now) / 2, last=now)
         streak.last, streak.failures = now, streak.failures + 1
         self._streaks[group] = streak
@@ -104,7 +105,7 @@ class Failing:
             del self._streaks[next(iter(self._streaks))]
 
     def _since(self, group: Group) -> float:
-        """When the group began to fail; infinite if it does not."""
+        """Return when the group began to fail, or infinity if it is not failing."""
         streak, enough = self._streaks.get(group), KIND_FAILURES if group[1] is None else TENANT_FAILURES
         if streak is None or streak.failures < enough or self._clock() - streak.last > FORGET_SECONDS:
             return math.inf

@@ -13,18 +13,18 @@ from chassis.effects.effect import Attempt, Effect
 from chassis.effects.performer import Performer
 from chassis.telemetry import get_logger
 
-# asyncio, AnyIO and sniffio raise a `RuntimeError` for this.
+# The messages of the `RuntimeError` that asyncio, AnyIO and sniffio raise in a thread without an event loop.
 NO_LOOP = re.compile(r"no (running|current) event loop|on any asynchronous event loop|not in async context")
-NEEDS_LOOP = "_needs_event_loop"  # marks a performer whose plain `perform` has turned out to need it
+NEEDS_LOOP = "_needs_event_loop"  # marks a performer whose plain `perform` has turned out to need the event loop
 
 
 def is_blocking(performer: Performer[Any, Any]) -> bool:
-    """Whether its `perform` is a plain function, and not just a decorator's wrapper around a coroutine function."""
+    """Whether `perform` is a plain function, and not just a decorator's wrapper around a coroutine function."""
     return not inspect.iscoroutinefunction(inspect.unwrap(performer.perform, stop=inspect.iscoroutinefunction))
 
 
 class Invocation:
-    """One call of `perform`. If `run` is cancelled, a thread goes on, and `join` waits for it."""
+    """One call of `perform`. If `run` is cancelled, its thread continues, and `join` waits for that."""
 
     def __init__(self, performer: Performer[Any, Any], attempt: Attempt, *, blocking: bool) -> None:
         self._performer = performer
@@ -33,7 +33,7 @@ class Invocation:
         self.cancelled = self.has_thread = False
 
     async def run(self, effect: Effect) -> Any:
-        """Return or raise what `perform` does."""
+        """Call `perform`, and return its outcome or raise its error."""
         try:
             outcome = (
                 await self._in_thread(effect) if self._blocking else self._performer.perform(effect, self._attempt)
@@ -44,7 +44,7 @@ class Invocation:
             raise
 
     async def _in_thread(self, effect: Effect) -> Any:
-        """Call it in a thread. If it fails there for lack of an event loop, call it again on the loop."""
+        """Call `perform` in a thread. If it fails there for lack of an event loop, call it again on the loop."""
         self._start_thread(effect)
         try:
             return await self.join()
@@ -59,7 +59,7 @@ class Invocation:
         return outcome
 
     async def join(self) -> Any:
-        """Wait for the thread, and return or raise what it did."""
+        """Wait for the thread, and return its outcome or raise its error."""
         await self._ended.wait()
         self.has_thread = False
         return self._result.result()

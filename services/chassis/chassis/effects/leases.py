@@ -6,8 +6,8 @@ counted in `untried`.
 
 All instances of a service are *competing consumers* of the effects: each takes what is due and free.
 
-Effects of one subject are performed in sequence of `seq`, which the database assigns. Their ids would not do, because
-they come from the clocks of different hosts. A parked effect keeps its place until it is replayed, dropped or
+Effects of one subject are performed in the order of `seq`, which the database assigns. Their ids cannot order them,
+because they come from the clocks of different hosts. A parked effect blocks later ones until it is replayed, dropped or
 superseded.
 """
 
@@ -36,7 +36,7 @@ class Lane(Enum):
     BACKGROUND = auto()  # first attempts that yield to all others
     RETRY = auto()  # early retries, which are likely to succeed
     SWEEP = auto()  # all retries, and all effects of a tenant that keeps failing
-    LIMITED = auto()  # all effects of one tenant that has met its own rate limit
+    LIMITED = auto()  # all effects of one tenant that has hit its own rate limit
     INTERRUPTED = auto()  # long jobs that a stopping instance has left to the next one that starts
     EXPIRED = auto()  # past their deadline: they are given up without a call
 
@@ -54,9 +54,9 @@ class Waiting:
 
 @dataclass(frozen=True)
 class Selection:
-    """Which due effects to lease: those of a lane or of all, with a `seq` below `before`, by age.
+    """The filter for a lease: due effects of one lane or of all, with a `seq` below `before`, in order of age.
 
-    `tenant` is that of `Lane.LIMITED`. The effects of `without_tenants`, and those in `without_ids`, are left out.
+    `tenant` selects the tenant for `Lane.LIMITED`. `without_tenants` and `without_ids` exclude effects.
     """
 
     lane: Lane | None = None
@@ -93,8 +93,8 @@ IN_LANE = {
     Lane.EXPIRED: "give_up_at <= now()",
     None: "true",
 }
-# Statements about given effects also say `id = ANY(..)`. The planner expects few open effects, and would else read all
-# of them to join them.
+# Statements that join given effects also filter with `id = ANY(..)`. The planner expects few open effects, and would
+# otherwise scan all of them for the join.
 LEASE = """
     UPDATE effects SET attempt = attempt + 1, leased_until = clock_timestamp() + make_interval(secs => :lease),
         give_up_at = least(
@@ -177,7 +177,7 @@ MAKE_DUE = text("""
 
 
 async def waiting(database: Database) -> Waiting:
-    """What there is to lease. This costs much less than leases that find nothing."""
+    """Find out which kinds have effects to lease. This costs much less than leases that find nothing."""
     rows = await database.poll(WAITING, ages=bool)
     return Waiting(
         pending=sum(row.pending for row in rows),
@@ -197,7 +197,7 @@ async def lease(
     *,
     performers: Mapping[str, Performer[Any, Any]] | None = None,
 ) -> Sequence[Attempt]:
-    """Lease up to `room` due effects of these kinds for so many seconds.
+    """Lease up to `room` due effects of these kinds for `seconds`.
 
     Every selection follows the index on `seq`. Another order would read a whole backlog for each batch.
 
@@ -241,7 +241,7 @@ async def postpone(
     seconds: Sequence[float],
     retry_for: Sequence[float | None],
 ) -> set[Token]:
-    """Schedule the next attempt of each after so many seconds, at the latest at its deadline. Returns as `finish`.
+    """Schedule each effect's next attempt after its `seconds`, or at its deadline. Returns the same as `finish`.
 
     Each deadline becomes at most `retry_for` seconds from now.
     """
@@ -266,7 +266,7 @@ async def release(transaction: Transaction, attempts: Sequence[Attempt], *, untr
 
 
 async def extend(transaction: Transaction, attempts: Sequence[Attempt], seconds: float) -> None:
-    """Let these leases last at least so many seconds from now. A locked row is skipped: it cannot be leased either."""
+    """Make these leases last at least `seconds` from now. A locked row is skipped: it cannot be leased either."""
     await transaction.execute(EXTEND, {**_tokens(attempts), "lease": seconds})
 
 
@@ -281,7 +281,7 @@ async def outdated(transaction: Transaction, attempts: Sequence[Attempt]) -> set
 
 
 async def make_due(transaction: Transaction, kinds: Sequence[str], seconds: float) -> None:
-    """Make all effects of these kinds due now whose next attempt would be within so many seconds."""
+    """Make the effects of these kinds due now, if their next attempt is within `seconds`."""
     await transaction.execute(MAKE_DUE, {"kinds": kinds, "seconds": seconds})
 
 

@@ -19,7 +19,7 @@ from chassis.telemetry.metrics import preset
 
 SAMPLE_SECONDS = 2.0
 
-# An effect behind a parked one waits for a person, who has another alert.
+# Effects behind a parked one are excluded: they wait for an operator, and have a separate alert.
 WAITING = text(f"""
     SELECT kind, count(*) AS pending,
            extract(epoch FROM now() - min(created_at) FILTER (WHERE subject NOT IN ({BUSY_SUBJECTS}))) AS age

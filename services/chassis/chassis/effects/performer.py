@@ -18,8 +18,8 @@ from chassis.messaging.payloads import parse
 from chassis.resilience import BreakerPolicy, Guard, Policy
 from chassis.runtime import SettingsGroup
 
-QUEUED_PER_CALL = 8  # calls that may wait, for each that may run; the leases of others are released
-SLOW_SHARE = 0.8  # of the timeout: from then on the circuit breaker counts a call as slow
+QUEUED_PER_CALL = 8  # calls that may wait per bulkhead slot; the leases of further ones are released
+SLOW_SHARE = 0.8  # a call that takes this share of its timeout counts as slow for the circuit breaker
 MAX_RETRY_AFTER_SECONDS = 24 * 3600.0
 EffectT = TypeVar("EffectT", bound=Effect)
 OutcomeT = TypeVar("OutcomeT")
@@ -104,7 +104,7 @@ class Unanswered(Generic[OutcomeT]):
 
 
 def _required(method: MethodT) -> MethodT:
-    """Abstract at run time only. A type checker does not see that a released class has it under its former name."""
+    """`abstractmethod`, hidden from type checkers, which would reject a subclass that uses the former name."""
     return abstractmethod(method)
 
 

@@ -1,8 +1,8 @@
 """Leases the effects that were not handed over in memory, and starts their calls.
 
-A dependency's effects wait in lanes (`leases.Lane`), each with slots of its own. Work that keeps failing gets only a
-share of the bulkhead, so it cannot keep healthy work waiting. Where the lanes compete, for the probes of a half-open
-circuit breaker or under a rate limit, `_turns` decides.
+A dependency's effects wait in lanes (`leases.Lane`), each with its own slots. Work that keeps failing gets only a share
+of the bulkhead, so it cannot delay healthy work. Lanes compete for the probes of a half-open circuit breaker, and under
+a rate limit. They are then served in a fixed order of priority.
 """
 
 import time
@@ -24,12 +24,12 @@ POLL_SECONDS = 0.5
 PACED_POLL_SECONDS = 0.1  # while effects wait for a rate limit
 GIVEN_UP_PER_POLL = 50
 LIMITED_TENANTS_PER_POLL = 8  # each takes a statement
-ROWS_READ_PER_SECOND = 50_000  # to find out what waits; with more pending effects, that is done less often
+ROWS_READ_PER_SECOND = 50_000  # limits the scans for due effects: with more pending effects, they are less frequent
 
 
 @dataclass(frozen=True)
 class Turn:
-    """What to lease from a lane: effects of these kinds, until it has `slots` calls in flight."""
+    """A lane's share of one poll: lease effects of these kinds until it has `slots` calls in flight."""
 
     lane: Lane
     kinds: Sequence[str]
@@ -40,7 +40,7 @@ class Turn:
 class Polling:
     """Leases only as many effects as can be called now. Expired ones need no call, and wait for no slot."""
 
-    backoff_seconds = RETRY_CAP_SECONDS  # longer backoffs than this do not end when the dependency has recovered
+    backoff_seconds = RETRY_CAP_SECONDS  # longer backoffs than this continue after the dependency has recovered
 
     def __init__(
         self,
@@ -59,11 +59,11 @@ class Polling:
         self._recovered: set[Dependency] = set()
         self._limited_first = dict.fromkeys(dependencies, False)
         self._more = False
-        # The lanes that had more effects than room, and how few calls must be in flight before the next are leased.
+        # The lanes that had more effects than room, each with the number of calls in flight at which to lease more.
         self._backlogs: dict[tuple[Dependency, Lane], int] = {}
         self._waiting = Waiting()
         self._read_at = 0.0
-        self._exhausted: set[tuple[Dependency, Lane | str]] = set()  # lanes and limited tenants, since `_read_at`
+        self._exhausted: set[tuple[Dependency, Lane | str]] = set()  # lanes and tenants found empty since `_read_at`
         self._swept_to: dict[Dependency, int] = {}
         self._stopping = False
         self.loop = Loop("effect poll", self.step, POLL_SECONDS)
@@ -81,7 +81,6 @@ class Polling:
         return (dependency, Lane.NEW) in self._backlogs
 
     async def stop(self) -> None:
-        """Stop leasing effects."""
         self._stopping = True
         await self.loop.end()
 
@@ -116,7 +115,7 @@ class Polling:
                 await self._start(Lane.INTERRUPTED, kinds, room, Selection(Lane.INTERRUPTED))
 
     async def _read_waiting(self) -> None:
-        """This reads all pending effects, so it is not repeated for each batch of a backlog."""
+        """Find out which kinds have due effects. This reads all pending ones, so a backlog makes it less frequent."""
         interval_seconds = self.loop.interval_seconds / 2 if self._backlogs else 0
         due_at = self._read_at + max(interval_seconds, self._waiting.pending / ROWS_READ_PER_SECOND)
         if time.monotonic() >= due_at:
@@ -127,7 +126,7 @@ class Polling:
             self.loop.wake_within(due_at - time.monotonic())
 
     def _turns(self, dependency: Dependency, kinds: Sequence[str]) -> list[Turn]:
-        """The lanes by priority."""
+        """Return what to lease from each lane, highest priority first."""
         failing, found, slots = dependency.failing, self._waiting, dependency.lane_slots
         healthy = {kind for kind in kinds if not failing.has(kind)}
         of_failing_tenants = {kind for kind, _ in failing.tenants} & (found.new | found.background)
@@ -165,7 +164,7 @@ class Polling:
             self._backlogs.pop(key, None)
             self._exhausted.add(key)
             if self._calls.running:
-                self.expect_more()  # of the same subjects
+                self.expect_more()  # later effects of the running calls' subjects
         return len(found)
 
     async def _lease_limited(self, dependency: Dependency, kinds: Sequence[str], room: int) -> int:
@@ -201,7 +200,7 @@ class Polling:
         return found
 
     def _selection(self, dependency: Dependency, turn: Turn) -> Selection:
-        """A sweep continues where it has stopped. It moves from new to old, so that arrivals cannot prolong it."""
+        """Build a lane's filter. A sweep resumes where it stopped, from new to old, so arrivals cannot prolong it."""
         if turn.lane is Lane.EXPIRED:
             return Selection(turn.lane)
         before = self._swept_to.pop(dependency, Selection.before) if turn.lane is Lane.SWEEP else Selection.before
@@ -217,7 +216,7 @@ class Polling:
         )
 
     def _look_again(self) -> None:
-        """Results were written, so that waiting effects may be due now."""
+        """Poll again if needed after results were written, because later effects may be due now."""
         if self._more:
             self._more = False
             self.loop.wake()
@@ -226,7 +225,7 @@ class Polling:
     def _refill(self) -> None:
         """Lease a lane's next effects when half of those that were leased together have ended.
 
-        Neither a call that takes long nor the writing of results holds them up, unless results pile up.
+        Neither a slow call nor the writing of results delays them, unless unwritten results pile up.
         """
         if not self._results.behind and any(self._calls.in_flight(*key) <= few for key, few in self._backlogs.items()):
             self.loop.wake()

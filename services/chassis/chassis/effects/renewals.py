@@ -17,7 +17,7 @@ MAX_INTERVAL_SECONDS = 2.0  # a renewal also shows monitoring that the effect is
 
 
 class Renewals:
-    """The calls of this process that may outlast a lease. `running` has the ids of their effects."""
+    """Renews the leases of this process' calls that may outlast one. `running` has the ids of their effects."""
 
     def __init__(self, database: Database, lease_seconds: float, results: Results) -> None:
         self._database = database.upkeep
@@ -31,7 +31,7 @@ class Renewals:
 
     @contextmanager
     def keeping(self, attempt: Attempt, cancel: Callable[[], None]) -> Iterator[None]:
-        """Inside, the effect is `running`, and its lease is renewed until `end`.
+        """Mark the effect as `running` inside the block, and renew its lease until the block ends or `end` is called.
 
         `cancel` is called if a renewal finds the effect superseded, or taken over by a later attempt.
         """

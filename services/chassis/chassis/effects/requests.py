@@ -51,7 +51,7 @@ INSERT = """
 
 @dataclass(frozen=True)
 class HandOver:
-    """What a transaction must know to pass effects to this process' runner. The default passes nothing.
+    """The limits for handing effects to this process' runner in memory. The default hands over nothing.
 
     `room(attempt)` is the number of such effects that the runner accepts. `give_up_seconds` has the deadlines by kind.
     """
@@ -71,7 +71,7 @@ class Request:
 
 
 class Requests:
-    """The requests of one transaction. This process performs those in `leased` right after the commit."""
+    """The effects that one transaction has requested. This process performs those in `leased` after the commit."""
 
     def __init__(self) -> None:
         self.all: list[Request] = []
@@ -79,7 +79,7 @@ class Requests:
         self._written = 0
 
     def take_new(self) -> list[Request]:
-        """The requests since the last call."""
+        """Return the requests that were added since the last call."""
         new, self._written = self.all[self._written :], len(self.all)
         return new
 
@@ -127,7 +127,7 @@ def request(
 
 async def _write(changes: Changes) -> Write | None:
     requests, runner = changes.state(Requests), changes.state(HandOver)
-    if not (new := requests.take_new()):  # a hook has requested them in the round that has written them
+    if not (new := requests.take_new()):  # a hook requested them, and the same round has written them
         return None
     await _supersede(changes, [request for request in new if request.supersedes])
     attempts = _not_superseded(new)
@@ -147,7 +147,7 @@ async def _write(changes: Changes) -> Write | None:
 
 
 def _not_superseded(requests: list[Request]) -> list[Attempt]:
-    """The attempts of the requests that no later one supersedes."""
+    """Return the attempts of the requests that no later one supersedes."""
     ended: set[tuple[UUID, str | None]] = set()
     kept = []
     for request in reversed(requests):

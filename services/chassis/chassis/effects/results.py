@@ -1,9 +1,11 @@
 """Writes the results of attempts: a batch per transaction, protected by fencing tokens.
 
-A result that meets a locked row, a missing privilege or another error that may pass is *held*: it stays in memory,
-keeps its lease, and is retried while the others go on. So it is not parked, and its call is not made again. A crash
-would repeat the calls of held results, so their number is limited for each kind of effect. At the limit no new calls of
-a kind begin if none of its outcomes succeeds. If some do, further ones that fail are parked.
+If writing a result fails with a lock timeout, a missing privilege or another temporary error, the result is *held*. It
+stays in memory, keeps its lease, and is retried while other results are written. So it is not parked, and its call is
+not made again.
+
+A crash would repeat the calls of held results, so their number is limited for each kind of effect. At the limit, no new
+calls of that kind start if all its outcomes fail. If some succeed, further ones that fail are parked.
 """
 
 import time
@@ -33,7 +35,7 @@ from chassis.telemetry import bound, get_logger, log_failure, tracing
 
 RETRY_CAP_SECONDS = 10.0
 HOLD_SECONDS = 10.0  # the lease of a held result; each round of retries renews it
-HELD_LOCK_SECONDS = 0.01  # short, because new results wait during a retry
+HELD_LOCK_SECONDS = 0.01  # a lock timeout, kept short because new results wait during a retry
 FEWEST_RETRIES = 4
 
 IDLE_SECONDS = 0.5  # between steps without results; a new result wakes the loop
@@ -43,8 +45,8 @@ IDLE_SECONDS = 0.5  # between steps without results; a new result wakes the loop
 class Result:
     """The result of one attempt: an outcome, a reason to try again later, or neither if the deadline has passed.
 
-    `pause_seconds` is the time until the next attempt, or `None` for the usual back-off. `retry_for_seconds` is what
-    remains of the performer's, if this call was the first.
+    `pause_seconds` is the time until the next attempt, or `None` for the usual backoff. `retry_for_seconds` is the
+    performer's `retry_for_seconds`, less the duration of this call.
     """
 
     attempt: Attempt
@@ -57,13 +59,13 @@ class Result:
 
 
 class Results:
-    """Writes the results of effects in batches, with `listeners` after each. Releases the leases of refused calls."""
+    """Writes results in batches, and calls `listeners` after each. Releases the leases of calls that never began."""
 
     results_per_transaction = 100
     max_held = 100
     max_waiting = 1000
     held_retry_seconds = 1.0
-    retry_base_seconds = 0.2  # until the second attempt; the pauses grow up to `RETRY_CAP_SECONDS`
+    retry_base_seconds = 0.2  # the backoff before the second attempt; it grows up to `RETRY_CAP_SECONDS`
 
     def __init__(
         self, database: Database, performers: Mapping[str, Performer[Any, Any]], aggregate: type[Aggregate]
@@ -77,7 +79,7 @@ class Results:
         self._waiting: list[Result] = []
         self._held: dict[Token, Result] = {}
         self._failures: Counter[str] = Counter()  # by kind: results that were held since its last success
-        self._unwritable = False  # the table `effects`
+        self._unwritable = False  # whether a systemic fault prevents writing the table `effects`
         self._retry_at = 0.0
         self._refused: list[Attempt] = []
         window_seconds = min((performer.outcome_window_seconds for performer in performers.values()), default=0)
@@ -108,7 +110,7 @@ class Results:
         self.loop.wake()
 
     async def extend(self, attempts: Sequence[Attempt], seconds: float) -> None:
-        """Extend these leases. If a systemic fault prevents that, it keeps others from taking them, too."""
+        """Extend these leases. A systemic error is ignored, because it keeps other instances from leasing, too."""
         try:
             await self._extend(attempts, seconds)
         except Exception as error:
@@ -147,7 +149,7 @@ class Results:
         return len(batch) / self.results_per_transaction
 
     async def _retry_held(self) -> None:
-        """Retry the results that have waited longest: a few while they fail, and twice as many as have succeeded."""
+        """Retry the oldest held results: first a few, then twice as many as have succeeded in the last round."""
         if not self._held or time.monotonic() < self._retry_at:
             return
         await self.extend([result.attempt for result in self._held.values()], HOLD_SECONDS)
@@ -172,7 +174,7 @@ class Results:
                 await release(transaction, attempts, untried=untried)
 
     async def write_all(self, batch: Sequence[Result], lock_seconds: float = LOCK_SECONDS) -> None:
-        """Write a batch. A result that cannot be applied is held or parked, without the others.
+        """Write a batch. A result that cannot be applied is held or parked, and does not affect the others.
 
         Waits while the database is unavailable. Raises a systemic error if the table `effects` cannot be written.
         """
@@ -182,7 +184,7 @@ class Results:
 
     async def _commit(self, batch: Sequence[Result], progress: Progress) -> None:
         async with self._database.transaction("effects") as transaction:
-            # Handlers lock an aggregate before its effects. So the connection is all that can come before the items.
+            # Handlers lock an aggregate before its effects, and so must this. The only bookkeeping is to connect.
             await transaction.access.connect()
             progress.at_items = True
             ids = {result.attempt.aggregate_id for result in batch}
@@ -197,7 +199,7 @@ class Results:
             _count(result, stale=result.attempt.token not in current)
 
     async def _set_aside(self, result: Result, error: Exception) -> None:
-        """Hold a result in memory if its error may pass while this process runs. Park its effect otherwise."""
+        """Hold a result in memory if its error may be temporary, and park its effect otherwise."""
         attempt, is_new = result.attempt, result.attempt.token not in self._held
         passed_over = (
             sum(each.attempt.kind == attempt.kind for each in self._held.values()) - self._failures[attempt.kind]

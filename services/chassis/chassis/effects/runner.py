@@ -1,8 +1,8 @@
 """The effect runner: performs a limited number of effects at a time, and writes their results in batches.
 
-Effects of this process' transactions are passed in memory, already leased. All others are found by polling. Polling has
-its own slots, because under constant load new effects would take all slots, and old ones would never be performed. If
-only the oldest were performed first, all effects would be late.
+Effects of this process' transactions are handed over in memory, already leased. All others are found by polling.
+Polling has separate slots: under constant load, new effects would otherwise take all slots and starve the old ones.
+Strictly oldest first would instead make every effect late.
 """
 
 import asyncio
@@ -22,12 +22,10 @@ from chassis.effects.results import Results
 from chassis.effects.timeouts import Timeout
 from chassis.telemetry import log_failure
 
-WAITING_PER_CALL = 4  # effects that may wait in memory, for each that may run
+WAITING_PER_CALL = 4  # effects that may wait in memory per bulkhead slot
 
 
 class Runner:
-    """Performs one service's effects."""
-
     write_seconds = 5.0  # to write the last results, when the service stops
 
     def __init__(
@@ -57,7 +55,7 @@ class Runner:
         database.listeners.append(self._take)
 
     def _room(self, attempt: Attempt) -> int:
-        """How many more effects like this one the process accepts in memory. Polling finds the others."""
+        """Return how many more effects like this one the process accepts in memory. Polling finds the others."""
         dependency = self._dependencies[attempt.kind]
         if self._stopping or self.results.blocks(attempt.kind):
             return 0
@@ -67,7 +65,7 @@ class Runner:
             or dependency.tenants.limits(attempt.tenant)
         ):
             return 0
-        # Under a rate limit nothing overtakes: load shedding goes by the latency of the fastest work.
+        # Under a rate limit no effect may overtake the backlog: load shedding watches the latency of the fastest work.
         if dependency.throttle.active and (attempt.background or self.polling.has_backlog(dependency)):
             return 0
         slots = dependency.guard.policy.concurrency * (1 if attempt.background else WAITING_PER_CALL)
@@ -82,7 +80,7 @@ class Runner:
             self.polling.expect_more()
 
     async def stop(self, seconds: float) -> None:
-        """Start no calls, wait up to so many seconds for running ones, write results, and release the other leases.
+        """Stop starting calls, wait up to `seconds` for running ones, write results, and release the other leases.
 
         If the database is unavailable, the leases expire, and other processes perform these effects.
         """

@@ -1,8 +1,8 @@
 """Paces the calls to a dependency: to a configured rate, and to the rate that its rejections reveal.
 
 After rejections the rate drops to a little below what the dependency has just accepted. From there it grows slowly at
-first and then quickly, as in TCP CUBIC. So calls stay near a real limit for most of the time, and a limit
-that has gone is soon forgotten.
+first and then quickly, as in TCP CUBIC. So calls stay near a real limit most of the time, and recover quickly when the
+limit is lifted.
 """
 
 import math
@@ -13,7 +13,7 @@ from contextlib import suppress
 
 from chassis.resilience.breaker import Clock
 
-BURST_SECONDS = 0.5  # the token bucket holds the calls of this time
+BURST_SECONDS = 0.5  # the token bucket holds this many seconds' worth of calls
 MIN_BURST = 2.0  # with room for only one token, each delay in taking it would lower the rate
 WINDOWS_SECONDS = (1.0, 5.0)  # the higher rate counts: a burst shows in the first, uneven traffic in the second
 BACKOFF_SHARE = 0.9  # of the accepted rate
@@ -36,10 +36,10 @@ class Throttle:
     def __init__(self, limit: float, clock: Clock = time.monotonic, accepted: Iterable[float] = ()) -> None:
         self._limit = limit or math.inf
         self._clock = clock
-        self._accepted = deque(accepted)  # when the recent calls began that were not rejected
+        self._accepted = deque(accepted)  # the start times of recent calls that were not rejected
         self._accepted_rate = math.inf
         self._rejected: deque[float] = deque()
-        self._floor = 0.0  # of the accepted rate, for the rejections of the calls that are in flight
+        self._floor = 0.0  # a lower bound of the accepted rate, while calls in flight are still being rejected
         self._resume_at = self._slowed_at = self._success_began = -math.inf
         self._tokens = 0.0
         self._refilled_at = -math.inf
@@ -58,7 +58,7 @@ class Throttle:
         return self.rate < math.inf
 
     def room(self, wanted: int) -> int:
-        """How many of `wanted` calls may begin now."""
+        """Return how many of `wanted` calls may begin now."""
         now, rate = self._clock(), self.rate
         if now > self._refilled_at:
             self._tokens = min(max(MIN_BURST, BURST_SECONDS * rate), self._tokens + rate * (now - self._refilled_at))
@@ -75,7 +75,7 @@ class Throttle:
         return now
 
     def discount(self, began: float) -> None:
-        """Record that the call which began then was rejected."""
+        """Record that the call that started at `began` was rejected."""
         with suppress(ValueError):  # its response took longer than the calls are remembered
             self._accepted.remove(began)
 
@@ -109,7 +109,7 @@ class Throttle:
 
 
 class TenantThrottles:
-    """A throttle for each tenant of a dependency that has recently met a rate limit of its own."""
+    """A throttle for each tenant of a dependency that has recently hit its own rate limit."""
 
     def __init__(self, clock: Clock = time.monotonic) -> None:
         self._clock = clock

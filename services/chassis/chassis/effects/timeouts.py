@@ -1,4 +1,4 @@
-"""The timeout of a kind of effect, and the warning if no call meets it."""
+"""The timeout of a kind of effect, and the warning that is logged if all its calls time out."""
 
 import math
 import time
@@ -14,7 +14,7 @@ TIMED_OUT = "the call has exceeded its timeout"  # `quicksand doctor` looks for 
 
 
 class Timeout:
-    """How long a performer's calls may take."""
+    """A performer's timeout, and the number of its calls in a row that have exceeded it."""
 
     def __init__(self, performer: Performer[Any, Any]) -> None:
         self.seconds = performer.perform_timeout_seconds or performer.guard.policy.timeout_seconds

@@ -1,4 +1,4 @@
-"""Admission: whether an authenticated request may begin."""
+"""Admission control: the checks that an authenticated request must pass before it runs."""
 
 from collections.abc import Awaitable, Callable
 from contextlib import AbstractAsyncContextManager, nullcontext
@@ -9,10 +9,10 @@ from chassis.http.authentication import Caller
 
 
 class Admission:
-    """The checks before any work is done. Optional parts (rate limit, load shedding) register here.
+    """The service's admission checks. Optional parts (rate limit, load shedding) register here.
 
-    `checks` are called in sequence, with the caller and whether the request begins new work. Each may raise
-    `ProblemError` (429, 503). `places` limits the concurrent transactions of commands that begin new work.
+    `checks` are called in order, with the caller and whether the request begins new work. Each may raise `ProblemError`
+    (429, 503). `places` limits the concurrent transactions of commands that begin new work.
     """
 
     def __init__(self) -> None:
@@ -21,6 +21,6 @@ class Admission:
         self.places: AbstractAsyncContextManager[None] = nullcontext()
 
     async def admit(self, caller: Caller, *, begins_work: bool) -> None:
-        """Run all checks. Raises the `ProblemError` of the first that refuses the request."""
+        """Run all checks. Raises the `ProblemError` of the first that rejects the request."""
         for check in self.checks:
             await check(caller, begins_work)

@@ -1,8 +1,8 @@
-"""The attempts of a command or a query, and how their dependencies with `yield` end.
+"""Runs one attempt of a command or a query, and closes its dependencies with `yield`.
 
-The route class owns the transaction, with an exit stack for each attempt. FastAPI's dependencies with `yield` would
-commit too late: after the response, so that a failed commit answers 200, or outside the route, where it cannot be
-repeated.
+The route class owns the transaction, with an exit stack for each attempt. A FastAPI dependency with `yield` would
+commit too late: after the response, so that a failed commit returns 200, or outside the route, where it cannot be
+retried.
 """
 
 from collections.abc import AsyncIterator, Callable, Coroutine
@@ -21,7 +21,7 @@ from chassis.http.dependencies import FUNCTION_STACK, REQUEST_STACK, identity_of
 from chassis.http.idempotency import Key, once
 
 SERVED_BY_HEADER = "X-Served-By"
-# In the scope: an attempt's transient error, and what a dependency with `yield` has raised in its place.
+# Keys of the ASGI scope: an attempt's transient error, and the error that a dependency has raised in its place.
 TRANSIENT, TRANSLATED = "quicksand.transient", "quicksand.translated"
 SWALLOWED = "a dependency with `yield` has caught the endpoint's error, so there is no response: raise it again"
 
@@ -31,7 +31,7 @@ Attempts = Callable[[JsonRequest], Coroutine[Any, Any, Response]]
 
 @asynccontextmanager
 async def own_dependencies(request: Request) -> AsyncIterator[None]:
-    """An attempt's dependencies with `yield` end with its error, before a retry; after a success, with the request."""
+    """Close an attempt's dependencies with `yield`: after an error before the retry, else with the request."""
     outer: AsyncExitStack = request.scope[REQUEST_STACK]
     stack = request.scope[REQUEST_STACK] = AsyncExitStack()
     try:
@@ -53,7 +53,7 @@ async def own_dependencies(request: Request) -> AsyncIterator[None]:
 
 
 async def record_transient(endpoint: Endpoint, request: Request) -> Response:
-    """Keep a transient error for `own_dependencies`, because those of the scope `function` may replace it first."""
+    """Call the endpoint, and record a transient error before a dependency of the scope `function` can replace it."""
     try:
         return await endpoint(request)
     except Exception as error:
@@ -63,7 +63,7 @@ async def record_transient(endpoint: Endpoint, request: Request) -> Response:
 
 
 async def translate_last_error(attempts: Attempts, request: JsonRequest) -> Response:
-    """A dependency's translation of a transient error applies only when no retry is left."""
+    """Run the attempts. If a dependency has translated the last one's transient error, raise its translation."""
     try:
         return await attempts(request)
     except Exception as error:
@@ -92,7 +92,7 @@ async def run_alone(request: JsonRequest, endpoint: Endpoint, cause: Cause, key:
 
 
 async def run_query(endpoint: Endpoint, request: JsonRequest, *, yields: bool, late: bool = False) -> Response:
-    """With `late`, the endpoint's queries hold a connection only during each read."""
+    """Run a query endpoint. With `late`, its queries hold a connection only during each read."""
     reads = shared_of(request).get(Reads)
     need = consistency.needed(request.headers.get(consistency.HEADER), reads.database.cluster.identifier)
     return await reads.run(need, partial(_answer, request, endpoint, yields=yields, late=late))

@@ -66,7 +66,7 @@ class Caller:
 
 
 class _Source(NamedTuple):
-    """Keys, and how the claims of their tokens are read."""
+    """A source of keys, and the claims from which its tokens' audience and scopes are read."""
 
     keys: KeyFile | Issuer
     audiences: list[str]
@@ -84,10 +84,10 @@ class _Checked(NamedTuple):
 
 
 class Authenticator:
-    """Checks tokens and returns their callers. If there is an `issuer`, its owner must run it.
+    """Checks tokens and returns their callers. If there is an `issuer`, the calling code must run `issuer.run()`.
 
-    Beside an issuer, the settings for algorithms and claims describe the issuer's tokens. The key file's tokens are
-    then read with the defaults, as the stack's tools sign them.
+    With an issuer, the settings for algorithms and claims describe the issuer's tokens. The key file's tokens are then
+    read with the defaults, as the stack's tools sign them.
     """
 
     known_tokens = 2_000  # checked tokens that are cached, because checking a signature is expensive
@@ -108,7 +108,7 @@ class Authenticator:
             self._file = _Source(KeyFile(settings.keys_file, production=production), [AUDIENCE])
 
     async def caller(self, header: str | None) -> Caller:
-        """The caller with this `Authorization` header, without claims: cached ones would be shared between requests.
+        """Return the caller of an `Authorization` header. It has no claims, because requests share cached callers.
 
         Raises `ProblemError`: 401 with the cause, or 503 if the token's key is unknown and the issuer is unavailable.
         """
@@ -174,7 +174,7 @@ class Authenticator:
 
 
 def _claim(claims: Mapping[str, Any], name: str) -> object:
-    """The claim of this name, which may be a URL; or else the member of nested objects at this dotted path."""
+    """Return the claim of this name, which may be a URL, or else the value at this dotted path."""
     if name in claims:
         return claims[name]
     found: object = claims
@@ -184,14 +184,14 @@ def _claim(claims: Mapping[str, Any], name: str) -> object:
 
 
 def _scopes(claim: object) -> frozenset[str]:
-    """From a string with blanks, a list, or Zitadel's object from each role to the organizations that grant it."""
+    """Parse scopes from a space-separated string, a list, or Zitadel's mapping of roles to organizations."""
     if isinstance(claim, dict):
         return frozenset(role for role, grants in claim.items() if isinstance(grants, dict) and grants)
     return frozenset(claim.split() if isinstance(claim, str) else _strings(claim))
 
 
 def _strings(claim: object) -> list[str]:
-    """A claim that is a string or a list of them, as a list."""
+    """Convert a claim that is a string or a list of strings to a list."""
     return [each for each in (claim if isinstance(claim, list) else [claim]) if isinstance(each, str)]
 
 

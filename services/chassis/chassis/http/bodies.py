@@ -1,4 +1,4 @@
-"""JSON bodies: they mean the same to every reader, and one that cannot be read is refused by its cause.
+"""Strict parsing of JSON bodies: every parser would read the same data, and a rejection names its cause.
 
 The rules are those of I-JSON (RFC 7493): UTF-8, no member twice, numbers that a double can hold.
 """
@@ -23,7 +23,7 @@ MAX_DEPTH = 128  # of arrays and objects; validation, the idempotency fingerprin
 TOO_DEEP = f"the body is nested too deeply: at most {MAX_DEPTH} levels of arrays and objects are accepted"
 UNPARSED = object()
 NOWHERE = -1  # the position of an error whose position is unknown
-UTF_8 = ("", "utf-8", "utf8", "us-ascii")  # and what a body is in that declares no charset
+UTF_8 = ("", "utf-8", "utf8", "us-ascii")  # the accepted charsets; the empty one is a body that declares none
 
 
 class UnreadableError(HTTPException):
@@ -42,7 +42,7 @@ class JsonRequest(Request):
         self._retry: JsonRequest | None = None
 
     async def attempt(self) -> "JsonRequest":
-        """The request for the next attempt. A retry parses the body again: its files may be read, its JSON changed."""
+        """Return the request for the next attempt. A retry gets a copy, as the last may have consumed or changed it."""
         if not self._attempted:
             self._attempted = True
             return self
@@ -51,7 +51,6 @@ class JsonRequest(Request):
         return self._retry
 
     def copy(self) -> "JsonRequest":
-        """The same request, unparsed."""
         other = JsonRequest(self.scope, self.receive, self.spool)
         other.parameters = self.parameters
         return other
@@ -67,7 +66,7 @@ class JsonRequest(Request):
         return await super().body() if self.spool.content is None else self.spool.content
 
     async def json(self) -> Any:
-        """The body's content. Raises `json.JSONDecodeError`, or `UnreadableError` if it is no text or too deep."""
+        """Parse the body. Raises `json.JSONDecodeError`, or `UnreadableError` if it is not text or too deep."""
         if self._document is UNPARSED:
             body = await self.body()
             try:
@@ -82,7 +81,7 @@ class JsonRequest(Request):
         return self._document
 
     def _cause(self, error: ValueError) -> Exception:
-        """Why the body cannot be read."""
+        """Return the error that best explains why the body cannot be read."""
         coding = self.headers.get("Content-Encoding", "identity")
         if coding.lower() != "identity":
             detail = f"Content-Encoding: {shortened(coding)} is not supported; send the body as it is"
@@ -96,7 +95,7 @@ class JsonRequest(Request):
 
 
 def once(pairs: list[tuple[str, Any]]) -> dict[str, Any]:
-    """An object's members. Raises `json.JSONDecodeError` if there is one twice."""
+    """Build an object from its members. Raises `json.JSONDecodeError` for a duplicate name."""
     members: dict[str, Any] = {}
     for name, value in pairs:
         if name in members:
@@ -106,7 +105,7 @@ def once(pairs: list[tuple[str, Any]]) -> dict[str, Any]:
 
 
 def integer(text: str) -> int:
-    """A number without a fraction. Raises `json.JSONDecodeError` if other readers would round it."""
+    """Parse a number without a fraction. Raises `json.JSONDecodeError` if other parsers would round it."""
     if len(text) < SAFE_DIGITS:
         return int(text)
     if len(text) > SAFE_DIGITS + 1 or abs(value := int(text)) > MAX_INTEGER:
@@ -115,7 +114,7 @@ def integer(text: str) -> int:
 
 
 def number(text: str) -> float | int:
-    """A number with a fraction or an exponent. `1.0` and `1e0` give the integer 1."""
+    """Parse a number with a fraction or an exponent. `1.0` and `1e0` give the integer 1."""
     value = float(text)
     if math.isinf(value):
         raise _error(f"has the number {shortened(text)}, which is too large")
@@ -123,7 +122,7 @@ def number(text: str) -> float | int:
 
 
 def constant(name: str) -> float:
-    """`NaN`, `Infinity` and `-Infinity` are no JSON, though Python reads them."""
+    """Reject `NaN`, `Infinity` and `-Infinity`. Python accepts them, but they are not JSON."""
     raise _error(f"has {name}, which is not JSON")
 
 

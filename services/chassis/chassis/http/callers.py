@@ -1,4 +1,4 @@
-"""How a route gets its caller: from the bearer token, or from the service's own authentication."""
+"""Finds a request's caller: from the bearer token, or from the service's own authentication."""
 
 import json
 from collections.abc import Awaitable, Callable
@@ -65,14 +65,14 @@ def authenticated_by(authenticate: Callable[..., Any]) -> Any:
 
 
 def authentication_for(route: Dependant) -> Callable[[JsonRequest], Awaitable[Caller]]:
-    """The function that authenticates this route's requests. Claims are parsed only if the route takes the `Caller`."""
+    """Return the function that authenticates this route's requests. It parses claims only if the route needs them."""
     if own := authentication_of(route):
         return _as_query(own, route.path or "")
     return bearer_caller if any(isinstance(each.call, Scopes) for each in walk(route)) else _without_claims
 
 
 def _as_query(authenticate: Callable[..., Any], path: str) -> Callable[[JsonRequest], Awaitable[Caller]]:
-    """Make a query of this dependency, for the route with this path. Raises `TypeError` if it cannot run as one."""
+    """Wrap this dependency so that it runs as a query before the route. Raises `TypeError` if it cannot."""
 
     async def keep(request: Request, caller: Annotated[object, Depends(authenticate)]) -> Response:
         request.state.caller = _checked(caller)
@@ -92,13 +92,13 @@ def _as_query(authenticate: Callable[..., Any], path: str) -> Callable[[JsonRequ
         await run_query(endpoint, request.copy(), yields=yields, late=late)
 
     async def run(request: JsonRequest) -> Caller:
-        # It may check a signature of the body, and must hold no connection while that arrives. An upload is only
-        # received if it does, or anybody could fill the disk.
+        # The authentication may check a signature of the body, and must hold no connection while the body arrives. An
+        # upload is received only if the authentication reads it, or else anybody could fill the disk.
         length = request.headers.get("Content-Length", 0)
         is_upload = "Transfer-Encoding" in request.headers or int(length) > MAX_BODY_BYTES
         try:
             await attempt(request, late=is_upload)
-        except NoConnectionError:  # it needs one for itself
+        except NoConnectionError:  # it uses the query's session or driver directly
             await attempt(request, late=False)
         del request.state.reading
         caller: Caller = request.state.caller

@@ -1,4 +1,4 @@
-"""Rejects at the start what FastAPI accepts, but a service could not serve."""
+"""Rejects at startup the routes and handlers that FastAPI accepts, but a service could not serve."""
 
 from collections.abc import Collection, Iterable, Sequence
 

@@ -1,16 +1,16 @@
 """Commands with an idempotency key that arrive together share one transaction, because most of its cost is per commit.
 
-A command that finds no transaction under way starts at once. Commands that arrive meanwhile share the next one. Under
-load it is delayed, so that more commands can share it (`DutyCycle`). In it:
+A command that finds no transaction in flight starts at once. Commands that arrive meanwhile share the next one. Under
+load that is delayed, so that more commands can share it (`DutyCycle`). A shared transaction has three steps:
 
 1. All keys are claimed in one statement. Two requests with the same key are never in one transaction. If another
    instance is processing a key, only the command with this key waits for it.
 2. The endpoints of all new commands run at the same time, each in the context (log, trace) of its request. Each has
-   `Changes` of its own (`chassis.data.group`).
-3. What they have changed is written in one statement, and committed.
+   its own `Changes` (`chassis.data.group`).
+3. All their changes are written in one statement, and committed.
 
-A command that is refused or fails has written nothing, and its key is released; the others are committed. A command
-whose client has left goes on. If the transaction fails, each request repeats its command, as it would alone.
+A command that is rejected or fails has written nothing, and its key is released; the others are committed. A command
+continues if its client disconnects. If the transaction fails, each request retries its command, as it would alone.
 """
 
 import asyncio
@@ -36,15 +36,13 @@ from chassis.runtime.pacing import DutyCycle
 BATCH = 32  # commands in one transaction; more save little, and their endpoints would occupy the event loop for long
 BUSY_SECONDS = 0.05  # between attempts to claim a key that another instance is processing
 MAX_BUSY_SECONDS = 5.0  # the `lock_timeout` of the database's roles
-ENDPOINT_SECONDS = 5.0  # the others wait for it, and the server ends an idle transaction after 10 s
+ENDPOINT_SECONDS = 5.0  # the other commands wait for it, and the server ends an idle transaction after 10 s
 
 Endpoint = Callable[[Changes], Coroutine[Any, Any, Response]]
 Outcome = Response | BaseException
 
 
 class Command:
-    """A command that waits for its response."""
-
     def __init__(self, key: Key, cause: Cause, endpoint: Endpoint) -> None:
         self.key = key
         self.cause = cause
@@ -59,7 +57,7 @@ class Command:
         return not self.response.done()
 
     def gives_up(self) -> bool:
-        """Whether the key has been in use for too long. Then the response is an error."""
+        """Fail the command with 503 if its key has been in use for too long. Returns whether it has failed."""
         if late := asyncio.get_running_loop().time() > self._deadline:
             self.end(
                 ProblemError(503, "another request with this key is still being processed; try again", headers=LATER)
@@ -84,17 +82,17 @@ class Command:
 
 
 class Commands:
-    """The service's commands that wait for a shared transaction."""
+    """Queues the service's commands, and runs them in shared transactions."""
 
     def __init__(self, shared: Shared) -> None:
         self._shared = shared
         self._waiting: deque[Command] = deque()
-        self._alone: set[str] = set()  # the routes that have asked for the session
+        self._alone: set[str] = set()  # the routes that have needed the session, and so never share
         self.pacing = DutyCycle(BATCH)
         self._working: asyncio.Task[None] | None = None
 
     async def answer(self, command: Command) -> Response:
-        """The response, after the commit. Raises the error of the command or of its transaction.
+        """Run the command, and return its response after the commit. Raises its error, or that of its transaction.
 
         After `NeedsOwnTransactionError`, the route runs the command alone.
         """
@@ -129,7 +127,7 @@ class Commands:
             self._working = None
 
     def _take(self) -> list[Command]:
-        """The next commands in order of arrival. A second one with the same key waits for the next transaction."""
+        """Take the next batch in order of arrival. A second command with the same key waits for the next batch."""
         taken: dict[tuple[str, str, str], Command] = {}
         later: list[Command] = []
         while self._waiting and len(taken) < BATCH:
@@ -143,15 +141,15 @@ class Commands:
 
 
 async def transact(database: Database, commands: Sequence[Command]) -> list[Command]:
-    """Run these commands in one transaction, and tell each its outcome. Returns those whose keys are in use elsewhere.
+    """Run these commands in one transaction, and pass each its outcome. Returns those whose keys are in use.
 
-    If the transaction fails because of one of them, and it is not known which, each gets a transaction of its own.
+    If one of them fails the transaction, and it is not known which, each is rerun in a separate transaction.
     """
     if not commands:
         return []
     try:
         outcomes = await _commit(database, commands)
-    except Exception as error:  # noqa: BLE001  each command gets it, and its request answers it
+    except Exception as error:  # noqa: BLE001  it is passed to each command's request
         if len(commands) > 1 and not unavailable(error):
             return [busy for command in commands for busy in await transact(database, [command])]
         outcomes = dict.fromkeys(commands, error)

@@ -1,4 +1,4 @@
-"""What an endpoint can take as a parameter, and which of these dependencies a route has."""
+"""The FastAPI dependencies that endpoints take as parameters, and functions that inspect a route's dependencies."""
 
 from collections.abc import Callable, Collection, Iterator
 from contextlib import AsyncExitStack
@@ -47,7 +47,7 @@ def identity_of(request: Request) -> str | None:
 
 
 def _of_request(name: str) -> Callable[[Request], Any]:
-    """A FastAPI dependency: what the route has put into the request's state."""
+    """Return a FastAPI dependency that reads this attribute of the request's state, which the route has set."""
 
     async def find(request: Request) -> Any:
         return getattr(request.state, name)
@@ -56,7 +56,7 @@ def _of_request(name: str) -> Callable[[Request], Any]:
 
 
 def _query_of(opener: Opener) -> Callable[[Request], Any]:
-    """A FastAPI dependency: a query that its attempt releases. One with `yield` costs a query a tenth more CPU."""
+    """Return a FastAPI dependency for a query, which the attempt releases. Using `yield` would cost 10 % more CPU."""
 
     async def find(request: Request) -> Query:
         if (transaction := request.scope["state"].get("changes")) is not None:
@@ -114,7 +114,7 @@ class Authentication:
     authenticate: Callable[..., Any]
 
     async def __call__(self) -> None:
-        """`ServiceRoute` has authenticated the request by now."""
+        """Do nothing: `ServiceRoute` has already authenticated the request."""
 
 
 _changes, transaction_of, command_id_of = _of_request("changes"), _of_request("changes"), _of_request("command_id")
@@ -124,14 +124,14 @@ READING = (reading_of, _query, _fresh_query)
 
 
 def walk(dependant: Dependant) -> Iterator[Dependant]:
-    """This one and all its direct and indirect dependencies. Those of outer routers come first."""
+    """Yield the dependant and all its direct and indirect dependencies. Those of outer routers come first."""
     yield dependant
     for each in dependant.dependencies:
         yield from walk(each)
 
 
 def authentication_of(dependant: Dependant) -> Callable[..., Any] | None:
-    """The function of a route's innermost `authenticated_by`."""
+    """Return the function of a route's innermost `authenticated_by`."""
     found = [each.call.authenticate for each in walk(dependant) if isinstance(each.call, Authentication)]
     return found[-1] if found else None
 

@@ -33,9 +33,10 @@ class Streak:
 
 
 class Failures:
-    """A failure is a 500 or a systemic error. A 4xx or another 503 neither counts nor ends a streak.
+    """Tracks each route's consecutive failures: responses with status 500, or with a systemic error.
 
-    Those are mostly sent before the route's own code runs, or mean overload, which ejecting would make worse.
+    A 4xx or another 503 neither counts nor ends a streak. Those are mostly sent before the route's own code runs, or
+    mean overload, which ejecting the instance would make worse.
     """
 
     def __init__(self, shared: Shared, clock: Callable[[], float] = time.monotonic) -> None:

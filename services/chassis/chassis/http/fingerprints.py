@@ -16,10 +16,10 @@ BOUNDARY = re.compile(r'multipart/.*;\s*boundary="?([^";]+)', re.IGNORECASE)
 
 
 async def fingerprints(request: Request, query: str | None, meaning: Callable[[str], str] | None) -> list[bytes]:
-    """The request's hash, followed by those that other releases may have stored for it.
+    """Return the request's hash, followed by those that other releases may have stored for it.
 
-    JSON counts in canonical form, after RFC 8785, with `meaning` applied to its strings. A multipart form counts
-    without its boundary, which a client chooses anew for a retry. A large body is loaded only if it is declared JSON.
+    JSON is hashed in canonical form (RFC 8785), after `meaning` has normalized its strings. A multipart form is hashed
+    without its boundary, which may differ in a retry. A large body is loaded only if it is declared as JSON.
     """
     kind, path = request.headers.get("Content-Type", "application/json"), request.scope["path"].encode()
     spool = request.spool if isinstance(request, JsonRequest) and request.spool.is_on_disk else None
@@ -41,7 +41,7 @@ async def fingerprints(request: Request, query: str | None, meaning: Callable[[s
 
 
 def hash_parts(chunks: Iterable[bytes], separator: bytes) -> bytes:
-    """The concatenated hashes of the parts between the separators, wherever the chunks end."""
+    """Hash each part between the separators, and concatenate the hashes. Chunks may end anywhere."""
     digests, current, rest = bytearray(), hashlib.sha256(), b""
     for chunk in chunks:
         *ended, rest = (rest + chunk).split(separator)

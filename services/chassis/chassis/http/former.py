@@ -1,4 +1,4 @@
-"""The names that released programs have for a route's dependencies."""
+"""Deprecated names of a route's dependencies, kept for programs written against earlier releases."""
 
 from typing import TYPE_CHECKING, TypeAlias
 

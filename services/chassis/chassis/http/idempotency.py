@@ -1,14 +1,14 @@
 """Idempotency keys: a repeated request takes effect once, and gets the first response again.
 
 A key is unique for a caller and a route. It is inserted at the start of the command's transaction, so that a concurrent
-duplicate waits for the first request. Only committed responses are stored: a refused or failed request can be repeated
-with the same key. After the IETF draft *The Idempotency-Key HTTP Header Field*.
+duplicate waits for the first request. Only committed responses are stored: a rejected or failed request can be retried
+with the same key. This follows the IETF draft *The Idempotency-Key HTTP Header Field*.
 
 A duplicate also writes (`seen`), so that its response waits until the first commit has reached the standby.
 
-A key is also scoped to its caller's tenant. During a rollout, a retry may reach an instance that knows no tenants, or
-come from one. So the first tenant that uses a key gets the row that such an instance would use, and marks it. Only a
-further tenant's key is *qualified*: its row has a longer name. The lock of the first row guards them all.
+A key is also scoped to its caller's tenant. During a rollout, the first request or its retry may reach an instance that
+knows no tenants. So the first tenant that uses a key gets the row that such an instance would use, and marks it as its
+own. Any other tenant's key is *qualified*: the tenant is appended to it. The lock on the first row guards them all.
 """
 
 import hashlib
@@ -30,8 +30,8 @@ from chassis.telemetry import get_logger
 
 HEADER = "Idempotency-Key"
 REPLAYED = "Idempotent-Replayed"
-TENANT = "x-idempotency-scope"  # the mark, among the stored headers. Earlier releases send it, so it is a hash
-MEANING = "__meaning__"  # an endpoint's function that reads a text as it is meant
+TENANT = "x-idempotency-scope"  # the stored header that marks a row's tenant; hashed, as earlier releases send it
+MEANING = "__meaning__"  # the endpoint's attribute for the function that normalizes the body's strings
 MAX_LENGTH = 255
 NOT_STORED = ("content-length", "set-cookie")  # a cookie is often a credential
 STREAMED = "an `@idempotent` command stores its response, so it cannot send a stream or a file: serve that from a GET"
@@ -89,7 +89,7 @@ class Key:
     async def of(
         cls, request: Request, caller: str, command_id: UUID, query: str | None = None, tenant: str | None = None
     ) -> "Key":
-        """The request's key. Raises `ProblemError` (400) if it is missing, duplicate or too long.
+        """Return the request's key. Raises `ProblemError` (400) if it is missing, duplicate or too long.
 
         `query` has the request's parameters in canonical form, if its route takes any.
         """
@@ -111,11 +111,11 @@ class Key:
 
     @property
     def qualified(self) -> "Key":
-        """No client can send this key, because a header has no line break."""
+        """The key with its tenant appended. No client can send it, because a header has no line break."""
         return replace(self, key=f"{self.key}\n{self.tenant}")
 
     def answer(self, claimed: Row[Any]) -> Response | None:
-        """The stored response of a claimed key, if there is one.
+        """Return the stored response of a claimed key, if there is one.
 
         If the stored command id is this command's own, an earlier attempt was committed and its response was lost. Then
         the response is not marked as replayed. Raises `ProblemError` (422) if the key was used for a different request.
@@ -149,7 +149,7 @@ class Key:
 
 
 async def once(transaction: Transaction, key: Key, command: Callable[[], Awaitable[Response]]) -> Response:
-    """The key's stored response. If there is none, run the command in this transaction, and store its response."""
+    """Return the key's stored response, or else run the command in this transaction and store its response."""
     if (stored := key.answer(claimed := await claim(transaction, key))) is not None:
         return stored
     async with transaction.atomic(may_roll_back=True):
@@ -171,18 +171,18 @@ async def claim(transaction: Transaction, key: Key) -> Row[Any]:
 async def claim_free(transaction: Transaction, keys: Sequence[Key]) -> list[Row[Any] | None]:
     """Insert these keys into the transaction. Returns their rows; `None` for a key that another transaction has.
 
-    They must be different. It never waits, because every claim also takes an advisory lock.
+    The keys must be distinct. An advisory lock on each key detects other transactions without waiting.
     """
     rows = await _claim(transaction, keys, waits=False)
     return [rows.get(key.identity) for key in keys]
 
 
 async def _claim(transaction: Transaction, keys: Sequence[Key], *, waits: bool) -> Rows:
-    """The rows by the keys' identities. For a further tenant of a key, it is the qualified row."""
+    """Claim the keys, and return the rows by identity. A tenant that is not a key's first gets its qualified row."""
     rows = await _insert(transaction, keys, waits=waits)
     scoped = [(key, rows[key.identity]) for key in keys if key.tenant and key.identity in rows]
     further = [key for key, row in scoped if (row.headers or {}).get(TENANT, key.tenant) != key.tenant]
-    # The first tenant's row expires before a further tenant's, and may have been inserted again since.
+    # The first tenant's row expires before another tenant's, and may have been inserted again since.
     if unmarked := [key for key, row in scoped if TENANT not in (row.headers or {})]:
         found = await transaction.access.fetch(EXISTING, _columns([key.qualified for key in unmarked]))
         existing = {(row.caller, row.route, row.key) for row in found}
@@ -196,7 +196,7 @@ async def _claim(transaction: Transaction, keys: Sequence[Key], *, waits: bool) 
 
 
 async def _insert(transaction: Transaction, keys: Sequence[Key], *, waits: bool) -> Rows:
-    """Also sets the transaction's time."""
+    """Insert the keys, and return their rows. Also sets the transaction's time."""
     ids, hashes = [key.command_id for key in keys], [key.request_hash for key in keys]
     values = {**_columns(keys), "command_id": ids, "request_hash": hashes, "waits": waits}
     rows = await transaction.access.fetch(CLAIM, values)
@@ -206,7 +206,7 @@ async def _insert(transaction: Transaction, keys: Sequence[Key], *, waits: bool)
 
 
 async def release(transaction: Transaction, keys: Sequence[Row[Any]]) -> None:
-    """Delete claimed keys whose commands were refused, so that they can be used again."""
+    """Delete claimed keys whose commands were rejected, so that they can be used again."""
     if keys:
         await transaction.access.fetch(RELEASE, _columns(keys))
 
@@ -216,7 +216,7 @@ def _columns(keys: Sequence[Key | Row[Any]]) -> dict[str, list[Any]]:
 
 
 def _headers(response: Response) -> dict[str, str]:
-    """The headers as an object of strings, which is what instances of every release can replay.
+    """Return the headers to store, as a mapping of strings, which instances of every release can replay.
 
     Repeated headers are joined (RFC 9110, 5.3).
     """

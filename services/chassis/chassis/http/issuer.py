@@ -36,8 +36,8 @@ class Issuer:
     timeout_seconds = 5.0  # for discovery and keys together
     min_interval_seconds = 1.0  # between fetches, however many unknown keys are requested
     retry_seconds = 5.0  # after a failed fetch
-    wait_seconds = 3.0  # of a request for a fetch
-    max_waiting = 32  # requests: anybody can send an unknown `kid`, and must not fill the concurrency limit with it
+    wait_seconds = 3.0  # how long a request waits for a fetch
+    max_waiting = 32  # waiting requests: anybody can send an unknown `kid`, and must not fill the concurrency limit
 
     def __init__(self, settings: TokenSettings, *, production: bool) -> None:
         """Raises `SettingsError` for a URL without TLS in production, and for an unusable CA file."""
@@ -67,7 +67,7 @@ class Issuer:
         await self._loop.run()
 
     def fault(self) -> str | None:
-        """Why no token of the issuer can be checked, if that is so."""
+        """Return why the issuer's tokens cannot be checked, or `None` if they can."""
         return f"no keys of the issuer are known: {self.failure}" if self.failure and not self._keys else None
 
     def find(self, kid: str) -> jwt.PyJWK | None:
@@ -75,7 +75,7 @@ class Issuer:
         return self._keys.get(kid)
 
     async def look_up(self, kid: str) -> jwt.PyJWK | None:
-        """The key with this `kid`, fetched if need be; `None` if the issuer does not publish it.
+        """Return the key with this `kid`, fetching it if needed; `None` if the issuer does not publish it.
 
         Raises `ProblemError` (503) if that cannot be found out now. A 401 would make a client drop a valid token.
         """
@@ -98,7 +98,7 @@ class Issuer:
         return self._keys.get(kid)
 
     async def fetch(self) -> Keys:
-        """The usable keys that the issuer publishes now. Raises `IssuerError`."""
+        """Fetch the usable keys that the issuer publishes now. Raises `IssuerError`."""
         connector = aiohttp.TCPConnector(ssl=self._tls)
         try:
             async with asyncio.timeout(self.timeout_seconds), aiohttp.ClientSession(connector=connector) as session:
@@ -112,7 +112,7 @@ class Issuer:
             raise IssuerError(f"{self._keys_url} {error}") from None
 
     async def _discover(self, session: aiohttp.ClientSession) -> str:
-        """The URL of the keys (OpenID Connect Discovery 1.0, section 4)."""
+        """Fetch the URL of the keys (OpenID Connect Discovery 1.0, section 4)."""
         url = self.url.rstrip("/") + DISCOVERY
         body = await _get(session, url)
         try:
@@ -146,13 +146,13 @@ class Issuer:
             self._fetched.notify_all()
 
     def _kept(self, kid: str, key: jwt.PyJWK) -> jwt.PyJWK:
-        """The cached object of an unchanged key. A new one ends its cached tokens, and anybody can cause a fetch."""
+        """Return the cached object of an unchanged key. A new one evicts its tokens, and anybody can cause a fetch."""
         known = self._keys.get(kid)
         return known if known and (known.algorithm_name, known.key) == (key.algorithm_name, key.key) else key
 
 
 async def _get(session: aiohttp.ClientSession, url: str) -> bytes:
-    """A body of limited size. A redirect is not followed, because it could leave TLS. Raises `IssuerError`."""
+    """GET a body of limited size. A redirect is not followed, because it could leave TLS. Raises `IssuerError`."""
     body = bytearray()
     try:
         async with session.get(url, headers={"Accept": "application/json, */*"}, allow_redirects=False) as response:

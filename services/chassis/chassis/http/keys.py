@@ -29,7 +29,7 @@ Keys = dict[str, jwt.PyJWK]
 
 
 class TokenSettings(SettingsGroup):
-    """Whose bearer tokens are accepted, and how their claims are read."""
+    """The sources of accepted bearer tokens, and the claims to read from them."""
 
     keys_file: Path = Field(
         default_factory=lambda: secrets_directory() / "token_keys.json",
@@ -125,7 +125,7 @@ class KeyFile:
         try:
             if (mark := self._mark()) != self._seen:
                 self._keys = self._read()
-                self._seen = mark  # after the read, so that one which fails is repeated
+                self._seen = mark  # after the read, so that a failed read is retried
                 get_logger().info("reloaded the token keys", kids=sorted(self._keys))
         except (OSError, KeySetError) as error:
             get_logger().error(
@@ -144,7 +144,7 @@ class KeyFile:
 
 
 def parse(text: str | bytes, algorithms: Sequence[str]) -> Keys:
-    """The signature keys of a JWKS for these algorithms, by `kid`. Others are skipped (RFC 7517, section 5).
+    """Parse the signature keys of a JWKS for these algorithms, by `kid`. Others are skipped (RFC 7517, section 5).
 
     Raises `KeySetError` if no key is left, or if one is private.
     """
@@ -164,7 +164,7 @@ def parse(text: str | bytes, algorithms: Sequence[str]) -> Keys:
 
 
 def _usable(document: dict[str, Any], algorithms: Sequence[str]) -> jwt.PyJWK | None:
-    """A key serves one algorithm (RFC 8725, section 3.1): its `alg`, or else the first one that fits its type."""
+    """Return the key if it is usable. It serves one algorithm (RFC 8725, 3.1): its `alg`, or the first that fits."""
     kind = document.get("kty"), document.get("crv")
     fitting = [name for name in algorithms if KEY_TYPES[name] == kind and document.get("alg", name) == name]
     try:

@@ -25,7 +25,7 @@ from chassis.telemetry import bound, get_logger, tracing
 from chassis.telemetry.metrics import child
 
 CORRELATION_HEADER = b"x-correlation-id"
-CLIENT_LEFT = 499  # nginx's status for it, in metrics and traces only, because no client receives it
+CLIENT_LEFT = 499  # nginx's status for a disconnected client; only metrics and traces show it
 
 MAX_BODY_BYTES = 64 * 1024
 TOO_LONG = "a request body may have at most {limit} bytes"
@@ -34,7 +34,7 @@ STOPPING = "this instance is stopping; try again"
 
 
 class StartContext:
-    """Gives each request the context variables of the service's start. `Server` begins it with none."""
+    """Gives each request the context variables of the service's startup. `Server` starts a request with none."""
 
     def __init__(self, app: ASGIApp, new_context: Callable[[], Context]) -> None:
         self._app = app
@@ -126,7 +126,7 @@ class Exchange:
 
 
 def _template(scope: Scope) -> str:
-    """The route's path. Only FastAPI's own part of the scope has the prefixes with which its router was included."""
+    """Return the route's path. Only FastAPI's part of the scope has the prefixes of `include_router`."""
     route = scope.get("fastapi", {}).get("effective_route_context") or scope.get("route")
     return getattr(route, "path", "unmatched")
 
@@ -164,7 +164,7 @@ class BodyTooLargeError(HTTPException):
 
 
 class BodyLimit:
-    """Answers 413 if a body exceeds the limit: before it is read, if its declared size is too large.
+    """Responds with 413 if a body exceeds the limit. If its declared size is too large, it is not read at all.
 
     A POST to one of the paths in `exempt` is left to its endpoint's own limit. FastAPI's `max_body_size` of one of
     the `routes` replaces the default limit.
@@ -194,7 +194,7 @@ class BodyLimit:
 
 
 class OuterBodyLimit(BodyLimit):
-    """The same limit for a service's middleware. It acts only on a read, so that other 413s get CORS headers."""
+    """The limit for a service's own middleware. It acts only on a read, so that other 413s get CORS headers."""
 
     async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
         if scope["path"] in self._exempt and scope["method"] == "POST":

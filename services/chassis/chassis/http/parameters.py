@@ -1,7 +1,7 @@
-"""Query parameters. A route ignores what it does not know, unless the response would not be what the client asked for.
+"""Validates query parameters. Unknown ones are ignored, unless the client probably expects them to have an effect.
 
-`/things?state=lost` must not list all things. So a route refuses the usual names for what selects, sorts or pages,
-the names of its response's members, and its own parameters misspelt. Anything else is ignored (`utm_source`, `_`).
+`/things?state=lost` must not list all things. So a route rejects the usual names for filtering, sorting and paging, the
+names of its response's members, and misspellings of its own parameters. Anything else is ignored (`utm_source`, `_`).
 """
 
 import inspect
@@ -30,7 +30,7 @@ SYNONYMS = (
     {"since", "until"},
     {"dryrun"},
 )
-MISSPELT_LETTERS = range(4, 40)  # of a name that may be misspelt: shorter ones are too much alike
+MISSPELT_LETTERS = range(4, 40)  # the lengths of names that are checked for typos; shorter ones are too similar
 
 
 class Parameters:
@@ -38,7 +38,7 @@ class Parameters:
 
     def __init__(self, dependant: Dependant, response_model: Any) -> None:
         self._lists = {name: _is_list(info.annotation) for name, info in _fields(dependant)}
-        self._meant: dict[str, str | None] = {}  # by each name that is refused: the parameter that may be meant
+        self._meant: dict[str, str | None] = {}  # maps each rejected name to the parameter to suggest, if any
         self._misspelt: dict[str, str] = {}
         if _takes_others(dependant, declared=bool(self._lists)):
             return
@@ -49,7 +49,7 @@ class Parameters:
         self._misspelt = {part: name for name in self._lists for part in _parts(_plain(name))}
 
     def checked(self, given: QueryParams) -> QueryParams:
-        """These parameters without empty ones, which count as absent. Raises `RequestValidationError`."""
+        """Validate the parameters, and drop empty ones, which count as absent. Raises `RequestValidationError`."""
         kept = [(name, value) for name, value in given.multi_items() if value or name not in self._lists]
         first: dict[str, str] = {}
         wrong: dict[str, str] = {}
@@ -65,7 +65,7 @@ class Parameters:
         return QueryParams(kept)
 
     def canonical(self, request: Request) -> str | None:
-        """The request's declared parameters as a query, sorted by name; `None` if the route declares none."""
+        """Return the request's declared parameters as a sorted query string; `None` if the route declares none."""
         if not self._lists:
             return None
         return urlencode(
@@ -84,19 +84,19 @@ class Parameters:
 
 
 def _plain(name: str) -> str:
-    """A name as it is compared. `filter[status]` and `$filter` are `filter`."""
+    """Normalize a name for comparison. `filter[status]` and `$filter` become `filter`."""
     return re.sub(r"[^a-z0-9]", "", name.partition("[")[0].lower())
 
 
 def _parts(name: str) -> Iterator[str]:
-    """The name, and it without each of its letters. Two names that differ in one letter have one of these in common."""
+    """Yield the name, and each variant that lacks one letter. Names that differ in one letter share a variant."""
     if len(name) in MISSPELT_LETTERS:
         yield name
         yield from (name[:place] + name[place + 1 :] for place in range(len(name)))
 
 
 def _fields(dependant: Dependant) -> Iterator[tuple[str, FieldInfo]]:
-    """The declared parameters with their names, also those that a model groups."""
+    """Yield the declared parameters with their names, including those that a model groups."""
     for field in dependant.query_params:
         grouped = [each for model in _models(field.field_info.annotation) for each in model.model_fields.items()]
         for name, info in grouped or [(field.name, field.field_info)]:
@@ -108,7 +108,7 @@ def _fields(dependant: Dependant) -> Iterator[tuple[str, FieldInfo]]:
 
 
 def _takes_others(dependant: Dependant, *, declared: bool) -> bool:
-    """Whether the endpoint may read parameters that it does not declare: by itself, or as extras of a model."""
+    """Whether the endpoint may read undeclared parameters: from the `Request`, or as extras of a model."""
     models = (model for field in dependant.query_params for model in _models(field.field_info.annotation))
     if any(model.model_config.get("extra") == "allow" for model in models):
         return True
@@ -134,7 +134,7 @@ def _is_list(annotation: Any) -> bool:
 
 
 def _members(response_model: Any) -> Iterator[str]:
-    """The names of all members of the response, also those of its parts. None if it has no JSON schema."""
+    """Yield the names of all members of the response, including nested ones. A model without a schema has none."""
     if response_model is not None:
         with suppress(PydanticUserError):
             schema = TypeAdapter(response_model).json_schema(mode="serialization")

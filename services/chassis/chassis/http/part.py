@@ -25,7 +25,7 @@ from chassis.runtime.health import Health
 from chassis.telemetry import get_logger
 from chassis.telemetry.metrics import preset
 
-REFUSED = (429, 500, 503)  # for each route a metric starts at 0 for these and for the status of success
+REFUSED = (429, 500, 503)  # each route's metric starts at 0 for these statuses, and for its success status
 
 Handlers = Mapping[Any, Callable[..., Any]]  # by class of exception or by status
 
@@ -83,7 +83,7 @@ class Http(Part):
 
     @asynccontextmanager
     async def application(self) -> AsyncIterator[FastAPI]:
-        """The application, inside the lifespans of its routers."""
+        """Yield the application, inside the lifespans of its routers."""
         api = create_api(self._shared, self._routers, self._middleware, self._handlers, self._streams)
         async with api.router.lifespan_context(api) as state:
             if state:
@@ -114,7 +114,7 @@ def create_api(
     handlers: Handlers | None = None,
     streams: Streams | None = None,
 ) -> FastAPI:
-    """The public application, with problem documents, limited bodies and correlation ids."""
+    """Create the public application, with problem documents, limited bodies and correlation ids."""
     failures = Failures(shared)
     if health := shared.find(Health):
         health.reports("requests", failures.describe, ejects=True)
@@ -158,6 +158,6 @@ def _preset(routers: Sequence[APIRouter]) -> None:
 
 
 def _routes(routers: Sequence[APIRouter]) -> list[RouteContext]:
-    """The routes with their full paths, also those of included routers."""
+    """Return all routes with their full paths, including those of included routers."""
     found = iter_route_contexts([route for router in routers for route in router.routes])
     return [route for route in found if isinstance(route.original_route, APIRoute)]

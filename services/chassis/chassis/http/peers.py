@@ -1,4 +1,4 @@
-"""HTTP queries to other services while answering a request, with the caller's token and a guard for each service.
+"""HTTP queries to other services during a request, with the caller's token and a guard for each service.
 
 They are for reading only. Services change each other's state through events.
 """
@@ -17,7 +17,7 @@ from chassis.telemetry import tracing
 
 CORRELATION_HEADER = "X-Correlation-Id"
 
-KEPT_SECONDS = 10.0  # for idle connections: after an outage of the peer, each stale one makes a call fail
+KEPT_SECONDS = 10.0  # keep-alive of idle connections: after the peer's outage, each stale one fails a call
 # A response takes milliseconds. There are two attempts, because one of several instances may have just stopped.
 POLICY = Policy(
     timeout_seconds=0.3,

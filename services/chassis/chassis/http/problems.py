@@ -22,9 +22,9 @@ from chassis.telemetry import get_logger
 
 MEDIA_TYPE = "application/problem+json"
 LATER = {"Retry-After": "2"}  # the headers of a response after which the same request may succeed
-SYSTEMIC_ERROR = "systemic_error"  # where a request's state holds it, for `chassis.http.failures`
+SYSTEMIC_ERROR = "systemic_error"  # the key in a request's state under which `chassis.http.failures` finds the error
 JSON = "application/json"
-MAX_MISTAKES = 20  # that a response names
+MAX_MISTAKES = 20  # validation errors that one response lists
 MAX_MESSAGE = 500  # characters
 MAX_SHOWN = 100  # characters of a name or a value that the client has sent
 METHODS = ("GET", "HEAD", "POST", "PUT", "PATCH", "DELETE")
@@ -60,7 +60,7 @@ def problem(status: int, detail: str, *, headers: Mapping[str, str] | None = Non
 
 
 def install(app: FastAPI) -> None:
-    """Register handlers that answer every error with a problem document."""
+    """Register the handlers that turn every error into a problem document."""
     app.add_exception_handler(DomainError, _of_domain)
     app.add_exception_handler(RequestValidationError, _of_validation)
     app.add_exception_handler(HTTPException, _of_http)
@@ -75,7 +75,7 @@ async def _of_domain(_: Request, error: Exception) -> JSONResponse:
 
 
 async def _of_constraint(_: Request, error: Exception) -> JSONResponse:
-    """The server's message is neither sent nor logged, because it has the values of another row."""
+    """Respond with 409 to a violated constraint. Postgres' message has another row's values, so it is omitted."""
     assert isinstance(error, IntegrityError)
     if (detail := CONFLICTS.get(getattr(error.orig, "sqlstate", ""))) is None:
         raise error
@@ -88,7 +88,7 @@ async def _of_validation(request: Request, error: Exception) -> JSONResponse:
     assert isinstance(error, RequestValidationError)
     mistakes = error.errors()
     if any(each["loc"] == ("body",) and isinstance(each.get("input"), bytes) for each in mistakes):
-        return _of_media_type(request)  # because of it FastAPI has not parsed the body
+        return _of_media_type(request)  # FastAPI has not parsed the body, because of its media type
     errors = [{"field": _field(each["loc"]), "message": _message(each)} for each in mistakes[:MAX_MISTAKES]]
     told = [f"{each['field']}: {each['message']}" for each in errors]
     if len(mistakes) > MAX_MISTAKES:
@@ -112,7 +112,7 @@ def _field(place: tuple[Any, ...]) -> str:
 
 
 def _message(error: Any) -> str:
-    if error["type"] == "json_invalid" and error["loc"][-1] < 0:  # well-formed, but refused by chassis.http.bodies
+    if error["type"] == "json_invalid" and error["loc"][-1] < 0:  # well-formed, but rejected by chassis.http.bodies
         return str(error["ctx"]["error"])
     if error["type"] == "json_invalid":
         return f"is not valid JSON ({error['ctx']['error']} at character {error['loc'][-1]})"
@@ -124,7 +124,7 @@ def _message(error: Any) -> str:
 
 
 def shortened(text: str, length: int = MAX_SHOWN) -> str:
-    """What a client has sent, as far as an error message repeats it."""
+    """Truncate a client's input, so that an error message can quote it."""
     return text if len(text) <= length else f"{text[:length]}..."
 
 
@@ -155,7 +155,7 @@ async def _of_unavailable(request: Request, error: Exception) -> JSONResponse:
 
 
 async def of_bug(request: Request, error: Exception) -> JSONResponse:
-    """The response to an unexpected error: 503 if the database is unavailable or the fault is systemic, else 500."""
+    """Respond to an unexpected error: 503 if the database is unavailable or the fault is systemic, else 500."""
     if systemic(error):
         return _of_systemic(request, error)
     if lock_timed_out(error):

@@ -1,8 +1,8 @@
-"""Authorizes a replay, because its caller may have lost a permission since the first request.
+"""Authorizes the replay of a stored response, because its caller may have lost a permission since the first request.
 
 The route's *checks* are its required scopes, and the `dependencies=[..]` of the route and its routers. They run before
 the stored response is sent, in a transaction that is rolled back. Their 401 or 403 replaces the response. Any other
-4xx, such as for a quota that the first request has used up, would tell the client that a committed command has failed.
+4xx, as for a quota that the first request has used up, is ignored: a committed command would seem to have failed.
 """
 
 from contextlib import AsyncExitStack, suppress
@@ -46,7 +46,7 @@ class Replays:
         self.checks: list[Dependant] = [each for each in checks if not isinstance(each.call, Authentication)]
 
     async def authorized(self, attempts: Attempts, request: JsonRequest) -> Response:
-        """The command's response. If its key was used before, the checks must pass first."""
+        """Run the command, and return its response. If its key was used before, the checks must pass, too."""
         try:
             response = await attempts(request)
         except KeyReusedError:
@@ -126,7 +126,7 @@ class Replays:
 
 
 async def _status(request: JsonRequest, error: Exception) -> int:
-    """The status with which the application's exception handlers would respond to this error."""
+    """Return the status with which the application's exception handlers would respond to this error."""
     handlers = request.app.exception_handlers
     with suppress(Exception):  # there is no handler, or it passes the error on
         response = next(handlers[kind] for kind in type(error).__mro__ if kind in handlers)(request, error)

@@ -1,6 +1,6 @@
 """The HTTP boundary: a command is one transaction, which is committed before the response is sent.
 
-After a transient error the whole command is repeated. A query that fails on the replica is repeated on the primary. The
+After a transient error the whole command is retried. A query that fails on the replica is retried on the primary. The
 response to a command has a consistency token; a query with this token sees at least the command's changes
 (`consistency`). Separating commands from queries is CQRS; both use the same tables.
 """
@@ -178,7 +178,7 @@ class ServiceRoute(APIRoute):
             if request.scope["query_string"]:
                 request.parameters = parameters.checked(request.query_params)
             if subclassed or request.method != "GET":
-                # Every attempt needs it, and none should hold a connection while it arrives.
+                # Every attempt needs the body, and none should hold a connection while it arrives.
                 await spool.fill()
             response = await attempts(request)
             if isinstance(response, StreamingResponse):
@@ -188,7 +188,7 @@ class ServiceRoute(APIRoute):
         return admitted
 
     def _included(self) -> Any:
-        """The route with the prefix and the dependencies that `include_router` adds."""
+        """Return this route with the prefix and the dependencies that `include_router` adds."""
         included = _effective_route_context_var.get()
         return self if included is None or included.original_route is not self else included
 
@@ -222,7 +222,7 @@ class ServiceRoute(APIRoute):
 
 
 async def _limit_streams(attempts: Attempts, request: JsonRequest) -> Response:
-    """Reject a command that is known to stream before it runs. Afterwards it is too late."""
+    """Check the limit of streams before a streaming command runs. After its commit it cannot be rejected."""
     streams: Streams = request.app.state.streams
     if rejection := streams.rejection(identity_of(request)):
         metrics.STREAMS_TOTAL.labels("rejected").inc()
@@ -233,5 +233,5 @@ async def _limit_streams(attempts: Attempts, request: JsonRequest) -> Response:
 def _prepare_stream(request: Request, response: StreamingResponse, *, committed: bool) -> None:
     if committed:
         request.scope[COMMITTED] = True
-    if isinstance(response.body_iterator, AsyncGenerator):  # Starlette leaves an unfinished one to the collector
+    if isinstance(response.body_iterator, AsyncGenerator):  # Starlette does not close an unfinished generator
         request.scope[REQUEST_STACK].push_async_callback(response.body_iterator.aclose)

@@ -13,12 +13,12 @@ from chassis.http.problems import LATER, ProblemError
 from chassis.telemetry import get_logger
 
 MEMORY_BYTES = 1024**2  # the largest body that stays in memory, and the size of a read or write
-DISK_BYTES = 1024**3  # for all bodies of a process; one that is alone may be larger
+DISK_BYTES = 1024**3  # for all bodies of a process together; a single body may exceed it
 UNAVAILABLE = {**LATER, "X-Unavailable": "uploads"}  # else the edge would assume overload
 
 
 class Spool:
-    """One body. Its file has no name, so a crash leaves nothing behind."""
+    """The buffered body of one request. Its file has no name, so a crash leaves nothing behind."""
 
     _total_bytes: ClassVar[int] = 0
 

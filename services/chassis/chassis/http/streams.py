@@ -30,8 +30,6 @@ WITHOUT_BODY = (HTTPStatus.NO_CONTENT, HTTPStatus.NOT_MODIFIED)
 
 
 class Streams:
-    """The open streams of an instance."""
-
     heartbeat_seconds = 3.0  # the edge closes a connection after 10 s of silence
     drain_seconds = DRAIN_SECONDS - 0.5  # for a download to complete, before the server would cancel it
 
@@ -45,7 +43,7 @@ class Streams:
         return len(self._open)
 
     def rejection(self, caller: str | None) -> Response | None:
-        """The response in place of one more stream, if a limit is reached."""
+        """Return the response that rejects one more stream, or `None` if no limit is reached."""
         if caller is not None and self._callers[caller] >= self._limit * CALLER_SHARE:
             return problem(429, "you have too many open streams; close one, then try again", headers=LATER)
         if len(self) >= self._limit:
@@ -116,7 +114,7 @@ class Stream:
         await asyncio.sleep(0)  # a generator that never waits would block the event loop, also after a disconnect
 
     def abort(self, outcome: str) -> None:
-        """Close the connection without the last chunk, so that the client cannot take the body for complete."""
+        """Close the connection without the last chunk, so that the client sees that the body is incomplete."""
         if self._outcome is None:
             self._outcome = outcome
             if abort := self._scope["state"].get(ABORT):
@@ -135,7 +133,7 @@ class Stream:
         self._outcome = outcome
 
     async def _beat(self) -> None:
-        """Send comments between events. End a GET, which clients repeat, at a stop and when its token expires."""
+        """Send heartbeat comments between events. End a GET, which reconnects, at shutdown and at token expiry."""
         reconnects = self._scope["method"] == "GET"
         stopping = self._streams.stopping if reconnects else asyncio.Event()
         while True:

@@ -65,7 +65,7 @@ class OversizedError(RuntimeError):
 
 
 async def connect(settings: BrokerSettings, vhost: str, purpose: str) -> Link:
-    """The first connection of a service that starts. Tries once, then raises `NoBrokerError`."""
+    """Open the first connection of a starting service. Tries once, then raises `NoBrokerError`."""
     where = f"broker {settings.host}:{settings.port}"
     try:
         return await Link.opened(settings, vhost, purpose)
@@ -85,7 +85,7 @@ async def connect(settings: BrokerSettings, vhost: str, purpose: str) -> Link:
 
 @contextmanager
 def starting(settings: BrokerSettings) -> Iterator[None]:
-    """Inside, a broker that fails, or rejects an operation, raises `NoBrokerError` or `TopologyError`."""
+    """Translate broker errors inside the block into `NoBrokerError` or `TopologyError`."""
     where = f"broker {settings.host}:{settings.port}"
     try:
         yield
@@ -109,7 +109,7 @@ class Publisher:
     a large message is *isolated*: it is alone on its channel. For a while after such a rejection, every message is.
     """
 
-    unblock_seconds = 5.0  # how long a pass of the relay waits while the broker blocks publishers
+    unblock_seconds = 5.0  # how long the relay waits at a time while the broker blocks publishers
     blocked_seconds = 15.0  # then the connection is replaced, because it may have missed the end of the block
     isolate_seconds = 120.0  # longer than the backoff of a rejected event
 
@@ -150,13 +150,13 @@ class Publisher:
     async def check(self) -> None:
         """Raise `BlockedError` if the broker blocks this connection.
 
-        The broker says so only after the first publish during an alarm, and does not confirm that one.
+        The broker reports a block only after the first publish during an alarm, and does not confirm that one.
         """
         if self._link is not None and await self._link.blocked():
             raise BlockedError(BLOCKED)
 
     async def publish(self, message: Message, *, mandatory: bool, routing_key: str | None = None) -> None:
-        """Publish to all subscribers, or to the given routing key, and wait for the confirm without a time limit.
+        """Publish to all subscribers, or to the given routing key, and wait for the confirm without a timeout.
 
         Raises `DeliveryError` if the broker nacks or returns the event, and `ConnectionError` if the connection is
         lost. `DeniedError` and `OversizedError` are about this message, and leave the connection usable.
@@ -260,7 +260,7 @@ async def _publish(channel: AbstractChannel, message: Message, routing_key: str,
 async def _until_sent(publishing: Coroutine[Any, Any, object]) -> None:
     """Send an event, and reach the crash point before its confirm can have been read."""
     task = asyncio.ensure_future(publishing)
-    for _ in range(10):  # the event loop writes the frames in a few turns; a confirm takes longer
+    for _ in range(10):  # the event loop writes the frames in a few iterations; a confirm takes longer
         await asyncio.sleep(0)
     crash_points.reach("relay.after_send")
     await task

@@ -2,7 +2,7 @@
 
 aio-pika's `connect_robust` is not used, because it can wait for ever: after a resource alarm and a restart of the
 broker, it waits for the `connection.unblocked` of the lost connection. So publishers and consumers own a `Link`, check
-whether it is over, and open another. Every wait for the broker has a time limit.
+whether it is over, and open another. Every wait for the broker has a timeout.
 """
 
 import asyncio
@@ -21,7 +21,7 @@ from chassis.messaging.underlay import Connection, on_consumer_cancel
 from chassis.runtime import TlsSettings, Variables
 from chassis.runtime.settings import authenticated
 
-ANSWER_SECONDS = 5.0  # to connect, and for each response
+ANSWER_SECONDS = 5.0  # the timeout for connecting, and for each response
 CLOSE_SECONDS = 1.0  # for a clean close
 BROKER_AWAY = CONNECTION_EXCEPTIONS  # raised while the broker is unavailable; includes timeouts
 REASONS = ("unreachable", "closed", "channel", "cancelled", "unanswered", "blocked")
@@ -49,12 +49,12 @@ class BrokerSettings(TlsSettings):
         return value
 
     def name_of(self, vhost: str) -> str:
-        """What the broker calls a contract's vhost. Metrics and events keep the contract's name."""
+        """Return the broker's name for a contract's vhost. Metrics and events keep the contract's name."""
         return _renamed(self.vhosts).get(vhost, vhost)
 
 
 def _renamed(vhosts: str) -> dict[str, str]:
-    """Raises `ValueError` that names the malformed part."""
+    """Parse `ours=theirs,a=b` into a mapping. Raises `ValueError` that names the malformed part."""
     found = {}
     for pair in vhosts.split(",") if vhosts else ():
         ours, _, theirs = map(str.strip, pair.partition("="))
@@ -110,7 +110,7 @@ class Link:
     async def channel(self, *, confirms: bool, expendable: bool = False) -> AbstractChannel:
         """Open a channel. With `confirms`, events that cannot be routed raise an error. Raises one of `BROKER_AWAY`.
 
-        The connection goes on if the broker closes an `expendable` one.
+        If the broker closes an `expendable` channel, the connection stays in use.
         """
         channel = self._connection.channel(publisher_confirms=confirms, on_return_raises=confirms)
         if not expendable:
@@ -123,7 +123,7 @@ class Link:
         self.end("channel")
 
     async def leave(self, channel: AbstractChannel) -> None:
-        """Close one channel. The connection goes on, unless the broker does not answer."""
+        """Close one channel. The connection stays in use, unless the broker does not respond."""
         channel.close_callbacks.discard(self._on_channel_close)
         with contextlib.suppress(*BROKER_AWAY):
             await bounded(ANSWER_SECONDS, channel.close())
@@ -139,12 +139,12 @@ class Link:
                 metrics.BROKER_FAILURES_TOTAL.labels(*self._labels, reason).inc()
 
     async def is_over(self, seconds: float) -> bool:
-        """Wait up to so many seconds for the connection's end. Returns whether it is over."""
+        """Wait up to `seconds` for the connection to end. Returns whether it is over."""
         (over,) = await _ended(seconds, self.over.wait())
         return over
 
     async def unblocked(self, seconds: float) -> bool:
-        """Whether the connection may publish within so many seconds. The broker may be short of memory or disk."""
+        """Wait up to `seconds` until the broker does not block this connection. Returns whether it may publish."""
         if self.over.is_set():
             return False
         if not await self.blocked():  # the usual case, which needs no tasks
@@ -177,7 +177,7 @@ class Link:
 
 
 async def bounded(seconds: float, action: Awaitable[T]) -> T:
-    """The action's result. Raises `TimeoutError` after `seconds`, and `ConnectionError` if the library cancels it.
+    """Await the action. Raises `TimeoutError` after `seconds`, and `ConnectionError` if the library cancels it.
 
     The action runs in its own task. The library cancels tasks that wait for a stuck connection, and their cleanup may
     wait for the broker again. This function does not wait for the cleanup.

@@ -30,7 +30,7 @@ class Publishing(Part):
     """Publishes the events of the service's transactions. Every service has this part."""
 
     stage = Stage.OUTBOX
-    grace_seconds = 60.0  # a running pass ends in bounded time
+    grace_seconds = 60.0  # the relay's running batch ends in bounded time
 
     def join(self, shared: Shared) -> None:
         self._contract = shared.get(Contract)

@@ -1,7 +1,7 @@
 """Writes and reads the JSON of events, effects and timers, so that a field arrives as it was sent.
 
-The format is that of `model_dump_json`, but for secrets and floats, which it would lose. Whether other fields survive
-depends on their values. So a payload is read back when it is written, unless it has only plain values.
+The format is that of `model_dump_json`, except for secrets and floats, which it would lose. Whether other fields
+survive depends on their values. So a payload is read back when written, unless it is *plain*: known to survive.
 """
 
 import math
@@ -39,7 +39,7 @@ Check = Callable[[Any], bool]
 
 
 def written_keys(model: type[BaseModel]) -> list[str]:
-    """The keys of this class' JSON."""
+    """Return the keys of this model's JSON."""
     aliases = {name: field.serialization_alias for name, field in model.model_fields.items() if not field.exclude}
     aliases |= {name: field.alias for name, field in model.model_computed_fields.items()}
     by_alias = model.model_config.get("serialize_by_alias")
@@ -47,7 +47,7 @@ def written_keys(model: type[BaseModel]) -> list[str]:
 
 
 def read_keys(name: str, field: FieldInfo) -> list[str]:
-    """The keys from which this field is read. The first that is present counts."""
+    """Return the keys from which this field is read. The first that is present counts."""
     alias = field.validation_alias
     choices = alias.choices if isinstance(alias, AliasChoices) else [alias] if alias else []
     keys = [str(each.path[0]) if isinstance(each, AliasPath) else each for each in choices]
@@ -55,7 +55,7 @@ def read_keys(name: str, field: FieldInfo) -> list[str]:
 
 
 def dump(payload: BaseModel) -> str:
-    """The payload as JSON for a `jsonb` column, with secrets in clear text.
+    """Serialize the payload as JSON for a `jsonb` column, with secrets in clear text.
 
     Raises `ValueError` that names a field which cannot be stored, or which an effect or a timer cannot parse. A field
     that its class would read as another value gives a `RuntimeWarning`.
@@ -96,7 +96,7 @@ def parse(model: type[ModelT], data: str | dict[str, Any]) -> ModelT:
 
 
 def _locate(data: Any, location: tuple[int | str, ...]) -> tuple[Any, int | str | None]:
-    """The container and key at an error's location. Other steps in it are the names of a union's members."""
+    """Return the container and key at an error's location. Steps that name a union's member are skipped."""
     parent, key = None, None
     for step in location:
         if step in (data if isinstance(data, dict) else range(len(data)) if isinstance(data, list) else ()):
@@ -116,7 +116,7 @@ def _write(payload: BaseModel, *, plain: bool, **options: Any) -> str:
 
 
 def _restore(value: Any, data: Any, config: ConfigDict) -> Any:
-    """`data`, which is the parsed JSON of `value`, with the secrets and the floats that Pydantic has replaced."""
+    """Put the secrets and floats that Pydantic has replaced back into `data`, the parsed JSON of `value`."""
     if isinstance(value, SECRETS) and data in (str(value), "**********"):
         return _json_of(value.get_secret_value(), config)
     if isinstance(value, float) and data is None and not math.isfinite(value):
@@ -145,7 +145,7 @@ def _fields(value: Any) -> Mapping[str, FieldInfo]:
 
 
 def _members(value: Any) -> dict[str, Any] | None:
-    """The members of a value that is an object in JSON; else `None`."""
+    """Return the members of a value that is an object in JSON, and `None` for any other value."""
     if isinstance(value, BaseModel):
         return {name: getattr(value, name, None) for name in _fields(value)} | (value.model_extra or {})
     if is_dataclass(value):
@@ -160,7 +160,7 @@ def _text(value: Any) -> str:
 
 
 def _read_back(payload: BaseModel, text: str) -> Iterator[str]:
-    """A sentence for each field that its own class reads differently. Raises `ValueError` as `dump` says."""
+    """Yield a message for each field that its own class reads differently. Raises `ValueError` as `dump` does."""
     model, stored = type(payload), isinstance(payload, StoredPayload)
     try:
         got = parse(model, text if stored else {**from_json(text), "subject": vars(payload)["subject"]})
@@ -184,7 +184,7 @@ def _read_back(payload: BaseModel, text: str) -> Iterator[str]:
 
 
 def _losses(sent: Any, got: Any, path: str, annotation: Any) -> Iterator[str]:  # noqa: C901  a branch for each shape
-    """Compare two values of a field. The sentences have neither values nor a mapping's keys."""
+    """Yield a message for each difference between two values. Messages contain neither values nor keys."""
     before, after = _members(sent), _members(got)
     retyped = f"{path} is sent as {type(sent).__name__} and would arrive as {type(got).__name__}"
     parts = [*_parts(annotation)]
@@ -205,13 +205,13 @@ def _losses(sent: Any, got: Any, path: str, annotation: Any) -> Iterator[str]:  
     elif isinstance(sent, SEQUENCES) and isinstance(got, SEQUENCES) and len(sent) == len(got):
         for item, read in zip(sent, got, strict=True):
             yield from _losses(item, read, path, annotation)
-    # An untyped value arrives as its JSON. NaN, and a time in the hour that the clocks repeat, equal no copy of theirs.
+    # An untyped value arrives as its JSON. NaN, and a time in DST's repeated hour, do not equal their own copy.
     elif type(sent) is type(got) and (sent != got) is True and _text(sent) != _text(got):
         yield f"{path} would arrive with another value: its validators and aliases must not change what was written"
 
 
 def _parts(annotation: Any) -> Iterator[Any]:
-    """An annotation, and all that are nested in it."""
+    """Yield an annotation, and all that are nested in it."""
     yield annotation
     if get_origin(annotation) is not Literal:
         for each in get_args(annotation):
@@ -224,7 +224,7 @@ def _is_choice(annotation: Any) -> bool:
 
 
 def nested_models(model: type[BaseModel]) -> list[type[BaseModel]]:
-    """This class, and those that are nested in it."""
+    """Return this model, and all that are nested in it."""
     found = [model]
     for each in found:
         parts = [part for field in each.model_fields.values() for part in _parts(field.annotation)]
@@ -265,7 +265,7 @@ def _is_plain(payload: BaseModel) -> bool:
 
 @cache
 def _checks(model: type[BaseModel]) -> dict[str, Check] | None:
-    """A check for each field of which only some values are plain. `None` if no instance of the class is."""
+    """Return a check for each field of which only some values are plain; `None` if no instance is plain."""
     config, declared = model.model_config, model.model_fields
     if config.keys() - PLAIN_CONFIG or config.get("extra") == "allow" or model.model_computed_fields:
         return None
@@ -275,7 +275,7 @@ def _checks(model: type[BaseModel]) -> dict[str, Check] | None:
 
 
 def _check(annotation: Any) -> Check | None:  # noqa: PLR0911  a branch for each shape
-    """A function that tells whether a value of this type is plain. `None` if all are."""
+    """Return a function that tells whether a value of this type is plain; `None` if all values are."""
     kind, args = get_origin(annotation) or annotation, get_args(annotation)
     if kind in PLAIN or (isinstance(kind, type(Enum)) and all(type(each.value) in (str, int) for each in kind)):
         return None
@@ -298,7 +298,7 @@ def _check(annotation: Any) -> Check | None:  # noqa: PLR0911  a branch for each
 
 
 def _only_constrains(metadata: Iterable[Any]) -> bool:
-    """Whether these arguments of `Annotated` bring no code that validates or serializes."""
+    """Whether these arguments of `Annotated` add no code that validates or serializes."""
     flat = (part for each in metadata for part in (each.metadata if isinstance(each, FieldInfo) else [each]))
     return not any(hasattr(each, "__get_pydantic_core_schema__") for each in flat)
 
@@ -312,7 +312,7 @@ def _is_json(value: Any) -> bool:
 
 
 class StoredPayload(BaseModel):
-    """A payload that its own class reads. Defining one with a field that can never be read raises `TypeError`."""
+    """The base of payloads that their own class reads back. A field that can never be read raises `TypeError`."""
 
     model_config = MODEL
 

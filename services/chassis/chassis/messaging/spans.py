@@ -32,7 +32,6 @@ class Batch:
             one.set_attribute("quicksand.result", result)
 
     def __enter__(self) -> Self:
-        """The spans have already begun."""
         return self
 
     def __exit__(

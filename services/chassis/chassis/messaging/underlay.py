@@ -1,4 +1,4 @@
-"""All that the chassis needs below aio-pika, from aiormq and pamqp. It affects only the chassis' own connections.
+"""The chassis' extensions of aio-pika, built on aiormq and pamqp. They affect only the chassis' own connections.
 
 Each part says what aio-pika lacks. `test_chassis_underlay.py` shows these reasons, and fails when a part has become
 unnecessary, or when a library has changed what it relies on.
@@ -144,7 +144,7 @@ class _FrameFilter(asyncio.StreamReaderProtocol):
 
 
 def _decodable(frame: bytes, channel: int) -> bytes:
-    """This content header, or a substitute with the header `UNDECODABLE`."""
+    """Return this content header, or a substitute with the header `UNDECODABLE` if it cannot be decoded."""
     header = ContentHeader()
     found = header.properties
     try:
@@ -163,9 +163,9 @@ def _decodable(frame: bytes, channel: int) -> bytes:
 
 
 def _is_news(record: logging.LogRecord) -> bool:
-    """A filter for aiormq's log: an unavailable broker is no error of this process.
+    """Filter aiormq's log, so that an unavailable broker is not logged as an error of this process.
 
-    A failed attempt to connect is raised, too, and its owner logs it. That the broker closes a connection is a warning.
+    A failed connect is dropped, because it is also raised and logged by the caller. A close becomes a warning.
     """
     if not _ours.get():
         return True

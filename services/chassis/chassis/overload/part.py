@@ -1,6 +1,6 @@
 """The parts for overload protection and their settings: a rate limit for each caller, and load shedding.
 
-The outbox's age is the *back-pressure* of the broker: new work is refused when accepted work cannot leave.
+The outbox's age signals *back-pressure* from the broker: new work is shed while accepted work cannot be published.
 """
 
 import math

@@ -9,8 +9,8 @@ import asyncio
 from collections import deque
 from collections.abc import Callable
 
-# Enough to use one CPU, because a command spends most of its time computing. With 20, as much work is begun, and the
-# consumer completes a fifth of it in the same time.
+# Enough to use one CPU, because a command spends most of its time computing. With 20 slots the service accepts no more
+# commands, and the consumer completes only a fifth of them in the same time.
 PLACES = 4
 
 
@@ -36,7 +36,7 @@ class Places:
             raise
 
     async def __aexit__(self, *_: object) -> None:
-        """Release the slot to the command that waits longest."""
+        """Release the slot to the command that has waited longest."""
         self._leave()
 
     @property

@@ -1,9 +1,9 @@
 """The rate limit: a token bucket for each caller, which permits short bursts.
 
-Each instance of a service decides by itself, so that no request waits for Redis. What it let in, it takes out of the
-buckets in Redis, which all instances share, and so it learns what the others have let in. A caller who asks all
-instances at once gets a burst from each of them, and has to wait longer afterwards. While Redis is unavailable, a
-caller's limit is multiplied by the number of instances at most.
+Each instance decides locally, so that no request waits for Redis. In the background it subtracts the tokens that it has
+used from the shared buckets in Redis, and so learns what the other instances have used. A caller who sends requests to
+all instances at once gets a burst from each, and has to wait longer afterwards. While Redis is unavailable, a caller's
+limit is multiplied by the number of instances at most.
 """
 
 import asyncio
@@ -20,8 +20,8 @@ from chassis.overload import metrics
 LOCAL_BUCKETS = 10_000  # buckets of the most recent callers
 SHARE_SECONDS = 0.05  # between calls to Redis, which cost far more than a token
 
-# For each key, adds the tokens for the time since the last call, and takes those that were used. Returns what is left:
-# less than nothing if several instances gave the same tokens away.
+# For each key, adds the tokens for the time since the last call, and subtracts those that were used. Returns what is
+# left, which is negative if several instances have used the same tokens.
 TAKE = Script("""
 local rate, burst = tonumber(ARGV[1]), tonumber(ARGV[2])
 local clock = redis.call('TIME')
@@ -47,8 +47,6 @@ async def take_shared(redis: Redis, rate: float, burst: float, used: Mapping[str
 
 @dataclass
 class Bucket:
-    """The tokens of a caller at a point in time."""
-
     tokens: float
     at: float
 
@@ -75,7 +73,7 @@ class LocalBuckets:
         return 0
 
     def put(self, caller: str, tokens: float) -> None:
-        """Let this caller have so many tokens now."""
+        """Set the caller's current number of tokens."""
         self._buckets[caller] = Bucket(tokens, self._clock())
 
 

@@ -1,8 +1,8 @@
-"""The adaptive concurrency limit: requests that could not be answered in time are refused before any work is done.
+"""The adaptive concurrency limit: requests that could not be served in time are rejected before any work is done.
 
-While responses take less than the target on average, the limit grows; if they take longer, it shrinks (additive
-increase, multiplicative decrease, as in TCP; Chiu and Jain, 1989). Queries are refused first: a fifth of the limit is
-reserved for commands.
+While the mean latency is below the target, the limit grows; above it, the limit shrinks (additive increase,
+multiplicative decrease, as in TCP; Chiu and Jain, 1989). Queries are shed first: a fifth of the limit is reserved for
+commands.
 """
 
 import time
@@ -25,7 +25,7 @@ BUSY = problem(503, "the service is overloaded; try again", headers=LATER)
 
 
 class AdaptiveLimit:
-    """The number of requests that may run at the same time. `target_seconds` is the target of the average duration."""
+    """The number of requests that may be in flight. `target_seconds` is the target for the mean latency."""
 
     def __init__(self, target_seconds: float, clock: Callable[[], float] = time.monotonic) -> None:
         self.limit = float(START)
@@ -35,7 +35,7 @@ class AdaptiveLimit:
         self._since, self._answers, self._seconds, self._peak = clock(), 0, 0.0, 0
 
     def begin(self, *, reading: bool) -> bool:
-        """Whether another request may begin. If so, `end` must be called for it."""
+        """Try to admit a request. If this returns `True`, `end` must be called for it."""
         if self.under_way >= self.limit * (READING_SHARE if reading else 1):
             return False
         self.under_way += 1
@@ -61,7 +61,7 @@ class AdaptiveLimit:
 
 
 class Shedding:
-    """Answers 503 above the limit, before the request's body is read. Refused requests do not influence the limit.
+    """The middleware that responds with 503 above the limit, without reading the body or changing the limit.
 
     A request counts until its response begins. A stream, a slow download or a background task is no sign of overload.
     """

@@ -1,15 +1,15 @@
 """Detects a standing queue: all recent work takes longer than the target.
 
-A long queue is harmless while it drains. A standing queue only adds delay, so new work must be refused. This is the
-rule of CoDel (Nichols and Jacobson, *Controlling Queue Delay*, 2012), applied to whole sagas. The check looks at the
-last 20 items that began longer ago than the target. If one of them has an outcome, there is no standing queue, and only
-single items are slow or parked. If none has, new work would wait at least as long.
+A long queue is harmless while it drains. A standing queue only adds delay, so new work must be shed. This is the rule
+of CoDel (Nichols and Jacobson, *Controlling Queue Delay*, 2012), applied to whole sagas. The check looks at the last 20
+items that began longer ago than the target. If one of them has an outcome, there is no standing queue, and only single
+items are slow or parked. If none has, new work would wait at least as long.
 
 New work is accepted again as soon as one of these items has an outcome. They are the last that were accepted, so that
 the queue is nearly empty by then.
 
-If these items belong to only a few callers, they may be slow for reasons of their own. Then only these callers are
-shed, and the work of the others shows whether the queue concerns everybody.
+If these items belong to only a few callers, the cause may be specific to them. Then only these callers are shed, and
+the work of the others shows whether the queue affects everybody.
 """
 
 from sqlalchemy import TextClause

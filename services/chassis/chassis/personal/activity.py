@@ -1,8 +1,8 @@
 """Finds out whether sagas have ended in all services (*termination detection*).
 
 Each service reports its unfinished work, and the events that it has sent and received, from one snapshot. The snapshots
-are taken at different times. But if no service had work, and no event was sent on one side of them and received on the
-other, then nothing was left that could continue a saga.
+are taken at different times. The sagas have ended if no service had work, every reported sent event is reported as
+received, and every received one as sent.
 """
 
 from collections.abc import Iterator, Mapping
@@ -46,7 +46,7 @@ INTAKE = text("""
 
 @cache
 def _statement(*, has_timers: bool, has_intake: bool) -> TextClause:
-    """One statement, so that all tables are read in one snapshot."""
+    """Build a single statement, so that all tables are read in one snapshot."""
     parts = [ACTIVITY, *([TIMERS] if has_timers else []), *([INTAKE] if has_intake else [])]
     return text(" UNION ALL ".join(part.text for part in parts))
 
@@ -68,7 +68,7 @@ async def read(transaction: Transaction, request: ErasureRequested) -> Report:
 
 
 def unfinished(reports: Mapping[str, Report], since: UUID) -> Iterator[str]:
-    """Why the sagas may not have ended, by the reports of all services. An outbox may lack events before `since`."""
+    """Yield the reasons why the sagas may not have ended, from all reports. Events before `since` may be gone."""
     for service, report in sorted(reports.items()):
         yield from (f"{service}: {each}" for each in report.unfinished)
     for service, report in sorted(reports.items()):

@@ -1,4 +1,4 @@
-"""The names that a field has in Python and in JSON. A mark on one of them covers the others."""
+"""Finds all names that a field has in Python and in JSON, so that marking one as personal covers the others."""
 
 from collections.abc import Collection, Iterable, Iterator, Mapping
 from dataclasses import dataclass
@@ -10,12 +10,12 @@ from pydantic import BaseModel
 from chassis.messaging import Event
 from chassis.personal.events import ErasureReported, ErasureRequested
 
-Fields = Mapping[str, Any]  # the replacement of each, as JSON
+Fields = Mapping[str, Any]  # personal fields: each name, with its replacement as JSON
 
 
 @dataclass(frozen=True)
 class EventField:
-    """A field at any depth of an event. `paths` has each way to write its place, such as `guest.name`."""
+    """A field at any depth of an event. `paths` has every spelling of its location, such as `guest.name`."""
 
     type: str
     name: str
@@ -29,13 +29,13 @@ class EventField:
 
     @property
     def sources(self) -> list[str]:
-        """Its names, and those of the fields that contain it."""
+        """The field's names, and those of the fields that contain it."""
         return [*self.names, *sorted({step for path in self.paths for step in path.split(".")})]
 
 
 @cache
 def fields_of(*events: type[Event]) -> list[EventField]:
-    """Pydantic's core schema also has the fields of dataclasses and typed dicts, and generated aliases."""
+    """Return the events' fields. Pydantic's core schema also covers dataclasses, typed dicts and generated aliases."""
     found: list[EventField] = []
     for event in (each for each in events if not issubclass(each, ErasureRequested | ErasureReported)):
         schema: Mapping[str, Any] = event.__pydantic_core_schema__
@@ -72,7 +72,7 @@ def _members(schema: Mapping[str, Any]) -> Iterator[tuple[str, Mapping[str, Any]
 
 
 def _aliases(field: Mapping[str, Any]) -> list[list[str]]:
-    """Each as a path of keys, without the indexes of lists."""
+    """Return a field's aliases, each as a path of keys without list indexes."""
     paths: list[list[str | int]] = []
     for alias in filter(None, map(field.get, ("validation_alias", "serialization_alias", "alias"))):
         paths += [[alias]] if isinstance(alias, str) else alias if isinstance(alias[0], list) else [alias]
@@ -80,7 +80,7 @@ def _aliases(field: Mapping[str, Any]) -> list[list[str]]:
 
 
 def with_synonyms(fields: Fields, groups: Iterable[Collection[str]]) -> dict[str, Any]:
-    """These fields, and all names that the groups connect with them."""
+    """Extend the fields with all names that the groups of synonyms connect to them, directly or indirectly."""
     found, left = dict(fields), [*groups]
     while reached := [(group, found[name]) for group in left for name in group if name in found]:
         left = [group for group in left if found.keys().isdisjoint(group)]
@@ -90,7 +90,7 @@ def with_synonyms(fields: Fields, groups: Iterable[Collection[str]]) -> dict[str
 
 
 def in_responses(fields: Fields) -> dict[str, Any]:
-    """These fields, and their aliases in all models, because a route may return any."""
+    """Extend the fields with their aliases in all pydantic models, because a route may return any model."""
     found, models = dict(fields), BaseModel.__subclasses__()
     for model in models:
         models.extend(model.__subclasses__())

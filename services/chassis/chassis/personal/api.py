@@ -1,4 +1,4 @@
-"""The routes by which staff request an erasure, and see whether it is complete."""
+"""The routes with which staff request an erasure, and see whether it is complete."""
 
 from datetime import datetime
 from typing import Annotated, Literal, Self

@@ -1,8 +1,8 @@
 """Runs an erasure as an orchestrated saga, in batches of the user's subjects. It has no compensation.
 
 In each *round* the coordinator emits a request, and every service reports. Once a round shows that the batch's sagas
-have ended, the next one erases. The batch is done after a round in which they have ended and nobody has found anything.
-So an event that carries personal data past an erasing round only costs another one.
+have ended, the next round erases. The batch is done after a round in which the sagas have ended and no service has
+found personal data. So an event that carries personal data past an erasing round only causes another round.
 """
 
 from collections.abc import Collection, Sequence
@@ -32,7 +32,7 @@ from chassis.telemetry import get_logger, log_failure
 from chassis.telemetry.transient import is_transient
 
 POLL_SECONDS = 1.0
-PAUSE_SHARE = 0.2  # of the time that a batch has taken so far
+PAUSE_SHARE = 0.2  # the pause between rounds, as a share of the time that the batch has taken so far
 MIN_PAUSE, MAX_PAUSE = timedelta(seconds=0.5), timedelta(hours=1)
 WINDOW = timedelta(days=OUTBOX_RETENTION_DAYS - 1)  # every outbox and inbox has all events of this time
 MAX_REASONS = 10
@@ -45,7 +45,7 @@ NEXT = text("""
 
 
 class Batch(BaseModel):
-    """What the next round requests."""
+    """The content of the next round's request. `ErasureRequested` describes the fields."""
 
     before: datetime  # when the batch began
     fields: dict[str, Any]
@@ -53,7 +53,7 @@ class Batch(BaseModel):
     after: UUID = UUID(int=0)
     last: bool = False
     erase: bool = False
-    found: bool | None = None  # anything, in any batch so far; a coordinator of version 1.2 does not record it
+    found: bool | None = None  # whether any batch has found data; a coordinator of version 1.2 does not record it
 
 
 class ErasureCoordinator(Looping):
@@ -130,7 +130,7 @@ class ErasureCoordinator(Looping):
 
     async def _begin_round(self, transaction: Transaction, erasure: StoredErasure) -> None:
         erasure.round += 1
-        if {*self.participants} - erasure.reports.keys():  # a new one has missed the earlier batches
+        if {*self.participants} - erasure.reports.keys():  # a new participant has missed the earlier batches
             erasure.batch = self._first_batch(transaction.now, found=erasure.batch.get("found"))
         erasure.reports = dict.fromkeys([self._service, *self.participants])
         erasure.due_at = transaction.now + MAX_PAUSE  # if a report never comes, as from a service that was removed
@@ -167,7 +167,7 @@ class ErasureCoordinator(Looping):
 
 
 def _next(batch: Batch, reports: Collection[Report], now: datetime) -> Batch | None:
-    """What follows a round in which the batch's sagas had ended. `None` if the erasure is complete."""
+    """Return the next batch after a round in which the sagas had ended, or `None` if the erasure is complete."""
     if related := {id_ for each in reports for id_ in each.related}:
         return batch.model_copy(update={"subjects": sorted({*batch.subjects, *related})})
     if any(each.found for each in reports):
@@ -179,7 +179,7 @@ def _next(batch: Batch, reports: Collection[Report], now: datetime) -> Batch | N
 
 
 async def _due(transaction: Transaction, id_: UUID) -> StoredErasure | None:
-    """The locked erasure, unless another instance has it or was faster."""
+    """Lock and return the erasure, unless another instance has locked it or it is no longer due."""
     query = select(StoredErasure).where(StoredErasure.id == id_, StoredErasure.due_at <= func.now())
     erasure: StoredErasure | None = await transaction.scalar(query.with_for_update(skip_locked=True))
     return erasure

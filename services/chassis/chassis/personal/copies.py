@@ -1,4 +1,4 @@
-"""The copies of personal data in the chassis' tables: events, finished effects and stored responses.
+"""Erases the copies of personal data in the chassis' tables: events, finished effects and stored responses.
 
 Pending effects, timers and parked events are not changed, because the erasure waits for them.
 """
@@ -27,8 +27,8 @@ EFFECTS = text("""
     SELECT id FROM effects WHERE subject = ANY(CAST(:ids AS uuid[])) AND done_at IS NOT NULL AND payload <> '{}'
 """)
 CLEAR_EFFECTS = text("UPDATE effects SET payload = '{}' WHERE id = ANY(CAST(:ids AS uuid[]))")
-# The keys stay, or a retry would run its command again. Another caller's command is found by the time of its
-# transaction, which its events have, too.
+# The idempotency keys stay, or a retry would run its command again. Another caller's command is found by the time of
+# its transaction, which its events share.
 RESPONSES = text("""
     (SELECT caller, route, key, body FROM idempotency
      WHERE caller = :user AND created_at <= :before AND NOT headers ? 'x-erased' LIMIT :batch)
@@ -54,7 +54,7 @@ async def read_events(transaction: Transaction, subjects: list[UUID]) -> Sequenc
 async def redact_events(
     transaction: Transaction, events: Sequence[Row[Any]], redaction: Redaction, *, write: bool
 ) -> int:
-    """Like the two below, it returns how many rows have personal data."""
+    """Return how many events have personal data, and redact them if `write` is set. The next two work alike."""
     changes = {}
     for event in events:
         if new := {name: value for name, value in redaction.event(event.data).items() if value != event.data[name]}:
@@ -84,7 +84,7 @@ async def redact_responses(
 
 
 def _body(body: bytes, fields: Fields) -> bytes:
-    """A body that is not JSON is dropped."""
+    """Redact a stored response's body. One that is not JSON is emptied."""
     try:
         old = json.loads(body)
     except ValueError:

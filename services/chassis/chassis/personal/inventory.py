@@ -1,4 +1,4 @@
-"""Which fields and columns of a service are personal, and how their rows are found."""
+"""The inventory of a service's personal data: its fields and columns, and how their rows are found."""
 
 import json
 import sys
@@ -29,7 +29,7 @@ ONE_USER = "list only the user whose data a row has, and store the other user's 
 
 @dataclass(frozen=True)
 class Inventory:
-    """The attributes are the arguments of `ErasureParticipant`."""
+    """Holds the arguments of `ErasureParticipant`. `of_others` is the personal fields that other services report."""
 
     consumer: Consumer
     subjects: Columns
@@ -45,7 +45,7 @@ class Inventory:
 
     @property
     def declared_tables(self) -> list[Table]:
-        """Those of another base count only if they are listed or marked: they may be in another database."""
+        """The service's tables. Those of another base count only if listed or marked: they may be elsewhere."""
         others = other_bases.tables(self._package)
         used = (
             one for one in others.values() if quoted(one) in self.tables or any(MARK in each.info for each in one.c)
@@ -54,7 +54,7 @@ class Inventory:
 
     @property
     def is_sidecar(self) -> bool:
-        """Its aggregate is the chassis' `Subject`, which does not lead to the service's models."""
+        """Whether the service is a sidecar. Its aggregate is the chassis' `Subject`, not one of its own models."""
         return self.consumer.aggregate.__module__.startswith("chassis.sidecar")
 
     @property
@@ -79,16 +79,16 @@ class Inventory:
         return kept.union(*(each.paths for each in fields_of(*self.consumer.contract.publishes) if each.paths & kept))
 
     def fields(self, of_others: Fields) -> dict[str, Any]:
-        """The service's own personal fields, and those of other services that it reads from events."""
+        """Return the service's own personal fields, and those of other services that it reads from events."""
         return self.under_all_names(read_fields(self.consumer.contract, of_others) | self._own(of_others))
 
     def in_events(self, of_others: Fields) -> dict[str, Any]:
-        """`fields`, and those that the service reads from models inside events."""
+        """Return `fields`, plus the personal fields that the service reads from models nested in events."""
         nested = read_fields(self.consumer.contract, of_others, nested=True)
         return self.under_all_names(nested | self.fields(of_others))
 
     def reported(self, of_others: Fields) -> dict[str, Any]:
-        """What the other services must know: the names of the fields, and the events that its own ones come from."""
+        """Return the fields to report to other services: their names, and the events that its own ones come from."""
         own = self._own(of_others)
         return self.in_events(of_others) | {
             READ_FROM + json.dumps([each.type, *each.names]): own[each.name]
@@ -97,7 +97,7 @@ class Inventory:
         }
 
     def _own(self, of_others: Fields) -> dict[str, Any]:
-        """The fields that this service marks, or that it publishes and a subscriber marks."""
+        """Return the fields that this service marks, or that it publishes and a subscriber marks."""
         published = published_fields(self.consumer.contract, of_others)
         fields = {name: value for name, value in published.items() if name not in self.kept_paths}
         fields |= dict.fromkeys(self.also, ERASED)
@@ -107,7 +107,7 @@ class Inventory:
         return self.under_all_names(fields)
 
     def under_all_names(self, fields: Fields) -> dict[str, Any]:
-        """These fields, also by the names of their attributes, columns and aliases in this service."""
+        """Extend the fields with the names of their attributes, columns and aliases in this service."""
         contract, paths, kept = self.consumer.contract, self.kept_paths, self._kept_columns()
         events = (
             each.names for each in (*fields_of(*contract.publishes), *_consumed(contract)) if not each.paths & paths
@@ -116,7 +116,7 @@ class Inventory:
         return with_synonyms(fields, chain(columns, events))
 
     def replacements(self, of_others: Fields) -> dict[Column[Any], object]:
-        """The columns to erase. Raises `ValueError` for a column or an aggregate that might be missed."""
+        """Return each personal column's replacement. Raises `ValueError` if personal data might be missed."""
         fields, kept = self.fields(of_others), self._kept_columns()
         nested = read_fields(self.consumer.contract, of_others, nested=True)
         links = {*map(column_of, (*self.subjects, *self.users))}
@@ -156,7 +156,7 @@ class Inventory:
         return {column_of(each) for each in self.keep if not isinstance(each, str)}
 
     def _columns(self) -> dict[Column[Any], list[str]]:
-        """Each with its name and those of its attributes.
+        """Return the service's columns, each with its own name and the names of its attributes.
 
         A library's models are in every service's metadata. They count only if they are listed or marked.
         """
@@ -173,7 +173,7 @@ class Inventory:
 
 
 def read_fields(contract: Contract, fields: Fields, *, nested: bool = False) -> dict[str, Any]:
-    """Those of these fields that a service reads from events, or else from models inside them, by its own names."""
+    """Return those of `fields` that a service reads from events, by its own names. `nested`: from inner models."""
     return {
         field.name: fields[name]
         for field in _consumed(contract)
@@ -184,7 +184,7 @@ def read_fields(contract: Contract, fields: Fields, *, nested: bool = False) -> 
 
 
 def published_fields(contract: Contract, reported: Fields) -> dict[str, Any]:
-    """The fields of a service's events that their subscribers mark."""
+    """Return the fields of a service's events that their subscribers mark as personal."""
     found: dict[str, Any] = {}
     events = {each.type: each for each in contract.publishes}
     for key in (each for each in reported if each.startswith(READ_FROM)):
@@ -214,12 +214,12 @@ def aggregate_of(attribute: QueryableAttribute[Any]) -> type[Aggregate] | None:
 
 
 def entity_of(attribute: QueryableAttribute[Any]) -> str | None:
-    """The `__entity__` of a sidecar's model: the first word of the events whose key is its primary key."""
+    """Return the `__entity__` of a sidecar's model: the first word of the events that are keyed by its rows."""
     return getattr(attribute.parent.class_, "__entity__", None)
 
 
 def subject_of(attribute: QueryableAttribute[Any]) -> ColumnElement[Any] | None:
-    """The subject of each row of this attribute's model. `None` if its rows are no sagas."""
+    """Return SQL for the subject of each row of this attribute's model; `None` if its rows are not sagas."""
     table = column_of(attribute).table
     if entity := entity_of(attribute):
         [key] = table.primary_key

@@ -5,7 +5,7 @@ from typing import Any
 from sqlalchemy import Column, Enum, String, TypeDecorator, UniqueConstraint
 
 ERASED = "[erased]"
-"""What an erased text reads, unless its mark names another replacement."""
+"""The text that replaces an erased text, unless its mark names another replacement."""
 
 MARK = "chassis.personal"
 
@@ -22,7 +22,7 @@ def personal(replacement: object = ...) -> dict[str, object]:
 
 
 def replacement_of(column: Column[Any], inherited: object = ERASED) -> object:
-    """`inherited` is that of the mark which an unmarked column follows. Raises `ValueError` if nothing fits."""
+    """Return a personal column's replacement, or raise `ValueError`. `inherited` is that of its marked source."""
     name = f"{column.table.name}.{column.name}"
     if column.primary_key:
         raise ValueError(f"{name} is personal and a primary key: give the table a key that identifies nobody")

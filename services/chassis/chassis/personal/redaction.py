@@ -10,10 +10,12 @@ from chassis.telemetry.masking import ADDRESS
 
 
 class Redaction:
-    """`values` are those that the user's personal fields are known to have. `keep` has paths in events.
+    """Replaces one user's personal data in events and in unmarked columns.
+
+    `values` are the known values of the user's personal fields. `keep` lists paths in events that are not personal.
 
     Only an address is recognized under any name and inside a text. Another value, such as the name "EUR", may equal
-    something that must stay. So does the user's id, even if it is an address.
+    something that must stay. The user's id always stays, even if it is an address.
     """
 
     def __init__(self, fields: Fields, values: Iterable[Any], user: str, keep: Collection[str]) -> None:
@@ -24,7 +26,7 @@ class Redaction:
         self._quoted = re.compile(rf"(?<![\w.+-])(?:{choices})(?![\w-]|\.\w)", re.IGNORECASE)
 
     def event(self, value: Any, path: str = "") -> Any:
-        """The data of an event. A field at any depth is personal by its name, because its value may be an old one."""
+        """Redact an event's data. A field at any depth is matched by name only, because its value may be an old one."""
         if value is None or path in self._keep:
             return value
         if (name := path.rpartition(".")[2]) in self._fields:
@@ -34,7 +36,7 @@ class Redaction:
         return [self.event(each, path) for each in value] if isinstance(value, list) else self.value(value)
 
     def value(self, value: Any) -> Any:
-        """An unmarked column, which is kept for good. A field inside is personal only if its name and its value are."""
+        """Redact an unmarked column. Its data is permanent, so a field inside must match by both name and value."""
         if isinstance(value, dict):
             return {
                 name: self._fields[name] if name in self._fields and each in self._values else self.value(each)
@@ -46,7 +48,7 @@ class Redaction:
 
 
 def redact_response(value: Any, fields: Fields) -> Any:
-    """Without any address, and without personal fields at any depth. Only a late retry reads it."""
+    """Remove all addresses, and personal fields at any depth, from a stored response. Only a late retry reads it."""
     if isinstance(value, dict):
         return {name: fields[name] if name in fields else redact_response(each, fields) for name, each in value.items()}
     if isinstance(value, list):

@@ -1,4 +1,4 @@
-"""A user's personal data in the service's own tables."""
+"""Finds and erases a user's personal data in the service's own tables."""
 
 from collections import defaultdict
 from collections.abc import Iterator, Mapping, Sequence
@@ -21,7 +21,7 @@ FOREIGN = "chassis_foreign"  # whether the row names another user
 
 @dataclass(frozen=True)
 class Rows:
-    """Rows of one table. `ids` are theirs if they are aggregates. `unmapped` are personal columns of no model."""
+    """A batch's rows in one table. `ids` is set if they are aggregates. `unmapped` columns are in no model."""
 
     table: Table
     replacements: Mapping[Column[Any], object]
@@ -43,13 +43,13 @@ class Rows:
 
     @property
     def values(self) -> list[Any]:
-        """Those of the personal columns, as JSON."""
+        """The values of the personal columns, as JSON."""
         values = [row[column] for row in self.rows for column in self.replacements]
         values += [row[name] for row in self.rows for name in self.unmapped]
         return [to_jsonable_python(each, serialize_unknown=True, bytes_mode="base64") for each in values]
 
     async def redact(self, connection: AsyncConnection, redaction: Redaction, *, write: bool) -> int:
-        """Returns how many have personal data. Rows that need the same change share a statement."""
+        """Count the rows with personal data, and redact them if `write` is set. Equal changes share a statement."""
         changed, keys = {}, defaultdict(list)
         for row in self.rows:
             if changes := self._changes(row, redaction):
@@ -88,7 +88,7 @@ class Rows:
 async def read(
     connection: AsyncConnection, inventory: Inventory, request: ErasureRequested, unmapped: Mapping[Table, list[str]]
 ) -> list[Rows]:
-    """The rows of the request's batch. They are locked if they are to be erased."""
+    """Read the rows of the request's batch. They are locked if they are to be erased."""
     replacements, found = inventory.replacements(request.fields), []
     links = (*inventory.subjects, *inventory.users)
     for table, is_aggregate in {column_of(each).table: bool(aggregate_of(each)) for each in links}.items():
@@ -114,7 +114,7 @@ async def read(
 
 
 def _emitting(inventory: Inventory, table: Table, request: ErasureRequested) -> Iterator[ColumnElement[bool]]:
-    """The conditions for the rows of a sidecar's application that have emitted the batch's events."""
+    """Yield the conditions for the rows of a sidecar's application that have emitted the batch's events."""
     for each in inventory.users:
         if entity_of(each) and column_of(each).table is table and (subject := subject_of(each)) is not None:
             yield has_id(column_of(each), request.user) & subject.in_(request.subjects)
@@ -133,7 +133,7 @@ def _is_another(owner: Column[Any], user: str) -> ColumnElement[bool]:
 
 
 def _stored(column: Column[Any], id_: UUID | str) -> Any:
-    """An id as the column stores it: text, a UUID or a number. `None` if it can be no value of the column."""
+    """Convert an id to the column's type: text, a UUID or a number. Returns `None` if it does not fit."""
     try:
         return column.type.python_type(str(id_))
     except NotImplementedError:  # a custom type

@@ -1,4 +1,4 @@
-"""Finds a user's sagas: the aggregates that a column in `users` gives them."""
+"""Finds a user's sagas: the aggregates that have the user's id in a column listed in `users`."""
 
 from uuid import UUID
 
@@ -24,7 +24,7 @@ CREATED = text("""
 
 
 async def highest(transaction: Transaction, inventory: Inventory, user: str) -> UUID | None:
-    """An id that none of the user's subjects exceeds, or `None` if they have none."""
+    """Return an upper bound of the ids of the user's subjects, or `None` if there are none."""
     queries = (query.order_by(query.selected_columns.id.desc()).limit(1) for _, query in _queries(inventory, user))
     try:
         async with all_rows(transaction, inventory.tables, "SELECT") as connection:
@@ -36,7 +36,7 @@ async def highest(transaction: Transaction, inventory: Inventory, user: str) -> 
 async def upcoming(
     connection: AsyncConnection, inventory: Inventory, request: ErasureRequested, until: UUID
 ) -> list[UUID]:
-    """The first subjects after the request's batch, sorted."""
+    """Return the user's first subjects after the request's batch, sorted."""
     ids: set[UUID] = set()
     for owner, query in _queries(inventory, request.user):
         id_ = query.selected_columns.id

@@ -1,4 +1,4 @@
-"""The table `chassis_erasures`. A participant's rows have only the last round that it has answered."""
+"""The table `chassis_erasures`. A participant's rows record only the last round that it has reported on."""
 
 from datetime import datetime
 from typing import Any

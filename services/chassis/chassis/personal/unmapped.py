@@ -1,4 +1,4 @@
-"""Columns that have the name of a personal field, and that no model has, or has any more."""
+"""Finds database columns that have the name of a personal field, but are not in any model."""
 
 from collections import defaultdict
 
@@ -19,7 +19,7 @@ COLUMNS = text(f"""
 
 
 async def find(connection: AsyncConnection, inventory: Inventory, of_others: Fields) -> dict[Table, list[str]]:
-    """Those that an erasure sets to NULL. Raises `ValueError` for any other one, unless it is in `keep`."""
+    """Return the unmapped columns that an erasure sets to NULL. Raises `ValueError` for others not in `keep`."""
     fields, found = inventory.fields(of_others), defaultdict(list)
     tables = {quoted(each): each for each in inventory.declared_tables}
     for column in await connection.execute(COLUMNS, {"models": [*tables], "names": [*fields, *of_others]}):

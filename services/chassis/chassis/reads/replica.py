@@ -62,7 +62,7 @@ class ReplicaReads(Looping):
     def __init__(self) -> None:
         self._suspected = 0.0
         self._caught_up = -math.inf
-        self._lagging = False  # at the last check that both nodes answered
+        self._lagging = False  # at the last check to which both nodes responded
         self.avoid: str | None = None
         self.loops = [Loop("replica watch", self._watch, BEAT_SECONDS)]
 
@@ -108,12 +108,12 @@ class ReplicaReads(Looping):
         return next(iter(await self._database.fetch(BEAT, values, reset=False)), None)
 
     async def _look(self) -> Row[Any] | None:
-        """The heartbeat on the replica, or `None` if the pool found no replica."""
+        """Read the heartbeat on the replica. Returns `None` if the pool found no replica."""
         return next(iter(await self._database.fetch(REPLAYED, pool="replica", reset=False)), None)
 
 
 async def _answer(question: Coroutine[Any, Any, T]) -> T | None:
-    """What the node answers, or `None` if it does not answer in time."""
+    """Await a query, and return `None` if its node is unavailable or does not respond in time."""
     try:
         async with asyncio.timeout(ANSWER_SECONDS):
             return await question

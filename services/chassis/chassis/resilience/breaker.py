@@ -1,4 +1,4 @@
-"""The circuit breaker: calls to a failing dependency are refused until a few probes succeed.
+"""The circuit breaker: calls to a failing dependency are rejected until a few probes succeed.
 
 Closed: all calls pass, and their results are counted. Open: no call passes. Half-open: exactly `probes` calls pass. If
 all succeed, the breaker closes; if one fails, it opens again. After Nygard, *Release It!* (2007).

@@ -1,6 +1,6 @@
 """The bulkhead limits the concurrent calls to a dependency, so that a hanging one cannot block the whole process.
 
-A limited number of calls run, a limited number wait in order of arrival, and all others are refused at once. After
+A limited number of calls run, a limited number wait in order of arrival, and all others are rejected at once. After
 Nygard, *Release It!* (2007).
 """
 

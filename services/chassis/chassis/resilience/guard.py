@@ -21,13 +21,13 @@ from chassis.resilience.policy import OpenError, Policy, RefusedError
 from chassis.resilience.timer import FairTimer
 from chassis.telemetry.metrics import preset
 
-RETRY_SHARE = 0.1  # tokens for each call
-RETRY_RESERVE = 10.0  # tokens at the start and at most, so that a service with few calls can retry, too
+RETRY_SHARE = 0.1  # tokens that each call adds to the retry budget
+RETRY_RESERVE = 10.0  # the budget's initial and maximum tokens, so that a service with few calls can retry, too
 
 T = TypeVar("T")
 Judge = Callable[[Exception], bool]
 RETRY_CAP_SECONDS = 1.0
-JUDGED_SHARE = 0.5  # of the timeout: an attempt that had less time says nothing about the dependency
+JUDGED_SHARE = 0.5  # an attempt that had less than this share of its timeout is not blamed on the dependency
 
 
 class RetryBudget:
@@ -150,7 +150,7 @@ class Guard:
         )
 
     def _may_help(self, error: BaseException) -> bool:
-        """Whether to repeat a failed call. It also takes a token after the last permitted attempt."""
+        """Whether to retry a failed call. It also takes a token after the last permitted attempt."""
         if not isinstance(error, Exception) or isinstance(error, RefusedError) or not self._blames(error):
             return False
         if self._budget.withdraw():

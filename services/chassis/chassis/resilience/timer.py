@@ -1,4 +1,4 @@
-"""Time limits for other systems that do not include this process' own lag."""
+"""A timeout for calls to other systems that excludes this process' own event loop lag."""
 
 import asyncio
 from collections.abc import Callable
@@ -9,9 +9,9 @@ TICKS = 10
 class FairTimer:
     """Calls `expire` after `seconds`, not counting the time in which the event loop was late.
 
-    A process that is late reads an answer late, which is no failure of the side that has answered. So the time is
-    counted in ticks. A tick counts once, however late it comes, and what has arrived meanwhile is read before the next.
-    `lag_seconds` is how late all ticks were.
+    A lagging process reads a response late, which is no failure of the server. So the time is counted in ticks. A tick
+    counts once, however late it comes, and data that has arrived meanwhile is read before the next tick. `lag_seconds`
+    is the total delay of all ticks.
     """
 
     def __init__(self, seconds: float, expire: Callable[[], object]) -> None:
@@ -35,5 +35,5 @@ class FairTimer:
             self._expire()
 
     def cancel(self) -> None:
-        """Stop it. Does nothing if it has expired."""
+        """Stop the timer. Does nothing if it has expired."""
         self._handle.cancel()

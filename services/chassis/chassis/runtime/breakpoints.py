@@ -8,7 +8,7 @@ PAUSE_SECONDS = 0.25
 
 
 class PausingLoop(asyncio.SelectorEventLoop):
-    """It reads its clock at every tick. A gap of `PAUSE_SECONDS` means that the process stood still, and is left out.
+    """An event loop whose clock skips pauses: a gap of `PAUSE_SECONDS` between two ticks is left out.
 
     A handler that awaits something for too long still times out. uvloop's clock cannot be replaced.
     """

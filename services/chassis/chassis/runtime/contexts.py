@@ -22,7 +22,7 @@ def _copy_decimal_context() -> None:
 
 @types.coroutine
 def in_own_context(work: Awaitable[T], context: Context | None = None) -> Generator[Any, Any, T]:
-    """Await `work` in this context, or in a copy of the current one. A task would take two turns of the event loop."""
+    """Await `work` in this context, or in a copy of the current one. A task would cost two loop iterations."""
     context, steps = copy_of(copy_context()) if context is None else context, work.__await__()
     resume: Callable[[Any], Any] = steps.send
     value = None

@@ -1,7 +1,7 @@
 """Crash points: named places where a process can be killed or frozen, so that tests can prove it recovers.
 
 `FAULT=crash:<point>:<n>` kills the process (SIGKILL) the n-th time it reaches the point; `freeze:` stops it (SIGSTOP).
-Production refuses to start with `FAULT`. Without it, a point costs one comparison. The idea is FreeBSD's *failpoints*.
+Production does not start with `FAULT`. Without it, a point costs one comparison. The idea is FreeBSD's *failpoints*.
 """
 
 import os
@@ -49,7 +49,7 @@ class Fault:
         return cls(point, ACTIONS[action], int(passes))
 
     def reach(self, point: str) -> None:
-        """Count the pass, and kill or freeze the process at the n-th."""
+        """Count a visit of the point, and kill or freeze the process at the n-th."""
         if point == self.point:
             self._passes -= 1
             if self._passes == 0:
@@ -71,7 +71,7 @@ _armed: Fault | None = None
 
 @contextmanager
 def crashing_before_commit() -> Iterator[None]:
-    """Inside, a transaction raises `SimulatedCrash` when all is written, instead of committing."""
+    """Make each transaction inside the block raise `SimulatedCrash` after its writes, instead of committing."""
     global _armed  # noqa: PLW0603  as in `arm`
     before, _armed = _armed, _BeforeCommit(".before_commit", signal.SIGKILL, 1)
     try:

@@ -1,8 +1,8 @@
-"""Lets the edge prefer instances that are well, without ever leaving it with none.
+"""Outlier ejection: lets the edge avoid a faulty instance, but never leaves it without instances.
 
-HAProxy says in each health check how many instances it uses (`http-check send-state`). An instance whose requests keep
-failing (`http.failures`) fails that check, but only while enough others serve. If all have the fault, some stay and
-answer what they can. After the *outlier detection* of Envoy, with its limit of ejected hosts.
+HAProxy reports in each health check how many instances it uses (`http-check send-state`). An instance whose requests
+keep failing (`http.failures`) fails that check, but only while enough others serve. If all have the fault, some stay
+and serve what they can. This follows Envoy's *outlier detection*, with its limit of ejected hosts.
 """
 
 import re
@@ -15,15 +15,15 @@ USUAL_SECONDS = 300.0  # after this time with fewer instances, their number is t
 
 
 class Ejection:
-    """Decides whether this instance asks the edge to leave it out."""
+    """Decides whether this instance asks the edge to eject it."""
 
     def __init__(self, clock: Callable[[], float] = time.monotonic) -> None:
         self._clock = clock
-        self._usual = 0  # the weight of all instances, while this one was well
+        self._usual = 0  # the total weight of all instances, while this one was healthy
         self._usual_at = clock()
 
     def ejects(self, header: str, *, faulty: bool) -> bool:
-        """Whether to fail a check with this header: if others remain, and at least half as many as usual."""
+        """Whether to fail this health check: only if faulty, and at least half the usual instances remain."""
         if (found := STATE.match(header)) is None:
             return False
         weight, now = int(found["all"]), self._clock()

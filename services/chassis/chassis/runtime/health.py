@@ -1,10 +1,13 @@
 """The internal port: liveness, readiness, metrics. The edge does not expose it.
 
-`/healthz` answers as long as the event loop runs. The edge sends requests only to instances whose `/readyz` succeeds.
-It fails while something is missing that every request needs. What a service can do without for a while is only listed
-under `degraded`. Otherwise all instances would be unready at once, and the edge would refuse requests that can wait.
-Lasting faults are listed under `faults`. With one that fails requests, the edge prefers other instances (`ejection`).
-While the service starts, `/readyz` fails, and says under `waiting` what it waits for.
+`/healthz` responds as long as the event loop runs. The edge sends requests only to instances whose `/readyz` succeeds.
+Its body has these fields:
+
+- `missing`: what every request needs. This makes the check fail.
+- `degraded`: what a service can do without for a while. This does not make it fail, or else all instances would be
+  unready at once, and the edge would reject requests that can wait.
+- `faults`: lasting faults. If one fails requests, the edge prefers other instances (`ejection`).
+- `waiting`: what a starting service waits for. The check fails until it has started.
 """
 
 import time
@@ -47,12 +50,11 @@ class Startup:
         self._dependency, self._reason = dependency, reason
 
     def end(self) -> None:
-        """Record that the service has started."""
         self.pending = False
         STARTUP_WAITING.clear()
 
     def readiness(self) -> dict[str, object]:
-        """The body of `/readyz` while the start is pending."""
+        """Return the body of `/readyz` while the service is starting."""
         missing = self._dependency or "startup"
         body: dict[str, object] = {"status": "unready", "missing": [missing], "degraded": [], "faults": {}}
         if self._dependency:
@@ -96,7 +98,7 @@ class Health(Part):
             self._ejecting.add(name)
 
     def serve(self, path: str, endpoint: Callable[[Request], Awaitable[Response]]) -> None:
-        """Answer POST requests at one more path."""
+        """Serve POST requests at one more path."""
         self._app.router.routes.append(Route(path, endpoint, methods=["POST"]))
 
     async def run(self) -> None:

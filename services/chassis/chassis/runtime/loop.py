@@ -1,4 +1,4 @@
-"""A step that is repeated: when woken, or at a fixed interval. Errors do not end it."""
+"""`Loop`: a background step that is repeated when woken, or at a fixed interval. Errors do not end it."""
 
 import asyncio
 import contextlib
@@ -24,7 +24,7 @@ def cancellation_is_ours() -> bool:
 
 @contextlib.contextmanager
 def failing_on_foreign_cancellation() -> Iterator[None]:
-    """For a service's own code: if it awaits a task that was cancelled, that is its error, a `RuntimeError`."""
+    """Wrap a service's own code. If it awaits a task that was cancelled, raise a `RuntimeError`."""
     try:
         yield
     except asyncio.CancelledError as error:
@@ -34,7 +34,7 @@ def failing_on_foreign_cancellation() -> Iterator[None]:
 
 
 def jittered(attempt: int, base_seconds: float, cap_seconds: float) -> float:
-    """Seconds to wait: random, up to `base * 2^attempt`, capped (Brooker, *Exponential Backoff And Jitter*, 2015)."""
+    """Return a random backoff of up to `base * 2^attempt` (Brooker, *Exponential Backoff And Jitter*, 2015)."""
     ceiling = min(cap_seconds, base_seconds * 2 ** min(attempt, 32))
     return random.uniform(0, ceiling)  # noqa: S311  jitter, not cryptography
 

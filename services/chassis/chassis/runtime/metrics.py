@@ -1,4 +1,4 @@
-"""How the process is: its health checks, its event loop's lag, and what its machine is short of."""
+"""Metrics of the process: its health checks, its event loop's lag, and the host's resource pressure."""
 
 import asyncio
 from functools import partial
@@ -35,7 +35,7 @@ INTERVAL_SECONDS = 0.5
 
 
 async def measure_lag() -> None:
-    """Sleep again and again, and record how late each wake-up is. Runs until cancelled."""
+    """Sleep repeatedly, and record how late each wake-up is. Runs until cancelled."""
     clock = asyncio.get_running_loop().time
     while True:
         due = clock() + INTERVAL_SECONDS

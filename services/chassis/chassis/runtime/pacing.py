@@ -13,13 +13,13 @@ from abc import ABC, abstractmethod
 from collections.abc import Callable
 
 SMOOTHING = 1 / 8  # the weight of the newest batch in the moving averages
-OUTLIER = 2  # a batch counts as at most so many times the average duration, so that a stall causes no delay
+OUTLIER = 2  # caps a batch's duration at this multiple of the average, so that a stall causes no delay
 MAX_DELAY_SECONDS = 0.2
-IDLE_SECONDS = 2 * MAX_DELAY_SECONDS  # after so long without a batch, the sizes of the earlier ones say nothing
+IDLE_SECONDS = 2 * MAX_DELAY_SECONDS  # after this long without a batch, earlier batch sizes are ignored
 
 
 class Pacing(ABC):
-    """When the next batch of one stage begins. `capacity` is the size of a full batch, in items."""
+    """Decides when the next batch of one stage begins. `capacity` is the size of a full batch, in items."""
 
     def __init__(self, capacity: int, clock: Callable[[], float] = time.monotonic) -> None:
         self.capacity = capacity
@@ -27,7 +27,7 @@ class Pacing(ABC):
         self._began = self._ended = clock()
         self._full = False
         self._average_items = 1.0
-        self._average_seconds = self._seconds = 0.005  # the latter of the last batch
+        self._average_seconds = self._seconds = 0.005  # `_seconds` is the duration of the last batch
         self._backlog = 0.0  # the items that arrive during a batch; unlike its size, a delay does not increase that
 
     @property
@@ -36,13 +36,13 @@ class Pacing(ABC):
         return 0 if self._full else max(0, min(MAX_DELAY_SECONDS, self._delay_seconds()))
 
     async def wait(self, *, full: bool = False) -> None:
-        """Wait until the next batch may begin, and record its begin. A batch that is `full` already begins at once."""
+        """Wait until the next batch may begin, and record its start. A batch that is `full` begins at once."""
         if not full and (delay := self.delay_seconds):
             await asyncio.sleep(delay)
         self._began = self._clock()
 
     def end(self, items: float) -> None:
-        """Record that a batch of so many items has ended."""
+        """Record that a batch of this size has ended."""
         self._full = items >= self.capacity
         if items:
             now = self._clock()
@@ -58,7 +58,7 @@ class Pacing(ABC):
 
 
 class DutyCycle(Pacing):
-    """For the stage where work enters: it is busy for at most `share` of the time, apart from short bursts.
+    """Paces the first stage, where work enters: it is busy for at most `share` of the time, apart from bursts.
 
     Below that load nothing waits. Above it, batches grow until the share holds. The fuller they are, the more of the
     time the stage may use, so its throughput is not limited. It is a token bucket of busy time.
@@ -69,7 +69,7 @@ class DutyCycle(Pacing):
 
     def __init__(self, capacity: int, clock: Callable[[], float] = time.monotonic) -> None:
         super().__init__(capacity, clock)
-        self._paid_at = clock()  # when the time that was used is earned
+        self._paid_at = clock()  # when the bucket has refilled the busy time used so far
 
     def end(self, items: float) -> None:
         super().end(items)
@@ -86,7 +86,7 @@ class DutyCycle(Pacing):
 
 
 class Linger(Pacing):
-    """For a later stage: while items come in groups, it waits briefly for the rest of a group, as Kafka's `linger.ms`.
+    """Paces a later stage: while items come in groups, it waits briefly for the rest, like Kafka's `linger.ms`.
 
     One batch of the stage before arrives in parts: in a message for each partition, or as the responses to calls. If
     many items arrive during a batch, the system is near saturation. Then it waits longer, which gains throughput.
@@ -94,7 +94,7 @@ class Linger(Pacing):
 
     share = 0.4  # of a batch's duration
     from_items = 1.5  # the average batch size from which items count as coming in groups
-    saturated_backlog = 6  # above so many items, every further `backlog_per_share` add a batch's duration
+    saturated_backlog = 6  # above this many items, each further `backlog_per_share` add one batch duration
     backlog_per_share = 3
     max_share = 5
 

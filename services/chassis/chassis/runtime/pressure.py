@@ -1,4 +1,4 @@
-"""Whether processes have to wait for a processor, a disk or memory, by Linux' *pressure stall information*."""
+"""Reads how long processes wait for CPU, disk or memory, from Linux' *pressure stall information*."""
 
 import math
 from pathlib import Path
@@ -7,9 +7,9 @@ PRESSURE = Path("/proc/pressure")
 
 
 def waiting_share(resource: str) -> float:
-    """The share of the last ten seconds in which a process waited for `cpu`, `io` or `memory`; NaN if that is unknown.
+    """Return the share of the last ten seconds in which a process waited for `cpu`, `io` or `memory`, or NaN.
 
-    It is the whole machine's, also inside a container.
+    The value covers the whole host, also inside a container.
     """
     try:
         some = (PRESSURE / resource).read_text().split()

@@ -1,4 +1,4 @@
-"""What means the same in a request is taken as the same by every server: services, health ports, simulators."""
+"""Normalizes HTTP requests for every server: it ignores trailing whitespace in headers, and a trailing slash."""
 
 import asyncio
 
@@ -19,12 +19,12 @@ class Connection(HttpToolsProtocol):
         self.app_state = {**self.app_state, ABORT: transport.abort}
 
     def on_header(self, name: bytes, value: bytes) -> None:
-        """Called by the parser, which removes the blanks before a value only (RFC 9110, 5.5: neither belong to it)."""
+        """Strip trailing whitespace from a value (RFC 9110, 5.5). The parser strips only leading whitespace."""
         super().on_header(name, value.rstrip(b" \t"))
 
 
 def ignore_last_slash(router: Router) -> None:
-    """Let a path that is unknown be answered as the same path without, or with, a slash at its end.
+    """Serve an unknown path like the same path without, or with, a trailing slash.
 
     There is no redirect, because many clients repeat a redirected POST without its body, or as a GET.
     """

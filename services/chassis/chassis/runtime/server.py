@@ -13,8 +13,8 @@ from chassis.runtime import ticks
 from chassis.runtime.requests import Connection, ignore_last_slash
 
 DRAIN_SECONDS = 5
-# The event loop accepts one connection for each listening socket in a turn, and a turn takes milliseconds under load. A
-# surge of new connections would wait in the kernel, where nobody refuses them.
+# The event loop accepts one connection per listening socket and iteration, and an iteration takes milliseconds under
+# load. A spike of new connections would wait in the kernel, where load shedding cannot reject them.
 ACCEPTED_AT_ONCE = 32
 
 

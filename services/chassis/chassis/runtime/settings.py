@@ -4,8 +4,8 @@ A variable is named `QS_` plus the field's name. For a field of a group, the gro
 `database.pool_size` is `QS_DATABASE_POOL_SIZE`. A secret may also be a file in `QS_SECRETS_DIR` that is named like its
 field (`database_password`). A missing, malformed or unknown variable prevents the start; the message names it.
 
-Settings stay what they are, except for a secret in a file: each new connection reads it again, so that a password is
-replaced without a restart. Until the server has the new password, the file holds the old one in a second line.
+Settings never change, except for a secret in a file: each new connection reads it again, so that a password can be
+rotated without a restart. Until the server has the new password, the file holds the old one in a second line.
 """
 
 import codecs
@@ -33,7 +33,7 @@ def secrets_directory() -> Path:
 
 
 def _read_secret(path: Path) -> str:
-    """In UTF-8 whatever the locale is, or in UTF-16 with a BOM, which Windows PowerShell writes."""
+    """Read a secret as UTF-8 whatever the locale is, or as UTF-16 with a BOM, which Windows PowerShell writes."""
     content = path.read_bytes()
     is_utf_16 = content.startswith((codecs.BOM_UTF16_LE, codecs.BOM_UTF16_BE))
     return content.decode("utf-16" if is_utf_16 else "utf-8-sig").strip()
@@ -45,7 +45,7 @@ class SecretFile(SecretStr):
     def __init__(self, path: Path) -> None:
         super().__init__(_read_secret(path))
         self._path = path
-        self.accepted = ""  # the last one with which a server let somebody in
+        self.accepted = ""  # the last password that a server has accepted
 
     def get_secret_value(self) -> str:
         return self._lines[0]
@@ -58,9 +58,9 @@ class SecretFile(SecretStr):
 
     @property
     def candidates(self) -> list[str]:
-        """What a server may accept now: the secret, those that it replaces, and the secret again.
+        """The passwords to try, in order: the current one, the previous ones, and the current one again.
 
-        The server may change between two tries.
+        The current one is repeated because the server may switch to it between two attempts.
         """
         known = dict.fromkeys([*self._lines, *filter(None, [self.accepted])])
         return [*known, next(iter(known))] if len(known) > 1 else [*known]
@@ -128,7 +128,7 @@ class CheckedSettings(BaseSettings):
 
     @model_validator(mode="after")
     def refuse_dev_secrets_in_production(self) -> Self:
-        """Refuse the development secrets in production, because they are public in the repository."""
+        """Reject the development secrets in production, because they are public in the repository."""
         if self.environment == "production":
             for path, _ in _fields(type(self)):
                 value: Any = self
@@ -159,7 +159,7 @@ class BaseProcessSettings(CheckedSettings):
 
 
 def _fields(model: type[BaseModel]) -> Iterator[tuple[tuple[str, ...], FieldInfo]]:
-    """All fields with their paths, including the fields of groups."""
+    """Yield all fields with their paths, including the fields of groups."""
     for name, info in model.model_fields.items():
         if isinstance(info.annotation, type) and issubclass(info.annotation, SettingsGroup):
             yield from (((name, *path), inner) for path, inner in _fields(info.annotation))
@@ -175,7 +175,7 @@ def _variable(cls: type[BaseSettings], path: tuple[str, ...]) -> str:
 
 
 def _secret_files(cls: type[BaseSettings], directory: Path) -> dict[str, Any]:
-    """Secrets from files. A variable in the environment takes precedence over a file.
+    """Read the secrets that are in files. A variable in the environment takes precedence over a file.
 
     pydantic-settings' `NestedSecretsSettingsSource` would not do. It keeps a file's text and forgets its path, so that
     a password could not be replaced without a restart. It also lets a file set any field, not only a secret.
@@ -198,7 +198,7 @@ def _secret_files(cls: type[BaseSettings], directory: Path) -> dict[str, Any]:
 
 
 def sentence(cls: type[BaseSettings], error: ValidationError, group: str = "") -> str:
-    """What is wrong, by variable. `group` is the name of the group, if that was validated alone."""
+    """Format a validation error by variable. `group` is the name of the group, if that was validated alone."""
     secrets = {path for path, info in _fields(cls) if info.annotation is SecretStr}
     problems = []
     for problem in error.errors():

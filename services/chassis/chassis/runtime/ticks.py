@@ -12,7 +12,7 @@ ORIGIN = time.monotonic()  # differs between processes, so that they do not all 
 
 
 def due(interval_seconds: float, now: float) -> float:
-    """When to repeat work that has ended `now`, by the monotonic clock: at the last tick within the interval.
+    """Return the monotonic time at which to repeat work that has ended `now`: the last tick within the interval.
 
     An interval of whole seconds uses every second tick. One that is shorter than a tick stays as it is.
     """

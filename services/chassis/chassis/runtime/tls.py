@@ -1,7 +1,7 @@
-"""TLS to a server: its settings, and a sentence for each way in which it fails.
+"""TLS to a server: its settings, and an error message for each way in which it can fail.
 
-The server's certificate is always checked, and so is its name: no setting turns that off. A new connection uses the
-files as they are then, so that a certificate is renewed without a restart.
+The server's certificate and host name are always verified: no setting turns that off. Each new connection uses the
+current files, so that a certificate can be renewed without a restart.
 """
 
 import os
@@ -20,7 +20,7 @@ from chassis.telemetry import get_logger
 NOT_YET_VALID, EXPIRED = 9, 10
 OTHER_NAME = (62, 64)  # of a host, of an address
 UNKNOWN_ISSUER = (2, 18, 19, 20, 21)
-# OpenSSL's reasons. The first are what it makes of an answer that is not TLS; the second are the server's alerts.
+# OpenSSL's reason codes: first for a response that is not TLS, then for the server's alerts.
 PLAIN = ("WRONG_VERSION_NUMBER", "RECORD_LAYER_FAILURE", "UNKNOWN_PROTOCOL", "PACKET_LENGTH_TOO_LONG")
 CLIENT_REFUSED = ("ALERT_CERTIFICATE", "ALERT_BAD_CERTIFICATE", "ALERT_UNKNOWN_CA", "ALERT_UNSUPPORTED_CERTIFICATE")
 HUNG_UP = (ConnectionResetError, BrokenPipeError, ssl.SSLEOFError, EOFError)
@@ -93,7 +93,7 @@ class TlsSettings(SettingsGroup):
 
 
 class _Files:
-    """Builds a context only when a file has changed: that takes up to 50 ms, and looking takes microseconds."""
+    """Caches an SSL context until a file changes: building one takes up to 50 ms, and checking microseconds."""
 
     def __init__(self, ca_file: str, certificate_file: str, key_file: str) -> None:
         self._paths = ca_file, certificate_file, key_file
@@ -105,7 +105,7 @@ class _Files:
         try:
             if (stamps := self._stamps()) != self._seen:
                 self._context = _load(*self._paths)
-                self._seen = stamps  # after the load, so that one which fails is repeated
+                self._seen = stamps  # after the load, so that a failed load is retried
         except (OSError, ValueError) as error:
             get_logger().warning("the changed TLS files cannot be loaded; the old ones stay in use", error=str(error))
         return self._context
@@ -118,7 +118,7 @@ _files = cache(_Files)
 
 
 def _load(ca_file: str, certificate_file: str, key_file: str) -> ssl.SSLContext:
-    """Raises `ValueError` that names the file which is wrong."""
+    """Build an SSL context from the files. Raises `ValueError` that names the invalid one."""
     context = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)  # it checks certificate and name, and needs TLS 1.2
     try:
         if certificate_file:
@@ -187,7 +187,7 @@ def wants_certificate(variables: Variables) -> str:
 
 
 def _hung_up(variables: Variables) -> str:
-    """A server that closes its socket at once may destroy its own alert, which would have said why."""
+    """Return the message for a closed socket. Closing at once may discard the server's alert with the reason."""
     return (
         "has closed the connection while TLS began: see that it is up and speaks TLS on this port,"
         f" and whether it wants a client certificate in {variables.certificate_file}"

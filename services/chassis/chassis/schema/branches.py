@@ -25,7 +25,7 @@ Files = Mapping[str, list[str]]  # name and checksum, by revision
 
 
 def duplicate(scripts: Iterable[Script]) -> str | None:
-    """An error message if two files have the same revision."""
+    """Return an error message if two files have the same revision."""
     first: dict[str, Script] = {}
     for script in sorted(scripts, key=_name):
         if (other := first.setdefault(script.revision, script)) is not script:
@@ -34,7 +34,7 @@ def duplicate(scripts: Iterable[Script]) -> str | None:
 
 
 def conflict(service: str, scripts: Iterable[Script], applied: Collection[str], files: Files) -> str | None:
-    """An error message if one of the code's migrations would count as applied, and is not."""
+    """Return an error message if one of the code's migrations would count as applied, and is not."""
     known = {*applied, *files}  # a migration job may have committed between the two reads
     for script in (each for each in scripts if each.revision in files):
         name, checksum = files[script.revision]
@@ -52,7 +52,7 @@ def conflict(service: str, scripts: Iterable[Script], applied: Collection[str], 
 
 
 def edited(scripts: Iterable[Script], files: Files) -> list[str]:
-    """A warning for each file whose code is not what was applied. It is no error: the edit may be harmless."""
+    """Return a warning for each file that has changed since it was applied. The edit may be harmless."""
     return [
         f"{_name(each)} has changed since it was applied, and is not applied again: move the change to a new migration"
         for each in scripts

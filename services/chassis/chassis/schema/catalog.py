@@ -1,4 +1,4 @@
-"""A service's tables, from Postgres' catalogue, because a table or a column may have no model."""
+"""Lists a service's tables from Postgres' catalogue, because a table or a column may have no model."""
 
 import re
 

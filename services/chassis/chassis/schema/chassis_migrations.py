@@ -29,7 +29,7 @@ Applied = Mapping[str, str | None]  # `compatible_from` by name
 
 @dataclass(frozen=True)
 class Migration:
-    """Only code that has the migration `compatible_from` works with this one. With `None`, all code does."""
+    """A migration of the chassis' tables. Code needs the migration `compatible_from`, if set, to work with it."""
 
     name: str
     statements: tuple[str, ...]

@@ -106,9 +106,9 @@ DROP_STRAYS = (
 
 
 async def keep_days(database: Database, *, outbox: int, inbox: int) -> None:
-    """Create the partitions of the next days, and drop what was published or handled more than so many days ago.
+    """Create the partitions of the next days, and drop those older than the retention, which is given in days.
 
-    A day is dropped as a whole, when that holds for all its events, and none of them is parked.
+    A day is dropped as a whole, once all its events were published or handled that long ago, and none is parked.
 
     Every instance calls this. A step does nothing if another instance was first. If a table is too busy, its day is
     skipped until the next call.

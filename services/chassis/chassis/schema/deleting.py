@@ -1,4 +1,4 @@
-"""Deletes old rows in batches, so that no transaction is long, whatever has piled up."""
+"""Deletes old rows in batches, so that no transaction is long, however many rows there are."""
 
 from sqlalchemy import TextClause, text
 
@@ -8,7 +8,7 @@ BATCH = 2000  # rows
 
 
 def deletion(table: str, condition: str) -> TextClause:
-    """A statement that deletes one batch, and returns its size. `condition` has the parameter `days`.
+    """Return a statement that deletes one batch, and returns its size. `condition` has the parameter `days`.
 
     The lock makes Postgres check the condition again for a row that has changed meanwhile.
     """

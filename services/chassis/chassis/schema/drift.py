@@ -33,12 +33,12 @@ def is_enforced(service: str) -> bool:
 
 
 def _setting(service: str) -> object:
-    """`True` checks the models of the chassis' `Base`. "all" adds other bases, which could be for another database."""
+    """Return `CHECK_MODELS`: `True` checks the chassis' `Base`; "all" adds other bases, maybe of another database."""
     return getattr(importlib.import_module(f"{service}.migrations"), "CHECK_MODELS", False)
 
 
 def import_models(service: str) -> None:
-    """For a process that does not run the service. If the import fails, the service's own start does the check."""
+    """Import the service's models if drift is enforced. If that fails, the service's own startup does the check."""
     if not is_enforced(service):
         return
     with suppress(Exception, SystemExit), redirect_stdout(sys.stderr):  # a job's output is its result
@@ -46,7 +46,7 @@ def import_models(service: str) -> None:
 
 
 def find(service: str, catalog: Catalog, exempt_sql: str = "") -> str | None:
-    """An error message if the imported models need what the database lacks, except for names in `exempt_sql`."""
+    """Return an error message if the models need what the database lacks, except for names in `exempt_sql`."""
     missing = [
         f"the column {table.fullname}.{column}" if column else f"the table {table.fullname}"
         for table, column in _missing(service, catalog)

@@ -1,7 +1,7 @@
-"""Databases of the first released format: brought to what migration 0001 makes today.
+"""Converts a database of the first released format to the schema that migration 0001 creates today.
 
-They have no table `applied_migrations`, and the migrations that made them have gone into 0001. What differs is in the
-chassis' tables alone. A service names the last of those migrations in its package: `migrations.FIRST_FORMAT = "0003"`.
+Such a database has no table `applied_migrations`, and its migrations have since been squashed into 0001. Only the
+chassis' tables differ. A service names the last of those migrations in its package: `migrations.FIRST_FORMAT = "0003"`.
 """
 
 import importlib
@@ -13,7 +13,7 @@ from chassis.data.cluster import TIMELINE
 from chassis.schema.days import FUNCTIONS
 from chassis.schema.tables import PARTITIONS
 
-# Effects are performed in sequence of `seq`. In the first format that was the sequence of their ids.
+# Effects are performed in the order of `seq`. In the first format that was the order of their ids.
 STATEMENTS = f"""
 ALTER TABLE effects ADD COLUMN seq bigint;
 UPDATE effects SET seq = numbered.seq
@@ -52,13 +52,13 @@ DROP FUNCTION day_floor(date), make_days(date, integer), drop_days(text, date);
 
 
 def last_migration(service: str) -> tuple[str, ...]:
-    """The migration at which the service's databases of the first format are."""
+    """Return the revision that the service's databases of the first format have, if it declares one."""
     revision = getattr(importlib.import_module(f"{service}.migrations"), "FIRST_FORMAT", None)
     return (revision,) if revision else ()
 
 
 def convert(connection: Any, revision: str) -> None:
-    """Change the chassis' tables in this transaction, and say that the database is at this migration."""
+    """Convert the chassis' tables in this transaction, and set the database's Alembic revision."""
     for statement in (*STATEMENTS.split(";\n"), *FUNCTIONS):
         if statement.strip():
             connection.exec_driver_sql(statement)

@@ -1,4 +1,4 @@
-"""Notices an index that a migration has made, and that is gone or unusable.
+"""Detects an index that a migration has created, and that is missing or invalid.
 
 The migrations are rendered as SQL, without a database, and their `CREATE INDEX` statements are compared with the
 catalogue. So nothing has to be declared twice. Primary keys and unique constraints are not compared.
@@ -32,7 +32,7 @@ MISSING = text("""
 
 @dataclass(frozen=True)
 class Index:
-    """`statement` makes it again. `words` are those after the table's name: its columns are among them."""
+    """An index of a migration. `statement` recreates it. `words` follow the table's name, and include its columns."""
 
     name: str
     table: str
@@ -41,14 +41,14 @@ class Index:
 
 
 def rendered(service: str) -> tuple[str, str]:
-    """The SQL of all migrations, and the name of the service's last one. Raises whatever a migration raises."""
+    """Return the SQL of all migrations, and the service's last revision. Raises whatever a migration raises."""
     migrations = list(_scripts(service).walk_revisions())
     sql = as_sql(reversed(migrations)) + "".join(each.sql for each in chassis_migrations.known())
     return sql, migrations[0].revision
 
 
 def left_by(sql: str) -> list[Index]:
-    """The indexes that these statements leave. One that a later statement may have removed or renamed is left out."""
+    """Return the indexes that this SQL creates, except those that a later statement may remove or rename."""
     indexes: list[Index] = []
     for piece in IGNORED.sub("", sql).split(";"):
         statement = " ".join(piece.split())
@@ -96,7 +96,7 @@ class Indexes(Looping):
             self._indexes = left_by(sql)
 
     async def compare(self) -> None:
-        """Ask the primary once."""
+        """Check the indexes on the primary, and update the metric."""
         names = [index.name for index in self._indexes]
         asked = {"names": names, "revision": self._revision, "of_chassis": self._of_chassis}
         missing = {row.name for row in await self._database.upkeep.poll(MISSING, asked)}

@@ -39,7 +39,7 @@ SAMPLE = text("""
 SAMPLE_DRAINED = text(SAMPLE.text.replace("published_at IS NULL", "false"))
 # If a process freezes between two messages of a statement (the driver flushes after "parse"), its session counts as
 # active. idle_in_transaction_session_timeout does not end it, and its locks stay. So other instances end it.
-# The oldest snapshot is read here, because `SAMPLE` is skipped while nobody writes.
+# The oldest snapshot is read here, because `SAMPLE` is skipped while nothing writes.
 END_FROZEN = text(f"""
     SELECT count(pg_terminate_backend(pid)), ({OLDEST_XMIN}) FROM pg_stat_activity
     WHERE usename = current_user AND datname = current_database() AND state = 'active' AND wait_event = 'ClientRead'
@@ -60,14 +60,14 @@ DROPPED_AFTER_DAYS = {DROP_KEYS: 7, DROP_SUSPECTS: 1, DROP_MEMBERS: 1, DROP_EFFE
 
 
 class DrainedOutbox:
-    """In `Database.shared` of a sidecar while no event is unpublished, so that nobody needs to look for one.
+    """A flag in a sidecar's `Database.shared`: all events are published, so the outbox need not be polled.
 
     `Database.poll` cannot spare a sidecar these reads, because its application keeps writing.
     """
 
 
 class Maintenance(Looping):
-    """`backlog_seconds` is the age of the oldest unpublished event of an unblocked subject."""
+    """Samples metrics and deletes old data. `backlog_seconds` is the oldest unblocked, unpublished event's age."""
 
     away_seconds = 7.0  # longer than a planned switchover (2 s) with a sample before and after it
     frozen_seconds = 7.0  # a running process never takes this long between the messages "parse" and "execute"
@@ -90,10 +90,10 @@ class Maintenance(Looping):
 
     @property
     def reachable(self) -> bool:
-        """Whether the database has answered within `away_seconds`.
+        """Whether the database has responded recently.
 
         A service does not become unready at once, because all instances would do so at the same time. Then the edge
-        would refuse commands that can wait for a failover.
+        would reject commands that can wait for a failover.
         """
         return time.monotonic() - self._answered < self.away_seconds
 
@@ -117,7 +117,7 @@ class Maintenance(Looping):
         self._answered = time.monotonic()
 
     async def _maintain(self) -> None:
-        """Every instance does this: each statement is idempotent, in its own transaction."""
+        """Create and drop partitions, and delete old rows. Every instance does this: each step is idempotent."""
         await keep_days(
             self._database, outbox=self._retention_days, inbox=max(INBOX_RETENTION_DAYS, self._retention_days)
         )

@@ -18,7 +18,7 @@ CONNECTION_LIMIT = Gauge(
     "database_connection_limit",
     "Connections that all instances together may open: the least of the role's, the database's and the server's limit.",
 )
-CONNECTION_LIMIT.set(math.nan)  # until the database has answered: 0 is a limit, too
+CONNECTION_LIMIT.set(math.nan)  # until the database has responded, because 0 is a valid limit
 SNAPSHOT_AGE = Gauge(
     "database_snapshot_age_seconds",
     "How long this instance has seen one snapshot, on the primary or a standby, stay 100 or more transactions behind.",

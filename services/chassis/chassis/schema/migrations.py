@@ -39,7 +39,7 @@ from chassis.telemetry import get_logger
 LOCK_NOT_AVAILABLE = "55P03"
 UNDEFINED_TABLE = "42P01"
 CHECK_SECONDS = 15.0  # for one check of the schema: a frozen server keeps its connections, and never responds
-LOCK_TIMEOUT = "1s"  # short, because other transactions wait behind a migration's lock request; then it is repeated
+LOCK_TIMEOUT = "1s"  # short, because other transactions wait behind a migration's lock request; it is retried
 JOIN = "If it belongs to another application, use quicksand new-sidecar"
 APPLIED_TABLE = """
     CREATE TABLE IF NOT EXISTS applied_migrations (
@@ -65,7 +65,8 @@ TABLES = text("""
       AND NOT EXISTS (SELECT FROM pg_depend WHERE objid = pg_class.oid AND deptype = 'e')  -- an extension's own
     ORDER BY relname
 """)
-# A dump has all keys after all data, and the rights at its end. Of the tables that each service has, this is the last.
+# Detects a truncated dump. A dump creates all keys after all data, and grants privileges last. `suspects` is the last
+# of the tables that every service has.
 CUT_OFF = text("""
     SELECT NOT EXISTS (SELECT FROM pg_index WHERE indrelid = pg_class.oid AND indisprimary)
         OR (relacl IS NULL AND EXISTS (SELECT FROM pg_default_acl WHERE defaclobjtype = 'r'))
@@ -84,7 +85,7 @@ class MigrationPendingError(NotMigratedError, NotYetError):
 
 
 class BusyError(SystemExit):
-    """The server could not apply a migration now: a lock is held, or the disk is full. One line, and exit status 1."""
+    """The server cannot apply a migration now: a lock is held, or the disk is full. The process exits with 1."""
 
 
 class NoDatabaseError(NotYetError):
@@ -132,7 +133,7 @@ def _missing(scripts: ScriptDirectory, heads: tuple[str, ...]) -> list[Migration
 
 
 def as_sql(scripts: Iterable[Script]) -> str:
-    """The SQL of these migrations, without a database. Raises whatever a migration raises."""
+    """Render these migrations as SQL, without a database. Raises whatever a migration raises."""
     sql = io.StringIO()
     context = MigrationContext.configure(
         dialect_name="postgresql",
@@ -148,9 +149,9 @@ def as_sql(scripts: Iterable[Script]) -> str:
 def migrate(service: str, *, while_serving: bool = False, wait_seconds: float = 0) -> None:
     """Apply the service's missing migrations. Raises `NotMigratedError` if the schema is too new for this code.
 
-    `while_serving`: if the code that made the schema could not work with the new one, only print the migration's name.
-    `NoDatabaseError` is retried for `wait_seconds`: a database that is created at the same time has no roles at first.
-    So is `NoExtensionError`.
+    With `while_serving`, if the running code could not work with a migration, only that migration's name is printed.
+    `NoDatabaseError` and `NoExtensionError` are retried for `wait_seconds`, because a database that is being created
+    has no roles or extensions at first.
     """
     for attempt in Retrying(
         retry=retry_if_exception_type((NoDatabaseError, NoExtensionError)),
@@ -187,7 +188,7 @@ def database_of(service: str) -> str:
 def upgrade(service: str, database: Database, *, while_serving: bool = False, check_models: bool = False) -> str | None:
     """Apply the service's migrations to this database, and close it. Returns the one that `while_serving` forbids.
 
-    `check_models`: if drift would keep the service from starting, change nothing, and raise `NotMigratedError`.
+    With `check_models`, drift that would keep the service from starting raises `NotMigratedError`, and changes nothing.
     """
     if check_models:
         drift.import_models(service)
@@ -251,7 +252,7 @@ def _migrate_in(connection: Any, service: str, *, while_serving: bool) -> str | 
 
 
 def _require_own_schema(service: str, role: str, current: str | None) -> None:
-    """With another search path, a sidecar would take the application's tables for its own."""
+    """Raise unless the sidecar's schema is first in the search path, or it would use the application's tables."""
     if current != schema_of(service):
         raise UnreadableError(
             f"schema {schema_of(service)} is missing, or not first in the search_path of {role}: {_provide(service)}"
@@ -305,7 +306,7 @@ def _incompatible(code: dict[str, str], applied: set[str]) -> str | None:
 
 
 def revisions(service: str) -> dict[str, str]:
-    """The code's migrations in sequence, each with the oldest compatible one."""
+    """Return the code's migrations in order, each with the oldest compatible one."""
     return _revisions(_scripts(service))
 
 
@@ -328,7 +329,7 @@ def refuse_other_branch(service: str, applied: Collection[str], files: branches.
 
 
 def find_drift(service: str, applied: Collection[str], catalog: drift.Catalog) -> str | None:
-    """An error message if the imported models need what the database lacks."""
+    """Return an error message if the imported models need what the database lacks."""
     if not (problem := drift.find(service, catalog)):
         return None
     code = {each.revision: each for each in _scripts(service).walk_revisions()}
@@ -353,7 +354,7 @@ def check_drift(service: str, applied: Collection[str], files: branches.Files, c
 
 
 def _refuse_part(service: str, connection: Any) -> None:
-    """Raise `NotMigratedError` if the database was restored from a dump that has no end."""
+    """Raise `NotMigratedError` if the database was restored from a truncated dump."""
     if connection.scalar(CUT_OFF):
         raise NotMigratedError(
             f"the database of '{service}' is a part of one, as a dump leaves it that was cut off:"
@@ -424,7 +425,7 @@ async def check_migrated(database: Database, service: str) -> None:
 
 
 def waits_for(service: str, applied: list[tuple[str, str]], of_chassis: chassis_migrations.Applied) -> str | None:
-    """The last pending migration of the service, or else of the chassis.
+    """Return the last pending migration of the service, or else of the chassis, or `None`.
 
     Raises `NotMigratedError` if an applied one needs newer code.
     """

@@ -18,7 +18,7 @@ def is_sidecar(service: str) -> bool:
 
 
 def sidecar_schema(service: str) -> str:
-    """With a suffix, because a schema with the name of the application's role would be first in its search path."""
+    """Return a sidecar's schema. Without the suffix it could match a role's name, and enter its search path."""
     return f"{service}_sidecar"
 
 
@@ -47,7 +47,7 @@ def application_reads(service: str) -> bool:
 
 
 def relocated(sql: str, schema: str) -> str:
-    """The chassis' own SQL for this schema. Released migrations name `public`, and cannot be edited."""
+    """Rewrite the chassis' own SQL for this schema. Released migrations name `public`, and cannot be edited."""
     return NAMES_PUBLIC.sub(schema, sql)
 
 

@@ -13,7 +13,7 @@ __all__ = ["CONDITION", "HIDDEN", "SETTING", "HiddenRowsError", "all_rows"]
 
 @asynccontextmanager
 async def all_rows(transaction: Transaction, tables: Sequence[str], *commands: str) -> AsyncIterator[AsyncConnection]:
-    """The transaction's connection, on which these SQL commands reach every row of the tables, whose names are quoted.
+    """Yield the transaction's connection, on which these SQL commands reach every row of the (quoted) tables.
 
     The session's loader criteria do not apply to it. Raises `HiddenRowsError`. After another error, roll back.
     """

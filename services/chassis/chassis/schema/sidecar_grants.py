@@ -19,7 +19,7 @@ END $$;"""
 
 
 def needed(service: str) -> Iterator[tuple[str, str]]:
-    """Each table of the application with each privilege on it. Raises `SystemExit` for a malformed declaration."""
+    """Yield each pair of an application's table and a privilege. Raises `SystemExit` for a malformed declaration."""
     for table, privileges in application_tables(service).items():
         listed = str(privileges).upper().replace(",", " ").split()
         if not TABLE.fullmatch(table) or not {*listed} <= {*RIGHTS["TABLES"].split(", ")}:
@@ -31,7 +31,7 @@ def needed(service: str) -> Iterator[tuple[str, str]]:
 
 
 def statements(service: str, owner: str, app: str, emitter: str) -> Iterator[str]:
-    """Create the schema, and grant what the handlers need. The roles' names are quoted."""
+    """Yield SQL that creates the schema, and grants what the handlers need. The roles' names are quoted."""
     schema = sidecar_schema(service)
     yield f"CREATE SCHEMA IF NOT EXISTS {schema} AUTHORIZATION {owner};"
     yield f"GRANT USAGE ON SCHEMA {schema} TO {app}, {emitter};"
@@ -48,7 +48,7 @@ def statements(service: str, owner: str, app: str, emitter: str) -> Iterator[str
 
 
 def reading(service: str, owner: str, reader: str, *, allowed: bool = True) -> Iterator[str]:
-    """Grant or revoke what `pg_dump` needs in the schema, also for future tables. The roles' names are quoted."""
+    """Yield SQL that grants or revokes what `pg_dump` needs, also for future tables. The roles' names are quoted."""
     schema = sidecar_schema(service)
     verb, whom = ("GRANT", f"TO {reader}") if allowed else ("REVOKE", f"FROM {reader}")
     yield f"{verb} USAGE ON SCHEMA {schema} {whom};"

@@ -21,7 +21,7 @@ OLDEST_XMIN = f"""
 
 
 class SnapshotAge:
-    """Follows the results of `OLDEST_XMIN`."""
+    """Tracks how long the result of `OLDEST_XMIN` has stayed the same."""
 
     def __init__(self, clock: Callable[[], float] = time.monotonic) -> None:
         self._clock = clock
@@ -29,7 +29,7 @@ class SnapshotAge:
         self._since = 0.0
 
     def seconds(self, xmin: str | None) -> float:
-        """The time since this result first came; 0 for `None`."""
+        """Return the seconds since this `xmin` was first seen; 0 for `None`."""
         now = self._clock()
         if xmin is None or xmin != self._xmin:
             self._xmin, self._since = xmin, now

@@ -13,7 +13,7 @@ from chassis.schema.days import FUNCTIONS as DAY_FUNCTIONS
 from chassis.schema.namespace import PUBLIC, relocated
 
 PARTITIONS = 4  # at first; quicksand partitions changes their number
-# The least retention, from publishing and from handling. The function `drop_day` has the same numbers.
+# The minimum retention, from publishing and from handling. The function `drop_day` has the same numbers.
 OUTBOX_RETENTION_DAYS = 7
 INBOX_RETENTION_DAYS = 30  # not less than the outbox's, because republished events must find their inbox rows
 MAX_RETENTION_DAYS = 90  # each day is a partition, which a lookup by subject locks and reads
@@ -165,7 +165,7 @@ def create_chassis_tables() -> None:
 
 
 def create_in(schema: str) -> None:
-    """`schema` must be first in the search path."""
+    """Create the chassis' tables in `schema`, which must be first in the search path."""
     for statement in (*TABLES.split(";\n"), *DAY_FUNCTIONS):
         if statement.strip():
             op.execute(relocated(statement, schema))

@@ -21,7 +21,7 @@ WRONG_SQL = "SELECT gen_random_uuid() = CAST('' AS text)"  # 42883: there is no 
 
 
 class Bug(BaseModel):
-    """What handlers do wrong, for which events, and for how many seconds.
+    """A bug to inject: its kind, the events that it affects, and its duration.
 
     `type`, `one_in` and `subject` each narrow the events. `one_in` chooses the same subjects in every process. With
     `first`, the first event that matches decides the `subject`.
@@ -39,7 +39,7 @@ class Bug(BaseModel):
     def matches(self, envelope: Envelope) -> bool:
         if self.type not in (None, envelope.type) or self.subject not in (None, envelope.subject):
             return False
-        # A hash of its own: the id's bits, or the hash that chooses partitions, could put all victims into one.
+        # A separate hash: the id's bits, or the hash that chooses partitions, could put all victims into one partition.
         return int.from_bytes(hashlib.blake2b(envelope.subject.bytes, digest_size=8).digest()) % self.one_in == 0
 
 

@@ -1,6 +1,6 @@
-"""Faults over the network: in development an administrator may kill or freeze a process, or give its handlers a bug.
+"""Fault injection over HTTP: in development, an administrator can kill or freeze a process, or inject a bug.
 
-So drills need no access to the machine or to its container engine. In production these paths do not exist.
+So drills need no access to the host or to its container engine. In production these routes do not exist.
 """
 
 import os
@@ -43,7 +43,7 @@ class Harm(Part):
         health = shared.get(Health)
         self._host = health.host
         tokens = shared.get(TokenSettings)
-        if tokens.issuer:  # its users get no say here: only the stack's own key counts
+        if tokens.issuer:  # the issuer's tokens are not accepted here, only those of the stack's own key
             if not tokens.keys_file.exists():
                 return
             tokens = TokenSettings(keys_file=tokens.keys_file)
@@ -93,7 +93,7 @@ async def _end() -> NoReturn:
 
 
 async def _hang(thaw: socket.socket) -> None:
-    """Hold up the event loop, and with it everything."""
+    """Block the event loop until a client has connected to `thaw` and disconnected, or the time is up."""
     deadline = time.monotonic() + LONGEST_FREEZE_SECONDS
     with thaw, suppress(OSError):  # a timeout, or a reset
         thaw.settimeout(LONGEST_FREEZE_SECONDS)

@@ -45,8 +45,8 @@ from chassis.service.harm import Harm
 from chassis.service.settings import ServiceSettings
 from chassis.telemetry import configure, get_logger, log_export, sentry, tracing
 
-# A rolling update stops an instance as soon as the other one is ready. The edge checks an instance that was away twice
-# a second. If this instance became unready before the edge knows the other one, there would be no instance.
+# A rolling update stops an instance as soon as the other one is ready. The edge checks an instance that was down twice
+# a second. If this instance became unready before the edge has found the other one, there would be no instance.
 EDGE_FINDS_SECONDS = 1.0
 EDGE_NOTICES_SECONDS = 2.0  # the edge checks /readyz once a second
 MAX_BACKOFF_SECONDS = 4.0  # between two attempts to open a part
@@ -182,7 +182,7 @@ class Service:
     async def _open_all(self, stack: AsyncExitStack, contexts: dict[Part, Context]) -> bool:
         """Open the parts, each in its own context. Returns `False` if a signal has ended that.
 
-        A signal cancels it through a timeout. It has no task of its own, where a `SystemExit` would end the event loop.
+        A signal cancels it through a timeout. In a separate task, a `SystemExit` would end the event loop.
         """
         try:
             async with asyncio.timeout(None) as self._opening:
@@ -227,7 +227,7 @@ class Service:
 
 
 def _numbers(settings: BaseModel, prefix: str) -> Iterator[tuple[str, float]]:
-    """The settings that all instances should share, by their variables. Text is left out: it may hold a secret."""
+    """Yield the numeric settings that all instances should share, by variable. Text may hold a secret."""
     for name, value in settings:
         if isinstance(value, BaseModel):
             yield from _numbers(value, f"{prefix}{name.upper()}_")
@@ -250,7 +250,7 @@ async def _end(part: Part, running: "asyncio.Task[None]") -> None:
 def report_error(loop: asyncio.AbstractEventLoop, context: dict[str, Any]) -> None:
     """Log an error that no task has received, as asyncio does by default.
 
-    Except for a host name that was not found after the connection attempt had timed out: uvloop reports that, too.
+    The exception is a host name that was not found after its connection attempt had timed out, which uvloop reports.
     """
     if not isinstance(context.get("exception"), socket.gaierror):
         loop.default_exception_handler(context)

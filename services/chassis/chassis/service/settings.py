@@ -57,7 +57,7 @@ class ServiceSettings(BaseProcessSettings):
 
     @model_validator(mode="after")
     def check_fault(self) -> Self:
-        """Check the crash point, and refuse one in production."""
+        """Check the crash point, and reject one in production."""
         if self.fault is not None:
             Fault.parse(self.fault)
             if self.environment == "production":

@@ -1,16 +1,17 @@
-"""Tells that `chassis_intake` or the outbox still has no pending event, without reading the table.
+"""Detects that `chassis_intake` or the outbox still has no pending event, without reading the table.
 
-While a report holds an old snapshot, Postgres keeps the rows of finished events, and each look for pending ones reads
-them all. But every new event draws a number from a sequence, which is one page.
+While a long query holds an old snapshot, Postgres keeps the rows of finished events, and each search for pending ones
+reads them all. But every new event draws a number from a sequence, which is cheap to read.
 """
 
 from sqlalchemy import TextClause, text
 
 from chassis.data import Database
 
-QUIET_POLLS = 10  # between two looks at `pg_locks`, which briefly blocks the server's lock manager
+QUIET_POLLS = 10  # polls between two reads of `pg_locks`, which briefly blocks the server's lock manager
 
-# Another server, or a restored sequence, may reach the same number with other events. NULL before the first event.
+# Returns the sequence's state, or NULL before the first event. It includes the server's start time and the sequence's
+# OID, because another server or a restored sequence may reach the same number with other events.
 MARK = """
     SELECT pg_postmaster_start_time() || ' ' || CAST(sequence AS oid) || ' ' || pg_sequence_last_value(sequence)
     FROM CAST('{sequence}' AS regclass) AS sequence
@@ -24,7 +25,7 @@ HAS_WRITERS = """
 
 
 class Arrivals:
-    """Remembers the state of a table's identity `column` at which nothing was `pending`, and nobody was writing."""
+    """Remembers the value of a table's identity `column` at which nothing was `pending` or being written."""
 
     def __init__(self, database: Database, table: str, column: str, pending: TextClause) -> None:
         self._database, self._pending = database, pending
@@ -51,6 +52,6 @@ class Arrivals:
             self.is_idle = False
 
     async def _is_drained(self) -> bool:
-        """The locks come first: a writer that has ended by then is seen by the second statement."""
+        """Whether nothing is pending. Locks are checked first, so the second query sees writers that have ended."""
         [[has_writers]] = await self._database.fetch(self._has_writers, reset=False)
         return not has_writers and not await self._database.fetch(self._pending, reset=False)

@@ -41,7 +41,7 @@ BACKLOG = text("""
     SELECT count(*), coalesce(extract(epoch FROM now() - min(committed_at)), 0)
     FROM (SELECT committed_at FROM chassis_intake ORDER BY position LIMIT 100000) AS oldest
 """)
-# One instance at a time, so that batches commit in sequence.
+# One instance at a time, so that batches commit in order.
 LOCK = text("SELECT pg_try_advisory_xact_lock(hashtext('chassis_intake'), hashtext(current_schema()))")
 # No cursor: a lower position may still commit.
 TAKE = text("""
@@ -114,7 +114,7 @@ class Intake(Looping):
                 task.cancel()
 
     async def poll(self) -> bool:
-        """As `move`, but it reads no table while nothing arrives."""
+        """Like `move`, but reads no table while nothing arrives."""
         return await self._arrivals.poll() and await self.move()
 
     async def check_outbox(self) -> None:
@@ -161,7 +161,7 @@ class Intake(Looping):
         return count, seconds
 
     async def _subjects(self, transaction: Transaction, rows: Sequence[Row[Any]]) -> dict[UUID, Subject]:
-        """All are read before any is changed, because `locked` writes a changed row, and reads it again."""
+        """Lock or create the rows' subjects. All are read before any is changed, or `locked` would flush each."""
         by_id = {row.subject: row for row in rows}
         await transaction.lock(Subject, by_id)
         known = {id_: await transaction.locked(Subject, id_) for id_ in by_id}
@@ -173,7 +173,7 @@ class Intake(Looping):
 
 
 def _event_id(row: Row[Any]) -> UUID:
-    """A UUIDv7 of the commit's time, with a hash of the row in place of the random bits.
+    """Return a UUIDv7 of the commit's time, with a hash of the row in place of the random bits.
 
     Never change it: a restored dump has events that an earlier version has published. The time is part of the hash,
     because a restored database hands out positions again.
@@ -184,7 +184,7 @@ def _event_id(row: Row[Any]) -> UUID:
 
 
 def _checked(classes: Mapping[str, type[Event]], row: Row[Any]) -> tuple[Event | None, str]:
-    """The event, or `None` if it is invalid, and its data for the outbox."""
+    """Parse an intake row. Returns the event, or `None` if it is invalid, and its data for the outbox."""
     if row.type not in classes:
         return None, invalid.marked(row.data, "its type is not in CONTRACT.publishes")
     try:

@@ -1,7 +1,7 @@
 """Stops a sidecar whose database is a restored dump, until an operator has run `chassis_resume()`.
 
 The application's sequences have gone back, so a new row may have the key, and so the subject, of a lost one. The
-migration `0007_sidecar_origin` has the mechanism.
+migration `0007_sidecar_origin` detects the restore.
 """
 
 from sqlalchemy import text
@@ -13,7 +13,7 @@ IS_RESTORED = text("SELECT EXISTS (SELECT FROM chassis_origin WHERE table_oid <>
 
 
 class RestoredError(NotYetError):
-    """A starting sidecar waits. A running one exits, and waits after its restart."""
+    """The database is a restored dump. A starting sidecar waits. A running one exits, and waits after its restart."""
 
     dependency = "restore"
 

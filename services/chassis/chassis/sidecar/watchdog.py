@@ -9,9 +9,9 @@ import asyncio
 
 from chassis.data import Database
 
-# It ends after 50 s, but not while a session may be about to stall. Each COMMIT releases its snapshot, and renews
-# `pg_stat_activity`. The message fails once the connection is closed, which ends it, too. A healthy client may read a
-# large result for long, so such a session is ended only if it blocks another.
+# The statement ends after 50 s, but not while a session may be about to stall. Each COMMIT releases its snapshot, and
+# refreshes `pg_stat_activity`. The RAISE fails once the connection is closed, which also ends the statement. A healthy
+# client may read a large result for long, so such a session is ended only if it blocks another.
 WATCH = """
     DO $$ DECLARE active bigint; BEGIN LOOP
         PERFORM pg_sleep(1);

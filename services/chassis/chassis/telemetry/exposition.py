@@ -19,14 +19,14 @@ class _Collected:
 
 
 class Exposition:
-    """Keeps each metric's text from the scrape before. With `exemplars` the format is OpenMetrics, which has them."""
+    """Caches each metric's text from the previous scrape. With `exemplars`, the format is OpenMetrics."""
 
     def __init__(self, *, exemplars: bool = False) -> None:
         self._exemplars = exemplars
         self._known: dict[str, tuple[Metric, bytes]] = {}
 
     def text(self, metrics: Iterable[Metric]) -> bytes:
-        """What the format's `generate_latest` returns for these metrics."""
+        """Format the metrics exactly as `generate_latest` does."""
         return b"".join(map(self._text, metrics)) + (END if self._exemplars else b"")
 
     def _text(self, metric: Metric) -> bytes:

@@ -1,6 +1,6 @@
 """Sends every log line to an OTLP/HTTP collector, too, so that it outlives its container.
 
-Lines are sent in batches, by a thread. A collector that is away or slow loses them, and never delays the service.
+Lines are sent in batches, by a thread. A collector that is down or slow loses them, and never delays the service.
 Standard output has all lines in any case. Without an endpoint the SDK is not imported.
 """
 
@@ -29,14 +29,14 @@ SEVERITIES = {
     "error": SeverityNumber.ERROR,
     "critical": SeverityNumber.FATAL,
 }
-OWN_PLACE = {"event", "level", "time", "service", "trace_id", "span_id"}  # a record has these beside its attributes
+OWN_PLACE = {"event", "level", "time", "service", "trace_id", "span_id"}  # a record has its own fields for these
 EXPORTERS = {"opentelemetry", "urllib3", "requests"}  # a failed export must not cause another one
 
 _exporting: Any = None  # the SDK's `LoggerProvider`
 
 
 def exporter(endpoint: str, session: "Session | None" = None) -> Any:
-    """The exporter to this endpoint. `check` uses it, too, with a session that tells why an export has failed."""
+    """Create the exporter for this endpoint. `check` passes a session that records why an export has failed."""
     module = import_module(f"opentelemetry.exporter.otlp.proto.http.{_PRIVATE}log_exporter")
     timeout = None if otel.otlp_variable("LOGS", "TIMEOUT") else TIMEOUT_SECONDS
     return module.OTLPLogExporter(endpoint.rstrip("/") + PATH, timeout=timeout, session=session)

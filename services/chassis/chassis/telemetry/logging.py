@@ -1,6 +1,6 @@
 """Structured logging: one JSON object per line, on standard output.
 
-Code that works on something binds its ids once (`bound(subject=..)`). Every line that is logged inside has them.
+Code binds the ids of its work once (`bound(subject=..)`), and every line that is logged inside has them.
 
 Warnings and errors also become records of the standard library's `logging`, where error trackers find them. Lower
 levels are too frequent for that. No configuration of `logging` keeps a line from being printed.
@@ -85,7 +85,7 @@ def _emit(_: object, method: str, fields: structlog.typing.EventDict) -> str | b
 
 
 def _log_record(level: int, fields: structlog.typing.EventDict, exc_info: Any, line: str | bytes) -> None:
-    """Log it with the logger of the calling module. Only the exception object itself is not masked."""
+    """Pass the line to the `logging` logger of the calling module. Only the exception object is not masked."""
     frames = traceback.walk_stack(inspect.currentframe())
     frame, number = next(each for each in frames if not each[0].f_globals.get("__name__", "").startswith(WRAPPERS))
     logger, code = logging.getLogger(frame.f_globals.get("__name__")), frame.f_code
@@ -104,7 +104,7 @@ def _log_record(level: int, fields: structlog.typing.EventDict, exc_info: Any, l
 
 
 def _lower_outages(record: logging.LogRecord) -> bool:
-    """Make a warning of a library's error that only reports an outage. All later handlers see that level, too."""
+    """Lower a library's error to a warning if it only reports an outage. Later handlers see that level, too."""
     error = record.exc_info[1] if record.exc_info else None
     is_outage = record.name.startswith(LIBRARIES_THAT_CLEAN_UP) and error is not None and is_transient(error)
     if record.levelno == logging.ERROR and (is_outage or record.name.startswith(LIBRARIES_THAT_RECONNECT)):

@@ -18,7 +18,7 @@ ROW_VALUES = re.compile(
 
 
 def mask_rows(text: str) -> str:
-    """The text with `(***).` for the values that an error of Postgres quotes."""
+    """Replace the row values that a Postgres error quotes with `(***).`"""
     return ROW_VALUES.sub(r"\1(***).", text) if "DETAIL: " in text else text
 
 
@@ -28,7 +28,7 @@ def mask_addresses(text: str) -> str:
 
 
 def masked(value: Any) -> Any:
-    """A field of a log line. An object is written as its text, so that is what is masked."""
+    """Mask a field of a log line. An object is written as its text, so that text is masked."""
     if isinstance(value, str):
         return mask_addresses(mask_rows(value))
     if isinstance(value, Mapping):

@@ -1,4 +1,4 @@
-"""What the export of spans and of log lines share: OpenTelemetry's standard variables, and a bounded shutdown."""
+"""Code shared by the export of spans and of logs: OpenTelemetry's standard variables, and a bounded shutdown."""
 
 import asyncio
 import os
@@ -23,17 +23,17 @@ def is_disabled() -> bool:
 
 
 def otlp_variable(signal: Signal, name: str) -> str | None:
-    """A setting of the OTLP exporter: the signal's own, or else the general one."""
+    """Return a setting of the OTLP exporter: the signal's own, or else the general one."""
     return os.environ.get(f"OTEL_EXPORTER_OTLP_{signal}_{name}") or os.environ.get(f"OTEL_EXPORTER_OTLP_{name}")
 
 
 def delay_millis(variable: str) -> float | None:
-    """The interval of a batch processor. With `None`, the SDK reads the variable."""
+    """Return a batch processor's interval, or `None` if the variable is set, so that the SDK reads it."""
     return None if os.environ.get(variable) else EXPORT_SECONDS * 1000
 
 
 def exporters(signal: Signal, *, otlp_by_default: bool) -> list[Any]:
-    """The exporters that the variables ask for. One that cannot be made is a warning, and does not stop the service."""
+    """Create the exporters that the variables name. One that fails is logged, and does not stop the service."""
     variable, found = f"OTEL_{signal}_EXPORTER", []
     names = os.environ.get(variable) or ("otlp" if otlp_by_default else "none")
     for name in sorted(set(names.lower().replace(",", " ").split()) - {"none"}):
@@ -50,7 +50,7 @@ def exporters(signal: Signal, *, otlp_by_default: bool) -> list[Any]:
 
 
 def resource(service: str) -> "Resource":
-    """This process, named `service` unless `OTEL_SERVICE_NAME` or `OTEL_RESOURCE_ATTRIBUTES` has another name."""
+    """Describe this process, named `service` unless `OTEL_SERVICE_NAME` or `OTEL_RESOURCE_ATTRIBUTES` is set."""
     from opentelemetry.sdk.resources import OTELResourceDetector, Resource  # noqa: PLC0415  only when on
 
     return Resource.create({"service.name": service}).merge(OTELResourceDetector().detect())

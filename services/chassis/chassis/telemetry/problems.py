@@ -1,4 +1,4 @@
-"""Counts the log's warnings and errors, so that the most frequent one is known where the log cannot be read.
+"""Counts the log's warnings and errors as a metric, so that the most frequent one is known without access to the log.
 
 An error's message is never a label: it may hold ids, or what a user has typed.
 """
@@ -10,7 +10,7 @@ from typing import Any
 from chassis.telemetry.metrics import OTHER, PROBLEMS_TOTAL
 
 LEVELS = {"warning", "error", "critical"}
-MAX_KINDS = 30  # in a process; further ones are counted as `other`. Bugs have as many more, for `doctor`
+MAX_KINDS = 30  # per process; further ones count as `other`. Errors get as many again, for `doctor`
 CLASS = re.compile(r"^(?:\w+\.)*([A-Z]\w*(?:Error|Exception))\b", re.MULTILINE)  # in a repr, or in a traceback
 RAISED = re.compile(r"^(?:[\w<>]+\.)*(\w+)(?::|$)", re.MULTILINE)  # any class, at the beginning of a line
 
@@ -18,7 +18,7 @@ _kinds: set[tuple[str, str]] = set()
 
 
 def count(fields: Mapping[str, Any], library: str) -> None:
-    """Count a log line, if it is a warning or worse. A library's words vary, so its name stands for them."""
+    """Count a log line, if it is a warning or worse. A library's messages vary, so its name is the label."""
     if fields["level"] not in LEVELS:
         return
     kind = (library or str(fields.get("event")), _error_class(fields))

@@ -84,7 +84,7 @@ def _redact_event(event: dict[str, Any], _: object) -> Any:
 
 
 def _redacted(message: str, names: Collection[str] = ()) -> str:
-    """The first line, with `***` for each term but plain words and `names`. Further lines often quote whole rows."""
+    """Return the first line, with `***` for each term except plain words and `names`. Later lines may quote rows."""
 
     def redact(term: re.Match[str]) -> str:
         word = term[0] if term.start() else term[0][0].lower() + term[0][1:]

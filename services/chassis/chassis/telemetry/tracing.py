@@ -40,7 +40,7 @@ _processors: "list[SpanProcessor]" = []
 
 
 def exporter(endpoint: str, session: "Session | None" = None) -> "OTLPSpanExporter":
-    """The exporter to this endpoint. `check` uses it, too, with a session that tells why an export has failed."""
+    """Create the exporter for this endpoint. `check` passes a session that records why an export has failed."""
     from opentelemetry.exporter.otlp.proto.http.trace_exporter import OTLPSpanExporter  # noqa: PLC0415  only when on
 
     timeout = None if otel.otlp_variable("TRACES", "TIMEOUT") else TIMEOUT_SECONDS
@@ -74,7 +74,7 @@ def _exports_to(tracer_provider: Any, endpoint: str) -> bool:
 
 
 def _collector(url: str) -> str:
-    """Its host and port. OTLP has the port 4317 for gRPC, and 4318 for HTTP."""
+    """Return a collector's host and port. The OTLP ports for gRPC (4317) and HTTP (4318) count as the same."""
     return url.rpartition("//")[2].partition("/")[0].replace(":4317", ":4318")
 
 

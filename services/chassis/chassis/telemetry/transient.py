@@ -1,4 +1,4 @@
-"""Tells an outage from a bug. That decides a log line's level and what `explore` reports, but never a retry."""
+"""Distinguishes an outage from a bug. That decides a log line's level and what `explore` reports, but no retry."""
 
 import re
 from collections.abc import Callable
@@ -6,7 +6,7 @@ from http import HTTPStatus
 
 # Client libraries have no common base class for an unavailable server, but they name their classes alike.
 OUTAGE = re.compile(r"Timeout|Connect|Disconnect|Transport|Unavailable|RateLimit|Refused|Retryable|AMQP|ChannelInvalid")
-# Waiting does not end these, although many are an `OSError`: an invalid URL or certificate, a wrong password.
+# These errors are permanent, although many are an `OSError`: an invalid URL or certificate, a wrong password.
 LASTING = re.compile(r"^(Value|Type|Lookup|Permission)Error|^File|ADirectory|Authentication|Unsupported")
 
 # Each recognizes further transient errors. The packages above this one add theirs.
@@ -26,7 +26,7 @@ def is_transient(error: BaseException) -> bool:
 
 
 def _http_status(error: Exception) -> int | None:
-    """The status that made an HTTP client raise. It reads no property, which could raise in turn."""
+    """Return the status in an HTTP client's error. It reads no property, which could raise in turn."""
     found = {**getattr(vars(error).get("response"), "__dict__", {}), **vars(error)}
     statuses = (found.get(name) for name in ("status_code", "status", "http_status"))
     return next((status for status in statuses if isinstance(status, int) and status in range(400, 600)), None)

@@ -42,7 +42,7 @@ POLICY_ROLES = re.compile(
 HAS_ROLE = (
     "SELECT lower($1) IN ('public', 'current_user', 'current_role', 'session_user') OR to_regrole($1) IS NOT NULL"
 )
-# What a file that is no schema dump has, and the advice.
+# Patterns of files that are not schema dumps, each with its advice.
 OTHER_DUMPS = {
     r"\APGDMP|\Atoc\.dat\0": "is an archive: convert it with pg_restore --schema-only --file=-",
     r"^-- PostgreSQL database cluster dump": "has a whole server: dump one database, with pg_dump --schema-only",
@@ -71,7 +71,7 @@ async def load(connection: "asyncpg.Connection[Any]", file: Path, service: str) 
 
 
 def _read(file: Path) -> str:
-    """In UTF-8, or in UTF-16 with a BOM, which Windows PowerShell writes."""
+    """Read a dump in UTF-8, or in UTF-16 with a BOM, which Windows PowerShell writes."""
     try:
         content = file.read_bytes()
     except OSError as error:
@@ -89,7 +89,7 @@ def _read(file: Path) -> str:
 
 
 def _statements(sql: str) -> Iterator[tuple[int, str]]:
-    """Each statement or psql command with its offset. As for psql, no semicolon counts in parentheses or in a body."""
+    """Yield each statement or psql command with its offset. A semicolon in parentheses or a body ends none."""
     start, parentheses, blocks = None, 0, 0
     for token in TOKEN.finditer(sql):
         word = " ".join(token[0].upper().split())
@@ -107,7 +107,7 @@ def _statements(sql: str) -> Iterator[tuple[int, str]]:
 
 
 async def _for_known_roles(connection: "asyncpg.Connection[Any]", statement: str) -> str:
-    """A policy without the roles that this server lacks; empty if none remains. Other statements are unchanged."""
+    """Remove the roles that this server lacks from a policy; empty if none remains. Other SQL is unchanged."""
     if not (policy := POLICY_ROLES.match(statement)):
         return statement
     roles = [role for role in re.findall(IDENTIFIER, policy["roles"]) if await connection.fetchval(HAS_ROLE, role)]

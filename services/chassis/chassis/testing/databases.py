@@ -27,7 +27,7 @@ async def create(address: str, service: str) -> Database:
     """Create the database `test_<service>` with the service's tables. An earlier one of this name is dropped.
 
     `address` is postgresql://user:password@host:port. The host may be a socket's directory, with %2F for each slash.
-    If the server cannot be used, the test fails with one sentence.
+    If the server cannot be used, the test fails with a one-line message.
 
     As in the running service, `emit` accepts only what `CONTRACT` in its `events.py` publishes. Its
     `service.toml` names the extensions, and says whether production's roles are used.
@@ -65,7 +65,7 @@ def as_owner(database: Database) -> Database:
 
 
 def _manifest(service: str) -> dict[str, Any]:
-    """The `service.toml` beside the service's package. Empty if there is none."""
+    """Read the `service.toml` beside the service's package. Empty if there is none."""
     for package in importlib.import_module(service).__path__:
         if (file := Path(package).with_name("service.toml")).is_file():
             content = file.read_bytes()

@@ -22,7 +22,7 @@ from chassis.testing import application_sql
 
 KINDS = ("owner", "app")
 PASSWORD = secrets.token_hex()  # one per process, so that an open pool can connect to a database that was created again
-# As infra/postgres/service.sql, but without the roles' timeouts, which would end a test at a breakpoint.
+# Like infra/postgres/service.sql, but without the roles' timeouts, which would end a test at a breakpoint.
 PRIVILEGES = """
     ALTER DATABASE "{database}" OWNER TO "{service}_owner";
     REVOKE ALL ON DATABASE "{database}" FROM PUBLIC;
@@ -71,7 +71,7 @@ async def connected(settings: DatabaseSettings, database: str = "") -> "AsyncIte
 async def provision(admin: DatabaseSettings, service: str, extensions: Iterable[str], *, roles: bool) -> Logins:
     """Prepare the empty database that `admin` has created. Raises `ProvisioningError`.
 
-    Without `roles`, both logins are `admin`. So they are, with a warning, if `admin` may not create roles.
+    Both logins are `admin` if `roles` is false, or, with a warning, if `admin` may not create roles.
     """
     if is_sidecar(service):
         return await _provision_sidecar(admin, service, extensions)
@@ -111,7 +111,7 @@ async def create_application_tables(admin: DatabaseSettings, service: str) -> No
 
 
 async def _provision_sidecar(admin: DatabaseSettings, service: str, extensions: Iterable[str]) -> Logins:
-    """A sidecar always has its roles, because their search paths separate its tables from the application's."""
+    """Provision a sidecar. It always gets its roles, whose search paths keep it apart from the application."""
     schema, roles = sidecar_schema(service), (f'"{service}_{kind}"' for kind in (*KINDS, "emitter"))
     try:
         logins = await _create_roles(admin, service, f"{service}_emitter")

@@ -1,6 +1,6 @@
 """Calls a service's routes inside a test's transaction, without a server.
 
-The request takes the same way as in the service: token, idempotency key, validation, commit, problem document. Its
+The request takes the same path as in the service: token, idempotency key, validation, commit, problem document. Its
 commit only releases a savepoint, so the test's rollback undoes it.
 """
 
@@ -102,7 +102,7 @@ async def call(
 def _bearer(
     caller: str | None, scope: str, more: Mapping[str, Any] | None = None
 ) -> Iterator[tuple[TokenSettings, dict[str, str]]]:
-    """Settings with a new public key, and the header with a token that fits them."""
+    """Yield settings with a new public key, and the header with a matching token."""
     key = ec.generate_private_key(ec.SECP256R1())
     claims = {
         "sub": caller,
@@ -129,7 +129,7 @@ def _http(router: APIRouter | Http, database: Database, *others: object) -> Http
 
 
 async def exchange(api: ASGIApp, method: str, target: str, headers: Mapping[str, str], body: bytes) -> list[Message]:
-    """The messages of the response, as ASGI has them. The request has a new context, as in the server."""
+    """Send one request, and return the ASGI messages of its response. It runs in a new context, as in the server."""
     path, _, query = target.partition("?")
     scope = {
         "type": "http",

@@ -20,7 +20,7 @@ T = TypeVar("T")
 
 
 class UndoCommits:
-    """In `Database.shared`, it makes the fixture `transaction` use `without_commits`."""
+    """A flag in `Database.shared` that makes the fixture `transaction` use `without_commits`."""
 
 
 class Borrowed:
@@ -36,10 +36,10 @@ class Borrowed:
         return self.original.transaction()
 
     async def close(self, **_: object) -> None:
-        """Its owner closes it."""
+        """Do nothing: the connection's owner closes it."""
 
     async def set_type_codec(self, *_: object, **__: object) -> None:
-        """It has SQLAlchemy's codecs already."""
+        """Do nothing: the connection has SQLAlchemy's codecs already."""
 
 
 class NestedDatabase(Database):
@@ -86,7 +86,7 @@ async def without_commits(database: Database) -> AsyncIterator[Database]:
 
 
 async def as_new(transaction: Transaction, handler: Callable[[], Awaitable[T]]) -> T:
-    """Run a handler as in a new transaction: with current rows, its own context, and set-wise writes."""
+    """Run a handler as in a new transaction: with current rows, its own context, and bulk writes."""
 
     async def run() -> T:
         result = await handler()

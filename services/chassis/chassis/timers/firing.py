@@ -1,8 +1,8 @@
 """Fires due timers in batches. One transaction locks their rows, deletes the timers, and calls their handlers.
 
 A row is locked before its timer, as in every transaction that schedules or cancels one. So a timer takes effect once,
-and never after it was cancelled or postponed. A timer whose handler fails is retried with a backoff, and the others go
-on (`chassis.data.isolation`).
+and never after it was cancelled or postponed. A timer whose handler fails is retried with a backoff, and the others
+continue (`chassis.data.isolation`).
 
 Each failure costs time, and a handler that hangs costs its timeout. So a batch ends after a few failures, and while
 timers fail, three batches take turns: the oldest untried timers, the newest ones, and retries.
@@ -55,7 +55,7 @@ FIRST_OF_ROW = """NOT EXISTS (
 DUE = text(SELECT.format(condition="true", first="next_attempt_at"))
 OLDEST = text(SELECT.format(condition="error IS NULL", first="next_attempt_at"))
 NEWEST = text(SELECT.format(condition=f"error IS NULL AND {FIRST_OF_ROW}", first="next_attempt_at DESC"))
-# A timer that has only met a lock comes before those that have been failing for long. It reads all due timers.
+# A timer that has only hit a lock comes before those that have been failing for long. This query reads all due timers.
 RETRIES = text(SELECT.format(condition="error IS NOT NULL", first="next_attempt_at - due_at"))
 # All instances find the same timers. One at a time fires them, so that none waits for the rows of another.
 TURN = text("SELECT pg_try_advisory_xact_lock(hashtext('timers'), hashtext(:names)) AS ours, now() AS now")
@@ -107,7 +107,7 @@ class Firing:
         self._aggregate = aggregate
         self._handlers = handlers
         self._batcher = Batcher[Key](lambda key: key[1])
-        self._failing = True  # in the last step; after a repair, a backlog drains without `RETRIES`
+        self._failing = True  # whether the last step had failures; after a repair, a backlog drains without `RETRIES`
         self.timeout_seconds = timeout_seconds
 
     async def step(self, database: Database) -> bool:
@@ -160,7 +160,7 @@ class Firing:
         return ours and len(due) == BATCH, False
 
     async def fire(self, transaction: Transaction, keys: Sequence[Key], progress: Progress) -> list[Key]:
-        """Fire those of these timers that are still due, in order. Returns them. Raises what a handler raises."""
+        """Fire the given timers that are still due, in order, and return them. Raises what a handler raises."""
         progress.at_items = True
         await transaction.rows.lock_ahead(self._aggregate, [id_ for id_, _ in keys], progress.lock_seconds)
         if self._setup:
@@ -183,7 +183,7 @@ class Firing:
         return fired
 
     async def advance(self, transaction: Transaction, by: timedelta) -> list[Key]:
-        """For tests: make all timers due so much earlier. Returns a batch of those that are then due."""
+        """For tests: make all timers due earlier by `by`. Returns a batch of those that are then due."""
         transaction.state(Schedule).all.clear()
         [[transaction.now]] = await transaction.access.fetch(ADVANCE, {"seconds": by.total_seconds()})
         due = await transaction.access.fetch(DUE, {"kinds": [*self._handlers], "batch": BATCH})
@@ -219,7 +219,7 @@ class Firing:
 
 
 async def _exists(transaction: Transaction, model: type[Aggregate], id_: UUID) -> bool:
-    """Whether any tenant has this row. Raises `LookupError` if the table's policies allow no answer."""
+    """Whether any tenant has this row. Raises `LookupError` if the table's policies may hide it."""
     access = transaction.access
     names = [table.name for table in model.__mapper__.tables]
     tables = await access.fetch(TABLES, {"tables": names, "first": names[0]})

@@ -1,4 +1,4 @@
-"""The part that has a service's timer handlers, and calls them."""
+"""The part that holds a service's timer handlers, and calls them."""
 
 from collections.abc import Awaitable, Callable, Collection
 from functools import partial
@@ -18,7 +18,7 @@ POLL_SECONDS = 1.0
 SAMPLE_SECONDS = 2.0
 
 EXISTS = text("SELECT to_regclass(CAST(:table AS text)) IS NOT NULL")
-# Of all kinds, so that a timer shows for which no instance has a handler.
+# Covers all kinds, so that the metric also shows a timer for which no instance has a handler.
 OVERDUE = text("""
     SELECT greatest(0, extract(epoch FROM now() - min(due_at))) FROM timers HAVING min(due_at) IS NOT NULL
 """)
@@ -28,7 +28,7 @@ Handler = Callable[[TimerT, AggregateT, Transaction], Awaitable[None]]
 
 
 class Kinds(set[str]):
-    """The kinds of all `Timers` of a service. A stored timer's kind tells the model of its row."""
+    """The kinds of all `Timers` of a service. Each is unique, because a stored kind identifies its model."""
 
 
 class TimerPart(Looping):

@@ -48,8 +48,6 @@ class Timer(StoredPayload):
 
 @dataclass(frozen=True)
 class Scheduled:
-    """A timer that a transaction has scheduled."""
-
     aggregate_id: UUID
     timer: Timer
     payload: str
@@ -59,7 +57,7 @@ class Scheduled:
 
 
 class Schedule:
-    """What one transaction does to timers, by row id and kind. The last call counts, and `None` cancels."""
+    """One transaction's changes to timers, by row id and kind. The last call wins, and `None` cancels."""
 
     def __init__(self) -> None:
         self.all: dict[tuple[UUID, str], Scheduled | None] = {}

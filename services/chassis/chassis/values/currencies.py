@@ -1,8 +1,8 @@
-"""Currencies, and how many decimals an amount of each has, after ISO 4217 (list one of 2026-01-01).
+"""Currencies, and the number of decimals of each, according to ISO 4217 (list one of 2026-01-01).
 
-Amounts are integers in the minor unit of their currency: 5000 is 50.00 EUR, 5000 JPY or 5.000 KWD. What has no minor
-unit there (gold, special drawing rights, `XXX`) is no currency here. Unicode's data, which `babel` and browsers use,
-differs: it has what is customary, such as no decimals for HUF.
+Amounts are integers in the minor unit of their currency: 5000 is 50.00 EUR, 5000 JPY or 5.000 KWD. Codes without a
+minor unit (gold, special drawing rights, `XXX`) are not accepted. Unicode's data, which `babel` and browsers use,
+differs: it follows custom, such as no decimals for HUF.
 """
 
 from decimal import Decimal

@@ -1,4 +1,4 @@
-"""Text that another system has written, such as an error message."""
+"""Sanitizes text that another system has written, such as an error message."""
 
 MAX_TEXT = 2000
 

@@ -34,7 +34,7 @@ def derived_id(start: date | datetime, *parts: str | int | UUID) -> UUID:
 
 
 def hashed_uuid7(moment: datetime, *parts: str) -> UUID:
-    """A UUIDv7 with this time, and 74 bits of the parts' SHA-256. Stored ids depend on every detail of it."""
+    """Return a UUIDv7 with this time, and 74 bits of the parts' SHA-256. Stored ids depend on every detail."""
     milliseconds = (moment - EPOCH) // timedelta(milliseconds=1)
     digest = hashlib.sha256("\0".join(parts).encode(errors="surrogatepass")).digest()
     high, low = divmod(int.from_bytes(digest) % 2**74, 2**62)

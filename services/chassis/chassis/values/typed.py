@@ -1,7 +1,7 @@
-"""Text as people type and paste it. What means the same is taken as the same; what does not is named.
+"""Normalizes text that people have typed or pasted, and names invalid characters in error messages.
 
-A phone adds a blank after a word, a web page a no-break space, a chat an invisible character. Who writes Japanese types
-full-width letters. None of that is meant, and nobody sees it.
+A phone adds a space after a word, a web page a no-break space, and a chat an invisible character. Japanese keyboards
+produce full-width letters. Users neither intend nor see these differences.
 """
 
 import re
@@ -19,20 +19,20 @@ WIDE_BLANKS = (
     "\x85\xa0\u1680\u2000\u2001\u2002\u2003\u2004\u2005\u2006\u2007\u2008\u2009\u200a\u2028\u2029\u202f\u205f\u3000"
 )
 UNSEEN = "\u200b\u2060\ufeff"  # zero-width spaces, and what some editors put before a text
-JOINERS = "\u200c\u200d"  # seen in some scripts, never between ASCII characters
-# Beside these: a soft hyphen, marks and embeddings of a direction, variation selectors.
+JOINERS = "\u200c\u200d"  # meaningful in some scripts, but never between ASCII characters
+# Invisible characters: a soft hyphen, direction marks and embeddings, zero-width spaces, variation selectors.
 INVISIBLE = [0xAD, 0x34F, 0x61C, 0x180E, 0x200E, 0x200F, *range(0x202A, 0x202F), *range(0x2061, 0x2070)]
 INVISIBLE += [*map(ord, UNSEEN), *range(0xFE00, 0xFE10)]
 FORMS = [chr(code) for code in range(0xFE50, 0xFF5F)]  # small and full-width forms of ASCII, and others
 MEANT: dict[int, str | int] = (
     dict.fromkeys(INVISIBLE, "")
     | dict.fromkeys(map(ord, WIDE_BLANKS), " ")
-    | str.maketrans("\u2010\u2011\u2019\u201c\u201d", '--\'""')  # what a keyboard makes of - ' "
+    | str.maketrans("\u2010\u2011\u2019\u201c\u201d", '--\'""')  # typographic forms of - ' "
     | {ord(form): same for form in FORMS if (same := unicodedata.normalize("NFKC", form)).isascii()}
 )
 NO_JOINERS = dict.fromkeys(map(ord, JOINERS), "")
 AROUND = BLANKS + WIDE_BLANKS + JOINERS + "".join(map(chr, INVISIBLE))
-UNWRITABLE = ("C", "M", "Z")  # the Unicode categories of what cannot be shown by itself
+UNWRITABLE = ("C", "M", "Z")  # the Unicode categories of characters that cannot be displayed alone
 
 
 def plain(text: str) -> str:

@@ -27,7 +27,7 @@ RECORD = text("""
 
 
 def id_of(sender: str, delivery: Delivery) -> UUID:
-    """A UUIDv7 with the time `created` and 74 bits of a hash, so that each redelivery finds the same row.
+    """Return a UUIDv7 with the time `created` and 74 bits of a hash, so that each redelivery finds the same row.
 
     Raises `ValueError` if the inbox cannot deduplicate a delivery of that time.
     """

@@ -1,7 +1,7 @@
 """The route for one sender's webhooks: size limit, signature, parsing, then one transaction.
 
-It is no `ServiceRoute`, because that opens its transaction first. Here a request costs no database connection until its
-signature is verified.
+It is not a `ServiceRoute`, because that opens its transaction first. Here a request costs no database connection until
+its signature is verified.
 """
 
 import asyncio
@@ -36,7 +36,7 @@ Handler = Callable[[Delivery, Transaction], Awaitable[None]]
 CONCURRENCY = 4  # transactions at once: stalled deliveries leave the rest of the API's pool to other requests
 BODY_SECONDS = 5.0  # for the body to arrive
 HANDLE_SECONDS = 8.0  # for waiting, the handler and its retries; the edge waits 10 s
-# What parsing foreign JSON raises if it has another shape.
+# The errors that parsing a sender's JSON raises if it has an unexpected shape.
 MALFORMED = (ValueError, LookupError, TypeError, AttributeError, OverflowError, RecursionError)
 NO_SECRET = "this service has no signing secret for webhooks; set QS_WEBHOOK_SECRET"  # noqa: S105  a message
 
@@ -60,7 +60,7 @@ def webhook_router(path: str, settings: WebhookSettings, sender: Sender, handle:
 
 
 class RejectionError(Exception):
-    """A request ends before its transaction. `result` is the metric's label."""
+    """A request is rejected before its transaction. `result` is the metric's label."""
 
     def __init__(self, status: int, result: str, detail: str) -> None:
         super().__init__(detail)
@@ -68,8 +68,6 @@ class RejectionError(Exception):
 
 
 class Receiver:
-    """Receives the webhooks of one sender."""
-
     def __init__(self, settings: WebhookSettings, sender: Sender, handle: Handler) -> None:
         self._settings = settings
         self._sender = sender

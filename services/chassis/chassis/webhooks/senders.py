@@ -1,4 +1,4 @@
-"""What differs between the senders of webhooks: how they sign a request, and what its body means."""
+"""The interface to a sender of webhooks: how it signs a request, and how its body is parsed."""
 
 from abc import ABC, abstractmethod
 from collections.abc import Mapping
@@ -27,7 +27,7 @@ class Delivery:
     data: Mapping[str, Any]
 
     def __post_init__(self) -> None:
-        """The fields come from foreign JSON, which no type checker has seen."""
+        """Validate the fields, which come from the sender's JSON."""
         for name, kind in (("id", str), ("created", datetime), ("type", str), ("subject", UUID)):
             if not isinstance(value := getattr(self, name), kind) or not value:
                 raise ValueError(f"its {name} must be a non-empty {kind.__name__}")

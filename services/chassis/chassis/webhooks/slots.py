@@ -5,8 +5,8 @@ from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager
 from uuid import UUID
 
-REMEMBERED = 10_000  # subjects with failures
-FORGIVEN = 1  # failures: one stall of the database must not put a subject behind all untried ones
+REMEMBERED = 10_000  # the maximum number of subjects whose failures are remembered
+FORGIVEN = 1  # failures that do not count: one stall of the database must not put a subject behind all untried ones
 
 
 class Slots:
@@ -27,7 +27,7 @@ class Slots:
 
     @asynccontextmanager
     async def slot(self, subject: UUID) -> AsyncIterator[None]:
-        """A slot for the block. Raises `TimeoutError` if the block is preempted."""
+        """Hold a slot for the block. Raises `TimeoutError` if the block is preempted."""
         granted = asyncio.Event()
         self._waiting[granted] = max(0, self._failures.get(subject, 0) - FORGIVEN)
         try:

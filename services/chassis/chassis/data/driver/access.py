@@ -1,4 +1,4 @@
-"""How statements reach the database: through the driver, or through a session of SQLAlchemy.
+"""Runs statements either directly on the driver, or through a SQLAlchemy session.
 
 A session costs more CPU than the few statements of a small transaction. So the chassis runs its own statements on the
 driver. A session can join the same connection and transaction, and both raise the same errors.
@@ -26,7 +26,7 @@ from chassis.data.errors import ClosedError
 SESSION_OPTIONS: Mapping[str, Any] = {"expire_on_commit": False, "autoflush": False}  # of sessions that write no rows
 PROBE = text("SELECT 1")
 
-failed_connections: WeakSet[Connection] = WeakSet()  # the engines add each on which a statement has failed
+failed_connections: WeakSet[Connection] = WeakSet()  # the engines add each connection on which a statement has failed
 
 
 class SessionAccess:
@@ -42,8 +42,8 @@ class SessionAccess:
 class DriverAccess:
     """One connection of the engine's pool, taken at the first statement and kept until `close`.
 
-    With `autocommit`, each `fetch` is a transaction of its own, and takes only statements that can be `compiled`.
-    Without it, `connect` sets `catalog`. Whoever runs SQL of the service must set `needs_reset`.
+    With `autocommit`, each `fetch` is a separate transaction, and takes only statements that can be `compiled`. Without
+    it, `connect` sets `catalog`. A caller that runs the service's own SQL must set `needs_reset`.
     """
 
     def __init__(self, engine: AsyncEngine, *, autocommit: bool = False, serializable: bool = False) -> None:
@@ -55,7 +55,7 @@ class DriverAccess:
         self._connecting = self._closed = False
 
     def bind(self) -> Connection | Engine:
-        """The connection, for a session. Only inside SQLAlchemy's greenlet can it wait for the pool."""
+        """Return the connection for a session, or the engine outside SQLAlchemy's greenlet, where it cannot wait."""
         if self._connection is None and not self._closed and in_greenlet():
             if self._connecting:
                 raise InvalidRequestError("a transaction runs one statement at a time: await each before the next")
@@ -74,7 +74,7 @@ class DriverAccess:
 
     @property
     def opaque_tables(self) -> frozenset[str]:
-        """A released test of a service reads it."""
+        """Kept because a released test of a service reads it."""
         return self.catalog.opaque
 
     @property
@@ -100,7 +100,7 @@ class DriverAccess:
         return connection
 
     async def fetch(self, statement: Statement, parameters: Mapping[str, Any]) -> Sequence[Row[Any]]:
-        """Run a statement of columns, not of objects, and return its rows. It does not see unwritten changes."""
+        """Run a statement that selects columns, not models, and return its rows. It does not see unflushed changes."""
         connection = await self.connect()
         if (query := compiled(statement)) is None:
             assert not self._autocommit, "SQLAlchemy would begin a transaction"

@@ -1,4 +1,4 @@
-"""What the server knows about a service's tables, and its models may not say."""
+"""Reads what the models may not declare about a service's tables: triggers, rules, row security, unique columns."""
 
 from typing import NamedTuple
 
@@ -23,4 +23,4 @@ CATALOG_SECONDS = 30.0  # then it is read again, because migrations run while th
 class Catalog(NamedTuple):
     opaque: frozenset[str] = frozenset()  # views, and tables whose triggers or rules may use other rows
     secured: frozenset[str] = frozenset()  # tables whose row-level security applies to this role
-    unique: frozenset[str] = frozenset()  # as `table.column`: what a unique or exclusion constraint depends on
+    unique: frozenset[str] = frozenset()  # `table.column` of each column in a unique or exclusion constraint

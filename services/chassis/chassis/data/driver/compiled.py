@@ -1,4 +1,4 @@
-"""Statements that SQLAlchemy compiles once, and that the driver then runs by itself."""
+"""Compiles a statement once with SQLAlchemy, so that the driver can run it directly."""
 
 import json
 from collections.abc import Callable, Mapping, Sequence
@@ -15,7 +15,7 @@ from chassis.data.driver.internals import has_params
 
 
 def dump_json(value: object) -> str:
-    """The text for a JSON column. Unlike SQLAlchemy's default, it also takes UUIDs, times, decimals and models."""
+    """Serialize a value for a JSON column. Unlike SQLAlchemy, this accepts UUIDs, times, decimals and models."""
     try:
         return json.dumps(value)
     except TypeError:
@@ -29,7 +29,7 @@ Statement = TextClause | Select[Any]
 
 @dataclass(frozen=True)
 class Compiled:
-    """SQL for asyncpg, with the names of its parameters in order, and the values that the statement itself has."""
+    """SQL for asyncpg, the names of its parameters in order, and the values that are bound in the statement itself."""
 
     sql: str
     names: Sequence[str]
@@ -42,7 +42,7 @@ class Compiled:
 
 @lru_cache(maxsize=500)
 def compiled(statement: Statement) -> Compiled | None:
-    """The statement for the driver, or `None` if SQLAlchemy has to convert one of its parameters or columns."""
+    """Compile the statement for the driver. Returns `None` if SQLAlchemy has to convert a parameter or a column."""
     found = statement.compile(dialect=DIALECT)
     binds = {name: found.binds[name] for name in found.positiontup or ()}
     columns = statement.selected_columns if isinstance(statement, Select) else ()
@@ -56,7 +56,7 @@ def compiled(statement: Statement) -> Compiled | None:
 
 
 def rows_of(records: Sequence[Any]) -> list[Row[Any]]:
-    """The driver's records as SQLAlchemy's rows."""
+    """Convert the driver's records to SQLAlchemy's rows."""
     if not records:
         return []
     return [*map(_row_maker(tuple(records[0].keys())), records)]

@@ -1,4 +1,4 @@
-"""What a service's `connect` listeners have set on a connection, so that the pool's reset can return to it.
+"""Records the settings that a service's `connect` listeners make, so that the pool can restore them after a reset.
 
 Calling the listeners again would repeat their side effects, such as the registration of codecs.
 """

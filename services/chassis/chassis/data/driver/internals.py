@@ -1,6 +1,6 @@
 """Isolates the chassis' use of private attributes of SQLAlchemy and asyncpg.
 
-`pyproject.toml` holds both to one minor version, and `test_chassis_private_parts.py` names what an upgrade has changed.
+`pyproject.toml` pins both to one minor version, and `test_chassis_private_parts.py` detects what an upgrade changes.
 """
 # ruff: noqa: SLF001
 
@@ -24,7 +24,7 @@ T = TypeVar("T")
 
 
 class Recorder:
-    """Stands in for asyncpg's protocol, and notes the statements and arguments that pass it."""
+    """Wraps asyncpg's protocol, and records the statements and arguments that are sent through it."""
 
     def __init__(self, protocol: Any) -> None:
         self.protocol, self.sent = protocol, ""
@@ -38,15 +38,15 @@ class Recorder:
 
 
 class Connection(asyncpg.Connection):
-    """Shares what is known of types such as `uuid[]` with all other connections.
+    """An asyncpg connection that shares the introspection of built-in types, such as `uuid[]`, with all others.
 
-    asyncpg asks on each connection. An answer costs the server 10 to 20 ms, and 2 MB until the connection ends. After a
-    failover all connections are new at the same time.
+    asyncpg repeats that query on each connection. It costs the server 10 to 20 ms, and 2 MB until the connection ends.
+    After a failover all connections are new at the same time.
     """
 
     _known: ClassVar[dict[frozenset[int], Any]] = {}
     needs_reset = False  # whether its last user may have left a setting
-    restore_sql: str | None = ""  # what follows a reset; `None` if no SQL can restore the initial state
+    restore_sql: str | None = ""  # the SQL to run after a reset; `None` if no SQL can restore the initial state
     _protocol: Any
 
     def start_recording(self) -> None:
@@ -85,7 +85,7 @@ class Connection(asyncpg.Connection):
     def _abort(self) -> None:
         """Keep the protocol, so that a statement between its two round trips gets `InterfaceError`.
 
-        asyncpg drops it, and that statement would end with an `AttributeError`, which nobody retries.
+        asyncpg drops it, and that statement would fail with an `AttributeError`, which is not retried.
         """
         protocol = self._protocol
         super()._abort()  # type: ignore[misc]  # not in the stubs, as it is private
@@ -93,7 +93,7 @@ class Connection(asyncpg.Connection):
 
     @property
     def has_transaction(self) -> bool:
-        """Whether a transaction is open, as the server has last reported or as the driver believes."""
+        """Whether a transaction is open, according to the server's last report or to the driver's state."""
         driver: Any = self  # the stubs lack its private attributes
         return self.is_in_transaction() or driver._top_xact is not None
 
@@ -184,7 +184,7 @@ def previous_values(row: object) -> Mapping[str, Any]:
 
 
 def mark_stored(row: object) -> None:
-    """Declare that a plain row has the values of its table. `make_transient_to_detached` does more, and is slower."""
+    """Mark a plain row as equal to its stored state. `make_transient_to_detached` does more, and is slower."""
     state, values = instance_state(row), vars(row)
     state.key = (type(row), (values["id"],), None)
     if state.modified:
@@ -199,7 +199,7 @@ def attach_loaded(session: Session, row: object, identity: Any) -> None:
 
 
 def save_in_sequence(flush: UOWTransaction, mappers: Iterable[Mapper[Any]]) -> None:
-    """Let a flush write these tables one after the other. Without a relationship it sorts them by class name."""
+    """Make a flush write these tables in the given order. Without a relationship it sorts them by class name."""
     step: Any = unitofwork._SaveUpdateAll
     flush.dependencies.update(pairwise(step(flush, mapper) for mapper in mappers))
 

@@ -1,4 +1,4 @@
-"""Finds the service's listeners of SQLAlchemy's events. They expect every transaction, so nothing is batched."""
+"""Detects a service's SQLAlchemy event listeners. They expect a transaction per handler, so they turn batching off."""
 
 from functools import cache, lru_cache
 from inspect import getclosurevars
@@ -17,7 +17,7 @@ SESSION_LISTENERS = [
     getattr(Session().dispatch, name) for name in vars(SessionEvents) if not name.startswith(("_", "dispatch"))
 ]
 CONNECTION_LISTENERS = attrgetter(*(name for name in vars(ConnectionEvents) if not name.startswith(("_", "dispatch"))))
-OWN_ON_POOL = 2  # the chassis' listeners of `checkout`
+OWN_ON_POOL = 2  # the number of the chassis' own `checkout` listeners
 OBSERVERS = ("chassis.data.", "opentelemetry.", "sentry_sdk.")  # their listeners change no row and no setting
 
 
@@ -36,7 +36,7 @@ def has_listeners(engine: AsyncEngine) -> bool:
 
 @lru_cache
 def _function_name(function: FunctionType) -> str:
-    """SQLAlchemy wraps a listener of `before_cursor_execute` that returns nothing."""
+    """Return a listener's name, also if SQLAlchemy has wrapped it, as it does for `before_cursor_execute`."""
     is_wrapper = function.__module__ == ConnectionEvents.__module__
     return _name(getclosurevars(function).nonlocals.get("orig_fn", function) if is_wrapper else function)
 

@@ -33,7 +33,7 @@ def is_report(sql: str) -> bool:
 
 
 def execute_report(cursor: Any, sql: str, parameters: Any, context: Any) -> bool:
-    """A listener of `do_execute` that runs a report, with two more round trips. Returns whether it was one."""
+    """A `do_execute` listener that runs a report, with two more round trips. Returns whether it ran the SQL."""
     if context is None or not context.execution_options.get("report", is_report(sql)):
         return False
     connection = context.root_connection.connection.dbapi_connection

@@ -19,16 +19,16 @@ Key = tuple[Any, Any]  # a model and an id
 
 
 class Buffer:
-    """Plain rows that belong to no session."""
+    """Holds a batch's plain rows (see `plain`), which belong to no session, and tracks their changes."""
 
     def __init__(self) -> None:
         self.objects: dict[Key, Aggregate | None] = {}  # `None`: there is no such row
-        self.current: set[Key] = set()  # the keys that need not be read again
-        self.used: dict[Key, Snapshot] = {}  # the rows that handlers have got or created
-        self._models: set[Model] = set()  # of these
+        self.current: set[Key] = set()  # the keys whose objects are up to date, and need not be read again
+        self.used: dict[Key, Snapshot] = {}  # the rows that handlers have received or created
+        self._models: set[Model] = set()  # the models of the rows in `used`
 
     def load(self, model: Model, ids: Iterable[Any], found: Found) -> None:
-        """Take the result of a query. An object that exists is updated, because a handler may still have it."""
+        """Store the result of a query. An existing object is updated in place, because a handler may hold it."""
         for id_ in ids:
             key, record = (model, id_), found.get(id_)
             if key in self.current:  # a concurrent read was faster
@@ -66,7 +66,7 @@ class Buffer:
         return self.objects.get((type(row), vars(row).get("id"))) is row
 
     def pending(self, keys: Iterable[Key]) -> dict[Key, Aggregate]:
-        """Those of these rows that are new or changed."""
+        """Return the rows with these keys that are new or changed."""
         found = {}
         for key in keys:
             if snapshot := self.used.get(key):
@@ -101,7 +101,7 @@ class Buffer:
         return bool(catalog.opaque) and not catalog.opaque.isdisjoint(tables)
 
     def take_writes(self) -> list[Write]:
-        """The statements for all pending rows, which count as written from now on."""
+        """Return the statements for all pending rows, which count as written from now on."""
         pending = self.pending(self.used)
         writes = plain.take_writes(pending.values())
         for key in pending:

@@ -1,7 +1,7 @@
-"""Optimistic locking for every mapped row: an object that was read without a lock is compared with its row.
+"""Optimistic locking for every mapped row: before a write, an object read without a lock is compared with its row.
 
-A difference is a conflict, unless this transaction has caused it with a statement or a trigger. Its version of the row
-then hides whether another transaction came first, so a second connection reads the last committed version.
+A difference is a conflict, unless this transaction caused it with a statement or a trigger. In that case its own row
+version hides any earlier change by another transaction, so a second connection reads the last committed version.
 """
 
 import re
@@ -40,11 +40,11 @@ ENTER_SCOPE = text(f"""
 """)
 
 State = InstanceState[Any]
-Values = dict[str, str]  # the `repr` of each, by attribute
+Values = dict[str, str]  # the `repr` of each value, by attribute
 
 
 class UnlockedRows(WeakKeyDictionary[State, Values]):
-    """The values with which a session's objects were read. `spare_engine` is that of its `Owner`."""
+    """The values with which a session's unlocked objects were read. `spare_engine` opens the second connection."""
 
     def __init__(self, spare_engine: AsyncEngine | None) -> None:
         super().__init__()
@@ -58,7 +58,7 @@ class UnlockedRows(WeakKeyDictionary[State, Values]):
         self.setdefault(state, {}).update({name: repr(values[name]) for name in columns})
 
     def differing(self, state: State, stored: Values) -> set[str]:
-        """The attributes that were read with other values. An SQL expression uses the current one instead."""
+        """Return the attributes whose stored values differ from those read, unless assigned an SQL expression."""
         return {
             name
             for name, read in self[state].items()
@@ -83,14 +83,14 @@ class UnlockedRows(WeakKeyDictionary[State, Values]):
         return False
 
     def renew(self, connection: Connection, held: Iterable[State]) -> None:
-        """Before a commit ends the locks, accept this transaction's values. Another one's changes stay conflicts."""
+        """Before a commit releases the locks, adopt this transaction's values. Others' changes stay conflicts."""
         written, self._written = {state for state in self._written if state in self}, WeakSet()
         for state, stored in stored_values(connection, {*held, *written}, lock=False):
             foreign = self._changed_by_others(connection, state) if state in written else ()
             self[state] = stored | {name: self[state][name] for name in foreign}
 
     def _changed_by_others(self, own: Connection, state: State, *, exists: bool = True) -> set[str]:
-        """The attributes whose committed values differ from those that were read; all, if that cannot be told."""
+        """Return the attributes whose committed values differ from those that were read; all, if that is unknown."""
         if self._spare_engine is None:
             return set()
         path, tables = own.execute(SCOPE, {"tables": [table.name for table in state.mapper.tables]}).one()
@@ -101,7 +101,7 @@ class UnlockedRows(WeakKeyDictionary[State, Values]):
                 second.execute(ENTER_SCOPE, {"path": path})
                 committed = dict(stored_values(second, [state], lock=False)).get(state)
         except DBAPIError as error:
-            if not lock_timed_out(error):  # a table lock that is, or waits for, this transaction's
+            if not lock_timed_out(error):  # a timeout means that this transaction holds or blocks a table lock
                 raise
             return {*self[state]}
         if committed is not None:
@@ -149,5 +149,5 @@ def _is_own_write(connection: Connection, state: State) -> bool:
 
 @cache
 def stored_attributes(mapper: Mapper[Any]) -> set[str]:
-    """The attributes that have a column, unlike those of `column_property`."""
+    """Return the attributes that are stored in a column, unlike those of `column_property`."""
     return {name for name, column in mapper.columns.items() if getattr(column, "table", None) in mapper.tables}

@@ -15,7 +15,7 @@ from chassis.data.orm.registries import is_ours, service_of_model
 
 
 def mappers(service: str) -> set[Mapper[Any]]:
-    """The models that the service's imported modules define or name, and the others of those bases.
+    """Return the models that the service's imported modules define or import, and all others on the same bases.
 
     SQLModel has one base for the whole process, so a model of another service is left out.
     """
@@ -25,14 +25,14 @@ def mappers(service: str) -> set[Mapper[Any]]:
 
 
 def tables(service: str) -> dict[str, Table]:
-    """The tables of `mappers`, and the plain tables that the service's modules name, by their qualified names."""
+    """Return the tables of `mappers`, and the `Table` objects in the service's modules, by qualified name."""
     candidates = (*(each.local_table for each in mappers(service)), *_named(service, len(sys.modules)))
     return {each.key: each for each in candidates if isinstance(each, Table) and _is_wanted(each.metadata)}
 
 
 @lru_cache
 def _named(service: str, _module_count: int) -> list[Any]:
-    """The wanted mappers and tables. The search takes milliseconds, so it is repeated only after an import."""
+    """Return the mappers and tables in the service's modules. The result is cached until the next import."""
     found: list[Any] = [inspect(each, raiseerr=False) for each in _globals(service)]
     models = [each for each in found if isinstance(each, Mapper) and _is_wanted(each.registry.metadata)]
     return [*models, *(each for each in found if isinstance(each, Table) and _is_wanted(each.metadata))]

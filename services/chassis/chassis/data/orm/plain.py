@@ -1,7 +1,7 @@
-"""Set-wise INSERT and UPDATE for *plain* rows: those that end up in the table exactly as a session would store them.
+"""Bulk INSERT and UPDATE for *plain* rows: those that end up in the table exactly as a session would store them.
 
 SQLAlchemy's flush costs several times as much for each row, and a round trip for each table or updated aggregate.
-Whatever this module does not know is not plain, and is left to the session.
+Any model or value that this module does not recognize is not plain, and is left to the session.
 """
 
 import math
@@ -31,7 +31,7 @@ from chassis.telemetry import get_logger
 
 
 def _is_datetime(value: object, kind: sa.DateTime) -> bool:
-    """The driver takes the first and the last value as infinity."""
+    """Whether the value is a plain datetime. The driver would store `datetime.min` and `max` as infinity."""
     return type(value) is datetime and MINYEAR < value.year < MAXYEAR and (kind.timezone or value.tzinfo is None)
 
 
@@ -49,7 +49,7 @@ ACCEPTS: dict[type, Callable[[Any, Any], bool]] = {
     sa.Time: lambda value, kind: type(value) is time and value.tzinfo is None and not kind.timezone,
     sa.Uuid: lambda value, _: isinstance(value, UUID),
 }
-COMPUTED = object()  # as a column's default
+COMPUTED = object()  # the value of `Column.default` for an automatic timestamp
 CLOCKS = {"now()", "current_timestamp", "clock_timestamp()"}  # the SQL that a timestamp may have as its default
 # The rows are passed as JSON, so that the server knows their types from the table.
 ROWS = """unnest(CAST(:{name}_rows AS text[])) AS given (text)
@@ -57,7 +57,7 @@ ROWS = """unnest(CAST(:{name}_rows AS text[])) AS given (text)
 
 
 class Column(NamedTuple):
-    """`encode` is SQLAlchemy's conversion of a value to text, for the types that need one."""
+    """A column of a plain model. `encode` is SQLAlchemy's conversion to text, for the types that need one."""
 
     kind: Any
     accepts: Callable[[Any, Any], bool]
@@ -101,14 +101,14 @@ def has_plain_values(row: Aggregate, catalog: Catalog) -> bool:
         value = values.get(name)
         if not (value is None or type(value) is usual.get(name) or columns[name].accepts(value, columns[name].kind)):
             return _not_plain(model, f"{name} is assigned an SQL expression, or an unusual value")
-        # The server checks these constraints row by row, so the result depends on the sequence of the writes.
+        # The server checks these constraints row by row, so the result depends on the order of the writes.
         if not is_new and f"{model.__table__.description}.{name}" in catalog.unique:
             return _not_plain(model, f"{name} is updated, and a unique or exclusion constraint depends on it")
     return True
 
 
 def take_writes(rows: Iterable[Aggregate]) -> list[Write]:
-    """The INSERTs of new rows and the UPDATEs of changed columns. From now on the rows count as written."""
+    """Return the INSERTs of new rows and the UPDATEs of changed columns. From now on the rows count as written."""
     texts: dict[tuple[str, str], list[str]] = {}
     stamped: dict[tuple[str, str], dict[str, Aggregate]] = {}
     for row in rows:
@@ -138,7 +138,7 @@ def _set_timestamps(rows: dict[str, Aggregate], returned: Rows) -> None:
 
 @cache
 def timestamps(model: Model) -> list[Any]:
-    """The columns that are set automatically. In a plain model these are timestamps, such as `updated_at`."""
+    """Return the columns that are set automatically. In a plain model these are timestamps, like `updated_at`."""
     columns: Any = model.__table__.c
     by_server = {each for each in columns if each.server_default or each.server_onupdate or each.system}
     return [
@@ -154,7 +154,7 @@ def _is_clock(default: Any) -> bool:
 
 @cache
 def columns_of(model: Model) -> dict[str, Column]:
-    """The model's columns in the table's sequence; none if one has another type, or a value that is computed."""
+    """Return the model's columns in table order; none if one has an unsupported type or a computed value."""
     table, mapper, columns = model.__table__, model.__mapper__, {}
     if table.schema or mapper.version_id_generator or [key.name for key in mapper.primary_key] != ["id"]:
         _not_plain(model, "it has a schema, a version counter, or another primary key than `id`")
@@ -181,7 +181,7 @@ def _in_utc(value: datetime | None) -> datetime | None:
 
 @cache
 def _usual_types(model: Model) -> dict[str, type]:
-    """By column: a type all of whose values are plain."""
+    """Map column names to a Python type whose values are always plain, as a shortcut for `Column.accepts`."""
     kinds = {name: column.kind for name, column in columns_of(model).items()}
     return {name: kind.python_type for name, kind in kinds.items() if kind.python_type in (int, str, bool, UUID)}
 
@@ -230,7 +230,7 @@ def _source(model: Model, name: str) -> str:
 
 @cache
 def _statement(model: Model, names: tuple[str, ...], *, is_new: bool) -> tuple[str, str]:
-    """The name and the SQL of a write. The name is a hash, because the server keeps only 63 characters of it."""
+    """Return the name and the SQL of a write. The name is a hash, because Postgres keeps only 63 characters."""
     table = model.__table__.description
     name = f"{'new' if is_new else 'changed'}_{zlib.crc32(repr((model, names)).encode()):x}"
     defaults = {each.name: each.default if is_new else each.onupdate for each in timestamps(model)}

@@ -22,7 +22,7 @@ _common: list[Any] = []
 
 @cache
 def _service_of(file: str) -> Path | None:
-    """The folder of the service that has this file, in its package or in its tests."""
+    """Return the folder of the service that has this file in its package or its tests."""
     for folder in Path(file).resolve().parents if file else ():
         if (folder / folder.name / "migrations").is_dir():
             return folder
@@ -32,7 +32,7 @@ def _service_of(file: str) -> Path | None:
 
 
 def registry_of(file: str) -> registry:
-    """The registry for the code in this file."""
+    """Return the registry for the models that this file defines."""
     if (service := _service_of(file)) is None:
         return DEFAULT
     if service not in _by_service:
@@ -58,17 +58,17 @@ def share(model: Any) -> None:
 
 
 def known_mappers(model: Any) -> set[Mapper[Any]]:
-    """Those of all models that this one's service can refer to."""
+    """Return the mappers of all models that this model's service can refer to."""
     return {*model.__mapper__.registry.mappers, *(each.__mapper__ for each in _common)}
 
 
 def is_ours(metadata: MetaData) -> bool:
-    """Whether it belongs to one of these registries."""
+    """Whether the metadata belongs to one of the chassis' registries."""
     return any(each.metadata is metadata for each in (DEFAULT, *_by_service.values()))
 
 
 def service_of_model(model: type) -> str | None:
-    """The name of the service that defines it, or `None` for a library's model."""
+    """Return the name of the service that defines the model, or `None` for a library's model."""
     folder = _service_of(_file_of(model))
     return folder.name if folder else None
 
@@ -78,7 +78,7 @@ def _file_of(model: type) -> str:
 
 
 class OfService:
-    """The attribute `registry` or `metadata`: a model's own, and for a base class that of the calling code."""
+    """The descriptor for `registry` and `metadata`. A model gets its own, and a base class that of the caller."""
 
     def __init__(self, *, metadata: bool) -> None:
         self._metadata = metadata

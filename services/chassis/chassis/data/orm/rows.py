@@ -25,7 +25,7 @@ async def find(access: Access, model: Model, keys: Iterable[Any]) -> Found:
 
 
 async def lock(access: Access, model: Model, keys: Iterable[Any], seconds: float | None) -> Found:
-    """As `find`, but locks the rows in sorted order. `seconds` is the lock timeout for the rest of the transaction."""
+    """Like `find`, but locks the rows in sorted order. `seconds` sets the transaction's lock timeout."""
     if seconds is None:
         return await _fetch(access, model, _locking(model), {"keys": list(keys)})
     parameters = {"keys": list(keys), "timeout": timeout_of(seconds)}
@@ -33,12 +33,12 @@ async def lock(access: Access, model: Model, keys: Iterable[Any], seconds: float
 
 
 def timeout_of(seconds: float) -> str:
-    """The value of `lock_timeout`, in milliseconds. It is at least 1, because 0 is no timeout."""
+    """Format seconds as milliseconds for `lock_timeout`. The result is at least 1, because 0 means no timeout."""
     return str(max(1, round(1000 * seconds)))
 
 
 async def lock_free(access: Access, model: Model, keys: Iterable[Any]) -> Found:
-    """As `find`, but locks the rows, and leaves out those that others have locked."""
+    """Like `find`, but locks the rows, and skips those that other transactions have locked."""
     return await _fetch(access, model, _locking(model, skip_locked=True), {"keys": list(keys)})
 
 
@@ -56,7 +56,7 @@ def _locking(model: Model, *, timed: bool = False, skip_locked: bool = False) ->
 
 @cache
 def _finding(model: Model) -> Select[Any]:
-    """The query for the rows with these `keys`: the primary key, and then all columns."""
+    """Return the query for the rows with the parameter `keys`. It selects the primary key, then all columns."""
     mapper = inspect(model)
     columns = [each.class_attribute for each in mapper.column_attrs] if mapper.inherits else [*mapper.local_table.c]
     # Loader criteria apply to the model's attributes, and not to its table's columns.
@@ -67,6 +67,6 @@ def _finding(model: Model) -> Select[Any]:
         return query.add_columns(*(each.label(None) for each in attributes), *columns).where(among)
     label = None if any(column.key == "key" for column in columns) else "key"
     (key,) = mapper.primary_key
-    # The subquery hides the number of keys from the planner. For a single key it would otherwise plan each time anew.
+    # The subquery hides the number of keys from the planner, which would otherwise replan each query for one key.
     keys = cast(select(bindparam("keys", type_=ARRAY(key.type))).scalar_subquery(), ARRAY(key.type))
     return query.add_columns(attributes[0].label(label), *columns).where(key == any_(keys))

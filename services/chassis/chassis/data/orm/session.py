@@ -35,7 +35,7 @@ from chassis.data.driver.internals import GuardedConnection, lock_clause, save_i
 from chassis.data.errors import ClosedError
 from chassis.data.orm.optimistic import State, UnlockedRows, read_rows, stored_attributes, stored_values
 
-RECENT_ROWS = 32  # of a handler, that each read checks for unnoticed changes; all would take quadratic time
+RECENT_ROWS = 32  # how many rows each read checks for in-place changes; checking all would take quadratic time
 
 Contended = dict[Mapper[Any], set[tuple[Any, ...]]]  # primary keys
 
@@ -44,22 +44,22 @@ class Owner(Protocol):
     """The transaction to which a session belongs."""
 
     access: DriverAccess
-    is_atomic: bool  # whether only its boundary may commit
-    contended: Contended  # the rows whose conflicts have ended its earlier attempts
+    is_atomic: bool  # whether only the chassis may commit, and the handler may not
+    contended: Contended  # the rows whose conflicts have failed its earlier attempts
     spare_engine: AsyncEngine | None  # for a second connection; `None` if no other transaction can see its rows
 
     async def commit(self) -> None: ...
     async def rollback(self) -> None: ...
 
     def savepoint(self) -> Callable[[], None]:
-        """A savepoint begins. Returns the function to call if it is rolled back."""
+        """Called when a savepoint begins. Returns the function to call if it is rolled back."""
 
     def rolled_back(self) -> None:
-        """The whole transaction was rolled back."""
+        """Called after the whole transaction was rolled back."""
 
 
 class Snapshot:
-    """The dicts and lists in a row's columns, as text. SQLAlchemy does not notice when they are changed in place."""
+    """Detects in-place changes of the dicts and lists in a row's columns, which SQLAlchemy does not notice."""
 
     def __init__(self, row: Any) -> None:
         self.row = row
@@ -81,13 +81,13 @@ class Snapshot:
         return [name for name, before in self.texts.items() if name in values and repr(values[name]) != before]
 
     def flag_changes(self) -> None:
-        """Tell SQLAlchemy what was changed."""
+        """Flag the attributes that were changed in place as modified."""
         for name in self.changed() if self.texts else ():
             flag_modified(self.row, name)
 
 
 class TrackingSession(Session):
-    """Knows which rows the transaction has locked, and what the others were when they were read."""
+    """A session that tracks which rows the transaction has locked, and the values with which it read the others."""
 
     def __init__(self, *, owner: Owner, held: dict[Any, None], **options: Any):
         super().__init__(expire_on_commit=False, join_transaction_mode="control_fully", **options)
@@ -97,7 +97,7 @@ class TrackingSession(Session):
         self._created: dict[Mapper[Any], None] = {}  # the models of `create` since the last flush
         self._held = held  # the identity keys of locked rows, oldest first
         self._watched: dict[State, Snapshot] = {}
-        self._mutable: dict[State, Snapshot] = {}  # those of them that have a dict or a list
+        self._mutable: dict[State, Snapshot] = {}  # the watched rows that have a dict or a list
         self._unlocked = UnlockedRows(owner.spare_engine)
         self._savepoints: WeakKeyDictionary[SessionTransaction, tuple[int, Callable[[], None]]] = WeakKeyDictionary()
         if owner.contended:
@@ -127,7 +127,7 @@ class TrackingSession(Session):
         await_only(self.owner.rollback())
 
     def begin(self, nested: bool = False) -> SessionTransaction:  # noqa: FBT001, FBT002  SQLAlchemy's signature
-        """The transaction has begun already, so this is a savepoint."""
+        """Begin a savepoint, because the transaction has begun already."""
         self.flush_all()
         return super().begin(nested=True)
 
@@ -144,7 +144,7 @@ class TrackingSession(Session):
         self.watch(snapshot)
 
     def watch(self, snapshot: Snapshot) -> None:
-        """Write what is changed in place in this locked or new row."""
+        """Track in-place changes of this locked or new row, so that a flush writes them."""
         state = instance_state(snapshot.row)
         self._watched[state] = snapshot
         if snapshot.texts:
@@ -169,7 +169,7 @@ class TrackingSession(Session):
         self._unlocked.pop(state, None)
 
     def flush_row(self, key: Any) -> None:
-        """Flush, with the changes in place of the row that has this identity key."""
+        """Flush, including the in-place changes of the row with this identity key."""
         if (row := self.identity_map.get(key)) is not None and instance_state(row) in self._watched:
             self._watched[instance_state(row)].flag_changes()
         self.flush()
@@ -179,7 +179,7 @@ class TrackingSession(Session):
         return bool(self._mutable or self.identity_map.check_modified() or self.new or self.deleted)
 
     def flush_all(self, validate: Callable[[], None] | None = None) -> None:
-        """Flush, with the changes in place of all locked rows. `validate` may load expired attributes before that."""
+        """Flush, including the in-place changes of all locked rows. `validate` runs first, and may load attributes."""
         if validate:
             validate()
         for snapshot in self._mutable.values():
@@ -202,7 +202,7 @@ class TrackingSession(Session):
             self._unlocked.remember(state, names)
 
     def remember_locked(self) -> None:
-        """A commit is about to end the locks. The server may have normalized the values that were assigned."""
+        """Read the locked rows before a commit releases them. The server may have normalized assigned values."""
         held = [state for state in self.identity_map.all_states() if state.key in self._held]
         if held or self._unlocked:
             self._unlocked.renew(self.connection(), held)
@@ -224,7 +224,7 @@ class TrackingSession(Session):
         self._created.clear()
 
     def before_delete(self, state: State) -> None:
-        """A flush also deletes orphans, which `before_flush` does not know yet."""
+        """Check a row that the flush deletes. `before_flush` does not see orphans yet."""
         if state in self._unlocked:
             self._lock_unchanged([state], deleting=True)
 
@@ -244,7 +244,7 @@ class TrackingSession(Session):
                 raise StaleDataError(f"a {state.class_.__name__} was changed by another transaction after it was read")
 
     def _lock_contended(self, execution: ORMExecuteState) -> None:
-        """Lock as late as possible: the code may have to choose its tenant first."""
+        """Lock the rows of earlier conflicts just before they are read: the code may have to set its tenant first."""
         related = (each.mapper for mapper in execution.all_mappers for each in mapper.relationships)
         for mapper in (each.base_mapper for each in (*execution.all_mappers, *related)):
             identity = mapper.identity_key_from_primary_key
@@ -265,7 +265,7 @@ class TrackingSession(Session):
             self._savepoints[scope] = len(self._held), self.owner.savepoint()
 
     def after_soft_rollback(self, scope: SessionTransaction) -> None:
-        while scope.parent is not None and not scope.nested:  # a failed flush rolls back what is around it
+        while scope.parent is not None and not scope.nested:  # a failed flush rolls back the enclosing scope
             scope = scope.parent
         if scope.parent is None:
             self.owner.rolled_back()
@@ -312,7 +312,7 @@ def has_load_listeners(model: Any) -> bool:
 
 @cache
 def _containers(mapper: Mapper[Any]) -> list[str]:
-    """The columns that may hold a dict or a list."""
+    """Return the columns that may hold a dict or a list."""
     return [
         name for name in stored_attributes(mapper) if isinstance(mapper.columns[name].type, Indexable | TypeDecorator)
     ]

@@ -1,4 +1,4 @@
-"""The rows of a transaction. This is the one place that decides between set-wise writes and SQLAlchemy's session.
+"""The rows of a transaction. This is the one place that chooses between bulk writes and SQLAlchemy's session.
 
 A transaction begins on the *buffer*: plain rows (`plain`) that are loaded for the whole batch, and written with its
 last statement. They are written earlier if a read could observe them.
@@ -38,9 +38,9 @@ class UnitOfWork:
         self._session: TransactionSession | None = None
         self.in_session = False
         self.is_shared = False  # whether the current code is one of several handlers
-        self.error: Exception | None = None  # which a handler may have caught, and another one may have caused
+        self.error: Exception | None = None  # kept, as a handler may have caught it, or another caused it
         self._buffer = Buffer()
-        self._buffering = not access.has_listeners  # they expect to hear of every row and transaction
+        self._buffering = not access.has_listeners  # listeners must see every row and transaction
         self._own: dict[Key, None] = {}  # the buffer's rows that the current handler uses
         self._held: dict[Any, None] = {}  # the identity keys of locked rows, oldest first
         self.staged: list[Write] = []  # collected for the next `write`; a rule's own changes must follow them
@@ -50,22 +50,22 @@ class UnitOfWork:
 
     @property
     def access(self) -> Access:
-        """For a statement that must run inside the current handler's savepoints, and after its autoflush."""
+        """The access for a statement that must run inside the handler's savepoints, and after its autoflush."""
         return self._access if self._buffering else SessionAccess(self.session())
 
     def require_alone(self, *, lasting: bool = True) -> None:
-        """Raise `NeedsOwnTransactionError` in a batch. The need is not `lasting` if it comes from one item's values."""
+        """Raise `NeedsOwnTransactionError` in a batch. `lasting` is false if only this item's values cause it."""
         if self.is_shared:
             self.error = NeedsOwnTransactionError(lasting=lasting)
             raise self.error
 
     def session(self, *, lasting: bool = True) -> TransactionSession:
-        """The session, which gets all rows. Raises as `require_alone` does."""
+        """Return the session, and move the buffer's rows into it. Raises as `require_alone` does."""
         self.require_alone(lasting=lasting)
         if self._session is None:
             self._session = TransactionSession(self._access.engine, owner=self._owner(), held=self._held)
         if not self.in_session:
-            self._held.update((_identity(*key), None) for key in self._own)  # those that it has inserted, too
+            self._held.update((_identity(*key), None) for key in self._own)  # inserted rows, too
             for snapshot in self._buffer.used.values():
                 self._session.sync_session.adopt(snapshot)
             self.in_session, self._buffering, self._buffer, self._own = True, False, Buffer(), {}
@@ -131,9 +131,9 @@ class UnitOfWork:
         self._held.update((_identity(model, id_), None) for id_ in existing)
 
     async def locked(self, model: type[Aggregate], id_: Any) -> Aggregate | None:
-        """The row as it is stored now, locked."""
+        """Lock the row, and return it with its current values."""
         key, buffer = (model, id_), self._buffer
-        # The usual case needs no checks: the handler's first row, which its batch has loaded and nobody has used.
+        # Fast path: this is the handler's first row, its batch has loaded it, and no other handler has used it.
         is_ready = not self._own and key in buffer.current and key not in buffer.used
         if not is_ready and isinstance(id_, UUID) and self._buffers(model):
             await self.lock(model, [id_], None)
@@ -159,12 +159,12 @@ class UnitOfWork:
         return instance_state(row).session is self.session().sync_session
 
     def holds(self, row: Aggregate) -> bool:
-        """Whether it has the row, and no other transaction can change it."""
+        """Whether this transaction has the row, and no other one can change it."""
         key = instance_state(row).key
         return self.has(row) and (not self.in_session or key is None or key in self._held)
 
     async def flush(self, validate: Callable[[], None] | None) -> None:
-        """Let the session write what is left to it. All rows that are still pending afterwards are plain."""
+        """Flush the changes that need the session. All rows that are still pending afterwards are plain."""
         if self.error is not None:
             raise self.error
         if self._buffering:
@@ -177,7 +177,7 @@ class UnitOfWork:
             await greenlet_spawn(session.flush_all, validate)
 
     async def end_handler(self) -> None:
-        """Another handler of the batch follows: forget what a new transaction would not know."""
+        """Prepare for the batch's next handler, by dropping the state that a new transaction would not have."""
         if self._buffer.is_opaque(self._access.catalog):
             await self._write_early()
             self._buffer.current.clear()
@@ -185,11 +185,11 @@ class UnitOfWork:
         self._own = {}
 
     def end_batch(self) -> None:
-        """The hooks that run from now on may have the rows of all handlers, and the session."""
+        """End the batch. Hooks that run from now on may use the rows of all handlers, and the session."""
         self._own, self.is_shared = dict.fromkeys(self._buffer.used), False
 
     def take_writes(self) -> list[Write]:
-        """After `flush`: the set-wise writes, for `write`."""
+        """Return the buffer's bulk writes, for `write`. Call it after `flush`."""
         return self._buffer.take_writes()
 
     async def write(self) -> None:

@@ -27,9 +27,9 @@ class Acknowledgements:
         self.loop = Loop("acknowledging", self.send, math.inf, window_seconds=self.window_seconds)
 
     async def add(self, committed: Sequence[tuple[Subscription, Delivery]]) -> None:
-        """Take events that were just committed, in order. A message is acknowledged after its last event.
+        """Add events that were just committed, in order. A message is acknowledged after its last event.
 
-        A redelivered message does not wait, because the broker gives a message up after too many deliveries.
+        A redelivered message is acknowledged at once, because the broker dead-letters it after too many deliveries.
         """
         if complete := [(subscription, event) for subscription, event in committed if event.last]:
             crash_points.reach("consumer.after_commit")
@@ -41,7 +41,7 @@ class Acknowledgements:
                 self.loop.wake()
 
     async def send(self) -> None:
-        """Acknowledge all that waits. When it returns, channels can be closed without causing a redelivery."""
+        """Send all waiting acknowledgements. Afterwards, channels can be closed without causing a redelivery."""
         async with self._sending:
             latest, self._latest, self._waiting = self._latest, {}, 0
             await asyncio.gather(*map(Subscription.ack, latest, latest.values()))

@@ -35,7 +35,7 @@ class Delivery:
 
     @classmethod
     def all_in(cls, message: AbstractIncomingMessage, contract: Contract, vhost: str) -> list[Self]:
-        """A message's events: at least one. One that its publisher may not publish there is malformed, too."""
+        """Parse a message into at least one event. An event from the wrong publisher counts as malformed."""
         *earlier, latest = events_in(message.body, message.content_type)
         if message.content_type == SEVERAL and isinstance(latest, bytes):  # the batch cannot be parsed as a whole
             *earlier, latest = elements(latest)
@@ -64,7 +64,7 @@ class Delivery:
 
     @property
     def suspicious(self) -> bool:
-        """Whether it was redelivered so often that it may have killed the process, or another event of its batch."""
+        """Whether it was redelivered so often that it, or another event of its batch, may be a poison message."""
         return self.redeliveries >= SUSPICIOUS_REDELIVERIES
 
     @property

@@ -1,4 +1,4 @@
-"""Handles a batch of events in one transaction: each once, in sequence. Events behind a parked one are parked, too."""
+"""Handles a batch of events in one transaction: each once, in order. Events behind a parked one are parked, too."""
 
 import asyncio
 from collections.abc import Awaitable, Callable, Mapping, Sequence
@@ -30,7 +30,7 @@ HANDLED_NOW = text("UPDATE inbox SET handled_at = now() WHERE id = ANY(CAST(:ids
 
 
 class FirstMigration:
-    """The time of a database's first migration. In `Database.shared` it is read once, and else once a transaction."""
+    """Caches the time of a database's first migration: per process in `Database.shared`, and else per transaction."""
 
     _milliseconds: int | None = None
 

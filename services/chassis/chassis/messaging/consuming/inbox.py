@@ -42,7 +42,7 @@ LOCK_QUARANTINE = text("""
 
 @dataclass
 class Inbox:
-    """The state of a batch: the ids of events that are new, and the quarantined subjects."""
+    """The inbox's result for a batch: the ids of the new events, and the quarantined subjects."""
 
     fresh: set[UUID]
     quarantined: set[UUID]
@@ -78,7 +78,7 @@ async def record(transaction: Transaction, envelopes: Sequence[Envelope]) -> Inb
 
 
 async def lock_quarantined(transaction: Transaction, subjects: Iterable[UUID]) -> set[UUID]:
-    """Lock and return those of these subjects that are quarantined: a concurrent replay may lift a quarantine."""
+    """Return the quarantined subjects among these, locked so that a concurrent replay cannot lift them."""
     if not subjects:
         return set()
     return {row.subject for row in await transaction.access.fetch(LOCK_QUARANTINE, {"subjects": list(subjects)})}

@@ -1,7 +1,7 @@
 """Handles events until each is committed as handled, duplicate, set aside for a retry, or parked. No event is lost.
 
-An event that fails is set aside at once, whatever its error is, and the others go on (`chassis.data.isolation`). Errors
-are raised only if the inbox cannot be written, or the event cannot be set aside. Then the worker pauses.
+An event that fails is set aside at once, whatever its error is, and the others continue (`chassis.data.isolation`).
+Errors are raised only if the inbox cannot be written, or the event cannot be set aside. Then the worker pauses.
 """
 
 from collections.abc import Callable, Sequence
@@ -21,7 +21,7 @@ BATCH = 100  # events in one transaction; a message that begins within it is han
 
 
 def undecided(error: Exception) -> bool:
-    """Whether a raised error passes: the database is unavailable, the fault is systemic, or a partition has moved."""
+    """Whether an error is temporary: the database is unavailable, the fault is systemic, or a partition has moved."""
     return unavailable(error) or systemic(error) or isinstance(error, LostPartitionError)
 
 
@@ -50,7 +50,7 @@ class Processor:
         )
 
     async def park(self, envelope: Envelope, reason: str) -> None:
-        """Put the event into the inbox and park it for a person, in one transaction. Raises as `process` does."""
+        """Put the event into the inbox and dead-letter it, in one transaction. Raises as `process` does."""
         await self._put_aside(envelope, Outcome("dead", reason), may_wait=False)
 
     async def _commit(self, envelopes: Sequence[Envelope], progress: Progress) -> None:
@@ -61,7 +61,7 @@ class Processor:
         self._report(envelopes, results)
 
     async def _set_aside(self, envelope: Envelope, error: Exception) -> None:
-        # It may have failed only because an earlier event of its batch, which was set aside since, had not.
+        # It may have failed only because an earlier event of its subject was set aside. Then it waits behind that one.
         await self._put_aside(envelope, outcome_of(error), may_wait=True)
 
     async def _put_aside(self, envelope: Envelope, outcome: Outcome, *, may_wait: bool) -> None:

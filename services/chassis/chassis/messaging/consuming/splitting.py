@@ -9,7 +9,7 @@ TOKEN = re.compile(rb'"(?:[^"\\]++|\\.)*+"?|[\[\]{},]', re.DOTALL)  # a string, 
 
 
 def elements(array: bytes) -> list[bytes]:
-    """The text of each element. If brackets or quotes are unbalanced, or there is only one, it is the whole text."""
+    """Return the text of each element, or the whole text if it is unbalanced or has only one element."""
     text = array.strip()
     if not (text.startswith(b"[") and text.endswith(b"]")):
         return [array]

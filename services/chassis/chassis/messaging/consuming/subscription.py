@@ -1,6 +1,6 @@
 """Receives messages from a service's queues in one vhost, over one connection that is replaced when it fails.
 
-Messages go into the worker's queue in sequence. To stop deliveries the connection is closed. If only the consumer were
+Messages go into the worker's queue in order. To stop deliveries the connection is closed. If only the consumer were
 cancelled while messages are unacknowledged, the broker could deliver later messages first.
 
 An acknowledgement covers all earlier messages of the same channel. So after deliveries of a channel were dropped, no
@@ -29,7 +29,7 @@ Enqueue = Callable[["Subscription", AbstractIncomingMessage], None]
 
 
 class Subscription:
-    """A queue in a vhost. `dead` marks the dead-letter queue. When it is `over`, no more messages are taken from it."""
+    """A queue in a vhost. `dead` marks the dead-letter queue. Once `over` is set, its messages are ignored."""
 
     def __init__(self, vhost: str, queue: str, *, dead: bool = False) -> None:
         self.vhost = vhost
@@ -49,7 +49,7 @@ class Subscription:
 class Receiver:
     """Passes messages from the queues of one vhost to `enqueue`, except between `pause` and `resume`."""
 
-    watch_seconds = 10.0  # between checks that the broker still answers
+    watch_seconds = 10.0  # between checks that the broker still responds
     silence_heartbeats = 3.0  # timeout of such a check, in heartbeat intervals; pending deliveries arrive first
 
     def __init__(
@@ -59,7 +59,7 @@ class Receiver:
         self.vhost = vhost
         self._subscriptions = list(subscriptions)
         self._channels: dict[Subscription, AbstractChannel] = {}  # of the current connection
-        self._changing = asyncio.Lock()  # of these two
+        self._changing = asyncio.Lock()  # guards `_subscriptions` and `_channels`
         self._enqueue = enqueue
         self._link: Link | None = None  # the current connection; messages of others are dropped
         self._wanted = asyncio.Event()
@@ -73,9 +73,9 @@ class Receiver:
         return self._link is not None and not self._link.over.is_set()
 
     async def open(self, *queues: str) -> None:
-        """Connect for the first time. Raises `NoBrokerError`, or `TopologyError` if one of all queues is missing.
+        """Connect for the first time. Raises `NoBrokerError`, or `TopologyError` if any queue is missing.
 
-        `queues` are those that may be added later.
+        `queues` are those that `add` may subscribe to later. They are only checked.
         """
         link = await connect(self._settings, self.vhost, "consume")
         try:
@@ -160,7 +160,7 @@ class Receiver:
                 raise
 
     async def _consume(self, link: Link, subscription: Subscription) -> None:
-        """Consume a queue on its own channel. The library calls `take` once per message, in sequence."""
+        """Consume a queue on its own channel. The library calls `take` once per message, in order."""
 
         async def take(message: AbstractIncomingMessage) -> None:
             if self._link is link and not subscription.over:
@@ -173,14 +173,14 @@ class Receiver:
         self._channels[subscription] = channel
 
     async def _find(self, channel: AbstractChannel, queue: str) -> AbstractQueue:
-        """The queue of this name. Raises `MissingError` if it is missing."""
+        """Return the queue of this name, or raise `MissingError`."""
         try:
             return await bounded(ANSWER_SECONDS, channel.get_queue(queue))
         except ChannelNotFoundEntity:
             raise MissingError("queue", queue, self._settings.name_of(self.vhost)) from None
 
     async def _watch(self, link: Link) -> None:
-        """Wait until the connection is over. Ends it if the broker does not answer a periodic check."""
+        """Wait until the connection is over. Ends it if the broker does not respond to a periodic check."""
         silence_seconds = self.silence_heartbeats * self._settings.heartbeat_seconds
         while not await link.is_over(self.watch_seconds):
             try:

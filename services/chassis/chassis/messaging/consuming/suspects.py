@@ -1,10 +1,10 @@
-"""Finds events that kill their process, by trying smaller and smaller groups and counting the attempts durably.
+"""Finds poison messages, which kill their process, by trying ever smaller groups and counting the attempts durably.
 
 The broker's count of redeliveries is not enough: it grows for all messages that were prefetched when a process died. So
 if a batch has events that were redelivered often, the attempt is counted in the database before it begins. If the
-process dies, the same events are tried in groups of a quarter of the size, until the lethal event is alone.
+process dies, the same events are tried in groups of a quarter of the size, until the poison message is alone.
 
-A lethal event kills a process twice before it is suspicious, and at most `len(GROUP_SIZES)` times after that. This is
+A poison message kills a process twice before it is suspicious, and at most `len(GROUP_SIZES)` times after that. This is
 far below the broker's delivery limit. A healthy event is parked only if a process died during each of its attempts,
 including two attempts with this event alone.
 """
@@ -75,7 +75,7 @@ async def _count_first(database: Database, envelopes: Sequence[Envelope]) -> Seq
 
 
 def first_group(ids: Sequence[UUID], tries: Mapping[UUID, int]) -> int:
-    """How many of the first events may be tried together. The event with the most attempts determines the size."""
+    """Return how many of the first events may be tried together. The one with the most attempts decides."""
     limit = BATCH
     for position, id_ in enumerate(ids):
         tried = tries.get(id_, 0)

@@ -1,9 +1,11 @@
 """The worker consumes messages from the service's queues in batches. It acknowledges a batch after its commit.
 
-All queues share one in-memory queue, so that messages of several partitions can share a transaction, because most cost
-is per transaction. Messages of one queue are handled in sequence. There is no sequence between queues. Several
-instances of a service share the work by partitions. What arrives faster than it is handled waits at the broker
-(*queue-based load levelling*). So does everything while the inbox cannot be written.
+All queues feed one in-memory queue, so that messages of several partitions can share a transaction: most of the cost is
+per transaction. Messages of one queue are handled in order, but there is no order between queues. The instances of a
+service divide the partitions among them.
+
+Messages that arrive faster than they are handled wait at the broker (*queue-based load levelling*). So do all messages
+while the inbox cannot be written.
 """
 
 import asyncio
@@ -28,23 +30,21 @@ from chassis.messaging.partitions.ownership import LostPartitionError
 from chassis.runtime.pacing import Linger
 from chassis.telemetry import get_logger
 
-MAX_FAULT_SECONDS = 5.0  # the longest pause in a systemic fault
+MAX_FAULT_SECONDS = 5.0  # the longest backoff during a systemic fault
 
 Batch = list[tuple[Subscription, Delivery]]
 
 
 class Worker:
-    """Passes messages to the handlers."""
-
     outage_check_seconds = 2.0  # between checks whether the database is available again
-    first_fault_seconds = 0.25  # the first pause in a systemic fault; each further one is twice as long
+    first_fault_seconds = 0.25  # the first backoff during a systemic fault; it doubles each time
 
     def __init__(self, consumer: Consumer, database: Database) -> None:
         self._contract = consumer.contract
         self._processor = Processor(consumer, database)
         self._database = database
         self._fault = database.faults["consumer"]
-        self._fault_seconds = 0.0  # the last pause
+        self._fault_seconds = 0.0  # the last backoff
         self.retries = Retries(consumer, database)
         self._processor.listeners.append(self.retries.loop.wake)
         self._receivers: list[Receiver] = []
@@ -64,7 +64,7 @@ class Worker:
         self._arrived.set()
 
     async def forget(self, subscriptions: Collection[Subscription]) -> None:
-        """Drop these queues' waiting messages, and take no more. Ends when the running batch is acknowledged."""
+        """Drop these queues' waiting messages, and take no more. Returns after the running batch is acknowledged."""
         for subscription in subscriptions:
             subscription.over = True
         self._queue = deque(each for each in self._queue if not each[0].over)
@@ -128,7 +128,7 @@ class Worker:
         return batch
 
     async def _handle(self, batch: Batch) -> None:
-        """Handle all messages in sequence. Each group is acknowledged after its commit, and taken from the batch."""
+        """Handle all events in order. Each group is acknowledged after its commit, and removed from the batch."""
         self._ended.clear()
         try:
             while batch:
@@ -155,7 +155,7 @@ class Worker:
         return len(envelopes)
 
     async def _wait_out(self, error: Exception, batch: Batch) -> None:
-        """Requeue all messages, and resume when events can be handled again. `batch` is what has failed."""
+        """Requeue all messages, and resume when events can be handled again. `batch` holds the failed events."""
         if systemic(error):
             self._fault.report(error)
         else:
@@ -177,13 +177,14 @@ class Worker:
             return
 
     async def _is_over(self, error: Exception, batch: Batch) -> bool:
-        """Whether to resume. A systemic fault is over when the failed batch can be committed.
+        """Return whether consuming can resume. A systemic fault is over when the failed batch can be committed.
 
-        It is tried from memory, because the broker counts each delivery, and gives a message up after too many.
-        Its messages come again later, as duplicates. Another instance may handle them meanwhile: it begins with the
-        same events, so that the inbox keeps them single and in sequence.
+        The batch is retried from memory, because the broker counts each delivery, and dead-letters a message after too
+        many. Its messages are redelivered later, as duplicates. Another instance may handle them meanwhile. It begins
+        with the same events, so the inbox still ensures that each is handled once and in order.
 
-        So is a batch that keeps coming back although the database is writable, for example from a locked inbox.
+        A batch that is redelivered again and again although the database is writable, for example because the inbox is
+        locked, is retried from memory, too.
         """
         if not systemic(error):
             if not await self._database.writable():

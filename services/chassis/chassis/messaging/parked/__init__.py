@@ -1,4 +1,4 @@
-"""What could not be handled: `parking` keeps it in the database, and `replaying` lists, replays or drops it.
+"""Dead letters: `parking` stores unhandled events in the database, and `replaying` lists, replays or drops them.
 
-`retries` handles failed events again without a person, in the sequence that `schedule` chooses.
+`retries` handles failed events again automatically, in the order that `schedule` chooses.
 """

@@ -1,7 +1,7 @@
-"""Parking: an event or an effect that cannot be handled now is kept in Postgres.
+"""Parking (dead-lettering): an event or an effect that cannot be handled now is stored in Postgres.
 
-Its subject is quarantined in this service: later events of the subject are kept behind it. Other subjects are not
-affected. The state of its first row says whether it is retried (`retries`), or waits for a person.
+Its subject is quarantined in this service: later events of the subject are parked behind it. Other subjects are not
+affected. The state of the subject's first row says whether it is retried (`retries`), or waits for an operator.
 """
 
 from dataclasses import asdict, dataclass, field
@@ -46,7 +46,7 @@ class Parked:
 
 @dataclass(frozen=True)
 class Outcome:
-    """Why an event is set aside. A `waiting` one is handled after those before it. A `dead` one needs a person."""
+    """A parked event's state and reason. A `waiting` one follows those before it. A `dead` one needs an operator."""
 
     state: Literal["retrying", "waiting", "dead"]
     description: str
@@ -55,11 +55,11 @@ class Outcome:
 
     @property
     def reason(self) -> str:
-        """The text for a person. Instances up to version 1.1 take the state from its beginning."""
+        """The text for an operator. Instances up to version 1.1 read the state from its beginning."""
         return printable(f"retrying: {self.description}" if self.state == "retrying" else self.description)
 
     def columns(self, type_: str) -> dict[str, str]:
-        """What is stored for an event of this type."""
+        """Return the column values to store for an event of this type."""
         kind = f"{type_} {self.error_class}" if self.error_class else ""
         return {"state": self.state, "reason": self.reason, "failure_kind": kind}
 
@@ -68,12 +68,12 @@ WAITING = Outcome("waiting", BEHIND)
 
 
 async def park(transaction: Transaction, parked: Parked, reason: str) -> None:
-    """Park it for a person in this transaction, and quarantine its subject if that is known."""
+    """Dead-letter the event or effect in this transaction, and quarantine its subject if that is known."""
     await store(transaction, parked, Outcome("dead", reason))
 
 
 async def store(transaction: Transaction, parked: Parked, outcome: Outcome) -> None:
-    """As `park`, in any state."""
+    """Like `park`, with any state."""
     texts = {"source": printable(parked.source), "type": printable(parked.type), **outcome.columns(parked.type)}
     await transaction.access.fetch(PARK, {**asdict(parked), **texts})
     if parked.subject is not None:
@@ -82,7 +82,7 @@ async def store(transaction: Transaction, parked: Parked, outcome: Outcome) -> N
 
 
 def report(parked: Parked, outcome: Outcome) -> None:
-    """Log it, and count it if it waits for a person."""
+    """Log a parked event or effect, and count it if it needs an operator."""
     fields = {"parked_id": parked.id, "source": parked.source, "type": parked.type, "subject": parked.subject}
     if outcome.state == "retrying":
         error = outcome.error or RuntimeError(outcome.description)
@@ -95,14 +95,14 @@ def report(parked: Parked, outcome: Outcome) -> None:
 
 
 def described(error: Exception) -> str:
-    """The error's class and message. Of an error of the server, its own, followed by the statement."""
+    """Return the error's class and message. For a database error, these are the server's, plus the statement."""
     if isinstance(error, DBAPIError) and error.orig is not None and (cause := error.orig.__cause__) is not None:
         return printable(f"{type(cause).__name__}: {cause}\n[SQL: {error.statement}]")
     return printable(f"{type(error).__name__}: {error}")
 
 
 def outcome_of(error: Exception) -> Outcome:
-    """An event that has failed with this error is retried, unless that cannot help."""
+    """Return the outcome for an event that has failed with this error: it is retried, unless that cannot help."""
     description = described(error)
     error_class = description.partition(":")[0]
     return Outcome("dead" if isinstance(error, PERMANENT) else "retrying", description, error_class, error)

@@ -44,7 +44,7 @@ TAKE = text("""
     RETURNING id
 """)
 DROP = text("DELETE FROM parked WHERE id = :id OR subject = :id RETURNING id, subject, position")
-# A rebuild (`chassis.backfill`) must not take it for handled.
+# A rebuild (`chassis.backfill`) must not treat a dropped event as handled.
 MARK_DROPPED = text("UPDATE inbox SET source = source || '/dropped' WHERE id = ANY(CAST(:ids AS uuid[]))")
 LIFT = text("""
     DELETE FROM quarantine WHERE subject = ANY(CAST(:subjects AS uuid[]))
@@ -71,21 +71,21 @@ class ReplayError(Exception):
 
 
 async def find(query: Query | Transaction, id_: UUID | None = None) -> Sequence[Row[Any]]:
-    """Parked events and effects, in sequence: all of them, one by its id, or those of a subject."""
+    """Return parked events and effects in order: all of them, one by its id, or those of a subject."""
     return (await query.execute(LIST, {"id": id_})).all()
 
 
 async def to_replay(query: Query, id_: UUID | None = None) -> Sequence[Row[Any]]:
-    """As `find`, and what is parked before that for the same subject: all that `replay` would handle."""
+    """Return the rows that `replay` would handle: those of `find`, and earlier ones of the same subject."""
     return (await query.execute(UP_TO, {"id": id_})).all()
 
 
 async def replay(database: Database, consumer: Consumer, id_: UUID | None = None) -> list[UUID]:
-    """Handle parked events and effects in sequence, each in its own transaction. Returns the ids.
+    """Handle parked events and effects in order, each in its own transaction. Returns the ids.
 
     With the id of one event, it also replays the events that are parked before it for the same subject. If one cannot
-    be handled, it stays parked with the later events of its subject, and other subjects go on. Then it raises
-    `ReplayError` at the end.
+    be handled, it stays parked with the later events of its subject, and other subjects continue. `ReplayError` is then
+    raised at the end.
     """
     async with database.query("primary") as query:
         rows = await to_replay(query, id_)
@@ -139,7 +139,7 @@ async def take(transaction: Transaction, ids: Sequence[UUID]) -> set[UUID]:
 
 
 async def lift(transaction: Transaction, subjects: Collection[UUID]) -> None:
-    """End the quarantine of those of these subjects that have nothing parked any more."""
+    """End the quarantine of each of these subjects that has nothing parked any more."""
     await inbox.lock_quarantined(transaction, subjects)
     await transaction.access.fetch(LIFT, {"subjects": list(subjects)})
 

@@ -1,7 +1,7 @@
 """Delayed retries: events that have failed are retried from the database, each subject with its own backoff.
 
 Any instance retries them, also after a restart with corrected code. So nothing has to be replayed after a repair. An
-event that still fails `give_up_seconds` after its first failure is left to a person. Effects are never retried here,
+event that still fails `give_up_seconds` after its first failure is left to an operator. Effects are never retried here,
 because that would repeat a call.
 
 Retries have a budget. While they fail, an instance tries few subjects a second, however many there are. Successes make
@@ -33,8 +33,8 @@ from chassis.telemetry import get_logger
 IDLE_SECONDS = 5.0  # between checks for events that other instances have set aside
 STEP_SECONDS = 0.25  # between steps while retries fail or are not due
 
-# Only a subject's first event is judged. A later one may have failed because the first was not committed.
-# The backoff is half the time for which the event has been failing.
+# Only the failure of a subject's first event is recorded. A later one may have failed because the first was not
+# committed. The backoff is half the time for which the event has been failing.
 FAILED = text(f"""
     WITH survived AS (
         UPDATE suspects SET tries = 0
@@ -50,13 +50,11 @@ FAILED = text(f"""
 
 
 class _TurnOverError(Exception):
-    """The rest of a batch stays due, because each further failure could take a handler's whole timeout."""
+    """Ends a step early. The rest of the batch stays due: each further failure could take a handler's timeout."""
 
 
 @dataclass(frozen=True)
 class Due:
-    """An event whose retry is due."""
-
     row: Row[Any]
     envelope: Envelope
 
@@ -112,7 +110,7 @@ class Retries:
         return due
 
     async def _commit(self, due: Sequence[Due], progress: Progress) -> None:
-        """Handle those of these events that are still parked, and that no other one is parked before."""
+        """Handle the events that are still parked, and have no other parked event before them."""
         if self._failures >= FEWEST:
             raise _TurnOverError
         contract = self._consumer.contract

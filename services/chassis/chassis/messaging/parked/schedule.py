@@ -1,9 +1,9 @@
 """Chooses the parked events that are retried next.
 
 Only the first event of a subject is scheduled (`retry_at`). The kinds of failure share an instance's time equally
-(*fair queueing*), so that handlers which hang get few turns. Within a kind, half of a turn goes to the subjects that
-have been due longest, so that none starves. The other half goes to those with the fewest retries, newest first, because
-they are the most likely to succeed. No statement reads more rows when more are parked.
+(*fair queueing*), so that handlers which hang get few turns. Within a kind, half of each batch goes to the subjects
+that have been due longest, so that none starves. The other half goes to those with the fewest retries, newest first,
+because they are the most likely to succeed. No statement reads more rows when more are parked.
 """
 
 from collections.abc import Collection, Sequence
@@ -16,7 +16,7 @@ from sqlalchemy import Row, text
 from chassis.data import Database, Transaction
 from chassis.messaging.consuming.processing import BATCH
 
-FEWEST = 2  # subjects in a turn while retries fail
+FEWEST = 2  # subjects in a batch while retries fail
 FIRST = UUID(int=0)
 NOT_FAILED = ""  # the kind of an event that has only waited behind another
 
@@ -71,16 +71,16 @@ DUE = text(f"""
 
 @dataclass
 class Share:
-    """What one kind of failure has had: how much more time than the others, and how many events in its last turn."""
+    """One kind of failure's usage: how much more time it has had than the others, and its last batch's successes."""
 
     seconds: float = 0.0
     handled: int = 0
 
 
 class Schedule:
-    """One instance's turns."""
+    """Chooses the batches that one instance retries."""
 
-    window = 250  # quarantined subjects that a turn checks for an event which need not wait any more
+    window = 250  # quarantined subjects that are checked at a time for a first event that need not wait any more
 
     def __init__(self, database: Database) -> None:
         self._database = database
@@ -89,17 +89,17 @@ class Schedule:
 
     @property
     def empty(self) -> bool:
-        """Whether no retry was scheduled at the last turn."""
+        """Whether no retry was scheduled at the last check."""
         return not self._shares
 
     async def next_turn(self) -> tuple[Share, Sequence[Row[Any]]]:
-        """Due events of one kind, each with those behind it. The caller adds the turn's result to the share."""
+        """Return one kind's share, and its due events with those behind them. The caller updates the share."""
         for kind in sorted(await self._due_kinds(), key=lambda kind: self._shares[kind].seconds):
             share = self._shares[kind]
             half = min(max(FEWEST // 2, share.handled), BATCH // 2)
             if rows := await self._database.fetch(DUE, {"kind": kind, "half": half, "batch": BATCH}):
                 lead = share.seconds
-                for each in self._shares.values():  # a kind that has nothing due saves no time for later
+                for each in self._shares.values():  # a kind with nothing due earns no credit
                     each.seconds = max(0.0, each.seconds - lead)
                 return share, rows
         return Share(), []

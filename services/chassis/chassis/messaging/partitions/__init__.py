@@ -1,1 +1,1 @@
-"""Which partition an event goes to (`partitioning`), and which instance consumes it (`sharing`, `ownership`)."""
+"""Partitions: `partitioning` chooses a subject's partition, and `sharing` assigns partitions to instances."""

@@ -1,12 +1,12 @@
-"""Leases: which instance of a service consumes which partition. They are in the table `partitions` of its database.
+"""Leases on partitions: the table `partitions` records which instance of a service consumes each one.
 
 An instance is a *member* until `LEASE_SECONDS` after its last heartbeat, by the database's clock. Its leases last as
 long as its membership, so that a heartbeat writes one row.
 
-Whoever begins to hold a partition raises the lease's *generation*. This is the fencing token (Kleppmann, *How to do
+Each new holder of a partition increments the lease's *generation*. This is the fencing token (Kleppmann, *How to do
 distributed locking*, 2016): a consumer's transaction checks it in the statement that writes the inbox. So a process
-that was frozen, and replaced meanwhile, commits nothing when it wakes up. The check needs no lock: if a lease changes
-hands just after it, the new holder's transaction waits for the inbox rows of the old one.
+that was frozen, and replaced meanwhile, commits nothing when it resumes. The check needs no lock: if a lease moves just
+after it, the new holder's transaction waits for the inbox rows of the old one.
 """
 
 from dataclasses import dataclass
@@ -19,12 +19,12 @@ HEARTBEAT_SECONDS = 1.0
 # Longer than a busy machine delays a heartbeat. Shorter than the two to three AMQP heartbeats after which the broker
 # takes a queue from a frozen consumer.
 LEASE_SECONDS = 8.0
-# All leases expire while the database is away, and so do those of an instance that is alone. Their holders have this
-# time to renew them before a new or returning member takes over; a loop tries again within 5 s.
+# All leases expire while the database is down, and so do those of a lone instance. Their holders have this time to
+# renew them before a new or returning member takes over; a loop retries within 5 s.
 GRACE_SECONDS = 6.0
 
-# No statement waits for the standby, so that a frozen one holds nobody up. After a failover a lease may have its former
-# holder and generation. So both are compared.
+# No statement waits for the standby, so that a frozen standby blocks nothing. After a failover a lease may have its
+# former holder and generation, so both are compared.
 HEARTBEAT = text("""
     INSERT INTO members (name, available, expires_at)
     SELECT :name, :available, now() + make_interval(secs => :seconds) FROM set_config('synchronous_commit', 'off', true)
@@ -66,7 +66,7 @@ class LostPartitionError(Exception):
 
 @dataclass(frozen=True)
 class Lease:
-    """A partition's lease. `holder` is `None` if it was given back."""
+    """A partition's lease. `holder` is `None` if it was released."""
 
     holder: str | None = None
     generation: int = 0
@@ -87,7 +87,7 @@ class View:
 
 
 async def beat(database: Database, name: str, *, available: bool) -> None:
-    """Be a member for another `LEASE_SECONDS`."""
+    """Renew the membership for another `LEASE_SECONDS`."""
     await database.fetch(HEARTBEAT, {"name": name, "available": available, "seconds": LEASE_SECONDS}, reset=False)
 
 
@@ -104,7 +104,7 @@ async def read(database: Database) -> View:
 
 
 async def take(database: Database, name: str, partition: int, lease: Lease) -> int | None:
-    """Take a partition whose lease was read like this. Returns the new generation, or `None` if another was first."""
+    """Take a partition if its lease is unchanged. Returns the new generation, or `None` if another was first."""
     async with database.transaction("partitions", serializable=False) as transaction:
         values = {"name": name, "number": partition, "generation": lease.generation}
         generation: int | None = await transaction.scalar(TAKE, values)
@@ -112,12 +112,12 @@ async def take(database: Database, name: str, partition: int, lease: Lease) -> i
 
 
 async def give(database: Database, heir: str, partition: int, lease: Lease) -> None:
-    """Give a partition whose lease was read like this to another member. Does nothing if the lease was lost."""
+    """Give a partition to another member. Does nothing if the lease has changed since it was read."""
     async with database.transaction("partitions", serializable=False) as transaction:
         await transaction.execute(GIVE, {"number": partition, "generation": lease.generation, "heir": heir})
 
 
 async def leave(database: Database, name: str) -> None:
-    """End the membership, and give all its leases back."""
+    """End the membership, and release all its leases."""
     async with database.transaction("partitions", serializable=False) as transaction:
         await transaction.execute(LEAVE, {"name": name})

@@ -1,6 +1,6 @@
 """Partitions: a subject's partition is chosen when the subject is created, and all services copy it.
 
-So any strategy keeps the events of a subject in sequence, and a new number of partitions does not move existing
+So any strategy keeps the events of a subject in order, and a new number of partitions does not move existing
 subjects. `QS_PARTITIONING` names a strategy of this module, or a function of your own as `package.module:function`.
 """
 
@@ -49,12 +49,12 @@ def by_range(new: New) -> int:
 
 
 def by_content(new: New) -> int:
-    """Keep all subjects of a key in one partition, so that they are handled in sequence, too."""
+    """Keep all subjects of a key in one partition, so that they are handled in order, too."""
     return crc32(new.key.encode()) % len(new.depths)
 
 
 def round_robin(new: New) -> int:
-    """Take turns, in each process by itself."""
+    """Use the partitions in rotation. Each process has its own counter."""
     return next(TURNS) % len(new.depths)
 
 
@@ -77,7 +77,7 @@ STRATEGIES: dict[str, Strategy] = {
 
 
 def strategy_of(name: str) -> Strategy:
-    """The strategy of this name or path. Raises `ValueError` that names the valid ones."""
+    """Return the strategy of this name or path. Raises `ValueError` that names the valid ones."""
     if name in STRATEGIES:
         return STRATEGIES[name]
     module, _, function = name.partition(":")

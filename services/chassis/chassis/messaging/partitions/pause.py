@@ -1,7 +1,7 @@
 """Pauses a service's consumers for a backfill, which takes the leases of all partitions.
 
-Its membership never expires, so the pause outlasts a crash: live events must not overtake the rest of the history.
-The leases fence the instances, and also an earlier backfill that still runs.
+The backfill's membership never expires, so the pause outlasts a crash: live events must not overtake the rest of the
+history. The leases fence the instances, and also an earlier backfill that still runs.
 """
 
 from dataclasses import dataclass
@@ -14,7 +14,7 @@ from chassis.messaging.partitions.ownership import Held, LostPartitionError
 from chassis.runtime import Part, Shared, Stage
 from chassis.telemetry import get_logger
 
-BACKFILL = "backfill"  # the holder's name; that of a rebuild goes on with its options
+BACKFILL = "backfill"  # the holder's name; a rebuild appends its options
 
 LOCK_LEASES = text("""
     SELECT number, holder, generation, since FROM partitions LEFT JOIN members ON name = holder
@@ -34,7 +34,7 @@ RELEASE = text("""
 
 @dataclass(frozen=True)
 class Pause:
-    """The leases of a backfill, and since when a holder of this name has had them."""
+    """The leases of a backfill, and the time at which a holder of this name first took them."""
 
     held: Held
     since: datetime
@@ -45,7 +45,7 @@ def is_backfill(holder: str | None) -> bool:
 
 
 async def current(transaction: Transaction) -> Pause | None:
-    """The pause that is in force. Locks the leases."""
+    """Lock the leases, and return the current pause, if any."""
     rows = [row for row in await transaction.access.fetch(LOCK_LEASES, {}) if row.since and is_backfill(row.holder)]
     if not rows:
         return None
@@ -75,7 +75,7 @@ async def release(transaction: Transaction, pause: Pause) -> None:
 
 
 class AwaitBackfill(Part):
-    """Pauses a service that has never consumed."""
+    """The part that pauses a service that has never consumed, until its first backfill has run."""
 
     stage = Stage.TRAFFIC
 

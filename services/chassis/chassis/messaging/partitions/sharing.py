@@ -1,11 +1,11 @@
 """Shares the partitions among a service's instances. An instance consumes the partitions whose leases it holds.
 
 A partition moves when an instance joins or stops. Its holder finishes the running batch, closes the queues' channels,
-and then gives the lease away. The next holder expects it, and asks often. If an instance is lost, the others take its
+and then gives the lease away. The next holder polls for it at short intervals. If an instance dies, the others take its
 partitions when its leases expire.
 
 An instance that is alone and holds all partitions writes no heartbeats, so that an idle database writes no WAL. Its
-membership expires, but its leases stay valid until somebody takes them. An instance that joins must wait
+membership expires, but its leases stay valid until another instance takes them. A new instance must wait
 `GRACE_SECONDS` for that. Within this time the holder sees it, and renews its membership.
 """
 
@@ -29,8 +29,8 @@ from chassis.messaging.partitions.pause import is_backfill
 from chassis.runtime import Loop
 from chassis.telemetry import get_logger, log_failure
 
-EXPECTING_SECONDS = 0.1  # between looks while another instance is about to hand a partition over
-NOTICE_SECONDS = 1.5 * HEARTBEAT_SECONDS  # from announcing the stop to handing over: until then the others expect it
+EXPECTING_SECONDS = 0.1  # between polls while another instance is about to hand a partition over
+NOTICE_SECONDS = 1.5 * HEARTBEAT_SECONDS  # from announcing a stop to handing over, so that the others notice it
 
 
 class Queues:
@@ -53,7 +53,7 @@ class Queues:
         await asyncio.gather(*map(Receiver.add, self._receivers, self._open[partition]))
 
     async def close(self, partitions: Collection[int]) -> None:
-        """Consume these partitions no more. Ends after the running batch. The broker requeues the other messages."""
+        """Stop consuming these partitions. Returns after the running batch. The broker requeues the rest."""
         closing = [self._open.pop(partition) for partition in partitions if partition in self._open]
         await self._worker.forget({subscription for each in closing for subscription in each})
         for subscriptions in closing:
@@ -61,7 +61,7 @@ class Queues:
 
 
 class Sharing:
-    """Takes and gives partitions for one instance. `name` must differ between instances, and survive a restart."""
+    """Rebalances partitions for one instance. `name` must differ between instances, and survive a restart."""
 
     def __init__(self, database: Database, name: str, queues: Queues) -> None:
         self._database = database
@@ -88,7 +88,7 @@ class Sharing:
         asyncio.get_running_loop().call_later(NOTICE_SECONDS, self._looking.wake)
 
     async def end(self) -> None:
-        """End the membership, and give back what is left. To be called when the queues are closed."""
+        """End the membership, and release the remaining leases. Call it after the queues are closed."""
         for loop in self.loops:
             await loop.end()
         try:
@@ -97,7 +97,7 @@ class Sharing:
             log_failure("could not give the partitions back", error)
 
     async def _beat(self) -> None:
-        """Prolong the membership. An instance that has lost the broker for long leaves its partitions to others."""
+        """Renew the membership. An instance that has lost the broker for long leaves its partitions to others."""
         began = time.monotonic()
         self._beat_at = min(self._beat_at, began)
         if self._queues.connected:
@@ -129,7 +129,7 @@ class Sharing:
             return
         holders = {partition: lease.holder for partition, lease in view.leases.items() if lease.holder in view.live}
         shares = fair_shares(view.active, view.available, holders)
-        # A partition that is not active has little to do. It follows one that is.
+        # An inactive partition has little traffic. It goes to the holder of an active one.
         shares |= {p: shares[p % view.active] for p in view.leases if shares and p not in shares}
         await self._take([p for p, member in shares.items() if member == self._name and p not in self._held], view)
         if self._stops_at is None or time.monotonic() >= self._stops_at:
@@ -171,7 +171,7 @@ class Sharing:
 
 
 def fair_shares(partitions: int, members: Collection[str], holders: Mapping[int, str]) -> dict[int, str]:
-    """The member that should hold each partition. Empty if there are no members.
+    """Return the member that should hold each partition; nothing if there are no members.
 
     The numbers of partitions per member differ by at most one. Holders keep what they have, up to their share, so that
     a join or a loss moves as few partitions as possible. Rendezvous hashing decides the rest (Thaler and Ravishankar,

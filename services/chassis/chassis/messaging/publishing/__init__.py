@@ -1,1 +1,1 @@
-"""From a commit to the broker: `outbox` writes events as rows, `relay` publishes them, `message` encodes them."""
+"""Publishes events: `outbox` writes them as rows, `relay` sends them to the broker, and `message` encodes them."""

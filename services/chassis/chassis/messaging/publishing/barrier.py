@@ -1,7 +1,7 @@
 """The replication barrier: waits until the synchronous standby has the events that a transaction has read.
 
 A commit becomes visible on the primary alone if its wait for the standby is interrupted, for example by a crash. A
-failover would then undo it. WAL is replicated in sequence, so a later commit that is acknowledged covers it.
+failover would then undo it. WAL is replicated in order, so a later commit that is acknowledged covers it.
 """
 
 from operator import methodcaller
@@ -37,9 +37,9 @@ class StandbyTimeoutError(TimeoutError):
 async def pass_barrier(connection: AsyncConnection, seconds: float = BARRIER_SECONDS) -> None:
     """Commit as durably as the database is configured to, and begin a new transaction, in one round trip.
 
-    The new transaction has the same locks of the relay, and its own commit does not wait. Raises `StandbyTimeoutError`
-    after so many seconds, and connection errors. Then the connection is closed. A backend that waits for the standby
-    keeps the locks, so that further passes do not pile up behind it.
+    The new transaction keeps the relay's advisory locks, and its own commit does not wait. Raises `StandbyTimeoutError`
+    after `seconds`, or a connection error; the connection is then closed. A backend that waits for the standby keeps
+    the locks, so that the relay's further transactions do not pile up behind it.
     """
     inner = connection.sync_connection
     assert inner is not None, "the connection is open"

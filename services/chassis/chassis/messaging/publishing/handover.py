@@ -1,12 +1,14 @@
 """Events that this process has committed, passed to its relay in memory, so that it need not read them again.
 
-The outbox row remains the truth. For `seconds` after its transaction began, an event is left to the process that wrote
-it. Then it is *overdue*, and any relay publishes it from the outbox. So nothing is lost with this memory. It is sent
-from memory only in the first half of that time, so two instances do not publish the same event unless one stalls or
-its confirm is slow. An event from the future is overdue, too: after a failover, the database's clock may be behind.
+The outbox row remains the source of truth. For `seconds` after its transaction began, an event is left to the process
+that wrote it. Then it is *overdue*, and any relay publishes it from the outbox, so a crash loses nothing.
 
-An event is sent from memory only if its subject had no unpublished event when it was written, or if this process has
-had the confirm of the last such event.
+An event is sent from memory only in the first half of that time. So two instances do not publish the same event unless
+one stalls or its confirm is slow. An event from the future is overdue, too: after a failover, the database's clock may
+be behind.
+
+It is also sent from memory only if its subject had no unpublished event when it was written, or if this process has
+received the confirm of the last such event.
 """
 
 import time
@@ -61,7 +63,7 @@ class Handover:
 
     @property
     def waiting(self) -> set[int]:
-        """The partitions of the events that need a pass: too old, or behind an event that is not in memory."""
+        """The partitions whose events must be read from the outbox: too old, or behind one that is not in memory."""
         oldest = time.monotonic() - self.seconds / 2
         return {
             event.partition
@@ -73,7 +75,7 @@ class Handover:
         return event.after is None or event.after in self._confirmed
 
     def claimable(self, rows: Sequence[Row[Any]]) -> list[Row[Any]]:
-        """These unpublished rows, without those that are left to another process, and later ones of their subjects."""
+        """Filter unpublished rows: skip those that are left to another process, and later ones of their subjects."""
         skipped: set[UUID] = set()
         kept = []
         for row in rows:

@@ -1,4 +1,4 @@
-"""Events of a sidecar's application whose payload breaks the contract.
+"""Marks and holds back events of a sidecar's application whose payload breaks the contract.
 
 They keep their place in the outbox, with the reason in an additional field. The relay treats them like events that the
 broker has rejected, so the same alert and the same commands apply.
@@ -16,16 +16,16 @@ FIELD = "$invalid"
 
 
 class MayBeInvalid:
-    """In `Database.shared` of a service whose outbox can have such events."""
+    """A flag in `Database.shared`: the service's outbox may contain invalid events."""
 
 
 def marked(data: str, reason: str) -> str:
-    """A JSON object as Postgres prints it, with the reason. It is not parsed, because that may be what has failed."""
+    """Add the reason to a JSON object as Postgres prints it, without parsing it: parsing may be what has failed."""
     return f'{data[:-1]}{"" if data == "{}" else ", "}"{FIELD}": {json.dumps(reason)}}}'
 
 
 def hold_back(rows: Sequence[OutboxRow]) -> tuple[list[OutboxRow], dict[UUID, str]]:
-    """The events before each subject's first invalid one, and the reasons by subject."""
+    """Return the events before each subject's first invalid one, and the reasons by subject."""
     sendable: list[OutboxRow] = []
     reasons: dict[UUID, str] = {}
     for row in rows:

@@ -23,7 +23,7 @@ def queue(contract: Contract) -> str:
 
 
 def routing_prefix(contract: Contract) -> str:
-    """The start of the marker's routing key. The rest is an event type, because the topic permission demands one."""
+    """Return the start of the marker's routing key. An event type follows, as the topic permission demands."""
     return f"{contract.service}.p{NO_PARTITION}"
 
 
@@ -64,7 +64,7 @@ class Marker:
 
     @asynccontextmanager
     async def _link(self) -> AsyncIterator[Link]:
-        """A separate connection, because a missing queue closes the channel."""
+        """Open a separate connection, because a missing queue closes the channel."""
         link = await Link.opened(self._settings, self._contract.vhost, "check")
         try:
             yield link

@@ -1,7 +1,7 @@
 """Events as the relay sends them: outbox rows as CloudEvents JSON, with AMQP properties that repeat some fields.
 
-Events that take the same way share a message, in CloudEvents' *JSON batch format*. To publish, route, deliver and
-acknowledge a message costs more than the events in it.
+Events with the same routing key share a message, in CloudEvents' *JSON batch format*. Publishing, routing, delivering
+and acknowledging a message costs more than the events in it.
 """
 
 from collections.abc import Iterable, Sequence
@@ -21,7 +21,7 @@ ATTRIBUTES_BYTES = 1024  # more than an envelope adds to an event's data
 
 
 class Stored(NamedTuple):
-    """An outbox row as its writer knows it.
+    """An outbox row, as the process that has written it keeps it in memory.
 
     `after` is the last earlier event of its subject that was unpublished; `UNKNOWN` if only the outbox can tell whether
     it may be sent. `begun_at` is `created_at` by the monotonic clock.
@@ -50,7 +50,7 @@ class Message(aio_pika.Message):
     __slots__ = ("routing_key",)
 
     def __init__(self, source: str, rows: Sequence[OutboxRow]) -> None:
-        """`source` is the service that publishes. The broker refuses a message if its user has another name."""
+        """`source` is the service that publishes. The broker rejects a message if its user has another name."""
         first = rows[0]
         super().__init__(
             body_of(source, rows),
@@ -66,13 +66,12 @@ class Message(aio_pika.Message):
 
 
 def body_of(source: str, rows: Sequence[OutboxRow]) -> bytes:
-    """The JSON of one event, or of a batch. Each row's `data` is JSON text, and is copied without being parsed."""
+    """Return the JSON of one event, or of a batch. Each row's `data` is JSON text, and is copied unparsed."""
     events = ", ".join(f'{_attributes(source, row)[:-1]}, "data": {row.data}}}' for row in rows)
     return (events if len(rows) == 1 else f"[{events}]").encode()
 
 
 def size_bytes(text: str) -> int:
-    """The length of a text in UTF-8."""
     return len(text) if text.isascii() else len(text.encode())
 
 
@@ -82,7 +81,7 @@ def is_large(row: OutboxRow) -> bool:
 
 
 def split(rows: Iterable[OutboxRow]) -> list[list[OutboxRow]]:
-    """These events, divided into messages of at most `MESSAGE_BYTES`. A larger event is alone in its message."""
+    """Divide events into messages of at most `MESSAGE_BYTES`. A larger event is alone in its message."""
     messages: list[list[OutboxRow]] = []
     free_bytes = 0
     for row in rows:
@@ -96,10 +95,7 @@ def split(rows: Iterable[OutboxRow]) -> list[list[OutboxRow]]:
 
 
 def events_in(body: bytes, content_type: str | None) -> list[Any]:
-    """Each event in a message: at least one. Those of a batch are parsed JSON. An event alone is returned as bytes.
-
-    So is a malformed batch.
-    """
+    """Return a message's events: parsed JSON for a batch, and the raw bytes for one event or a malformed batch."""
     if content_type != SEVERAL:
         return [body]
     try:
@@ -110,7 +106,7 @@ def events_in(body: bytes, content_type: str | None) -> list[Any]:
 
 
 def _attributes(source: str, row: OutboxRow) -> str:
-    """The envelope without its data, as JSON; `chassis.messaging.events.Envelope` describes the attributes."""
+    """Return the envelope without its data, as JSON. `chassis.messaging.events.Envelope` describes it."""
     attributes = {
         "specversion": "1.0",
         "id": row.id,

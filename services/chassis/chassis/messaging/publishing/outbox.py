@@ -125,7 +125,7 @@ def emit(session: Changes, aggregate: Aggregate, event: Event) -> None:
 def append(
     session: Changes, aggregate: Aggregate, type_: str, subject: UUID, data: str, *, event: Event | None, id_: UUID
 ) -> None:
-    """As `emit`, for data that is JSON already, and with a given UUIDv7. Nothing is checked."""
+    """Like `emit`, for data that is JSON already, and with a given UUIDv7. Nothing is checked."""
     emissions = session.state(Emissions)
     versions = emissions.versions.setdefault(instance_state(aggregate), [])
     partition, version = aggregate.partition, max([aggregate.version or 0, *versions[-1:]]) + 1
@@ -164,7 +164,7 @@ def emitted(session: Changes) -> list[Emission]:
 
 
 def take_stored(session: Changes) -> list[Stored]:
-    """The events that this transaction has written since the last call, in sequence."""
+    """Return the events that this transaction has written since the last call, in order."""
     emissions = session.state(Emissions)
     stored, emissions.stored = emissions.stored, []
     return stored
@@ -172,7 +172,7 @@ def take_stored(session: Changes) -> list[Stored]:
 
 async def _write(changes: Changes) -> Write | None:
     emissions = changes.state(Emissions)
-    if not (new := emissions.take_new()):  # a hook has emitted them in the round that has written them
+    if not (new := emissions.take_new()):  # a hook emitted them, and the same round has written them
         return None
     certain = changes.is_ending
     return Write(
@@ -181,7 +181,7 @@ async def _write(changes: Changes) -> Write | None:
 
 
 def _stored(new: Sequence[Emission], rows: Rows, *, certain: bool) -> Iterator[Stored]:
-    """These emissions as they were written. `rows` are all that the statement has returned, of other commands too.
+    """Yield the emissions as they were stored. `rows` is the statement's result, and includes other commands' rows.
 
     Unless they are `certain` to be committed with the transaction, they may only be sent from the outbox.
     """

@@ -97,9 +97,9 @@ class Recovery:
         self._checked = link
 
     async def extend(self, connection: AsyncConnection, rows: Sequence[Row[Any]]) -> Sequence[Row[Any]]:
-        """The events to publish instead of these new ones, in order for each subject. Their column `stale` tells which.
+        """Return the new events together with the stale ones to send, in order for each subject.
 
-        To be called in the pass's transaction, while `active`.
+        The column `stale` tells them apart. Call it in the relay's transaction, while `active`.
         """
         stale = self._stale
         subjects = list(dict.fromkeys([*(row.subject for row in rows), *await self._next_subjects(connection)]))
@@ -110,7 +110,7 @@ class Recovery:
         return (await connection.execute(EVENTS, {"subjects": subjects, **limits, **stale})).all()
 
     async def defer(self, connection: AsyncConnection, subjects: Collection[UUID]) -> None:
-        """Make the stale events of refused subjects unpublished ones, which the relay retries with a backoff."""
+        """Mark the stale events of rejected subjects as unpublished, so that the relay retries them with backoff."""
         if subjects and self.active:
             await connection.execute(UNPUBLISH, {"subjects": list(subjects), **self._stale})
 
@@ -129,7 +129,7 @@ class Recovery:
             await asyncio.sleep(self.settle_seconds)
             exists = await self._marker.exists()
         if not exists:
-            if known:  # committed first: with the new marker, nothing else would tell of the loss
+            if known:  # committed first: once the new marker exists, nothing else would show the loss
                 async with self._engine.begin() as connection:
                     # The cursor would miss the events of an uncommitted pass that has confirms from the old broker.
                     await connection.execute(AWAIT_PASSES)
@@ -140,7 +140,7 @@ class Recovery:
                 await connection.execute(recovery_state.CREATE)
 
     async def _next_subjects(self, connection: AsyncConnection) -> list[UUID]:
-        """The subjects of the next batch, if one is due and no other instance is sending one."""
+        """Return the subjects of the next batch, if one is due and no other instance is sending one."""
         if time.monotonic() < self._due or not await connection.scalar(LOCK_BATCH):
             return []
         self._due = time.monotonic() + self.interval_seconds

@@ -1,12 +1,12 @@
-"""What all relays of a service know about a loss of the broker's data: the one row of `chassis_recovery`.
+"""The state of a recovery, which all relays of a service share: the one row of `chassis_recovery`.
 
 Without the row, no marker was ever written, and none can be lost. `lost_at` is when the last loss was noticed. `cursor`
 is the highest id that may be stale, or NULL when none is left.
 
 Instances without the migration `0004_relay_recovery` keep this state in a row of `idempotency`, and may run beside
-these. So each statement has a part `former`: both rows are written, and the former one counts while it exists. A
-contract migration copies that row once more and deletes it. Then those parts can go. The tools also meet
-databases that are not migrated, so `doctor` reads the former row, and a restore deletes both.
+newer ones. So each statement has a CTE `former`: both rows are written, and the former one wins while it exists. Those
+CTEs can go once a contract migration has copied that row and deleted it. The tools also work on databases that are not
+migrated, so `doctor` reads the former row, and a restore deletes both.
 """
 # ruff: noqa: S608  constants of this module
 

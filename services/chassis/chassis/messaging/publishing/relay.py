@@ -112,8 +112,8 @@ class Relay:
     # (idle_in_transaction_session_timeout). Then nothing that was confirmed would be flagged.
     confirm_seconds = 5.0
     barrier_seconds = BARRIER_SECONDS
-    flag_seconds = 0.2  # how long confirmed events wait for a common flag; after a crash they are published again
-    block_seconds = 1.0  # until a refused subject is tried again; doubled by each refusal up to `BLOCK_CAP_SECONDS`
+    flag_seconds = 0.2  # how long confirmed events wait to be flagged together; a crash republishes them
+    block_seconds = 1.0  # a rejected subject's first backoff; it doubles up to `BLOCK_CAP_SECONDS`
 
     def __init__(
         self, contract: Contract, database: Database, publisher: Publisher, recovery: Recovery | None = None
@@ -146,12 +146,12 @@ class Relay:
         return max(0.0, time.monotonic() - self._ended)
 
     async def drain(self, seconds: float) -> None:
-        """Publish the remaining events for at most so many seconds. The others wait for the next start."""
+        """Publish the remaining events for at most `seconds`. The others wait for the next start."""
         try:
             async with asyncio.timeout(seconds):
                 while (await self.publish(claimable_only=True))[1] >= 1:
                     pass
-                while self.handover.ready or self.handover.waiting:  # another instance is in the way
+                while self.handover.ready or self.handover.waiting:  # another instance holds a lock or an earlier event
                     await asyncio.sleep(WAITING_SECONDS)
                     self.handover.has_expired()
                     await self.publish(claimable_only=True)
@@ -176,7 +176,7 @@ class Relay:
             return (await self.publish())[1]
         if self.handover.has_expired():
             self._poll_at = 0.0
-        # Overdue events go first. If every send broke off, new events would otherwise keep them waiting for ever.
+        # Overdue events go first. If every send failed, new events would otherwise keep them waiting for ever.
         filled = await self._poll() if time.monotonic() >= self._poll_at else 0
         filled += await self.publish_handed_over()
         if time.monotonic() >= self._flag_at:
@@ -296,7 +296,7 @@ class Relay:
         return {"subjects": subjects, "reasons": reasons, "seconds": seconds, "cap": BLOCK_CAP_SECONDS}
 
     def _filled(self, done: Pass, events: int) -> float:
-        """How full the batch was. Raises the error that has broken it off."""
+        """Return how full the batch was, or raise the error that has interrupted it."""
         if done.broken is not None:
             raise done.broken
         return 1.0 if done.cut_short else events / self.batch_per_partition

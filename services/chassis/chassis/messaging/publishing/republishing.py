@@ -1,7 +1,7 @@
 """Republishes past events to one subscriber whose queue was lost. They may arrive after later events.
 
 Events are routed to the subscriber's own binding (`<service>.p03.#`), so that no other service receives them again. Its
-inbox ignores events that it has already handled, so a start time is accepted only within the least retention, for
+inbox ignores events that it has already handled. So a start time is accepted only within the minimum retention, for
 which every outbox and inbox is complete.
 """
 
@@ -28,7 +28,7 @@ PUBLISHED = text("""
 """)
 # The oldest day that maintenance never drops. An outbox's days are in UTC.
 EARLIEST = text("SELECT CAST(current_date - CAST(:days AS int) AS timestamp) AT TIME ZONE 'UTC'")
-# To decode the events of several days may take longer than a transaction may be idle.
+# Decoding the events of several days may take longer than a transaction may be idle.
 NO_IDLE_TIMEOUT = text("SELECT set_config('idle_in_transaction_session_timeout', '0', true)")
 
 
@@ -39,7 +39,7 @@ class TooOldError(SystemExit):
 async def published_since(
     database: Database, publisher: Contract, subscriber: Contract, since: datetime
 ) -> Sequence[Row[Any]]:
-    """The events published since then that the subscriber consumes. Raises `TooOldError`, `StandbyTimeoutError`."""
+    """Return the subscriber's events that were published since then. Raises `TooOldError`, `StandbyTimeoutError`."""
     types = [event.type for event in subscriber.consumes.get(publisher.vhost, ())]
     async with database.engines["primary"].begin() as connection:
         earliest: datetime = (await connection.execute(EARLIEST, {"days": OUTBOX_RETENTION_DAYS})).scalar_one()
@@ -57,7 +57,7 @@ async def published_since(
 async def republish(rows: Sequence[Row[Any]], publisher: Publisher, source: str, subscriber: Contract) -> None:
     """Publish these events again, in order. Each is confirmed before the next is sent.
 
-    Raises `DeliveryError` if the broker refuses one, and one of `BROKER_AWAY` if the broker does not answer.
+    Raises `DeliveryError` if the broker rejects one, and one of `BROKER_AWAY` if the broker does not respond.
     """
     for row in rows:
         key = f"{subscriber.queue(row.partition)}.{row.type}"

@@ -1,6 +1,6 @@
-"""Checks at the start that the broker permits the service to publish its event types.
+"""Checks at startup that the broker permits the service to publish its event types.
 
-Every event of another type would block its subject. So a missing permission delays the start.
+Every event of a forbidden type would block its subject. So a missing permission delays the start.
 """
 
 import asyncio
@@ -41,7 +41,7 @@ async def check(settings: BrokerSettings, contract: Contract) -> None:
 
 
 async def first_refused(link: Link, types: Iterable[str]) -> str:
-    """The first type that the broker refuses, or an empty string."""
+    """Return the first type that the broker rejects, or an empty string."""
     channel = await link.channel(confirms=True)
     exchange = await channel.get_exchange(EXCHANGE, ensure=False)
     for type_ in types:

@@ -1,9 +1,10 @@
 """Sends a batch of events with publisher confirms, in order for each subject.
 
-Events that take the same way share a message. The events of one subject are published one after the other.
+The batch is sent in *turns*. A turn has at most one event of each subject, and begins when the previous one is
+confirmed. Its events with the same routing key share a message.
 
-An event that the broker rejects holds up only its subject. A large event is sent while nothing else is in flight,
-because it may take all the time of a pass.
+An event that the broker rejects blocks only its subject. A large event is sent while nothing else is in flight, because
+it may take the whole timeout. A *suspect* partition is one whose confirm has recently failed.
 """
 
 import asyncio
@@ -24,14 +25,14 @@ from chassis.messaging.publishing.rights import NO_PARTITION
 from chassis.telemetry import get_logger
 
 BLOCKED_CHECK_SECONDS = 0.1  # between checks whether the broker blocks publishers, while a pass waits for confirms
-SUSPECT_SECONDS = 60.0  # how long a partition that was not confirmed is sent last, unless one of its messages is
-BACKLOG_EVENTS = 100  # of healthy partitions in one pass; then more are waiting, and suspects are skipped ..
-SKIP_SECONDS = 10.0  # .. for at most so long after a failure
+SUSPECT_SECONDS = 60.0  # how long a suspect partition is sent last, unless one of its messages is confirmed
+BACKLOG_EVENTS = 100  # with this many events of healthy partitions in one pass, suspects are skipped
+SKIP_SECONDS = 10.0  # how long after a failure suspects may be skipped
 
 
 @dataclass
 class Pass:
-    """The result of a pass: confirmed rows, refused subjects with the reason, and the connection's error, if any.
+    """The result of a pass: confirmed rows, rejected subjects with the reason, and the connection's error, if any.
 
     It is `cut_short` if turns are left: the time was over, or a backlog of healthy partitions goes first.
     `stale` are the ids of events that are sent again, because the broker has lost its data. `last_turn` has the
@@ -53,11 +54,11 @@ class Sender:
         self._contract = contract
         self._publisher = publisher
         self._lenient = {event.type for event in contract.without_subscribers}
-        self._broken = 0  # passes in a row
-        self._suspects: dict[int, float] = {}  # by partition: when it last broke a pass while no other was in flight
+        self._broken = 0  # the number of consecutive passes that ended with an error
+        self._suspects: dict[int, float] = {}  # by partition: when it last failed a pass while no other was in flight
 
     async def send(self, rows: Sequence[OutboxRow], confirm_seconds: float, stale: Collection[UUID] = ()) -> Pass:
-        """Publish these events, and wait so long for their confirms. A connection error is returned, not raised."""
+        """Publish these events, and wait `confirm_seconds` for confirms. A connection error is returned, not raised."""
         done = Pass(stale=stale)
         if not rows:  # that says nothing about the broker
             return done
@@ -95,7 +96,7 @@ class Sender:
     async def _send_turns(self, rows: Sequence[OutboxRow], done: Pass, confirm_seconds: float) -> None:
         """Publish all events. After an error the later ones of a subject are not sent.
 
-        No turn begins in the second half of the time. So a broker that answers slowly, but in time, is not given up.
+        No turn begins in the second half of the timeout, so that a slow but working broker does not run into it.
         """
         latest = time.monotonic() + confirm_seconds / 2
         for turn in self._turns(rows, done):
@@ -179,7 +180,7 @@ class Sender:
 
 
 def turns(rows: Iterable[OutboxRow]) -> list[list[list[OutboxRow]]]:
-    """The messages of each turn, as lists of events with the same partition and type.
+    """Group the events into turns. Each turn is a list of messages, whose events share a partition and type.
 
     The first turn has each subject's first event, the second turn its second, and so on. A large event gets a turn of
     its own, right after the one that it belongs to.
@@ -199,17 +200,17 @@ def turns(rows: Iterable[OutboxRow]) -> list[list[list[OutboxRow]]]:
 
 
 def one_by_one(batch: list[list[list[OutboxRow]]], first: int) -> list[list[list[OutboxRow]]]:
-    """The same messages, each in a turn of its own. `first` says with which one to begin.
+    """Put each message into a separate turn. `first` selects the message to begin with.
 
-    RabbitMQ holds up a channel, with its confirms, while it waits for the leader of a single queue. So after a broken
-    pass each message is confirmed before the next is sent, and each time another one is the first.
+    RabbitMQ blocks a channel, with its confirms, while it waits for the leader of a single queue. So after a failed
+    pass each message is confirmed before the next is sent, and each retry begins with a different one.
     """
     rotated = (turn[first % len(turn) :] + turn[: first % len(turn)] for turn in batch)
     return [[message] for turn in rotated for message in turn]
 
 
 def suspects_last(rows: Sequence[OutboxRow], suspects: Mapping[int, float]) -> list[Sequence[OutboxRow]]:
-    """The events in groups: first those of healthy partitions, then each suspect's, by the time of its failure.
+    """Group the events: first those of healthy partitions, then each suspect's, by the time of its failure.
 
     Otherwise every pass could end at a queue without a leader, before it reaches the others. A subject stays together.
     """
