@@ -28,7 +28,7 @@ compatibility: dev  ## report breaking changes against every release, or against
 	@$(PY) -m quicksand.dev.compatibility $(if $(value RELEASE),$(call typed,RELEASE))
 generate: dev  ## update the generated files after a change of events, metrics, settings, dashboards, suites or docstrings
 	@$(Q) generate
-	@$(PY) -m outside.generate
+	@$(PY) -m quicksand.dev.repository
 lock: dev  ## update the hashed locks from the pyproject.toml files; UPGRADE=1 takes the newest versions
 	@infra/native/lock $(if $(filter 1,$(UPGRADE)),--upgrade)
 docs: dev  ## build the manual as a site with search, and check its links

@@ -8,7 +8,8 @@ from pathlib import Path
 
 import pytest
 
-from outside.runner import lanes, manifest, progress, sharing
+from outside.runner import ROOT, lanes, progress, sharing
+from quicksand.dev.repository import manifest
 
 MARKERS = (
     ("stack", "stack"),
@@ -36,7 +37,7 @@ DURATIONS_SHOWN = 15
 def pytest_configure(config: pytest.Config) -> None:
     """Plain `pytest` runs `make test test-tools`. With TEST_REPORTS, a directory, the durations are reported."""
     if config.args_source != pytest.Config.ArgsSource.ARGS and not (config.option.markexpr or config.option.keyword):
-        config.option.markexpr = manifest.load().suites["test"].markers
+        config.option.markexpr = manifest.load(ROOT / manifest.PATH).suites["test"].markers
     if reports := os.environ.pop("TEST_REPORTS", None):  # removed, because some tests run pytest themselves
         config.option.xmlpath = str(Path(reports, f"{os.getpid()}.xml"))
         config.option.durations = DURATIONS_SHOWN

@@ -6,9 +6,9 @@ from pathlib import Path
 
 import pytest
 
-from outside.reference import contents
-from outside.reference.markdown import FOLDER, Reference
 from quicksand.base.checkout import CHECKOUT
+from quicksand.dev.repository.api import contents
+from quicksand.dev.repository.api.markdown import FOLDER, Reference
 
 PACKAGE = '''"""Gates. Begin with `Gate`."""
 __all__ = ["LIMIT", "Gate", "enter"]

@@ -1,8 +1,8 @@
 """What is generated and committed is what it would be now."""
 
-from outside import generate
 from quicksand.base.checkout import CHECKOUT
 from quicksand.dev.generate.__main__ import drift
+from quicksand.dev.repository.__main__ import files
 
 
 def test_every_generated_file_is_up_to_date() -> None:
@@ -10,5 +10,5 @@ def test_every_generated_file_is_up_to_date() -> None:
 
 
 def test_the_lists_of_suites_and_the_manuals_tables_are_up_to_date() -> None:
-    stale = [path for path, text in generate.files().items() if (CHECKOUT / path).read_text() != text]
+    stale = [path for path, text in files().items() if (CHECKOUT / path).read_text() != text]
     assert stale == [], "run make generate"

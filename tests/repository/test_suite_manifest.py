@@ -4,8 +4,8 @@ from pathlib import Path
 
 import pytest
 
-from outside.runner import manifest
 from quicksand.dev.compatibility.release import RELEASES
+from quicksand.dev.repository import manifest
 
 MANIFEST = manifest.load()
 

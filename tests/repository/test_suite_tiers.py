@@ -10,7 +10,8 @@ from collections import defaultdict
 import pytest
 from _pytest.mark.expression import Expression
 
-from outside.runner import lanes, manifest
+from outside.runner import ROOT, lanes
+from quicksand.dev.repository import manifest
 
 pytestmark = pytest.mark.long
 
@@ -42,7 +43,7 @@ def tests(own_folders, tmp_path_factory):
     """The markers of every test."""
     file, found = tmp_path_factory.mktemp("collected") / "tests.json", {}
     for arguments in (["-m", "long or not long"], own_folders):
-        subprocess.run([sys.executable, "-P", "-c", COLLECT, file, *arguments], cwd=manifest.ROOT, check=True)
+        subprocess.run([sys.executable, "-P", "-c", COLLECT, file, *arguments], cwd=ROOT, check=True)
         found |= json.loads(file.read_text())
     return found
 

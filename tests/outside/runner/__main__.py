@@ -3,12 +3,17 @@
 import argparse
 import os
 
-from outside.runner import lanes, manifest
+from outside.runner import ROOT, lanes
 from outside.runner.measurement import Measurement
+from quicksand.dev.repository import manifest
 
 
 def main() -> int:
-    suites = {manifest.short_name(name): suite for name, suite in manifest.load().suites.items() if suite.lanes}
+    suites = {
+        manifest.short_name(name): suite
+        for name, suite in manifest.load(ROOT / manifest.PATH).suites.items()
+        if suite.lanes
+    }
     parser = argparse.ArgumentParser(prog="tests/run", description=__doc__)
     parser.add_argument("names", nargs="*", metavar="SUITE", help=", ".join(suites))
     parser.add_argument("--coverage", action="store_true", help="run only unmeasured suites, and print the coverage")

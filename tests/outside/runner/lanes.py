@@ -12,8 +12,8 @@ from contextlib import suppress
 from pathlib import Path
 from typing import NamedTuple
 
-from outside.runner import progress
-from outside.runner.manifest import ROOT, Suite
+from outside.runner import ROOT, progress
+from quicksand.dev.repository.manifest import Suite
 
 INTERRUPTED = 130
 REFRESH_SECONDS = 1

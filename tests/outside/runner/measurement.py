@@ -5,8 +5,8 @@ import sys
 import tempfile
 from pathlib import Path
 
-from outside.runner import lanes
-from outside.runner.manifest import ROOT, Suite
+from outside.runner import ROOT, lanes
+from quicksand.dev.repository.manifest import Suite
 
 REPORT = ROOT / ".reports" / "coverage.txt"
 

@@ -1,4 +1,4 @@
-"""The declaration of an entry or a member, in the style of a stub file. ruff formats it later."""
+"""Renders the signatures in the API reference, in the style of a stub file. ruff formats them later."""
 
 import ast
 from contextlib import suppress
@@ -6,7 +6,7 @@ from textwrap import indent
 
 import griffe
 
-from outside.reference.contents import Entry, decorator, has_section
+from quicksand.dev.repository.api.contents import Entry, decorator, has_section
 
 MAX_VALUE = 60  # characters; a longer value is elided
 DECORATORS = ("classmethod", "staticmethod", "abstractmethod", "contextmanager", "dataclass", "fixture")
@@ -14,12 +14,12 @@ Kind = griffe.ParameterKind
 
 
 def of_entry(entry: Entry, documented: set[str]) -> str:
-    """Of our own base classes, it names those in `documented`, a set of paths."""
+    """Return an entry's declaration. A base class of Quicksand's is shown only if its path is in `documented`."""
     source = entry.source
     if not isinstance(source, griffe.Class):
         return of_member(source)
     ours = [base.name for base in source.mro() if base.path in documented][:1]
-    foreign = [str(base) for base in source.bases if not base.canonical_path.startswith(("chassis.", "quicksand."))]
+    foreign = [str(base) for base in source.bases if not _is_ours(base)]
     bases = ", ".join(ours + foreign)
     body = "\n".join(of_member(each) for each in entry.members if not has_section(each))
     head = f"{_decorators(source)}class {source.name}{bases and f'({bases})'}:"
@@ -27,6 +27,7 @@ def of_entry(entry: Entry, documented: set[str]) -> str:
 
 
 def of_member(member: griffe.Object) -> str:
+    """Return the declaration of a function or an attribute, and an empty string for anything else."""
     if isinstance(member, griffe.Function):
         return _function(member)
     if not isinstance(member, griffe.Attribute):
@@ -36,6 +37,10 @@ def of_member(member: griffe.Object) -> str:
     kind = f"ClassVar[{member.annotation}]" if "ClassVar[" in member.source else member.annotation  # griffe strips it
     annotation, value = f": {kind}" if kind else "", _value(member)
     return f"{member.name}{annotation}{value and f' = {value}'}"
+
+
+def _is_ours(base: str | griffe.Expr) -> bool:
+    return isinstance(base, griffe.Expr) and base.canonical_path.startswith(("chassis.", "quicksand."))
 
 
 def _decorators(source: griffe.Object) -> str:
@@ -51,8 +56,9 @@ def _function(function: griffe.Function) -> str:
 
 def _parameters(function: griffe.Function) -> list[str]:
     found: dict[Kind | None, list[str]] = {kind: [] for kind in Kind}
+    prefixes: dict[Kind | None, str] = {Kind.var_positional: "*", Kind.var_keyword: "**"}
     for each in function.parameters:
-        stars = {Kind.var_positional: "*", Kind.var_keyword: "**"}.get(each.kind, "")
+        stars = prefixes.get(each.kind, "")
         annotation = f": {each.annotation}" if each.annotation else ""
         default = f" = {_resolved(str(each.default), function)}" if each.default and not stars else ""
         found[each.kind].append(f"{stars}{each.name}{annotation}{default}")
@@ -64,16 +70,16 @@ def _parameters(function: griffe.Function) -> list[str]:
 
 
 def _resolved(text: str, owner: griffe.Object) -> str:
-    """Replaces the name of a numeric constant, which the reference lacks, by its value."""
+    """Replace the name of a numeric constant with its value, because the reference does not list the constant."""
     if text.isupper() and text in owner.module.members:
-        with suppress(griffe.AliasResolutionError):  # a library's
+        with suppress(griffe.AliasResolutionError):  # imported from a library
             if (value := str(owner.module[text].value)).replace(".", "").isdigit():
                 return value
     return text
 
 
 def _value(attribute: griffe.Attribute) -> str:
-    """A constant's value or a field's default; empty if it has none."""
+    """Return a constant's value or a field's default, or an empty string."""
     if attribute.value is None:
         return ""
     value = ast.parse(str(attribute.value), mode="eval").body

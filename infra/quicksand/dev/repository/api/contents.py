@@ -1,4 +1,4 @@
-"""Selects the pages, names and members of the API reference. griffe reads the source, and imports none of it."""
+"""Selects the pages, names and members of the API reference. griffe parses the source without importing it."""
 
 import ast
 import tomllib
@@ -26,16 +26,21 @@ class Entry:
 
 @dataclass
 class Page:
+    """A page of the reference. `module` is empty if the page collects names from several modules."""
+
     name: str
     title: str
     intro: str
     module: str = ""
     entries: list[Entry] = field(default_factory=list)
-    successors: dict[str, str] = field(default_factory=dict)  # by deprecated name
+    successors: dict[str, str] = field(default_factory=dict)  # the replacement of each deprecated name
 
 
 class Contents:
-    """Raises `SystemExit` if the manifest names something that does not exist."""
+    """The pages for these packages, as contents.toml (`manifest`) selects them.
+
+    Raises `SystemExit` if the manifest names something that does not exist.
+    """
 
     def __init__(self, manifest: dict[str, Any], *packages: Path) -> None:
         self._loader = griffe.GriffeLoader(search_paths=[each.parent for each in packages], allow_inspection=False)
@@ -46,25 +51,25 @@ class Contents:
             for name in names:
                 self._find(f"{path}.{name}")
         modules = self._find("chassis").modules.values()
-        pages = {module.name: self._package(module) for module in modules if module.exports}
-        for name, given in manifest.get("pages", {}).items():
+        pages = {module.name: self._package_page(module) for module in modules if module.exports}
+        for name, declared in manifest.get("pages", {}).items():
             if name not in pages:
-                module = given.get("module", "")
-                intro = given.get("intro") or docstring(self._find(module))
-                pages[name] = Page(name, given.get("title", f"`{module}`"), intro, module)
-            elif "title" in given:
+                module = declared.get("module", "")
+                intro = declared.get("intro") or docstring(self._find(module))
+                pages[name] = Page(name, declared.get("title", f"`{module}`"), intro, module)
+            elif "title" in declared:
                 raise SystemExit(f"{MANIFEST}: the page {name} is that of chassis.{name}: rename it")
-            pages[name].entries += [entry for path in given["names"] for entry in self._entries(path)]
+            pages[name].entries += [entry for path in declared["names"] for entry in self._entries(path)]
         self.pages = sorted(pages.values(), key=lambda page: page.title)
 
     def undocumented(self) -> Iterator[str]:
-        """The public names without a docstring. A class's docstring covers its constructor and its fields."""
+        """Yield the public names without a docstring. A class's docstring covers its constructor and its fields."""
         for page in self.pages:
             if not page.intro:
                 yield page.module
             for entry in page.entries:
-                needing = [entry.source, *filter(has_section, entry.members)]
-                yield from (each.path for each in needing if not docstring(each))
+                documentable = [entry.source, *filter(has_section, entry.members)]
+                yield from (each.path for each in documentable if not docstring(each))
 
     def _find(self, path: str) -> griffe.Object:
         try:
@@ -76,13 +81,14 @@ class Contents:
             return self._find(f"{path}.{target.name}")  # the package exports a function that is named like its module
         return target
 
-    def _package(self, module: griffe.Module) -> Page:
+    def _package_page(self, module: griffe.Module) -> Page:
         successors = _successors(module)
         names = (name for name in module.exports or () if name not in successors)
         entries = [self._entry(f"{module.path}.{name}") for name in names]
         return Page(module.name, f"`{module.path}`", docstring(module), module.path, entries, successors)
 
     def _entries(self, path: str) -> list[Entry]:
+        """Return the entries for a module's exports or fixtures, or else the one entry for the object itself."""
         entry = self._entry(path)
         names = entry.source.exports or [each.name for each in entry.members if decorator(each, "fixture")]
         return [self._entry(f"{path}.{name}") for name in names] or [entry]
@@ -99,7 +105,7 @@ class Contents:
 
 @cache
 def load() -> Contents:
-    """The contents for this repository."""
+    """Return the contents for this repository."""
     manifest = tomllib.loads(MANIFEST.read_text())
     return Contents(manifest, CHECKOUT / "services" / "chassis" / "chassis", CHECKOUT / "infra" / "quicksand")
 
@@ -109,14 +115,14 @@ def docstring(source: griffe.Object) -> str:
 
 
 def decorator(source: griffe.Object, suffix: str) -> str:
-    """The text of the decorator whose name ends like this; empty if there is none."""
+    """Return the source of the decorator whose name ends with `suffix`, or an empty string."""
     return next(
         (str(each.value) for each in getattr(source, "decorators", ()) if each.callable_path.endswith(suffix)), ""
     )
 
 
 def has_section(member: griffe.Object) -> bool:
-    """Whether a member gets a heading. The others appear in the declaration of their class."""
+    """Return whether a member gets its own heading. Other members appear in the declaration of their class."""
     if member.is_attribute and member.parent and member.parent.is_class:
         return "property" in member.labels or member.docstring is not None
     return member.name != "__init__"
@@ -140,9 +146,13 @@ def _parameters(member: object) -> list[str]:
 
 
 def _successors(module: griffe.Module) -> dict[str, str]:
-    """What replaces each name in the package's call of `former_names`."""
+    """Return the replacement of each deprecated name, read from the package's call of `former_names`."""
     for node in ast.walk(ast.parse(module.source)):
         match node:
             case ast.Call(ast.Name("former_names"), [_, ast.Dict(names, pairs)]):
-                return {name.value: pair.elts[1].value for name, pair in zip(names, pairs, strict=True)}
+                return {
+                    ast.literal_eval(name): ast.literal_eval(pair.elts[1])
+                    for name, pair in zip(names, pairs, strict=True)
+                    if name and isinstance(pair, ast.Tuple)
+                }
     return {}

@@ -1,4 +1,4 @@
-"""Generated regions of a file: the lines between the comments `generated: NAME` and `end of generated`."""
+"""Replaces the lines between the comments `generated: NAME` and `end of generated`, in scripts, YAML and Markdown."""
 
 import re
 from collections.abc import Iterable, Mapping
@@ -11,13 +11,13 @@ REGION = re.compile(
 )
 
 
-def filled(path: str, regions: Mapping[str, Iterable[str]]) -> str:
-    """The file's text with these lines in its regions. Raises `SystemExit` if a region is missing."""
+def fill(path: str, regions: Mapping[str, Iterable[str]]) -> str:
+    """Return the file's text with the given lines in each named region. Raises `SystemExit` if a region is missing."""
 
-    def fill(region: re.Match[str]) -> str:
+    def replace(region: re.Match[str]) -> str:
         return region["begin"] + "".join(f"{region['indent']}{line}\n" for line in regions[region["name"]])
 
-    text, count = REGION.subn(fill, (CHECKOUT / path).read_text())
+    text, count = REGION.subn(replace, (CHECKOUT / path).read_text())
     if count != len(regions):
         raise SystemExit(f"{path} has lost the marks of a generated region: restore them from git")
     return text

@@ -1,4 +1,4 @@
-"""tests/suites.toml, read and validated."""
+"""Reads and validates tests/suites.toml, which declares the test suites for make, CI and the test runner."""
 
 import tomllib
 from pathlib import Path
@@ -6,12 +6,16 @@ from typing import Literal, Self, get_args
 
 from pydantic import BaseModel, ValidationError, model_validator
 
-ROOT = Path(__file__).parents[3]
+from quicksand.base.checkout import CHECKOUT
+
+PATH = "tests/suites.toml"
 Tier = Literal["core", "ci", "release", "all"]  # each includes those before it
 TIERS: tuple[Tier, ...] = get_args(Tier)
 
 
 class Need(BaseModel, extra="forbid", frozen=True):
+    """A suite's prerequisite: a make target, a command that runs first, or (neither) something the host must have."""
+
     target: str = ""
     command: str = ""
 
@@ -45,7 +49,7 @@ class Manifest(BaseModel, extra="forbid", frozen=True):
     suites: dict[str, Suite]
 
     @model_validator(mode="after")
-    def _consistent(self) -> Self:
+    def _check_suites(self) -> Self:
         for name, suite in self.suites.items():
             if unknown := {*suite.needs} - {*self.needs} or {suite.replaces} - {"", *self.suites}:
                 raise ValueError(f"{name} names '{min(unknown)}': declare it, or correct the name")
@@ -56,14 +60,14 @@ class Manifest(BaseModel, extra="forbid", frozen=True):
         return self
 
     def tier(self, tier: Tier) -> list[str]:
-        """The suites of this tier and the lower ones, except those that another of them replaces."""
+        """Return the suites of this tier and the lower ones, except those that another of them replaces."""
         included = {name: suite for name, suite in self.suites.items() if suite.tier in TIERS[: TIERS.index(tier) + 1]}
         replaced = {suite.replaces for suite in included.values()}
         return [name for name in included if name not in replaced]
 
 
-def load(file: Path = ROOT / "tests" / "suites.toml") -> Manifest:
-    """Raises `SystemExit` with the first mistake."""
+def load(file: Path = CHECKOUT / PATH) -> Manifest:
+    """Read the manifest. Raises `SystemExit` with the first error in it."""
     try:
         return Manifest.model_validate(tomllib.loads(file.read_text()))
     except tomllib.TOMLDecodeError as error:
@@ -74,5 +78,5 @@ def load(file: Path = ROOT / "tests" / "suites.toml") -> Manifest:
 
 
 def short_name(target: str) -> str:
-    """The argument of tests/run for this make target."""
+    """Return the argument of tests/run for this make target."""
     return "core" if target == "test" else target.removeprefix("test-")

@@ -1,33 +1,36 @@
-"""What follows from tests/suites.toml. The results are committed, because make and CI start without Python."""
+"""Generates the make targets, CI jobs and tables of docs/testing.md from tests/suites.toml.
+
+The results are committed, because make and CI start without Python.
+"""
 
 import re
 import textwrap
 from collections.abc import Iterable, Iterator
 
-from outside.regions import filled
-from outside.runner.manifest import TIERS, Manifest, short_name
+from quicksand.dev.repository.manifest import TIERS, Manifest, short_name
+from quicksand.dev.repository.regions import fill
 
 COMMANDS = {"core": "make test", "ci": ".ci/run", "release": "make test-release", "all": "make test-all"}
 SHORT_MINUTES = 1  # suites up to this budget share a job, because a runner takes longer to set up
 
 
 def files(manifest: Manifest) -> dict[str, str]:
-    """The content of each file, by its path in the repository."""
+    """Return the text of each file, by its path in the repository."""
     suites = manifest.suites
     on_debian = [f"contains(inputs.parts, '{name}')" for name in suites if "debian" in suites[name].needs]
     regions: dict[str, dict[str, Iterable[str]]] = {
-        ".ci/run": {"suites": _arrays(manifest)},
+        ".ci/run": {"suites": _bash_arrays(manifest)},
         ".github/actions/parts/action.yml": {"suites": [f"if: {' || '.join(on_debian)}"]},
         ".github/workflows/checks.yml": {"suites": _jobs(manifest, manifest.tier("ci"))},
         ".github/workflows/nightly.yml": {"suites": _nightly_jobs(manifest)},
         ".github/workflows/release.yml": {"suites": [f"- {name}" for name in suites if suites[name].on_tag]},
         "docs/testing.md": {"tiers": _tier_table(manifest), "suites": _suite_table(manifest)},
     }
-    texts = {path: filled(path, lines) for path, lines in regions.items()}
-    return texts | {"infra/make/suites.mk": "\n".join([*_targets(manifest), ""])}
+    texts = {path: fill(path, lines) for path, lines in regions.items()}
+    return texts | {"infra/make/suites.mk": "\n".join([*_make_targets(manifest), ""])}
 
 
-def _targets(manifest: Manifest) -> Iterator[str]:
+def _make_targets(manifest: Manifest) -> Iterator[str]:
     yield "# Generated from tests/suites.toml by `make generate`: do not edit."
     for name, suite in manifest.suites.items():
         if not (suite.command or suite.lanes):
@@ -41,7 +44,7 @@ def _targets(manifest: Manifest) -> Iterator[str]:
         yield "\t@" + " && ".join([*(need.command for need in needs if need.command), command])
 
 
-def _arrays(manifest: Manifest) -> Iterator[str]:
+def _bash_arrays(manifest: Manifest) -> Iterator[str]:
     budgets = [f"[{name}]={suite.budget_minutes * 60:.0f}" for name, suite in manifest.suites.items() if suite.tier]
     arrays: dict[str, list[str]] = {tier: manifest.tier(tier) for tier in TIERS[1:]}
     arrays["as_user"] = [name for name, suite in manifest.suites.items() if suite.as_user]
@@ -56,7 +59,7 @@ def _jobs(manifest: Manifest, names: list[str]) -> list[str]:
 
 
 def _nightly_jobs(manifest: Manifest) -> list[str]:
-    """The measured suites run as the one job `coverage`, because jobs share no files."""
+    """Return the nightly jobs. All suites that measure coverage run in one job, because jobs share no files."""
     rest = [name for name in manifest.tier("all") if name not in manifest.tier("ci")]
     return ["- coverage", *(f"- {name}" for name in rest if not manifest.suites[name].coverage)]
 

@@ -1,0 +1,30 @@
+"""Update the generated text that only Quicksand's repository has: lists of test suites, the API reference, tables."""
+
+from quicksand.base.checkout import CHECKOUT
+from quicksand.base.parser import Parser
+from quicksand.dev.repository import manifest, suites, tables
+from quicksand.dev.repository.api import contents
+from quicksand.dev.repository.api.markdown import FOLDER, Reference
+
+
+def files() -> dict[str, str]:
+    """Return the text of each generated file, by its path in the repository."""
+    return suites.files(manifest.load()) | Reference(contents.load().pages).files() | tables.files()
+
+
+def main() -> None:
+    parser = Parser(prog="python -m quicksand.dev.repository", description=__doc__)
+    parser.parse_args()
+    if not (CHECKOUT / manifest.PATH).exists():
+        parser.error("this is not a clone of Quicksand: run `quicksand generate` instead")
+    texts = {CHECKOUT / path: text for path, text in files().items()}
+    (CHECKOUT / FOLDER).mkdir(exist_ok=True)
+    for obsolete in {*(CHECKOUT / FOLDER).glob("*.md")} - texts.keys():
+        obsolete.unlink()
+    for file, text in texts.items():
+        if not file.exists() or file.read_text() != text:
+            file.write_text(text)
+
+
+if __name__ == "__main__":
+    main()
