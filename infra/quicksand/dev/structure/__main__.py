@@ -1,4 +1,4 @@
-"""Check the layers of the chassis and of the tools, and that neither knows the shop. Exit status 1 on a violation."""
+"""Check the layers of the chassis and of the tools, and that neither refers to the shop. Exit status 1 if not."""
 
 import sys
 from collections import Counter, defaultdict

@@ -1,4 +1,4 @@
-"""The chassis' rules: its layers, the size of its public API, no import cycle, and no word of a service's domain."""
+"""Checks the chassis' structure: its layers, the size of its public API, import cycles, and terms of the shop."""
 
 import ast
 import io
@@ -15,9 +15,9 @@ from quicksand.dev.structure import words
 
 SERVICES = KIT / "services"
 CHASSIS = SERVICES / "chassis" / "chassis"
-MAX_NAMES = 24  # in a facade, without the former ones that released programs use
+MAX_NAMES = 24  # public names per package, not counting deprecated ones
 
-# A package imports from layers below its own only.
+# From the bottom up. A package may import only from lower layers.
 LAYERS = (
     {"compat", "cron_times", "durations", "telemetry", "values"},
     {"runtime", "resilience"},
@@ -30,7 +30,7 @@ LAYERS = (
     {"check", "one_off"},
     {"__main__"},
 )
-# Modules that services may import although they are in no facade.
+# Modules that services may import although no package exports them.
 OUTSIDE_FACADES = {
     ("telemetry", "tracing"),  # needs OpenTelemetry, which simulators do not have
     ("__main__", "serve"),  # what `python -m <service>` calls
@@ -52,7 +52,7 @@ class Import(NamedTuple):
 class Structure:
     """The chassis' modules and what they import from each other."""
 
-    modules: Mapping[Path, str]  # with the package of each
+    modules: Mapping[Path, str]  # the package of each file
 
     @classmethod
     def read(cls) -> "Structure":
@@ -61,12 +61,12 @@ class Structure:
 
     @cached_property
     def packages(self) -> list[str]:
-        """All packages, and the modules beside them."""
+        """The names of the chassis' top-level packages and modules."""
         return sorted(set(self.modules.values()))
 
     @cached_property
     def arrows(self) -> dict[tuple[str, str], Path]:
-        """The imports between packages, each with one file that has it."""
+        """The imports between packages, as (importer, imported), each with one file that contains it."""
         return {
             (package, each.package): file
             for file, package in self.modules.items()
@@ -80,14 +80,14 @@ class Structure:
         return {file.parent.name: _public(file) for file in sorted(CHASSIS.glob("*/__init__.py"))}
 
     def summary(self) -> str:
-        """Its layers from the top, with the number of public names of each package."""
+        """Return the layers from the top down, with the number of public names of each package."""
         head = f"the chassis: {len(self.modules)} modules, {len(self.arrows)} imports between packages"
         named = {package: f"{package} ({len(names)} names)" for package, names in self.facades.items()}
         lines = (", ".join(named.get(package, package) for package in sorted(layer)) for layer in reversed(LAYERS))
         return "\n  ".join([head, *lines])
 
     def broken(self) -> Iterator[str]:
-        """A sentence for each place that breaks a rule."""
+        """Yield a message for each violation."""
         layers = {package: layer for layer, packages in enumerate(LAYERS) for package in packages}
         yield from (f"{package} is in no layer" for package in self.packages if package not in layers)
         for (package, other), file in self.arrows.items():
@@ -101,7 +101,7 @@ class Structure:
         yield from _domain_words(self.modules)
 
     def _inside(self) -> Iterator[str]:
-        """Imports of services that bypass a facade."""
+        """Yield a message for each import by a service that bypasses the chassis' public API."""
         for file in sorted(SERVICES.glob("*/*/**/*.py")):
             service, folder, *_ = file.relative_to(SERVICES).parts
             if service == "chassis" or folder == "tests":
@@ -113,7 +113,7 @@ class Structure:
 
 
 def imports(file: Path) -> Iterator[Import]:
-    """What a file imports from the chassis."""
+    """Yield the file's imports from the chassis."""
     for node in ast.walk(ast.parse(file.read_text())):
         if isinstance(node, ast.Import):
             paths = [(alias.name, "") for alias in node.names]
@@ -139,7 +139,7 @@ def _public(file: Path) -> list[str]:
 
 
 def _former(file: Path) -> set[str]:
-    """A facade's deprecated names. It imports them only for the type checker."""
+    """Return a package's deprecated names, which are those that it imports only for the type checker."""
     branches = [node for node in ast.parse(file.read_text()).body if isinstance(node, ast.If)]
     lines = [line for branch in branches for line in branch.body if isinstance(line, ast.ImportFrom)]
     return {alias.name for line in lines for alias in line.names}
@@ -152,7 +152,10 @@ def _domain_words(files: Mapping[Path, str]) -> Iterator[str]:
 
 
 def domain_words(source: str) -> Iterator[tuple[int, str]]:
-    """The line and the word. "Order" counts only in identifiers: prose about messaging needs it for a sequence."""
+    """Yield each term of the shop with its line number.
+
+    "Order" counts only in identifiers, because prose about messaging needs it in the sense of a sequence.
+    """
     names = (token for token in tokenize.generate_tokens(io.StringIO(source).readline) if token.type == tokenize.NAME)
     yield from ((name.start[0], word) for name in names if (word := ORDER.first(repr(name.string))))
     for number, line in enumerate(source.splitlines(), 1):

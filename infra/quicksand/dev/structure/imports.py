@@ -1,4 +1,4 @@
-"""The import graph of a package. Imports inside functions and for the type checker count, too."""
+"""Builds a package's import graph and finds its cycles. Imports in functions and under `TYPE_CHECKING` count, too."""
 
 import ast
 from collections.abc import Iterator, Mapping
@@ -10,11 +10,11 @@ from typing import NamedTuple
 
 class Module(NamedTuple):
     file: Path
-    imports: Mapping[str, int]  # each imported module, with a line that imports it
+    imports: Mapping[str, int]  # each imported module, with the number of a line that imports it
 
 
 def read(package: Path) -> dict[str, Module]:
-    """The modules below this folder, by dotted name."""
+    """Return the modules below this folder, by dotted name."""
     files = {
         ".".join(file.relative_to(package.parent).with_suffix("").parts).removesuffix(".__init__"): file
         for file in sorted(package.rglob("*.py"))
@@ -23,7 +23,7 @@ def read(package: Path) -> dict[str, Module]:
 
 
 def _imports(file: Path, modules: Mapping[str, Path]) -> Iterator[tuple[str, int]]:
-    """Relative imports are left to ruff, which forbids them."""
+    """Yield each imported module with its line number. Relative imports are ignored, because ruff forbids them."""
     for node in ast.walk(ast.parse(file.read_bytes())):
         if isinstance(node, ast.Import):
             yield from ((alias.name, node.lineno) for alias in node.names)
@@ -33,7 +33,7 @@ def _imports(file: Path, modules: Mapping[str, Path]) -> Iterator[tuple[str, int
 
 
 def cycles(modules: Mapping[str, Module]) -> Iterator[list[str]]:
-    """Cycles without a common import, each from its first module in the alphabet and back to it."""
+    """Yield import cycles that share no edge. Each begins and ends with its alphabetically first module."""
     graph = {name: sorted(module.imports.keys() & modules.keys() - {name}) for name, module in modules.items()}
     while True:
         try:

@@ -1,4 +1,4 @@
-"""The rules of `infra`: the tools import downwards only, and neither they nor the static files know the shop."""
+"""Checks `infra`: the tools import only from lower layers, and no hand-written file refers to the shop."""
 
 import re
 from collections.abc import Iterator, Sequence
@@ -8,7 +8,7 @@ from typing import NamedTuple
 from quicksand.dev.generate.conflicts import REGION
 from quicksand.dev.structure import imports, words
 
-# From the top. A package imports only from the lines below its own.
+# From the top down. A package may import only from lower layers.
 LAYERS = {
     "quicksand": (
         {"__main__"},
@@ -26,7 +26,8 @@ LAYERS = {
     "quicksand.runtimes": ({"select"}, {"swarm", "kubernetes"}, {"compose", "remote"}, {"native", "docker"}),
 }
 SHOP = words.Words(words.SHOP)
-# Below infra: what records releases, which had the shop inside; this check; tests; generated files without a notice.
+# Paths below infra that may name the shop: records of earlier releases, whose tools contained it; this check; tests;
+# and generated files that have no notice.
 EXEMPT = re.compile(
     r"quicksand/former\.py|quicksand/dev/(compatibility/corrections\.yml|structure/.*)"
     r"|(?!templates/)(.*/)?tests/.*|(.*/)?(__pycache__|node_modules)/.*"
@@ -45,7 +46,7 @@ class Violation(NamedTuple):
 
     @property
     def area(self) -> str:
-        """Its package or folder, such as `infra/quicksand/load` or `infra/edge`."""
+        """The file's package or folder, such as `infra/quicksand/load` or `infra/edge`."""
         return "/".join(self.file.parts[: 3 if self.file.parts[1] == "quicksand" else 2])
 
     def __str__(self) -> str:
@@ -53,7 +54,7 @@ class Violation(NamedTuple):
 
 
 def violations(root: Path) -> Iterator[Violation]:
-    """Those of the repository at `root`."""
+    """Yield the violations in the repository at `root`."""
     yield from _imports(root)
     yield from _words(root)
 
@@ -87,6 +88,7 @@ def _goes_up(name: str, imported: str) -> bool:
 
 
 def _child(parent: str, name: str) -> str:
+    """Return the subpackage of `parent` that contains the module `name`, or an empty string."""
     return name.removeprefix(f"{parent}.").partition(".")[0] if name.startswith(f"{parent}.") else ""
 
 
