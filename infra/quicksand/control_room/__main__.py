@@ -1,4 +1,4 @@
-"""Serves the control room at ROOM_HOST and ROOM_PORT; the edge leads to it. Refuses to start in production."""
+"""Serves the control room at ROOM_HOST and ROOM_PORT, behind the edge. It does not start in production."""
 
 import asyncio
 import os
@@ -15,12 +15,12 @@ from quicksand.control_room.places import Places
 from quicksand.control_room.room import Room
 from quicksand.ops.doctor import drift
 
-STOP_SECONDS = 2  # pages that are open would hold it up for ever
+STOP_SECONDS = 2  # the event streams of open pages would block the shutdown for ever
 STARTUP_FAILURE = 3  # the exit status of uvicorn's own command
 
 
 class Server(uvicorn.Server):
-    """Wakes once a second. uvicorn's own loop wakes ten times as often, to see whether a signal has come."""
+    """A uvicorn server that wakes once a second. uvicorn's own loop checks for signals ten times as often."""
 
     _signalled: asyncio.Future[None] | None = None
 
@@ -43,7 +43,7 @@ def main() -> None:
         room = Room(places)
     except StackError as error:
         sys.exit(str(error))
-    if gateway := os.environ.get("PUSHGATEWAY_URL"):  # nothing else that always runs may look at the broker
+    if gateway := os.environ.get("PUSHGATEWAY_URL"):  # no other permanent process may inspect the broker
         watched = (lambda: drift.monitor(places.broker, places.password(drift.USER)), gateway, room.failures)
         threading.Thread(target=drift.export, args=watched, name="broker drift", daemon=True).start()
     config = uvicorn.Config(

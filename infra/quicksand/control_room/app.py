@@ -1,4 +1,4 @@
-"""The control room over HTTP: its page, one stream of all that is seen, and what the page's buttons ask for."""
+"""The control room's HTTP routes: the page, the event stream of the stack's state, and the buttons' actions."""
 
 from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager
@@ -36,7 +36,7 @@ router = APIRouter()
 
 
 class Wish(BaseModel, extra="allow"):
-    """Traffic from the page: one saga, or so many each second. Further fields are the extension's options."""
+    """A request for one saga, or for `per_second` sagas each second. Further fields are the extension's options."""
 
     per_second: Annotated[int, Field(ge=0, le=MOST_A_SECOND)] = 0
 
@@ -48,7 +48,7 @@ class Wish(BaseModel, extra="allow"):
 
 
 class Files(StaticFiles):
-    """Page files, each with its headers, from the first of these directories that has it."""
+    """Static files with the security headers, each from the first of these directories that has it."""
 
     def __init__(self, *directories: Path) -> None:
         super().__init__()
@@ -67,7 +67,7 @@ async def show_page() -> Response:
 
 @router.get("/openapi.json")
 async def describe_api() -> Response:
-    """The edge routes this here if the document is too large for its buffer."""
+    """Serve the API's OpenAPI document. The edge routes this here if the document is too large for its buffer."""
     return FileResponse(INFRA / "edge" / "pages" / "openapi.json", headers=HEADERS)
 
 
@@ -87,14 +87,14 @@ async def stream(room: TheRoom) -> Response:
 
 @router.get("/room/offers")
 async def offer(room: TheRoom) -> dict[str, Any]:
-    """The drills, as soon as they are known, and the rules that are checked. Unless `final`, ask again."""
+    """List the drills known so far, and the invariants. The page polls this until `final` is true."""
     rules = {number: rule._asdict() for number, rule in room.rules.items()}
     return {"drills": list(room.drills.offered.values()), "final": room.drills.listed, "rules": rules}
 
 
 @router.get("/room/files/{path:path}")
 def read_file(path: str) -> Response:
-    """A page of the manual, a service's code, or a drill's declaration, as text: the project's, else Quicksand's."""
+    """Serve a manual page, a service's code or a drill's file as text. The project's file precedes Quicksand's."""
     if file := manual.find(path):
         return PlainTextResponse(file.read_bytes(), headers=HEADERS)
     raise StackError(manual.unreadable(path))
@@ -102,7 +102,7 @@ def read_file(path: str) -> Response:
 
 @router.get("/room/read/{path:path}")
 def show_file(path: str) -> Response:
-    """The same as a page."""
+    """Serve the file of `read_file` as an HTML page."""
     return HTMLResponse(manual.page(path), 200 if manual.find(path) else 404, headers=HEADERS)
 
 
@@ -136,7 +136,7 @@ async def check_books(room: TheRoom) -> None:
     room.check_soon()
 
 
-# Also under the project's word for its subjects. Last, because that word may be one of the paths above.
+# Aliases under the project's name for its subjects. They come last, because that name may match a path above.
 router.post(f"/room/{PROJECT.subjects}")(start_saga)
 router.get(f"/room/{PROJECT.subjects}/{{subject}}")(tell_story)
 
@@ -147,8 +147,6 @@ async def _refuse(_: Request, error: Exception) -> Response:
 
 
 def create_app(room: Room) -> FastAPI:
-    """The application, which opens the room when it starts and closes it when it ends."""
-
     @asynccontextmanager
     async def lifespan(app: FastAPI) -> AsyncIterator[None]:
         app.state.room = room

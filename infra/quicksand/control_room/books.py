@@ -1,4 +1,4 @@
-"""The result of `verify`, run from the page."""
+"""Runs `verify` for the control room, and condenses its report for the page."""
 
 import math
 import time
@@ -15,23 +15,23 @@ WAIT_SECONDS = "90"
 NAMES_SHOWN = 5
 ACTIVITY = "Verifying"
 SUBJECTS = PROJECT.subjects.capitalize()
-REST = 0  # the rule without which no other can be judged
+REST = 0  # the invariant that the system is quiescent; no other can be checked without it
 
 
 @dataclass
 class Verdict:
-    """`broken` says by rule what was found, and whom it concerns. `refusal`: why nobody could look."""
+    """The result of `verify`, as the page shows it."""
 
-    at: float = 0.0  # UNIX time; 0 where nobody has looked yet
+    at: float = 0.0  # UNIX time; 0 before the first check
     seconds: float = 0.0
-    broken: dict[int, list[str]] = field(default_factory=dict)
-    unasked: list[int] = field(default_factory=list)  # rules for which there was nothing to look at
-    refusal: str = ""
+    broken: dict[int, list[str]] = field(default_factory=dict)  # the findings, by the number of the invariant
+    unasked: list[int] = field(default_factory=list)  # invariants that had no data to check
+    refusal: str = ""  # why `verify` could not check
     names: dict[int, str] = field(default_factory=dict)  # of all invariants that were checked
 
 
 async def check(told: Path, failures: Failures) -> Verdict:
-    """Hold everything against each other, and against what the page's visitors were told."""
+    """Run `verify` on the databases and the client history of the page's traffic."""
     try:
         report = await document("quicksand.verify", "--json", "--wait", WAIT_SECONDS, "--told", str(told))
     except StackError as error:

@@ -1,4 +1,4 @@
-"""The command line's own tools, run as processes: the page shows the same, and they take memory only meanwhile."""
+"""Runs the command-line tools as subprocesses, so the page shows their results and memory is freed after each."""
 
 import asyncio
 import json
@@ -11,13 +11,13 @@ from quicksand.base import killed
 from quicksand.base.errors import StackError
 
 Process = asyncio.subprocess.Process
-LONGEST_LINE = 1 << 24  # a verdict may name many subjects
-END_SECONDS = 60.0  # what it takes at most to undo a fault
+LONGEST_LINE = 1 << 24  # a report of `verify` may name many subjects
+END_SECONDS = 60.0  # the longest time that undoing a fault takes
 
 
 @asynccontextmanager
 async def running(*words: str) -> AsyncIterator[Process]:
-    """`python -m <words>`. It is interrupted at the end of the block, and has time to undo what it did."""
+    """Run `python -m` with these arguments. After the block it gets SIGTERM, and time to undo its fault."""
     process = await asyncio.create_subprocess_exec(
         sys.executable,
         "-m",
@@ -43,7 +43,7 @@ async def running(*words: str) -> AsyncIterator[Process]:
 
 
 async def document(*words: str) -> Any:
-    """The JSON document that it prints. Raises `StackError` with its last error line where there is none."""
+    """Run a module, and return the JSON that it prints. Raises `StackError` with its last error line otherwise."""
     async with running(*words) as process:
         output, errors = await process.communicate()
     try:
@@ -53,7 +53,7 @@ async def document(*words: str) -> Any:
 
 
 def failure(errors: bytes, status: int | None) -> StackError:
-    """The last line of a command's standard error. Its note, which is for the log, has the lines before."""
+    """Make an error from the last line of a command's stderr. The earlier lines become its note, for the log."""
     lines = errors.decode(errors="replace").strip().splitlines()
     if status == killed.STATUS:
         lines.append(killed.explained("the command"))

@@ -35,7 +35,7 @@ router = APIRouter()
 
 @dataclass(frozen=True)
 class View:
-    """What a page's address selects."""
+    """The dashboard, time range, service and panel that a URL selects."""
 
     uid: str = OVERVIEW
     minutes: Annotated[int, Query(ge=1, le=MAX_MINUTES)] = 5
@@ -51,7 +51,7 @@ class View:
         return self.url(uid=link.board, service=link.service if link.service in SERVICES else "", panel=0)
 
     def board(self) -> grafana.Json:
-        """The dashboard, or its one selected panel. Raises `StackError` if the address names what does not exist."""
+        """Return the dashboard, or only its selected panel. Raises `StackError` if the URL names an unknown one."""
         if (board := _documents().get(self.uid)) is None:
             raise StackError(f"there is no dashboard '{self.uid}': choose from {', '.join(_documents())}")
         if self.service and self.service not in SERVICES:
@@ -65,13 +65,13 @@ class View:
 
 @cache
 def _documents() -> dict[str, grafana.Json]:
-    """By uid, the overview first. The container image has the declarations, but not the generated files."""
+    """Render the dashboards by uid, the overview first. The container image lacks the generated files."""
     first = sorted(boards(), key=lambda board: board.uid != OVERVIEW)
     return {board.uid: json.loads(grafana.render(board)) for board in first}
 
 
 def show_dashboard(view: Annotated[View, Depends()]) -> Response:
-    """The page without its panels. It has no metrics, so a link from another site may open it."""
+    """Serve the page without its panels. It has no metrics, so a link from another site may open it."""
     page = Template(Path(__file__).with_name("dashboards.html").read_text(encoding="utf-8"), autoescape=True)
     shared = {"boards": _documents(), "ranges": {view.minutes: f"{view.minutes} min"} | RANGES, "services": SERVICES}
     try:
@@ -94,7 +94,7 @@ def show_style() -> Response:
 def draw_panels(
     request: Request, view: Annotated[View, Depends()], width: Annotated[int, Query(ge=240, le=8000)], row: int = 0
 ) -> dict[str, list[str]]:
-    """The panels of the row with this id, or those above all rows, and the faults of the time range."""
+    """Draw the panels of the row with this id (0: those above all rows), and list the faults in the time range."""
     board = view.board()
     entries = [entry for entry in board["panels"] if (entry["id"] if entry["type"] == "row" else 0) == row]
     prometheus = Prometheus(request.app.state.room.places.prometheus, QUERY_SECONDS)

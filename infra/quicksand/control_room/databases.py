@@ -1,4 +1,4 @@
-"""The Postgres nodes, read as `verifier`, who may only look. A standby is queried, if one is up to date."""
+"""Polls and queries the Postgres nodes as the read-only role `verifier`. Queries prefer an up-to-date standby."""
 
 import asyncio
 import math
@@ -20,9 +20,9 @@ if TYPE_CHECKING:
 
 ROLE = "verifier"
 ANSWER_SECONDS = 1.0
-RATE_LOOKS = 20  # the servers count commits in bursts
-NEW_LEADER_SECONDS = 60.0
-UP_TO_DATE_SECONDS = 2.5  # the heartbeat that shows it is written once a second
+RATE_LOOKS = 20  # polls over which the commit rate is averaged; Postgres updates its counters in bursts
+NEW_LEADER_SECONDS = 60.0  # how long a promoted node is shown as new
+UP_TO_DATE_SECONDS = 2.5  # of replication lag; the heartbeat that measures it is written once a second
 FAILURES = (OSError, TimeoutError, asyncpg.PostgresError, asyncpg.InterfaceError, asyncpg.InternalClientError)
 STATE = """
     SELECT NOT pg_is_in_recovery() AS leads, (SELECT extract(epoch FROM at)::float8 FROM heartbeat) AS beat,
@@ -33,15 +33,15 @@ Connection: TypeAlias = "asyncpg.Connection[asyncpg.Record]"
 
 
 class AwayError(StackError):
-    """No node answers."""
+    """A Postgres node cannot be queried."""
 
 
 class SilentError(AwayError):
-    """It is there, and takes too long."""
+    """A Postgres node has not responded within the timeout."""
 
 
 class Server:
-    """One node. Connections are opened when they are needed, and anew after a failure."""
+    """One Postgres node. Connections are opened on demand, and again after a failure."""
 
     def __init__(self, name: str, address: str, password: str) -> None:
         self.name = name
@@ -52,7 +52,7 @@ class Server:
         self._turns: defaultdict[str, asyncio.Lock] = defaultdict(asyncio.Lock)
 
     async def ask(self, service: str, query: str, *arguments: object) -> list[asyncpg.Record]:
-        """Rows of a service's database. Raises `AwayError` where there is no answer in time."""
+        """Query a service's database. Raises `AwayError` if the query fails or times out."""
         async with self._turns[service]:
             try:
                 async with asyncio.timeout(ANSWER_SECONDS):
@@ -65,7 +65,7 @@ class Server:
                 raise kind(f"{self.name} does not respond: {str(error) or type(error).__name__}") from None
 
     async def accept(self) -> None:
-        """Raises `AwayError` unless its port accepts a connection."""
+        """Check that the node's port accepts a connection. Raises `AwayError` otherwise."""
         try:
             async with asyncio.timeout(ANSWER_SECONDS):
                 _, writer = await asyncio.open_connection(self._host, self._port)
@@ -92,7 +92,7 @@ class Server:
 
 
 class ApplicationServer(Server):
-    """The server of a sidecar's database: any of its nodes."""
+    """An application's Postgres, which holds a sidecar's database. It connects to any of its nodes."""
 
     def __init__(self, sidecar: str, settings: "DatabaseSettings") -> None:
         super().__init__(f"the database of {sidecar}", settings.hosts, settings.password.get_secret_value())
@@ -111,7 +111,7 @@ class ApplicationServer(Server):
 
 
 def _application_servers(password: str) -> dict[str, Server]:
-    from quicksand.clients.servers import sidecar_databases  # noqa: PLC0415  see there
+    from quicksand.clients.servers import sidecar_databases  # noqa: PLC0415  it imports the chassis, which is slow
 
     return {name: ApplicationServer(name, each) for name, each in sidecar_databases(os.environ, password, {}).items()}
 
@@ -122,15 +122,15 @@ class Databases:
         password = places.password(ROLE)
         self._servers = [Server(name, address, password) for name, address in places.nodes.items()]
         self._of_sidecars = _application_servers(password) if SIDECARS else {}
-        self._ranked = self._servers  # whom to ask first
+        self._ranked = self._servers  # the preferred node first
         self._away: set[str] = set()
         self._leader = ""
         self._caught_up: dict[str, float] = {}  # when each standby last had the newest heartbeat
-        self._new_until = 0.0  # so long the leader is a new one
+        self._new_until = 0.0  # until then, the primary is shown as newly promoted
         self._commits: defaultdict[str, deque[tuple[float, float]]] = defaultdict(lambda: deque(maxlen=RATE_LOOKS))
 
     async def look(self) -> list[Node]:
-        """Which node is the primary, and how far each standby is behind."""
+        """Poll the nodes for their state, role and replication lag, and rank them for queries."""
         found = await asyncio.gather(*map(self._state, self._servers))
         beats = {node.name: beat for node, beat in found if node.state == "ready"}
         nodes = [node for node, _ in found]
@@ -148,7 +148,7 @@ class Databases:
         return nodes
 
     async def ask(self, service: str, query: str, *arguments: object) -> list[asyncpg.Record]:
-        """Rows of a service's database. Raises `AwayError` where no node answers.
+        """Query a service's database. Raises `AwayError` if no node responds.
 
         A node that times out is skipped until the next `look`, or each query would wait for it.
         """
@@ -169,7 +169,7 @@ class Databases:
         self._leader = ""
 
     def _behind(self, name: str, seconds: float, *, compared: bool) -> float:
-        """The standby's lag, given the difference of the heartbeats. An idle primary writes none, which is no lag."""
+        """Return a standby's lag from the heartbeats' difference. An idle primary writes none, which is no lag."""
         now = time.monotonic()
         if compared and not seconds:
             self._caught_up[name] = now

@@ -1,4 +1,4 @@
-"""Drills from the page. They are the command line's, run beside the page's own traffic."""
+"""Lists, runs and repairs the page's drills, through the subprocess `quicksand.drill.steered`."""
 
 import asyncio
 import json
@@ -16,17 +16,17 @@ from quicksand.control_room.children import Process, document, failure, running
 from quicksand.control_room.seen import Alert
 
 AGAIN_SECONDS = 5.0
-INTERRUPTED_SECONDS = 60.0  # for which the page reports a repair; Prometheus shows the fault for some of them
+INTERRUPTED_SECONDS = 60.0  # how long the page reports a repair; Prometheus shows the fault for part of that time
 REPAIRING = "Repairing the fault of an interrupted drill"
-OBJECTIVE = "Burning"  # in the names of their alerts, which a busy machine fires, too
-Fact = dict[str, Any]  # of quicksand.drill.progress
-Offer = dict[str, Any]  # of quicksand.drill.offers
-Point = tuple[float, int, float | None]  # a UNIX time, how many sagas waited then, and the number of the symptom
+OBJECTIVE = "Burning"  # marks the names of SLO alerts, which also fire on a busy host
+Fact = dict[str, Any]  # a `Step` of quicksand.drill.progress
+Offer = dict[str, Any]  # an `Offer` of quicksand.drill.offers
+Point = tuple[float, int, float | None]  # a UNIX time, the number of waiting sagas, and the symptom's value
 
 
 @dataclass
 class Run:
-    """One drill, with what has happened so far. `over`: its fault is undone, and the services have recovered."""
+    """The progress of one drill. It is `over` once its fault is undone and the services have recovered."""
 
     name: str
     began: float = field(default_factory=time.time)
@@ -36,7 +36,7 @@ class Run:
     alerts_ended: float | None = None
     over: bool = False
     verdict: Verdict | None = None
-    refusal: str = ""  # why it could not be made
+    refusal: str = ""  # why the drill could not run
 
     def happened(self, what: str) -> Fact | None:
         return next((fact for fact in self.facts if fact["what"] == what), None)
@@ -46,7 +46,7 @@ class Run:
         return self.happened("fault in") is not None and self.happened("fault out") is None
 
     def hear(self, firing: Collection[Alert], expected: Collection[str]) -> None:
-        """Note the alerts that its fault has caused, and their end. Those of objectives count only where expected."""
+        """Record the alerts that the fault has caused, and when they resolve. SLO alerts count only if expected."""
         if (fault := self.happened("fault in")) is None or self.alerts_ended:
             return
         new = {alert.name for alert in firing if alert.since >= fault["at"]}
@@ -54,7 +54,7 @@ class Run:
         if self.verdict is None:
             self.alerts |= dict.fromkeys(sorted(caused - self.alerts.keys()), time.time())
         if not self.alerts and (told := self.happened("alerts")) and told["seconds"] is not None:
-            # The drill has seen what was over between two looks, or has fired since an earlier fault.
+            # The drill also sees alerts that resolved between two polls, or have fired since an earlier fault.
             self.alerts = {name: told["at"] for name in expected if name in told["words"]}
         if self.over and self.alerts and not any(alert.name in self.alerts for alert in firing):
             self.alerts_ended = time.time()
@@ -69,7 +69,7 @@ class Interrupted:
 
 
 class Drills:
-    """`offered` are all drills by name, once `learn` has asked the stack what it can have."""
+    """The page's drills. `offered` has them by name, once they have been listed for this stack."""
 
     def __init__(self, failures: Failures, journal: Path | None) -> None:
         self._failures = failures
@@ -82,7 +82,7 @@ class Drills:
 
     @property
     def interrupted(self) -> Interrupted | None:
-        """While it is being repaired, and for a minute after that."""
+        """The interrupted drill, during its repair and for a minute afterwards."""
         found = self._interrupted
         return None if found and found.repaired and time.time() > found.repaired + INTERRUPTED_SECONDS else found
 
@@ -115,7 +115,7 @@ class Drills:
         return bool(self.offered) and not self._provisional
 
     async def learn(self) -> None:
-        """Takes some seconds, once. After a failure, which the page shows, it tries again."""
+        """List the drills once, which takes some seconds. A failure is shown on the page, and retried."""
         async with self._learning:
             while not self.listed:
                 with self._failures.attempt("Listing the drills"):
@@ -128,7 +128,7 @@ class Drills:
         self._provisional = provisional
 
     async def play(self, run: Run, told: Path) -> None:
-        """Until its alerts have ended. Cancelled, it undoes the fault first. Raises `StackError` if it fails."""
+        """Run a drill until its alerts resolve. A cancellation undoes the fault first. Raises `StackError`."""
         self._interrupted = None
         self._failures.clear(REPAIRING)
         async with running("quicksand.drill.steered", run.name, str(told)) as process:
@@ -144,7 +144,7 @@ class Drills:
                 raise failure(errors, process.returncode)
 
     async def repair(self) -> None:
-        """Undo the fault now, whatever has not been seen of it yet. Raises `StackError` where there is none."""
+        """Undo the fault now, without waiting for its symptom or alerts. Raises `StackError` if none is active."""
         if self._process is None or self._process.stdin is None or self._process.returncode is not None:
             raise StackError("the control room has no active fault")
         with suppress(ConnectionError):  # it has just ended

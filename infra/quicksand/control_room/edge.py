@@ -1,4 +1,4 @@
-"""What the edge knows, from its statistics: which instances of each service answer, and how much is asked."""
+"""Reads the edge's (HAProxy's) statistics: the state of each service's instances, and the request rate."""
 
 import csv
 import io
@@ -13,7 +13,7 @@ from quicksand.control_room.seen import Instance, State
 PATH = "/;csv;norefresh"
 NO_INSTANCES = ("FRONTEND", "BACKEND", "any")  # totals, and the backup server at a Kubernetes Service
 RATE_SECONDS = 5.0  # over which requests are counted
-# By the result of its last health check: refused is a process that is not there, a timeout one that does not answer.
+# By the result of HAProxy's last health check: connection refused, a timeout, or an error status.
 STATES: dict[str, State] = {"L4CON": "gone", "L4TOUT": "silent", "L7TOUT": "silent", "L7STS": "waiting"}
 
 Row = dict[str, str]
@@ -23,11 +23,11 @@ class Edge:
     def __init__(self, http: aiohttp.ClientSession, url: str, stand_ins: Collection[str]) -> None:
         self._http = http
         self._url = url
-        self._stand_ins = stand_ins
-        self._counted: list[tuple[float, int]] = []  # when, and all requests until then
+        self._stand_ins = stand_ins  # temporary instances, which are listed only while they are ready
+        self._counted: list[tuple[float, int]] = []  # each poll's time, and the total of requests until then
 
     async def look(self) -> tuple[dict[str, list[Instance]], float]:
-        """The instances of each service, and requests a second. Raises what aiohttp does where there is no answer."""
+        """Return each service's instances, and the requests per second. Raises aiohttp's errors."""
         async with self._http.get(self._url + PATH) as answer:
             rows = list(csv.DictReader(io.StringIO((await answer.text()).removeprefix("# "))))
         found = {service: instances(rows, service) for service in SERVICES}
@@ -45,7 +45,7 @@ class Edge:
 
 
 def instances(rows: Iterable[Row], service: str) -> list[Instance]:
-    """All that there are or were a moment ago; a place that has no address is none."""
+    """Return a service's current and recent instances. A server slot without an address (MAINT) is left out."""
     return [
         Instance(row["svname"], state(row), int(row["lastchg"] or 0))
         for row in rows
@@ -54,7 +54,6 @@ def instances(rows: Iterable[Row], service: str) -> list[Instance]:
 
 
 def state(row: Row) -> State:
-    """What a server's row says of it."""
     if row["status"].startswith("UP"):
         return "ready"
     return STATES.get(row["check_status"].removeprefix("* "), "gone")

@@ -1,4 +1,4 @@
-"""What a project may add to the control room: `EXTENSION` in `loadtest/PACKAGE/control_room`, and page files."""
+"""Loads a project's additions to the control room: `EXTENSION` in `loadtest/PACKAGE/control_room`, and page files."""
 
 from collections.abc import Collection, Mapping
 from dataclasses import dataclass, field
@@ -29,14 +29,14 @@ class Extension:
     subjects: type[Subjects] = Subjects  # reads the list and the totals
     details: Details | None = None  # further fields of a subject's history
     compensations: Collection[str] = ()  # event types and kinds of effects, which the waterfall marks
-    sentences: type[Sentences] = Sentences  # says on top of the page what is broken
+    sentences: type[Sentences] = Sentences  # writes the page's headline
     rules: Mapping[int, Rule] = field(default_factory=dict)  # descriptions of invariants, by number
     figures: Mapping[str, str] = field(default_factory=dict)  # PromQL queries, whose values the page gets by name
     checks: Mapping[str, Check] = field(default_factory=dict)  # by simulator, instead of its readiness check
 
 
 def load() -> Extension:
-    """The project's, or the default. Raises `DeclarationError` naming what is wrong."""
+    """Return the project's extension, or the default. Raises `DeclarationError` if it is invalid."""
     module = PROJECT.module("control_room")
     if module is None or module.__file__ is None:  # a folder with page files only
         return Extension()

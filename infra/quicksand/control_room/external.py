@@ -1,4 +1,4 @@
-"""External services and their queues' depths, from the broker's statistics. A message may be a batch of events."""
+"""Polls RabbitMQ's statistics for the state and queue depths of external services, whose databases we cannot read."""
 
 import math
 from collections import Counter, defaultdict
@@ -23,9 +23,9 @@ class External:
         self._publishers = {service.vhost: name for name, service in DECLARED.items()}
 
     async def look(self) -> tuple[dict[str, Outside], dict[str, list[int]]]:
-        """Each service, which is ready while it consumes; and what waits on the lanes from and to them, by partition.
+        """Return each external service's state, and the queue depths by "publisher>subscriber" and partition.
 
-        The state is unknown for one that has no queues, and while the broker does not respond.
+        A service is ready while it consumes, and unknown without queues or a broker. A message may hold several events.
         """
         consumers: Counter[str] = Counter()
         depths: defaultdict[str, list[tuple[int, int]]] = defaultdict(list)

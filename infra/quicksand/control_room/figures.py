@@ -1,4 +1,4 @@
-"""What only Prometheus knows: some figures, the faults that are at work, and the alerts that fire."""
+"""Polls Prometheus for the page's metrics, the active faults and the firing alerts."""
 
 import time
 from collections.abc import Mapping
@@ -15,7 +15,7 @@ from quicksand.control_room.seen import Alert
 from quicksand.metrics.drill import AT_WORK
 
 ACTIVITY = "Querying Prometheus"
-AGAIN_SECONDS = 2.5  # Prometheus has new ones every five
+AGAIN_SECONDS = 2.5  # Prometheus scrapes every 5 s
 READS = "sum(rate(cache_requests_total[30s]))"
 FIGURES = {
     "redis_commands": "sum(rate(redis_commands_processed_total[30s]))",
@@ -26,6 +26,8 @@ FAULTS = f"faults_active == 1 or ({AT_WORK})"
 
 
 class Figures:
+    """The latest results from Prometheus. `more` has the project's additional PromQL queries, by name."""
+
     def __init__(
         self, http: aiohttp.ClientSession, places: Places, failures: Failures, more: Mapping[str, str]
     ) -> None:
@@ -35,13 +37,13 @@ class Figures:
         self._url = f"{places.prometheus}/api/v1"
         self._again = 0.0
         self._curve = ""
-        self.known: dict[str, float] = {}
-        self.faults: list[str] = []  # what was done to whom, whoever has done it
+        self.known: dict[str, float] = {}  # the value of each query, by name
+        self.faults: list[str] = []  # each as "FAULT TARGET", whichever process has injected it
         self.drill = ""
         self.alerts: list[Alert] = []
 
     async def look(self, curve: str) -> None:
-        """The value of `curve`, if there is one, is the figure `symptom`. Without an answer the alerts stay."""
+        """Refresh the results. The query `curve`, if given, is named `symptom`. A failure keeps the last alerts."""
         if time.monotonic() < self._again and curve == self._curve:
             return
         self._again, self._curve = time.monotonic() + AGAIN_SECONDS, curve
@@ -67,7 +69,7 @@ class Figures:
 
 
 def _alert(told: dict[str, Any]) -> Alert:
-    """An objective's is named as drills do: `SagasInTimeBurning (lab)`."""
+    """Convert an alert of Prometheus' API. An SLO's alert is named as in drills: `SagasInTimeBurning (lab)`."""
     labels = told["labels"]
     name = f"{labels['alertname']} ({labels['set']})" if "set" in labels else labels["alertname"]
     return Alert(name, datetime.fromisoformat(told["activeAt"]).timestamp())

@@ -1,7 +1,7 @@
-"""Who may use the room: its own page, on this machine.
+"""Middleware that admits only requests from the control room's own page, on this host.
 
-Any page that a person has open could send requests here, too. So the browser's word on where one comes from counts
-(`Origin`, `Sec-Fetch-Site`); and only this machine's own names do, because a stranger's name can be made to lead here.
+Any site that is open in the browser could send requests here, so `Origin` and `Sec-Fetch-Site` are checked (CSRF).
+`Host` must be a loopback name, because an attacker's domain can be made to resolve here (DNS rebinding).
 """
 
 import re
@@ -11,7 +11,7 @@ from starlette.responses import JSONResponse
 from starlette.types import ASGIApp, Receive, Scope, Send
 
 OWN = re.compile(r"(localhost|127\.0\.0\.1|\[::1\])(:\d+)?", re.IGNORECASE)
-SAME = {None, "same-origin", "none"}  # who sends no such header is no browser; `none` is somebody who typed the address
+SAME = {None, "same-origin", "none"}  # no header: not a browser; `none`: the user has typed the address
 LINKABLE = re.compile(r"/|/room/page/.*|(/room)?/dashboards(/|/d/[^/]+)?")  # may be opened from a link anywhere
 HEADERS = {
     "Cache-Control": "no-store",
@@ -33,7 +33,7 @@ class Guard:
 def _refusal(scope: Scope) -> JSONResponse | None:
     path, headers, reads = scope["path"], Headers(scope=scope), scope["method"] in {"GET", "HEAD"}
     host, origin = headers.get("host", ""), headers.get("origin")
-    if reads and path == "/openapi.json":  # as open as when the edge serves it
+    if reads and path == "/openapi.json":  # public, as when the edge serves it
         return None
     if not OWN.fullmatch(host):
         return _refused(421, "the control room serves only loopback host names: use http://localhost")

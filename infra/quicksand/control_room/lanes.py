@@ -1,8 +1,8 @@
-"""Events in flight between the services: in the publisher's outbox, and not yet in the subscriber's inbox.
+"""Measures the flow of events on each lane, which is a pair of a publisher and a subscriber.
 
-That holds whatever delays them: a relay, the broker, or a frozen subscriber with a hundred unacknowledged messages.
-Only the newest events are read, and more of them while these wait, so a long history costs nothing.
-An external service has neither table. What waits on its lanes is read from the broker: `external`.
+An event is in flight while it is in the publisher's outbox and not in the subscriber's inbox. That covers every cause
+of delay: a relay, the broker, or a frozen subscriber with unacknowledged messages. Only the newest events are read,
+more of them during a backlog, so a long history costs nothing. The module `external` covers external services.
 """
 
 import time
@@ -16,7 +16,7 @@ from quicksand.clients.broker import declared
 from quicksand.control_room.databases import Databases
 from quicksand.control_room.seen import SLOW_SECONDS, Lane
 
-LEAST, MOST = 100, 6400  # newest events of a service that are read
+LEAST, MOST = 100, 6400  # the range of how many of a service's newest events are read
 WAITS_SECONDS = 1.0
 RATE_SECONDS = 10.0
 KEPT_SECONDS = 86400.0
@@ -41,7 +41,7 @@ class Event(NamedTuple):
 
 
 class Lanes:
-    """At the last poll, `delayed` many subjects had a waiting event, and those in `overdue` an old one."""
+    """Polls all lanes. `delayed` counts the subjects with a waiting event; `overdue` has those with an old one."""
 
     def __init__(self, databases: Databases) -> None:
         self._databases = databases
@@ -53,7 +53,7 @@ class Lanes:
         self.overdue: set[UUID] = set()
 
     async def look(self) -> tuple[dict[str, Lane], Lane]:
-        """Every lane that has had events, as "publisher>subscriber"; and the sagas that start. Raises `AwayError`."""
+        """Return the lanes with events by "publisher>subscriber", and a lane of saga starts. Raises `AwayError`."""
         lanes: dict[str, Lane] = {}
         shards: dict[UUID, int] = {}  # of the newest subjects
         starts, delayed, overdue = [], set(), set()
@@ -87,7 +87,7 @@ class Lanes:
         return heard
 
     async def _late(self, subscriber: str, events: Sequence[Event]) -> list[Event]:
-        """Those that it has not handled, once one of them has waited for a second."""
+        """Return the events that the subscriber has not handled, if one of them is older than a second."""
         if subscriber in EXTERNAL:
             return []
         old = least_id(time.time() - WAITS_SECONDS)
@@ -96,7 +96,7 @@ class Lanes:
         return unhandled if any(event.id < old for event in unhandled) else []
 
     async def _received(self, publisher: str, shards: Mapping[UUID, int]) -> dict[str, Lane]:
-        """An external service's lanes: what the inboxes have from it about these subjects, each with its partition."""
+        """Return an external publisher's lanes, from the inboxes. `shards` maps the subjects to partitions."""
         lanes = {}
         for subscriber in {name for names in self._subscribers[publisher].values() for name in names} & {*SERVICES}:
             rows = await self._databases.ask(subscriber, RECEIVED, [*shards], publisher)
@@ -106,7 +106,7 @@ class Lanes:
         return lanes
 
     def _lane(self, name: str, events: Sequence[Event], late: Iterable[Event] = (), *, full: bool) -> Lane:
-        """`events` are newest first. `full`: there were more than were read."""
+        """Summarize `events`, which are sorted newest first. `full` means that the query has hit its limit."""
         now, seen = time.time(), self._newest[name]
         if events:
             self._newest[name] = max(seen, events[0].id)
@@ -119,12 +119,12 @@ class Lanes:
 
 
 def least_id(moment: float) -> UUID:
-    """The least UUIDv7 of a UNIX time."""
+    """Return the smallest UUIDv7 of a UNIX time."""
     return UUID(int=int(moment * 1000) << 80)
 
 
 def by_partition(numbers: Iterable[tuple[int, int]]) -> list[int]:
-    """The sum for each partition, of at least four, from pairs of a partition and a number."""
+    """Sum pairs of (partition, number) into a list with one entry per partition, at least four."""
     found = [0, 0, 0, 0]
     for shard, number in numbers:
         found += [0] * (shard + 1 - len(found))
@@ -133,6 +133,6 @@ def by_partition(numbers: Iterable[tuple[int, int]]) -> list[int]:
 
 
 def _rate(events: list[UUID], now: float, *, full: bool) -> float:
-    """Events a second. Where there were more than were read (`full`), since the oldest of these."""
+    """Return events per second. If the query has hit its limit (`full`), the window begins at the oldest event."""
     seconds = now - (events[-1].int >> 80) / 1000 if full and events else RATE_SECONDS
     return len(events) / min(RATE_SECONDS, max(seconds, 0.1))

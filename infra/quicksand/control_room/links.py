@@ -1,4 +1,4 @@
-"""Which of the optional servers run, so that the page links only to those."""
+"""Checks which optional servers are running, so that the page links only to those."""
 
 import asyncio
 import socket
@@ -9,14 +9,14 @@ CONNECT_SECONDS = 2.0
 
 
 class Links:
-    """`running` are the names of those `host:port` addresses that accepted a connection at the last look."""
+    """`running` has the names of the `host:port` addresses that accepted a connection at the last poll."""
 
     def __init__(self, addresses: Mapping[str, str]) -> None:
         self._addresses = addresses
         self.running: set[str] = set()
 
     async def look(self) -> None:
-        """In one thread: looking up a container that does not exist may take seconds, and cannot be cancelled."""
+        """Check the addresses one by one: the DNS lookup of a missing container blocks its thread for seconds."""
         for name, address in self._addresses.items():
             if await asyncio.to_thread(_listens, address):
                 self.running.add(name)

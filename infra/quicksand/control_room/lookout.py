@@ -1,4 +1,4 @@
-"""Polls everything at once. What does not respond is shown as gone, and the flow as it was last read."""
+"""Polls all parts of the stack concurrently into one snapshot. If the databases are down, the last flow is kept."""
 
 import asyncio
 import time
@@ -18,7 +18,7 @@ from quicksand.control_room.places import Places
 from quicksand.control_room.seen import Flow, Instance, Lane, Node, Outside, Seen
 
 Server = TypeVar("Server", Node, Outside)
-START_SECONDS = 150.0  # what is missing for longer after the room's own start is broken
+START_SECONDS = 150.0  # after the control room's start; a part that is missing for longer counts as broken
 
 
 class Lookout:
@@ -35,7 +35,7 @@ class Lookout:
         self._starting_until = time.monotonic() + START_SECONDS
 
     async def look(self, curve: str = "") -> Seen:
-        """Takes a second or two at most. `curve` is a query whose value becomes the figure `symptom`."""
+        """Return a snapshot, within about two seconds. `curve` is a PromQL query for the figure `symptom`."""
         (services, requests), nodes, (broker, redis, simulators), (external, depths), _ = await asyncio.gather(
             self._ask_edge(),
             self._read_flow(),
@@ -65,7 +65,7 @@ class Lookout:
         return seen
 
     def _steady(self, name: str, found: Server) -> Server:
-        """One late answer is a busy machine. A server hangs from the second one on."""
+        """Ignore a server's first timeout, which a busy host may cause. It counts as hanging from the second one."""
         last, self._last[name] = self._last.get(name), found
         return last if found.state == "silent" and isinstance(last, type(found)) and last.state == "ready" else found
 

@@ -1,4 +1,4 @@
-"""The manual, the services' code and the drills' files as pages. No HTML of a file gets into its page."""
+"""Renders the manual, the services' code and the drills' files as web pages. HTML in a file is escaped."""
 
 import posixpath
 import re
@@ -14,7 +14,7 @@ from markdown_it.token import Token
 
 from quicksand.base.checkout import CHECKOUT, KIT
 
-# No secret is among these.
+# None of these files has a secret.
 READABLE = re.compile(r"(docs|services|loadtest/drills|infra/quicksand/drill/drills)(/[\w-]+)+\.(md|py|yml)")
 COMMENT = re.compile(r"^<!--.*-->$", re.MULTILINE)  # marks a generated region
 TEMPLATE = Path(__file__).with_name("read.html")
@@ -22,7 +22,7 @@ MARKDOWN = MarkdownIt("js-default", {"html": False})
 
 
 def find(path: str) -> Path | None:
-    """The project's file, else Quicksand's; `None` if there is none that may be read."""
+    """Return the project's file, else Quicksand's; `None` if there is none, or it may not be served."""
     if not READABLE.fullmatch(path):
         return None
     return next((root / path for root in (CHECKOUT, KIT) if (root / path).is_file()), None)
@@ -33,7 +33,7 @@ def unreadable(path: str) -> str:
 
 
 def page(path: str) -> str:
-    """An HTML document, also for a file that `find` does not find."""
+    """Return the file as an HTML document, or a "Not found" page."""
     file = find(path)
     if file is None:
         body = f"<h1>Not found</h1><p>{escape(unreadable(path))}.</p>"
@@ -45,7 +45,7 @@ def page(path: str) -> str:
 
 
 def render(markdown: str, path: str) -> str:
-    """Headings get GitHub's anchors. Images are left out, and a link to what cannot be read here becomes text."""
+    """Render Markdown with GitHub's anchors. Images are dropped, and links to unreadable files become text."""
     tokens = MARKDOWN.parse(COMMENT.sub("", markdown))
     for before, token in pairwise(tokens):
         token.children = token.children and list(_inline(token.children, path))

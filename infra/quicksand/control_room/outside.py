@@ -1,4 +1,4 @@
-"""Health checks of the broker, Redis and the simulators, each in the way that costs the server least."""
+"""Health checks of the broker, Redis and the simulators, each with the server's cheapest request."""
 
 import asyncio
 import math
@@ -12,16 +12,16 @@ from quicksand.control_room.places import Places
 from quicksand.control_room.seen import Outside
 
 ANSWER_SECONDS = 1.0
-GRACE_SECONDS = 10.0  # the page shows a poll's failure once it has lasted so long: a busy machine misses single ones
+GRACE_SECONDS = 10.0  # a failing poll is shown only after this long, because a busy host misses single ones
 FAILURES = (aiohttp.ClientError, OSError, TimeoutError, ValueError, LookupError)
 MONITOR = "monitor"
 
-# Given a simulator's URL, returns its trouble in words ("is slow"), or "". It raises if there is no response.
+# Given a simulator's URL, returns its problem ("is slow"), or "". It raises if there is no response.
 Check = Callable[[aiohttp.ClientSession, str], Awaitable[str]]
 
 
 class Neighbours:
-    """`checks` replace the readiness checks of these simulators."""
+    """Runs the health checks. `checks` replace the readiness checks of the simulators that they name."""
 
     def __init__(
         self, http: aiohttp.ClientSession, places: Places, failures: Failures, checks: Mapping[str, Check]
@@ -33,7 +33,7 @@ class Neighbours:
         self._monitor = {"Authorization": aiohttp.encode_basic_auth(MONITOR, places.password(MONITOR))}
 
     async def look(self) -> tuple[Outside, Outside, dict[str, Outside]]:
-        """The broker, Redis, and the simulators by name."""
+        """Return the state of the broker, of Redis, and of each simulator by name."""
         broker, redis, *simulators = await asyncio.gather(
             self._state("Checking RabbitMQ", self._broker()),
             self._state("Checking Redis", self._redis()),
@@ -54,13 +54,13 @@ class Neighbours:
         return found
 
     async def _broker(self) -> Outside:
-        """An alarm means that it takes no messages."""
+        """Check RabbitMQ's resource alarms, during which it blocks publishers."""
         url = f"{self._places.broker}/api/health/checks/local-alarms"
         async with self._http.get(url, headers=self._monitor) as answer:
             return Outside("ready", "" if answer.status == 200 else "blocks publishers")
 
     async def _redis(self) -> Outside:
-        """Any answer will do, if only that a password is missing. A paused server refuses PING at once, HELLO not."""
+        """Send HELLO, for which even an authentication error proves life. A paused server rejects PING at once."""
         host, _, port = self._places.redis.rpartition(":")
         async with asyncio.timeout(ANSWER_SECONDS):
             reader, writer = await asyncio.open_connection(host, int(port))

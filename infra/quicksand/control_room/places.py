@@ -1,4 +1,4 @@
-"""Where everything answers, from the variables that `quicksand env` prints."""
+"""The addresses and paths that the control room needs, from the variables that `quicksand env` prints."""
 
 from collections.abc import Mapping
 from dataclasses import dataclass, field
@@ -24,7 +24,7 @@ VARIABLES = {
 
 @dataclass(frozen=True)
 class Places:
-    """URLs, and `host:port` of Redis and of the Postgres nodes, whichever of them leads."""
+    """The stack's addresses: URLs, except `host:port` for Redis and the Postgres nodes."""
 
     edge: str
     edge_metrics: str
@@ -36,12 +36,12 @@ class Places:
     simulators: Mapping[str, str]  # URLs, by name
     logs: Path | None = None  # where the services' logs are, if they can be read here
     journal: Path | None = None  # the record of the active fault: `quicksand.drill.journal`
-    stand_ins: frozenset[str] = frozenset()  # instances that are there only while others are replaced
+    stand_ins: frozenset[str] = frozenset()  # instances that exist only while others are replaced
     optional: Mapping[str, str] = field(default_factory=dict)  # `host:port` of servers that may run, by host
 
     @classmethod
     def load(cls, given: Mapping[str, str]) -> Self:
-        """Raises `StackError` naming what is missing or malformed."""
+        """Read the environment variables. Raises `StackError` naming what is missing or malformed."""
         needed = ("QUICKSAND_SECRETS", *VARIABLES.values(), *(one.http.variable for one in SIMULATORS.values()))
         if missing := [variable for variable in needed if not given.get(variable)]:
             raise StackError(f"the control room needs {', '.join(missing)}: quicksand up sets them")
@@ -65,5 +65,5 @@ class Places:
         return passwords.read(self.secrets, user)
 
     def tokens(self) -> Tokens:
-        """Signs the bearer tokens of the page's traffic."""
+        """Return the signer of bearer tokens for the page's traffic."""
         return Tokens(self.secrets / "tokens" / "signing_key.json")

@@ -31,14 +31,14 @@ from quicksand.control_room.visitors import CHECKING, REQUEST_SECONDS, Visitors
 
 LOOK_SECONDS = 0.5
 ANSWER_SECONDS = 1.0
-LEAVE_SECONDS = 10.0  # a page that is loaded anew is away for a moment
-RETURN_SECONDS = 90.0  # for a part that was killed
+LEAVE_SECONDS = 10.0  # without a viewer, before faults are undone; a page that reloads is absent briefly
+RETURN_SECONDS = 90.0  # how long `verify` is retried while a killed component restarts
 JUDGE_AGAIN_SECONDS = 3.0
 ROUTES_POLL_SECONDS = 2.0
-RECENT_LOOKS = 20  # before a drill that are in its curve
+RECENT_LOOKS = 20  # polls from before a drill that its chart includes
 MOST_RECORDED = 20_000  # sagas: in a container the client history is in memory (tmpfs)
 DRILL = "The drill"
-A_FEW = 4  # sagas a second: a drill needs some to show anything
+A_FEW = 4  # sagas per second: a drill shows nothing without traffic
 
 
 class NoOptions(BaseModel):
@@ -46,7 +46,7 @@ class NoOptions(BaseModel):
 
 
 class Room:
-    """Whoever watches gets all that is known, twice a second. Raises `DeclarationError` if the extension is wrong."""
+    """Streams the stack's state to open pages, and runs their actions. A bad extension raises `DeclarationError`."""
 
     def __init__(self, places: Places) -> None:
         self.places = places
@@ -73,7 +73,7 @@ class Room:
 
     @asynccontextmanager
     async def open(self) -> AsyncIterator[None]:
-        """Inside, it can be used. At the end, whatever was broken from here is undone."""
+        """Start the background tasks. On exit, any fault that the control room has injected is undone."""
         async with AsyncExitStack() as stack:
             self._looking, requesting = [
                 await stack.enter_async_context(aiohttp.ClientSession(timeout=aiohttp.ClientTimeout(total=seconds)))
@@ -102,7 +102,7 @@ class Room:
             yield
 
     async def watch(self) -> AsyncIterator[bytes]:
-        """All that is known, as a JSON document, whenever it is new."""
+        """Yield the whole state as JSON after each poll."""
         self._watching += 1
         if not self.drills.listed:
             self._soon("Listing the drills", self.drills.learn())
@@ -121,20 +121,20 @@ class Room:
         return subject
 
     def let_come(self, per_second: int, options: BaseModel) -> None:
-        """So many sagas a second from now on. Raises `StackError` if a drill needs other traffic."""
+        """Set the rate and options of the traffic. Raises `StackError` if a running drill needs the current ones."""
         if self._is_busy and (per_second == 0 or options != self.options()):
             raise StackError("a drill needs traffic with the default options: repair it first")
         self.visitors.per_second, self.visitors.options = per_second, options
 
     async def story(self, subject: UUID) -> dict[str, Any]:
-        """A `Story`'s fields, and the extension's details. Raises `StackError` if there is no such subject."""
+        """Return a subject's `Story` with the extension's details. Raises `StackError` if it does not exist."""
         databases, details = self._lookout.databases, self._extension.details
         story = asdict(await tell(databases, self.places.logs, subject, self._extension.compensations))
         more = await details(databases, self._looking, self.places, subject) if details else {}
         return story | more | {"steps": [*story["steps"], *map(asdict, more.get("steps", ()))]}
 
     async def drill(self, name: str) -> None:
-        """Break something. Raises `StackError` while something else is broken, or where this cannot be."""
+        """Start a drill. Raises `StackError` if another is running, or the stack does not support this one."""
         offered = self.drills.offered
         if name not in offered:
             raise StackError(f"there is no drill '{name}'")
@@ -149,7 +149,7 @@ class Room:
             self._playing = asyncio.create_task(self._play(self._run))
 
     async def repair(self) -> None:
-        """Undo the fault now, or call off a drill that has not begun. Raises `StackError` where there is none."""
+        """Undo the fault now, or cancel a drill before its injection. Raises `StackError` if there is neither."""
         async with self._turn:
             if self._is_busy and self._run and not self._run.happened("fault in"):
                 await self._stop_drill()
@@ -158,7 +158,7 @@ class Room:
                 await self.drills.repair()
 
     def check_soon(self) -> None:
-        """Begin to check the invariants. Raises `StackError` during a drill, and while they are checked already."""
+        """Start `verify` in the background. Raises `StackError` during a drill or another check."""
         self._refuse_busy()
         self._checking = True
         self._soon("Checking the invariants", self._check())
@@ -192,7 +192,7 @@ class Room:
             self._soon("Reading the fault's record", recover())
 
     async def _check(self) -> None:
-        """The page's traffic pauses meanwhile."""
+        """Run `verify`, with the page's traffic paused."""
         self._checking = True
         try:
             async with self.visitors.away():
@@ -203,7 +203,7 @@ class Room:
             self._checking = False
 
     def _soon(self, activity: str, work: Coroutine[None, None, None]) -> None:
-        """Do it in the background. The page shows its failure under this name."""
+        """Run the work in the background. The page shows its failure under the name `activity`."""
 
         async def attempt() -> None:
             with self.failures.attempt(activity):
@@ -218,12 +218,12 @@ class Room:
 
     @property
     def _is_busy(self) -> bool:
-        """Whether a drill has no verdict yet, and will have one."""
+        """Whether a drill is running and has not been verified yet."""
         playing = self._playing is not None and not self._playing.done()
         return playing and self._run is not None and self._run.verdict is None
 
     async def _play(self, run: Run) -> None:
-        """A drill, and the verdict as soon as the services have recovered; its alerts may take longer to end."""
+        """Run a drill, and verify as soon as the services have recovered. Its alerts may take longer to resolve."""
         self.failures.clear(DRILL)
         playing = asyncio.create_task(self.drills.play(run, self.visitors.told))
         try:
@@ -241,7 +241,7 @@ class Room:
             self._recover_soon()  # its process may have been killed
 
     async def _judge(self) -> Verdict:
-        """The services may work again before a Postgres node is back, and `verify` reads both."""
+        """Run `verify`, with retries: it reads every Postgres node, and the services may recover before one is back."""
         deadline = time.monotonic() + RETURN_SECONDS
         await self._check()
         while self._verdict.refusal and time.monotonic() < deadline:
@@ -250,7 +250,7 @@ class Room:
         return self._verdict
 
     async def _stop_drill(self) -> None:
-        """It is cancelled only once, because a second cancellation would interrupt the undo of its fault."""
+        """Cancel the drill, and wait for it. Never cancel twice, which would interrupt the undo of its fault."""
         if playing := self._playing:
             if playing is not self._cancelled:
                 self._cancelled = playing
@@ -271,7 +271,7 @@ class Room:
                 await self.visitors.record_anew()
 
     async def _look_on(self) -> None:
-        """For ever, while somebody watches. When nobody does, nothing stays broken, and the traffic stops."""
+        """Poll while a page is open. Once all pages are closed, undo the faults and stop the traffic."""
         left, empty = time.monotonic(), True
         while True:
             began = time.monotonic()
@@ -281,7 +281,7 @@ class Room:
                 async with self._news:
                     self._news.notify_all()
             elif empty and (self._is_busy or self.visitors.per_second) and not self._turn.locked():
-                left, empty = began, False  # somebody has asked for that without a page
+                left, empty = began, False  # a client without a page has started a drill or traffic
             elif not empty and began - left > LEAVE_SECONDS:
                 empty = True
                 self._lookout.databases.close()
@@ -293,7 +293,7 @@ class Room:
     async def _look_for_links(self) -> None:
         while True:
             async with self._news:
-                await self._news.wait()  # there is none while the page is closed
+                await self._news.wait()  # nothing is polled while all pages are closed
             await self._links.look()
             await asyncio.sleep(links.AGAIN_SECONDS)
 
@@ -328,7 +328,7 @@ class Room:
         }
 
     def _fault(self, seen: Seen) -> Fault | None:
-        """The lasting fault of the drill that is at work, whoever has started it. Prometheus learns of ours late."""
+        """Return the lasting fault of any active drill. Our own drill takes precedence, because Prometheus lags."""
         name = seen.drill
         if self._run and self._is_busy and self._run.happened("fault in"):
             name = self._run.name if self._run.at_work else ""
@@ -339,13 +339,13 @@ class Room:
 
 
 def _fail(task: asyncio.Task[None]) -> None:
-    """What goes on for ever has ended with a defect: the process ends too, and is started anew."""
+    """Stop the process if an endless background task has crashed, so that its supervisor restarts it."""
     if not task.cancelled():
         task.print_stack()
         signal.raise_signal(signal.SIGTERM)
 
 
 async def ended(task: asyncio.Task[None]) -> None:
-    """Cancel it, and wait until it has cleaned up."""
+    """Cancel the task, and wait until it has cleaned up."""
     task.cancel()
     await asyncio.wait({task})

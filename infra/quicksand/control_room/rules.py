@@ -1,4 +1,4 @@
-"""The invariants that `verify` checks in every project, in a few words each, and in a sentence."""
+"""The page's labels and descriptions for the invariants that `verify` checks in every project."""
 
 from typing import NamedTuple
 
@@ -18,7 +18,7 @@ class Rule(NamedTuple):
 
     @classmethod
     def named(cls, name: str) -> "Rule":
-        """For an invariant of which only `verify`'s name is known."""
+        """Make default texts for an invariant of which only the name is known."""
         return cls(
             f"{name}'s checks" if name in SERVICES else name,
             f"The project's invariant {name}.",

@@ -1,18 +1,18 @@
-"""What is seen of the stack at one moment: all that the page draws, and the sentence on top of it is made of."""
+"""A snapshot of the stack: the data from which the page draws its map, lists and headline."""
 
 from collections.abc import Sequence
 from dataclasses import dataclass, field
 from typing import Literal
 from uuid import UUID
 
-# waiting: it answers, and lacks something that it needs; silent: it is there, and does not answer
+# waiting: responds, but is not ready; silent: does not respond in time; gone: is down
 State = Literal["unknown", "ready", "waiting", "silent", "gone"]
 SLOW_SECONDS = 5.0  # a healthy saga takes a fraction of a second
 
 
 @dataclass
 class Instance:
-    """One of a service. `seconds`: since when it is in this state."""
+    """An instance of a service. `seconds` is how long it has been in this state."""
 
     name: str
     state: State
@@ -21,22 +21,23 @@ class Instance:
 
 @dataclass
 class Node:
-    """A Postgres node. `behind`: how many seconds what it shows is older than what the newest one has.
+    """A Postgres node. `behind` is its replication lag in seconds.
 
-    `took_over`: it has become the leader within the last minute. `leads` is `None` if it has no database to query.
+    `leads` says whether it is the primary, and is `None` if it has no database to query. `took_over` means that it was
+    promoted within the last minute.
     """
 
     name: str
     state: State = "unknown"
     leads: bool | None = False
     behind: float = 0.0
-    commits: float = 0.0  # a second
+    commits: float = 0.0  # per second
     took_over: bool = False
 
 
 @dataclass
 class Outside:
-    """A server that is asked whether it answers. `trouble`: what is wrong with it although it does, in words."""
+    """The health of another server. `trouble` describes a problem of a server that does respond."""
 
     state: State = "unknown"
     trouble: str = ""
@@ -44,11 +45,11 @@ class Outside:
 
 @dataclass
 class Lane:
-    """From a service to a subscriber, by partition. Nothing counts as waiting until one has waited for a second."""
+    """The events from one publisher to one subscriber. Each list has one number per partition."""
 
-    waits: list[int]
-    passed: list[int]  # since the look before
-    rate: float = 0.0  # events a second
+    waits: list[int]  # unhandled events; all 0 until one has waited for a second
+    passed: list[int]  # events published since the previous poll
+    rate: float = 0.0  # events per second
 
     @property
     def waiting(self) -> int:
@@ -57,30 +58,30 @@ class Lane:
 
 @dataclass
 class Subject:
-    """`events` are type, detail, and seconds after its start. `tries`: of the effects that took several, by kind."""
+    """One saga in the page's list."""
 
     id: UUID
     at: float  # UNIX time
-    what: str
-    events: list[tuple[str, str, float]] = field(default_factory=list)
-    tries: dict[str, int] = field(default_factory=dict)
+    what: str  # a short description
+    events: list[tuple[str, str, float]] = field(default_factory=list)  # type, detail, and seconds after the start
+    tries: dict[str, int] = field(default_factory=dict)  # attempts of the effects that were retried, by kind
     waits: list[str] = field(default_factory=list)  # subscribers that have not handled an event, and pending effects
-    seconds: float | None = None  # until its saga was complete, if it is
+    seconds: float | None = None  # the saga's duration, once it is complete
     chosen: bool = False  # it was started with a click
 
 
 @dataclass
 class Flow:
-    """What the services' databases say of sagas and events."""
+    """The state of sagas and events, as read from the services' databases."""
 
     subjects: list[Subject] = field(default_factory=list)  # newest first
     counts: dict[str, int] = field(default_factory=dict)  # totals, by name
     pending: int = 0  # sagas that are not complete
-    waiting: int = 0  # the curve: sagas with anything left to do
-    overdue: int = 0  # those that have waited for longer than `SLOW_SECONDS`
+    waiting: int = 0  # sagas with any work left, which the chart shows
+    overdue: int = 0  # sagas that have waited for longer than `SLOW_SECONDS`
     draining: bool = False  # fewer are overdue than a few seconds ago
     todo: dict[str, int] = field(default_factory=dict)  # pending effects, by kind
-    calls: dict[str, int] = field(default_factory=dict)  # the same, by service
+    calls: dict[str, int] = field(default_factory=dict)  # pending effects, by service
     lanes: dict[str, Lane] = field(default_factory=dict)  # by "publisher>subscriber"
     started: Lane = field(default_factory=lambda: Lane([], []))  # the first events of sagas
     seconds: float | None = None  # the latency of the sagas that have just completed
@@ -89,13 +90,13 @@ class Flow:
         return self.lanes[lane].waiting if lane in self.lanes else 0
 
     def inbound(self, subscriber: str) -> int:
-        """What waits on all lanes to it."""
+        """Return the number of events that wait for this subscriber."""
         return sum(lane.waiting for name, lane in self.lanes.items() if name.endswith(f">{subscriber}"))
 
 
 @dataclass(frozen=True)
 class Alert:
-    """One that fires. `since`: from when its condition has held, in UNIX time."""
+    """A firing alert. `since` is the UNIX time from which its condition has held."""
 
     name: str
     since: float
@@ -103,7 +104,7 @@ class Alert:
 
 @dataclass(frozen=True)
 class Fault:
-    """What a drill has broken, as it is declared. `cuts` are pairs of parts between which nothing passes."""
+    """A drill's fault, as declared. `cuts` are the pairs of components that a network partition separates."""
 
     title: str
     cuts: Sequence[Sequence[str]] = ()
@@ -111,23 +112,23 @@ class Fault:
 
 @dataclass
 class Seen:
-    """`services` holds the instances of each. `figures` are Prometheus's."""
+    """The result of one poll. `services` has each service's instances, and `figures` has values from Prometheus."""
 
     services: dict[str, list[Instance]] = field(default_factory=dict)
-    requests: float | None = None  # a second, at the edge; `None` where that does not answer
+    requests: float | None = None  # per second, at the edge; `None` if the edge does not respond
     nodes: list[Node] = field(default_factory=list)
     broker: Outside = field(default_factory=Outside)
     redis: Outside = field(default_factory=Outside)
     simulators: dict[str, Outside] = field(default_factory=dict)
-    external: dict[str, Outside] = field(default_factory=dict)  # services, ready while they consume
+    external: dict[str, Outside] = field(default_factory=dict)  # external services, which are ready while they consume
     flow: Flow = field(default_factory=Flow)
     figures: dict[str, float] = field(default_factory=dict)
-    faults: list[str] = field(default_factory=list)  # at work now, whoever has caused them
-    drill: str = ""  # whose fault is at work, as far as Prometheus knows
-    fault: Fault | None = None  # that drill's, or that of the room's own
+    faults: list[str] = field(default_factory=list)  # active now, whichever process has injected them
+    drill: str = ""  # the drill with an active fault, according to Prometheus
+    fault: Fault | None = None  # that drill's fault, or that of the control room's own drill
     alerts: list[Alert] = field(default_factory=list)
     rejected: bool = False  # the last request of the page's traffic has failed
-    starting: bool = False  # the stack has never been whole yet
+    starting: bool = False  # not all parts have been ready at once yet
 
     @property
     def leader(self) -> Node | None:
@@ -135,7 +136,7 @@ class Seen:
 
     @property
     def missing(self) -> list[str]:
-        """The parts of the stack that do not serve."""
+        """The names of the parts that are not ready."""
         servers = {"RabbitMQ": self.broker, "Redis": self.redis, **self.simulators}
         return [
             *(node.name for node in self.nodes if node.state != "ready"),

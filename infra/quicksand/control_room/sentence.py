@@ -1,4 +1,4 @@
-"""The sentence on top of the page: the state of the stack, for somebody who reads nothing else."""
+"""Writes the page's headline, which sums up the state of the stack in a sentence or two."""
 
 from collections.abc import Iterator, Mapping, Sequence
 from typing import ClassVar, NamedTuple
@@ -6,8 +6,8 @@ from typing import ClassVar, NamedTuple
 from quicksand.base.project import PROJECT
 from quicksand.control_room.seen import SLOW_SECONDS, Outside, Seen, State
 
-MANY = 5  # fewer sagas are always in flight
-NAMED = 3  # of the parts that are still starting
+MANY = 5  # up to this many sagas in flight are normal, and not mentioned
+NAMED = 3  # how many of the starting parts the headline names
 ABSENT: dict[State, str] = {"gone": "is down", "silent": "hangs", "waiting": "is not ready"}
 SUBJECTS = PROJECT.subjects
 
@@ -35,7 +35,7 @@ class Sentences:
     """What a headline calls each simulator, by the simulator's name."""
 
     def say(self, seen: Seen, broken_rules: Sequence[str] = ()) -> Sentence:
-        """What matters most to a client now. A violated invariant comes before everything."""
+        """Return the headline for the problem that matters most to clients. A violated invariant comes first."""
         if broken_rules:
             soft = f"{len(broken_rules)} invariants are violated." if broken_rules[1:] else "An invariant is violated."
             return Sentence(broken_rules[0], soft=soft)
@@ -95,7 +95,7 @@ class Sentences:
 
 
 def service(seen: Seen, name: str) -> str:
-    """What is wrong with a service that has no ready instance, as in "is down"; else, or if that is unknown, ""."""
+    """Describe a service without a ready instance, as in "is down". Returns "" if one is ready, or unknown."""
     instances = seen.services.get(name)
     states = {one.state for one in instances or ()}
     if instances is None or "ready" in states:
@@ -104,12 +104,12 @@ def service(seen: Seen, name: str) -> str:
 
 
 def server(found: Outside) -> str:
-    """What is wrong with it, as in "hangs", or ""."""
+    """Describe a server's problem, as in "hangs". Returns "" if it has none."""
     return ABSENT.get(found.state, found.trouble)
 
 
 def waiting(number: int, where: str, what: str = "") -> str:
-    """How many wait safely there: of the project's subjects, or of a noun whose plural ends in s."""
+    """Say that `number` items wait `where`. `what` is their singular noun, by default the project's subject."""
     one, many = (what, f"{what}s") if what else (PROJECT.subject, SUBJECTS)
     if number == 0:
         return f"No {one} is waiting."
@@ -136,7 +136,7 @@ def _cache(seen: Seen) -> Iterator[Sentence]:
 
 
 def _spares(seen: Seen) -> Iterator[Sentence]:
-    """Others do the work of what is missing."""
+    """Yield a headline for each missing node or instance whose work others have taken over."""
     for node in seen.nodes:
         if node.state != "ready":
             leader = seen.leader
@@ -150,7 +150,7 @@ def _spares(seen: Seen) -> Iterator[Sentence]:
 
 
 def _declared(seen: Seen) -> Iterator[Sentence]:
-    """Every part responds, and yet a drill has broken something."""
+    """Yield the title of a drill's fault that no health check shows."""
     if seen.fault:
         number = seen.flow.waiting
         yield Sentence(f"{seen.fault.title}.", f"{number:,} {SUBJECTS} wait safely." if number > MANY else "")
@@ -163,7 +163,7 @@ def _external(seen: Seen) -> Iterator[Sentence]:
 
 
 def _degraded(seen: Seen) -> Iterator[Sentence]:
-    """Every component is up, but sagas are late or rejected."""
+    """Yield a headline if every component is up, but sagas are late or rejected."""
     flow, slow = seen.flow, f"{SUBJECTS.capitalize()} are slow."
     number = f"1 {PROJECT.subject} is" if flow.overdue == 1 else f"{flow.overdue:,} {SUBJECTS} are"
     if flow.overdue and flow.draining:

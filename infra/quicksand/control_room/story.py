@@ -1,4 +1,4 @@
-"""One subject's history: its events and effects, their waterfall, and its log lines."""
+"""Reads one subject's history for the page: its events and effects, their waterfall chart, and its log lines."""
 
 import asyncio
 import json
@@ -30,27 +30,27 @@ Details = Callable[[Databases, aiohttp.ClientSession, Places, UUID], Awaitable[d
 
 @dataclass(frozen=True)
 class Event:
-    """`after` counts from the first one, in seconds. `handled`: when each subscriber had, `None` if it has not."""
+    """An event in a subject's history. Times are seconds after the first event."""
 
     type: str
     detail: str
     after: float
-    handled: dict[str, float | None]
+    handled: dict[str, float | None]  # when each subscriber handled it; `None` if it has not
 
 
 @dataclass(frozen=True)
 class Story:
     id: UUID
     events: list[Event]
-    calls: list[dict[str, Any]]  # to the outside world: their kinds, and how often each was tried
+    calls: list[dict[str, Any]]  # the effects: each one's kind and number of attempts
     steps: list[Step]
     now: float  # UNIX time
     log: list[str] | None  # `None` where the logs cannot be read
-    trace: str | None  # its id, where it was traced
+    trace: str | None  # the trace id, if it was traced
 
 
 async def tell(databases: Databases, logs: Path | None, subject: UUID, compensations: Collection[str]) -> Story:
-    """Raises `StackError` if there is no such subject, or no node responds."""
+    """Read a subject's history. Raises `StackError` if there is no such subject, or no node responds."""
     history = await read(databases.ask, subject)
     rows, inbox, effects, handled = history.events, history.deliveries, history.effects, history.handled
     if not rows:
@@ -78,7 +78,7 @@ async def tell(databases: Databases, logs: Path | None, subject: UUID, compensat
 
 
 def _logged(directory: Path, subject: str) -> list[str]:
-    """The last lines about it of all services, by time, each once."""
+    """Return the services' last log lines about the subject, sorted by time, with duplicates counted."""
     found = []
     for service in SERVICES:
         for file in directory.glob(f"{service}*.log"):
@@ -94,7 +94,7 @@ def _time(line: str) -> str:
 
 
 def _words(line: str) -> str:
-    """Who says what."""
+    """Shorten a JSON log line to "service: message"."""
     try:
         said = json.loads(line)
         return f"{said['service']}: {said['event']}"

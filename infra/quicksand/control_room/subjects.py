@@ -1,6 +1,6 @@
-"""The newest subjects with their events, and the totals, from the chassis' tables.
+"""Reads the page's list of the newest sagas, and the totals, from the chassis' tables.
 
-If sagas start faster than a person can follow, the list shows a sample, each until others need its place.
+If sagas start faster than a person can follow, the list shows a sample. Each stays until newer ones displace it.
 """
 
 import time
@@ -23,15 +23,15 @@ from quicksand.load.script import script
 from quicksand.ops.story.steps import TRIES
 
 SHOWN = 8
-NEW_AT_A_TIME = 2  # of those that were not started from the page
-NEWEST_TAKEN = 3  # sagas whose median is the current duration
-CURRENT_SECONDS = 15.0  # a saga that has completed before then says nothing about the latency now
+NEW_AT_A_TIME = 2  # sagas added per poll, besides those that were started from the page
+NEWEST_TAKEN = 3  # the displayed latency is the median of this many sagas
+CURRENT_SECONDS = 15.0  # a saga that completed longer ago does not count towards that latency
 TREND_LOOKS = 20
-DRAINING = 0.9  # of the recent peak
-CHOSEN_SECONDS = 20.0  # for so long, others do not displace one that was started with a click
+DRAINING = 0.9  # a backlog below this share of its recent peak is draining
+CHOSEN_SECONDS = 20.0  # how long a saga that was started with a click stays in the list
 LATE_SECONDS = 10.0  # by which an event's id may precede its commit
 FEW = 2000  # totals below this are counted at every poll
-COUNTING_SHARE = 0.01  # of the time may go into counting more
+COUNTING_SHARE = 0.01  # of the time may be spent on counting larger totals
 COUNTED_MINUTES = 10
 FIRST = "SELECT id, subject, extract(epoch FROM created_at)::float8 AS at"
 NEWEST = f"""
@@ -68,7 +68,7 @@ class Subjects:
         self._lanes = Lanes(databases)
         self._shown: list[Subject] = []  # newest first
         self._newest = least_id(time.time() - KEPT_SECONDS)
-        self._wanted: dict[UUID, float] = {}  # with when each was asked for
+        self._wanted: dict[UUID, float] = {}  # subjects that were started from the page, with the time of the click
         self._completed: dict[UUID, tuple[float, float]] = {}  # when, and after how many seconds
         self._overdue: deque[int] = deque(maxlen=TREND_LOOKS)
         self._count_again = 0.0
@@ -103,7 +103,7 @@ class Subjects:
         return True
 
     def show(self, subject: UUID) -> None:
-        """List this one, which was started from the page."""
+        """Add a subject that was started from the page to the list."""
         self._wanted[subject] = time.monotonic()
 
     async def look(self) -> Flow:
@@ -121,7 +121,7 @@ class Subjects:
         return flow
 
     def _latency(self, shown: Sequence[Subject]) -> float | None:
-        """Of the sagas that have completed last, even if they have left the list."""
+        """Return the median duration of the last completed sagas, even if they have left the list."""
         timed = filter(self.is_timed, shown)
         self._completed |= {one.id: (one.at + one.seconds, one.seconds) for one in timed if one.seconds is not None}
         newest = sorted(self._completed.items(), key=lambda found: found[1])[-NEWEST_TAKEN:]
@@ -129,7 +129,7 @@ class Subjects:
         return median(seconds for _, seconds in self._completed.values()) if self._completed else None
 
     async def _of_all(self, query: str, *arguments: object) -> list[tuple[str, asyncpg.Record]]:
-        """The rows of all databases, each with its service."""
+        """Query every service's database. Returns pairs of a service and a row."""
         return [(name, row) for name in SERVICES for row in await self.databases.ask(name, query, *arguments)]
 
     async def _counted(self) -> dict[str, int]:
@@ -197,5 +197,5 @@ class Subjects:
 
 
 def _worth(subject: Subject) -> tuple[bool, float, UUID]:
-    """Those with the most stay in the list."""
+    """Return the sort key by which sagas stay in the list: recently clicked ones first, then the newest."""
     return subject.chosen and time.time() - subject.at < CHOSEN_SECONDS, subject.at, subject.id

@@ -1,4 +1,4 @@
-"""The project as it is declared. The page computes its map from this."""
+"""Describes the project's declared services, simulators and subscriptions, from which the page draws its map."""
 
 from collections import defaultdict
 from typing import Any
@@ -11,7 +11,7 @@ from quicksand.clients.broker import declared
 
 
 def describe() -> dict[str, Any]:
-    """`lanes` has the event types from each publisher to each subscriber, under "publisher>subscriber"."""
+    """Return the description as JSON data. `lanes` has the event types by "publisher>subscriber"."""
     lanes: defaultdict[str, list[str]] = defaultdict(list)
     for publisher, types in declared(DECLARED).items():
         for type_, subscribers in types.items():

@@ -1,4 +1,4 @@
-"""Traffic from the page: one saga, or some each second while the page is open.
+"""Generates the page's traffic: a single saga, or a steady rate of sagas while the page is open.
 
 Every response is recorded in a client history, which `verify` compares with the databases.
 """
@@ -29,10 +29,10 @@ from quicksand.load.session import Response
 
 REQUEST_SECONDS = 15.0
 MOST_AT_ONCE = 100
-MOST_WAITING = 20  # for the set-up, which each of them would try in turn
-MOST_VISITS = 100  # of a load script for one saga: some virtual users only read
+MOST_WAITING = 20  # sagas that may queue for the set-up; each of them would retry a failing one
+MOST_VISITS = 100  # runs of the load script to start one saga: some virtual users only read
 CHECKING = "the invariants are being verified: try again in a few seconds"
-# A load script blocks. In the loop's own few threads, it would hold up name look-ups and so the polls.
+# A load script blocks. In the event loop's small default pool, it would delay DNS lookups, and so the polls.
 THREADS = ThreadPoolExecutor(MOST_AT_ONCE, "load script")
 
 
@@ -104,7 +104,7 @@ class ScriptClient(Client):
 
 
 class Visitors:
-    """`per_second` sagas start with these `options`, unless they are paused."""
+    """The traffic generator. It starts `per_second` sagas each second with these `options`, unless it is paused."""
 
     def __init__(
         self,
@@ -125,10 +125,10 @@ class Visitors:
         self._starting: set[asyncio.Task[UUID | None]] = set()
         self._record = ExitStack()
         self._preparing = asyncio.Lock()
-        self._closed = 0  # how many have paused them
+        self._closed = 0  # the number of active pauses
         self.per_second = 0
         self.options = options
-        self.refusal = ""  # why the last one failed, if it did
+        self.refusal = ""  # why the last saga was rejected, if it was
         self._begin_record()
 
     async def record_anew(self) -> None:
@@ -146,7 +146,7 @@ class Visitors:
         return await asyncio.shield(self._visit(options))
 
     async def come(self) -> None:
-        """For ever: as many as are wanted, evenly, and none that would wait behind a hundred others."""
+        """Start sagas at even intervals, for ever. Skips a start while the maximum number of requests is in flight."""
         due = time.monotonic()
         while True:
             if self.per_second and not self._closed and len(self._starting) < MOST_AT_ONCE:
@@ -156,7 +156,7 @@ class Visitors:
 
     @asynccontextmanager
     async def away(self) -> AsyncIterator[None]:
-        """Inside, no saga starts. Requests in flight are waited for."""
+        """Pause the traffic for the block, which begins once the requests in flight have ended."""
         self._closed += 1
         try:
             if self._starting:

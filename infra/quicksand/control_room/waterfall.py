@@ -1,4 +1,4 @@
-"""Where a saga's time went, from the timestamps in the chassis' tables. It needs no tracing.
+"""Builds a saga's waterfall chart from the timestamps in the chassis' tables. It needs no tracing.
 
 A row's time is the start of its transaction, and its UUIDv7 has the millisecond in which the service made it. The end
 of a commit is not stored, so it counts towards the next bar.
@@ -45,7 +45,7 @@ def steps(
     subscribers: Mapping[str, Mapping[str, Collection[str]]],
     compensations: Collection[str],
 ) -> list[Step]:
-    """Sorted by start. `subscribers` are by publisher and event type."""
+    """Return the chart's rows, sorted by start. `subscribers` are by publisher and event type."""
     undoing = {*map(unversioned, compensations)}
     deliveries = {(service, row["id"]): row for service, row in inbox}
     handled = {key: row["at"] for key, row in deliveries.items()}  # becomes the time of the handler's last write
@@ -71,7 +71,7 @@ def steps(
                 found.append(_handled(subscriber, delivery, [queue], handled[subscriber, row["id"]], undoing))
             elif sent is not None:
                 found.append(Step(subscriber, f"on {name}", [Bar("queue", sent, None)], compensates=name in undoing))
-    # What is left is in no outbox: webhooks, and events of external services.
+    # The remaining deliveries are in no outbox: webhooks, and events of external services.
     found += [_handled(key[0], row, [], handled[key], undoing) for key, row in deliveries.items()]
     found += [_called(service, row, undoing) for service, row in effects]
     return sorted(found, key=lambda step: step.bars[0].start)
@@ -84,7 +84,7 @@ def _handled(service: str, row: Row, before: list[Bar], end: float, undoing: Col
 
 
 def _called(service: str, row: Row, undoing: Collection[str]) -> Step:
-    """An effect, with all its attempts and the backoff between them."""
+    """Return the row of an effect, whose bar covers all attempts and the backoff between them."""
     failed = row["done"] is not None and row["outcome"] in {"given up", "parked"}
     notes = [f"{row['tries']} attempts"] if row["tries"] > 1 else []
     if row["done"] is not None and row["outcome"] not in {None, "done"}:
@@ -95,6 +95,7 @@ def _called(service: str, row: Row, undoing: Collection[str]) -> Step:
 
 
 def _made(id_: UUID, otherwise: float) -> float:
+    """Return the UNIX time in a UUIDv7, or `otherwise` if the two are implausibly far apart."""
     at = (id_.int >> 80) / 1000
     return at if abs(at - otherwise) < SKEW_SECONDS else otherwise
 

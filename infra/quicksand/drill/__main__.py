@@ -1,6 +1,6 @@
-"""`python -m quicksand.drill`: run drills, or only break what they break; --help lists the commands.
+"""`python -m quicksand.drill`: runs drills, or only injects their faults. --help lists the commands.
 
-Exit status as of a load test: 0 passed, 1 failed, 2 could not be made or was interrupted, 3 invalid.
+The exit status is that of a load test: 0 passed, 1 failed, 2 could not run or was interrupted, 3 invalid.
 """
 
 import argparse
@@ -46,7 +46,7 @@ def main() -> None:
 
 
 def _of_project() -> dict[str, Command]:
-    """The project's own commands `drill WORD`, by that word."""
+    """Return the project's own `drill NAME` commands, by NAME."""
     own = (command for command in COMMANDS.values() if command.module.partition(".")[0] == PROJECT.package)
     return {command.name.removeprefix("drill "): command for command in own if command.name.startswith("drill ")}
 
@@ -82,7 +82,7 @@ def _all(arguments: argparse.Namespace) -> int:
 
 
 def _possible(arguments: argparse.Namespace, wanted: Iterable[Drill]) -> list[Drill]:
-    """Those that this stack can show. Prints why each other one is left out."""
+    """Return the drills that this stack supports. Prints why each other one is left out."""
     stack = Target.find(arguments.stack).stack
     possible = []
     for drill in wanted:
@@ -95,7 +95,7 @@ def _possible(arguments: argparse.Namespace, wanted: Iterable[Drill]) -> list[Dr
 
 
 def _drills(arguments: argparse.Namespace, wanted: Sequence[Drill]) -> int:
-    """Those with the same load form one campaign."""
+    """Run the drills, with one campaign for each load level. Returns the worst exit status."""
     target = Target.of(starting.with_new_services(arguments.stack))
     for drill in wanted:
         drill.check(target.stack)
@@ -120,7 +120,7 @@ def _drills(arguments: argparse.Namespace, wanted: Sequence[Drill]) -> int:
 
 
 def _fault(arguments: argparse.Namespace) -> int:
-    """Only break it: for whoever looks at the dashboards, or has a load of their own."""
+    """Inject a drill's fault without load, for a user who watches the dashboards or brings their own load."""
     stack = Target.find(arguments.stack).stack
     (drill,) = chosen([arguments.name])
     drill.fault.check(stack)

@@ -1,4 +1,4 @@
-"""Faults of the broker that its management API makes. They need no access to its machine."""
+"""Broker faults that are injected through RabbitMQ's management API, so they need no access to its host."""
 
 import asyncio
 from collections.abc import AsyncIterator, Sequence
@@ -14,7 +14,7 @@ from quicksand.topology.partitions import as_grown
 
 BROKER, USER, EXCHANGE = "rabbitmq", "topology", "events"
 LIMIT = "max-connections"
-AGAIN_SECONDS = 2.0  # the list of connections is made from statistics, and may lack the newest
+AGAIN_SECONDS = 2.0  # the list of connections comes from statistics, and may lack the newest
 
 
 class BrokerFault(Fault):
@@ -27,7 +27,7 @@ class BrokerFault(Fault):
 
 
 class Closed(BrokerFault):
-    """The broker runs, closes the connections to the services' vhosts, and refuses new ones."""
+    """A fault: the running broker closes the connections to the services' vhosts, and rejects new ones."""
 
     closed: Literal["rabbitmq"]
 
@@ -57,7 +57,7 @@ class Closed(BrokerFault):
 
 
 class Unbound(BrokerFault):
-    """A queue loses its binding for the routing key `unbound`."""
+    """A fault: a queue loses its binding for the routing key `unbound`."""
 
     vhost: str
     queue: str
@@ -85,9 +85,9 @@ class Unbound(BrokerFault):
 
 
 class Wiped(BrokerFault):
-    """The broker loses the services' vhosts with all messages, `after` so many seconds. Its topology is declared again.
+    """A fault: after `after` seconds, the services' vhosts and all their messages are deleted and declared again.
 
-    To the services this is a broker that has started with an empty data directory, on any runtime.
+    To the services, this looks like a broker that has started with an empty data directory. It works on any runtime.
     """
 
     wiped: Literal["rabbitmq"]
@@ -113,7 +113,7 @@ class Wiped(BrokerFault):
 
 
 def _wipe(api: Management, vhosts: Sequence[str]) -> None:
-    """Delete these, and declare the whole topology."""
+    """Delete these vhosts, and declare the whole topology again."""
     from quicksand.topology import apply  # noqa: PLC0415  it imports the chassis, which does not load on Windows
 
     definitions = as_grown(read_definitions(), api)
@@ -132,5 +132,5 @@ def _management(stack: Stack) -> Management:
 
 def _close(api: Management, vhost: str) -> None:
     for connection in api.get("vhosts", vhost, "connections"):
-        with suppress(ManagementError):  # it has ended meanwhile
+        with suppress(ManagementError):  # the connection has closed meanwhile
             api.delete("connections", connection["name"])

@@ -27,7 +27,7 @@ from quicksand.metrics.drill import Phase, registry, show
 from quicksand.ops.doctor.examination import Patient, examine
 
 INTERACTIVE_SECONDS = 20.0  # the minimum duration of a fault whose symptom may be left from an earlier one
-# Later faults can keep a drill's alerts firing. So long after its end, no fault begins until they have resolved.
+# Later faults can keep a drill's alerts firing. From this long after its end, new faults wait until they resolve.
 OVERLAP_SECONDS = 180.0
 
 Inject = Callable[[str, Fault], AbstractAsyncContextManager[object]]  # given a drill's name and its fault
@@ -62,7 +62,7 @@ class Campaign:
         self._unfinished: dict[str, Drill] = {}  # those that the dashboard shows as running
 
     async def act(self, plan: Plan) -> list[Check]:
-        """Run beside `quicksand.load`. The results are recorded in the run's directory, also if it is cut short."""
+        """Run as the experiment of a load test. The results are written to its directory, even if it is cut short."""
         load = f"{plan.profile.phases[0].per_second:.1f} {PROJECT.subjects} a second"
         try:
             return await self.run(plan.directory / TOLD, load, plan)
@@ -74,7 +74,7 @@ class Campaign:
             results.write(plan.directory, self.results)
 
     async def run(self, history: Path, load: str, plan: Plan | None = None) -> list[Check]:
-        """Run beside a load that writes this client history, and that `load` describes.
+        """Run the drills beside a load that writes this client history. `load` describes that load for the report.
 
         Raises `StackError` if the stack does not reach its steady state.
         """
@@ -98,7 +98,7 @@ class Campaign:
                     await self._show(drill, "over")
 
     async def _next(self, remaining: Sequence[Drill]) -> Drill:
-        """Wait for the steady state. Returns the first drill whose symptom and alerts would be its own."""
+        """Wait for the steady state. Returns the first drill whose symptom and alerts are not present already."""
         first, ready = remaining[0], None
         active: list[str] = []
 
@@ -113,7 +113,7 @@ class Campaign:
 
         if await seconds_until(steady, time.time(), POLL_SECONDS) == inf:
             until = "every component is ready, and its symptom is absent"
-            if not (active and active[0] in self.results):  # our own last one is shown until the next scrape
+            if not (active and active[0] in self.results):  # Prometheus shows our last drill until its next scrape
                 until = f"the drill {active[0]} is over" if active else until
                 self._report(first.name, "waiting", f"waits until {until}")
             await seconds_until(steady, time.time(), results.RESOLVE_SECONDS)
@@ -185,7 +185,7 @@ class Campaign:
             self._report(drill.name, "alerts", f"alerts firing {after(seconds)}: {names}", seconds)
 
     async def _diagnose(self, drill: Drill, result: Result) -> None:
-        """Record what `doctor` would tell somebody whom the alerts have just called."""
+        """Record the findings of `doctor`, as an operator would see them right after the alerts."""
         try:
             patient = await asyncio.to_thread(Patient.load, self._target.stack.name)
             result.diagnosis = (await examine(replace(patient, prometheus=self._target.prometheus))).findings
@@ -195,7 +195,7 @@ class Campaign:
         self._report(drill.name, "doctor", f"doctor: {message}")
 
     async def _service_levels(self, drill: Drill, result: Result, recovery: Recovery) -> list[Check]:
-        """Check what the drill promises for the time of its fault."""
+        """Check the service levels that the drill declares for the duration of its fault."""
         checks = []
         if drill.completes:
             completed = await recovery.completed(result.started_at, result.fault_ended_at)

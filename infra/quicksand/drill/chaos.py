@@ -1,6 +1,6 @@
-"""Random faults, one or two at a time, under load: which ones, and how soon the system recovered.
+"""Injects random faults under load, one or two at a time, and measures how soon the system recovers.
 
-They are drawn from a seed, so that a run can be repeated. A *crash* takes a component away. In a *gray failure* every
+A seed makes the choice repeatable. A *crash* kills or freezes a component. In a *gray failure*, every
 component stays up, and something is slow, locked or wrong.
 """
 
@@ -32,21 +32,22 @@ from quicksand.load.verdict import Check
 from quicksand.stack import Stack
 
 PAIRED_SHARE = 0.5
-QUIET_SECONDS = 3.0  # between two strikes
+QUIET_SECONDS = 3.0  # between two rounds of faults
 OTHERS = ("rabbitmq", "redis", "edge", *SIMULATORS)
 STALL_SECONDS, BUG_SECONDS = (1.0, 12.0), (5.0, 15.0)
 GRACE_SECONDS = 15.0  # after the last fault; from then on no request may fail
-PROBE_SECONDS = 30.0  # a connection that a stall has spoiled may be used only 40 s later
+PROBE_SECONDS = 30.0  # a connection that a stall has broken may not be used until 40 s later
 
 Faults = Literal["all", "crash", "gray"]
 
 
 @dataclass(frozen=True)
 class Kind:
-    """What can happen. `seconds` is the range of how long it lasts; a kill has none, its supervisor starts it again.
+    """A kind of fault that chaos can draw. `action` is applied to the `components`, or is itself a complete fault.
 
-    `stand_in` says that others do its work meanwhile: then the recovery counts from the fault's beginning, too.
-    `action` is done to the components, or is a fault that says itself what it hits.
+    `seconds` is the range of its duration; a kill has none, because the supervisor restarts the process. Two kinds of
+    the same `group` are never active together. `stand_in` means that other components take over the work, so the
+    recovery is also measured from the fault's start.
     """
 
     action: Action | Locked | Buggy
@@ -63,6 +64,8 @@ class Kind:
 
 @dataclass(frozen=True)
 class Strike:
+    """A fault that was drawn from a `Kind`, with its duration chosen."""
+
     kind: Kind
     fault: Broken | Locked | Buggy
 
@@ -75,9 +78,9 @@ class Strike:
 
 
 def kinds(instances: Mapping[str, Sequence[str]], others: Sequence[str]) -> list[Kind]:
-    """Everything that can happen to these services' instances, to these other components, and to a pair of databases.
+    """Return the crashes of these services' instances, of the `others`, and of the Postgres cluster.
 
-    A service with one instance has no stand-in.
+    A service with a single instance has no stand-in.
     """
     found = []
     for service, replicas in instances.items():
@@ -92,7 +95,7 @@ def kinds(instances: Mapping[str, Sequence[str]], others: Sequence[str]) -> list
     return [*found, *_DATABASE]
 
 
-# Two of these at the same time are one too many for a pair of nodes and one etcd.
+# Two Postgres nodes and one etcd do not tolerate two of these at once.
 _DATABASE = (
     Kind("kill", ("leader",), "database"),
     Kind("lose", ("leader",), "database", (45, 60), stand_in=True),
@@ -105,7 +108,7 @@ _DATABASE = (
 
 
 def _locks_and_bugs() -> Iterator[Locked | Buggy]:
-    """For a project that names none: locks on the chassis' tables, and each kind of bug in each subscriber."""
+    """Yield the default gray faults: locks on the chassis' tables, and each kind of bug in each subscriber."""
     subscribers = {one.subscriber for one in subscriptions()}
     for service in SERVICES:
         yield Locked(service=service, lock="LOCK TABLE outbox IN ACCESS EXCLUSIVE MODE")
@@ -118,19 +121,19 @@ def _locks_and_bugs() -> Iterator[Locked | Buggy]:
 
 
 def gray_kinds(instances: Mapping[str, Sequence[str]], others: Sequence[str]) -> list[Kind]:
-    """Stalls of the servers, row and table locks, and buggy handlers."""
+    """Return the gray failures: stalls of the servers, row and table locks, and buggy handlers."""
     stalls = [Kind("freeze", (node,), "database", STALL_SECONDS) for node in ("leader", "standby")]
     stalls += [Kind("freeze", (name,), name, STALL_SECONDS) for name in ("rabbitmq", "redis") if name in others]
     own = extension().gray
     gray = [fault for fault in (_locks_and_bugs() if own is None else own) if fault.service in instances]
-    # A lock needs the primary, and a bug its service: so each is in that group, and never drawn beside its crash.
+    # A lock needs the primary, and a bug needs its service. Sharing their group keeps each apart from such a crash.
     locks = [Kind(lock, (), "database", STALL_SECONDS) for lock in gray if isinstance(lock, Locked)]
     bugs = [Kind(bug, (), bug.service, BUG_SECONDS) for bug in gray if isinstance(bug, Buggy)]
     return [*stalls, *locks, *bugs]
 
 
 def schedule(seed: str, known: Sequence[Kind]) -> Iterator[tuple[Strike, ...]]:
-    """Without end: every kind once in random order, half of them beside another one, then all of them again."""
+    """Yield rounds of faults endlessly: every kind once in random order, half of them paired, then all again."""
     choose = random.Random(seed)  # noqa: S311  a choice that can be repeated, not a secret
     while True:
         for kind in choose.sample(known, len(known)):
@@ -142,10 +145,10 @@ def schedule(seed: str, known: Sequence[Kind]) -> Iterator[tuple[Strike, ...]]:
 
 @dataclass(frozen=True)
 class Outcome:
-    """How long after a strike's begin (where there is a stand-in) and after its end the system recovered.
+    """The recovery from one round of faults, in seconds after its start (only with a stand-in) and after its end.
 
-    `undone`: the UNIX time at which all of it was undone, and what was killed served again.
-    `restart_seconds`: how long after its end the killed processes needed to start; 0 if the primary was hit.
+    `undone` is the UNIX time at which all faults were undone, and killed components were ready again. `restart_seconds`
+    is how long after the end the killed processes needed to start; 0 if the primary was hit.
     """
 
     strikes: Sequence[Strike]
@@ -164,7 +167,7 @@ class Outcome:
 
 
 async def outcomes(stack: Stack, recovery: Recovery, seed: str, faults: Faults = "all") -> AsyncIterator[Outcome]:
-    """Strike, measure the recovery, strike again, without end."""
+    """Inject one round of faults after another, endlessly, and yield the recovery from each."""
     there = {component.name for component in await asyncio.to_thread(stack.components)}
     instances = {service: stack.instances(service) for service in SERVICES}
     names = await asyncio.to_thread(stack.names)
@@ -174,12 +177,12 @@ async def outcomes(stack: Stack, recovery: Recovery, seed: str, faults: Faults =
     for strikes in schedule(seed, {"all": [*crashes, *gray], "crash": crashes, "gray": gray}[faults]):
         yield await _struck(stack, recovery, strikes)
         await asyncio.sleep(QUIET_SECONDS)
-        for component in there:  # a database without its standby would be lost with the next one
+        for component in there:  # Postgres would not survive the next fault without its standby
             await asyncio.to_thread(stack.wait_ready, component)
 
 
 async def _struck(stack: Stack, recovery: Recovery, strikes: Sequence[Strike]) -> Outcome:
-    """Let them strike at the same moment, end each in its time, and measure the recovery."""
+    """Inject the faults together, undo each after its duration, and measure the recovery."""
     begun, after_begin = time.time(), None
     injected: list[asyncio.Future[float]] = [asyncio.Future() for _ in strikes]
     striking = [asyncio.create_task(_strike(stack, *pair)) for pair in zip(strikes, injected, strict=True)]
@@ -195,13 +198,13 @@ async def _struck(stack: Stack, recovery: Recovery, strikes: Sequence[Strike]) -
             if isinstance(outcome, Exception):
                 raise outcome
     over, undone = map(max, zip(*(task.result() for task in striking), strict=True))
-    # Whatever starts during an election waits for it, and the election is part of the recovery.
+    # A process that starts during an election waits for it, and the election is part of the recovery.
     restart_seconds = 0.0 if any(strike.hits_primary for strike in strikes) else max(0.0, undone - over)
     return Outcome(strikes, after_begin, await recovery.since(over, active), undone, restart_seconds)
 
 
 async def _strike(stack: Stack, strike: Strike, injected: asyncio.Future[float]) -> tuple[float, float]:
-    """Inject it for its time. Returns when it was over and when it was undone; the killed serve again by now.
+    """Inject one fault for its duration. Returns when it ended, and when it was undone and the components were ready.
 
     `injected` gets the time at which the injection has ended, also if that has failed.
     """
@@ -219,10 +222,10 @@ async def _strike(stack: Stack, strike: Strike, injected: asyncio.Future[float])
 
 
 async def no_request_fails(told: Path, undone: float) -> Check:
-    """The invariant after the last fault, which was undone at this UNIX time. Waits until the probe is over.
+    """Check that no request fails after the last fault, which was undone at the UNIX time `undone`.
 
-    It is about the requests in the client history that were sent `GRACE_SECONDS` after that or later, and have ended
-    within the next `PROBE_SECONDS`. One fails with 5xx, with 429, or without a response. There must be requests.
+    It waits `GRACE_SECONDS`, and then watches the client history for `PROBE_SECONDS`. A request fails with 5xx, with
+    429, or without a response. The check also fails if there was no request.
     """
     since = undone + GRACE_SECONDS
     await asyncio.sleep(since + PROBE_SECONDS - time.time())
@@ -234,7 +237,7 @@ async def no_request_fails(told: Path, undone: float) -> Check:
 
 
 async def _inject(active: AsyncExitStack, stack: Stack, lasting: Sequence[Fault]) -> None:
-    """Undo what is active, and inject these. It is repeated, because a component that was killed forgets its faults."""
+    """Undo the `active` faults, and inject `lasting` again, because a restart clears a component's faults."""
     await active.aclose()
     for fault in lasting:
         await active.enter_async_context(fault.at_work(stack))
@@ -243,9 +246,9 @@ async def _inject(active: AsyncExitStack, stack: Stack, lasting: Sequence[Fault]
 async def chaos(
     target: Target, sagas: int, plan: Plan, *, faults: Faults = "all", lasting: Sequence[Fault] = ()
 ) -> list[Check]:
-    """Strike beside a load until so many sagas were accepted. Every strike is a check: the system has to recover.
+    """Inject faults under load until `sagas` sagas were accepted. Each round is a check that the system recovers.
 
-    The `lasting` faults are active all the while. The last check is `no_request_fails`.
+    The `lasting` faults are active throughout. The last check is `no_request_fails`.
     """
     told = plan.directory / TOLD
     recovery = extension().recovery(told, target, plan)

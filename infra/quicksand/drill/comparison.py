@@ -1,4 +1,4 @@
-"""A drill's fault twice beside one load: with its pattern, and with the pattern switched off."""
+"""`drill without`: injects a drill's fault twice under one load, with its resilience pattern on and then off."""
 
 import asyncio
 import time
@@ -14,13 +14,13 @@ from quicksand.load.verdict import Check
 
 
 async def compare(target: Target, drill: Drill, switch: Switch, plan: Plan) -> list[Check]:
-    """Beside a load. The number is shown, and not judged: machines differ. Raises `StackError` where it cannot be."""
+    """Run both halves beside a load. The values are reported but not judged, because they depend on the host."""
     told = plan.directory / TOLD
     record_fault(told, f"{drill.name}, with and without its pattern")
     recovery, off = extension().recovery(told, target, plan), switch.off
 
     async def played(how: str) -> int:
-        """The number at the fault's end."""
+        """Inject the fault, and return the value of the switch's query at its end."""
         await recovery.baseline()
         print(f"{drill.fault}, for {switch.seconds:g} s, {how}", flush=True)
         async with drill.fault.at_work(target.stack):

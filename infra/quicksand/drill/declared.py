@@ -1,4 +1,4 @@
-"""Drills as they are declared: the kit's templates, amended by the project's files, and the project's own drills."""
+"""The model of a drill, and its loading from YAML: Quicksand's templates, amended by the project's own files."""
 
 import operator
 import re
@@ -28,6 +28,8 @@ BUILT_IN = (Broken, Starved, Cut, Premature, Buggy, Misdated, Commanded, Misconf
 
 
 class Together(Fault):
+    """Several faults that are active at the same time."""
+
     together: tuple["AnyFault", ...] = Field(min_length=2)
 
     def __str__(self) -> str:
@@ -63,13 +65,13 @@ else:
 
 
 class Symptom(Declared):
-    """What is seen first: `query` gives a series as soon as it is there, and the panel of this title shows it."""
+    """A fault's first visible effect. `query` returns a series once it is present; `panel` is a panel's title."""
 
     query: str
     panel: str
 
     def shown(self) -> tuple[Board, Panel]:
-        """The panel, and the dashboard that has it. Raises `StackError` where no dashboard has it."""
+        """Return the dashboard and the panel. Raises `StackError` if no dashboard has it."""
         return boards.find(self.panel)
 
 
@@ -82,9 +84,9 @@ class Minimum(Declared):
 
 
 class Switch(Declared):
-    """The pattern is off where the service has this setting.
+    """The `setting` and `value` of a `service` that switch the drill's resilience pattern off, for `drill without`.
 
-    `query` gives a number when the fault has lasted for `seconds`, and `shows` says of what.
+    The PromQL `query` is evaluated when the fault has lasted for `seconds`. `shows` names the quantity.
     """
 
     service: str
@@ -109,7 +111,7 @@ class Drill(Declared):
     question: str
     fault: AnyFault
     symptom: Symptom
-    # They must fire and resolve. An SLO's is named like `SagasInTimeBurning (lab)`. Of `A or B`, one is enough.
+    # These must fire and resolve. An SLO's alert is named like `SagasInTimeBurning (lab)`. Of `A or B`, one is enough.
     alerts: tuple[str, ...] = ()
     recovery: float  # the limit, in seconds after the fault's end
     measured: float | None = None  # a recovery time for the manual, where no result is published
@@ -127,18 +129,18 @@ class Drill(Declared):
     one_standby: bool = False  # a second standby would hide its symptom
 
     def check(self, stack: Stack) -> None:
-        """Raises `StackError` if this stack cannot show it."""
+        """Raise `StackError` if this stack does not support the drill."""
         self.fault.check(stack)
         if self.one_standby and len(stack.postgres_nodes) > len(("primary", "standby")):
             raise StackError(f"a second standby would hide the symptom of {self.name}: use a stack with one")
 
     @property
     def alert_names(self) -> set[str]:
-        """Every alert that may count."""
+        """The names of all declared alerts, including both sides of `A or B`."""
         return {name for alert in self.alerts for name in alert.split(" or ")}
 
     def silent(self, fired: Collection[str]) -> list[str]:
-        """The expected alerts that are not among these."""
+        """Return the declared alerts that have not fired."""
         return [alert for alert in self.alerts if not set(alert.split(" or ")) & set(fired)]
 
 
@@ -146,11 +148,11 @@ REQUIRED = {name for name, field in Drill.model_fields.items() if field.is_requi
 
 
 class InapplicableError(StackError):
-    """A drill of the kit needs a service that this project does not have."""
+    """A built-in drill needs a service that this project does not have."""
 
 
 def read(name: str, source: Source) -> Drill:
-    """The project's file replaces the kit's drill if it is complete, and else only the fields that it has.
+    """Load a drill. A complete file of the project replaces the built-in template; a partial one overrides its fields.
 
     Raises `StackError` naming what is wrong in a file, or `InapplicableError`.
     """
@@ -186,7 +188,7 @@ def _unfilled(name: str, roles: Roles, variables: Mapping[str, str]) -> StackErr
 
 
 def drills(rejected: Callable[[StackError], None] | None = None) -> dict[str, Drill]:
-    """All that apply to this project. A wrong file raises `StackError`; with `rejected` it is reported and left out."""
+    """Load all drills that apply. An invalid file raises `StackError`, or is passed to `rejected` and skipped."""
     found = {}
     for name, source in sources(SERVICES).items():
         try:
@@ -201,7 +203,7 @@ def drills(rejected: Callable[[StackError], None] | None = None) -> dict[str, Dr
 
 
 def chosen(names: Collection[str]) -> list[Drill]:
-    """Those of these names; `X-down` is `X-gone`, unless it exists. Raises `StackError` naming those there are."""
+    """Load the named drills, accepting `X-down` for `X-gone`. Raises `StackError` for an unknown name."""
     known, found = sources(SERVICES), []
     for typed in names:
         name = typed if typed in known else re.sub(r"-down$", "-gone", typed)

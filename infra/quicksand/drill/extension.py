@@ -1,4 +1,4 @@
-"""What the project's module `faults` adds to drills and chaos: docs/how-to/drills.md#custom-faults."""
+"""Loads the project's additions to drills and chaos from its module `faults`: docs/how-to/drills.md#custom-faults."""
 
 from collections.abc import Callable, Mapping, Sequence
 from functools import cache
@@ -23,12 +23,12 @@ class Scenario(NamedTuple):
 
 
 class Extension(NamedTuple):
-    """The module's constants, in lower case. Without `gray`, chaos chooses its own locks and bugs."""
+    """The constants of the project's module, in lower case. Without `gray`, chaos uses default locks and bugs."""
 
     kinds: Sequence[type[Fault]] = ()
     gray: Sequence[Locked | Buggy] | None = None
     recovery: type[Recovery] = Recovery
-    called: Mapping[str, str] = MappingProxyType({})  # simulators in a sentence, by name
+    called: Mapping[str, str] = MappingProxyType({})  # what messages call each simulator, by its name
     scenarios: Mapping[str, Scenario] = MappingProxyType({})
 
 
@@ -61,7 +61,7 @@ RULES: dict[str, tuple[str, Callable[[object], bool]]] = {
 
 @cache
 def extension() -> Extension:
-    """Raises `DeclarationError` naming what is wrong in the module."""
+    """Load the project's extension. Raises `DeclarationError` if a constant is invalid."""
     module = PROJECT.module("faults")
     given = {name: getattr(module, name) for name in RULES if hasattr(module, name)}
     for name, value in given.items():
@@ -72,7 +72,7 @@ def extension() -> Extension:
 
 
 def scenario(name: str | None) -> Scenario:
-    """The project's scenario of this name; an empty one for `None`. Raises `StackError` naming those there are."""
+    """Return the project's scenario of this name, or an empty one for `None`. Raises `StackError` if it is unknown."""
     if name is None:
         return Scenario()
     known, place = extension().scenarios, f"loadtest/{PROJECT.package}/faults"

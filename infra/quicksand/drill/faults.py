@@ -1,6 +1,6 @@
-"""Components that are broken by the runtime's commands, and how that ends.
+"""The base class `Fault`, and the faults that the runtime injects: kills, freezes, starvation and partitions.
 
-Every fault is a band on the dashboards while it is at work, and is undone however its `with` block ends.
+An active fault is shown as an annotation on the dashboards. It is undone however its `with` block ends.
 """
 
 import asyncio
@@ -25,11 +25,11 @@ from quicksand.stack import Stack, StackError
 Action = Literal["kill", "lose", "freeze", "stop", "restart", "failover"]
 
 UNDONE_BY: dict[Action, str] = {"lose": "start", "freeze": "resume", "stop": "start"}
-ROLES = ("leader", "standby")  # of the Postgres nodes, when the fault begins
+ROLES = ("leader", "standby")  # the Postgres primary and standby, resolved when the fault begins
 
 
 class Declared(BaseModel):
-    """A part of a drill's file: what it does not know is a mistake."""
+    """The base of the models in a drill's file: frozen, and unknown fields are rejected."""
 
     model_config = ConfigDict(frozen=True, extra="forbid")
 
@@ -80,7 +80,7 @@ class Fault(Declared, ABC):
 
 
 class Broken(Fault):
-    """Components are killed, frozen, stopped..: `quicksand help --all` says what each does.
+    """A fault: an `action` such as kill, freeze or stop is applied to components. `quicksand help --all` explains each.
 
     `targets` are names, patterns (`booking*`: all instances of that service) or roles (`leader`, `standby`).
     """
@@ -100,12 +100,11 @@ class Broken(Fault):
         return self.targets
 
     def check(self, stack: Stack) -> None:
-        """Raises `StackError` where the stack has nothing of that name, or cannot do that to it."""
         refuse_unable(stack, self.action, self.targets)
 
     @asynccontextmanager
     async def at_work(self, stack: Stack) -> AsyncIterator[None]:
-        """Inside, it is at work; what only passes, as a kill, is over when this is entered."""
+        """Apply the action, and undo it afterwards. A momentary one, such as a kill, is over when the block begins."""
         components = await asyncio.to_thread(named, stack, self.targets)
         try:
             await each(partial(perform, stack, self.action), components)
@@ -125,7 +124,7 @@ class Broken(Fault):
 
 
 class Starved(Fault):
-    """Components get the processor now and then only: they run for `running` seconds after `stopped` ones, in turn."""
+    """A fault: CPU starvation. Components are frozen for `stopped` seconds and run for `running` seconds, in turn."""
 
     starve: tuple[str, ...] = Field(min_length=1)
     stopped: float = Field(gt=0)
@@ -170,7 +169,7 @@ class Starved(Fault):
 
 
 class Cut(Fault):
-    """No packet passes between a service's instances (`cut`) and other components (`servers`), and neither is told."""
+    """A fault: a network partition silently drops all packets between the instances `cut` and the `servers`."""
 
     cut: tuple[str, ...] = Field(min_length=1)
     servers: tuple[str, ...] = Field(min_length=1)
@@ -189,7 +188,7 @@ class Cut(Fault):
     def check(self, stack: Stack) -> None:
         servers = named(stack, self.servers)
         for instance in named(stack, self.cut):
-            stack.cut(instance, servers)  # nothing is cut before it is entered
+            stack.cut(instance, servers)  # only validates: the partition begins when the context is entered
 
     @asynccontextmanager
     async def at_work(self, stack: Stack) -> AsyncIterator[None]:
@@ -209,7 +208,7 @@ class Cut(Fault):
 
 
 class Premature(Fault):
-    """A service's instance starts before it can reach these servers. Native runtime only."""
+    """A fault: the instance `start` starts before it can reach the servers `without`. Native runtime only."""
 
     start: str
     without: tuple[str, ...] = Field(min_length=1)
@@ -245,7 +244,7 @@ class Premature(Fault):
 
 
 def gateway(stack: Stack) -> str:
-    """Where a fault is told to Prometheus, if anywhere."""
+    """Return the URL of the Pushgateway, through which Prometheus learns of faults; "" if there is none."""
     return stack.addresses.get("PUSHGATEWAY_URL", "")
 
 
@@ -255,7 +254,7 @@ def marked(stack: Stack, name: str, target: str) -> AbstractContextManager[bool]
 
 
 def named(stack: Stack, targets: Iterable[str]) -> list[str]:
-    """The components that are meant now. Raises `StackError` for a target that is none."""
+    """Resolve names, patterns and roles to current components. Raises `StackError` if a target matches none."""
     known = stack.names()
     found = []
     for target in targets:
@@ -276,7 +275,7 @@ def _matches(component: str, target: str) -> bool:
 
 
 def refuse_unable(stack: Stack, action: str, targets: Iterable[str]) -> None:
-    """Raises `StackError` where the stack has nothing of that name, or cannot do that to it."""
+    """Raise `StackError` unless each target exists, and the stack can apply the action to it."""
     for component in named(stack, targets):
         if action in stack.actions(component):
             continue
@@ -288,12 +287,12 @@ def refuse_unable(stack: Stack, action: str, targets: Iterable[str]) -> None:
 
 
 def whole(stack: Stack) -> bool:
-    """Whether every component serves. Before that another fault may be one too many: a database needs its standby."""
+    """Whether every component is ready. Until then, another fault may be fatal: Postgres needs its standby."""
     return all(component.state == "ready" for component in stack.components())
 
 
 async def each(do: Callable[[str], object], components: Iterable[str]) -> None:
-    """All at the same time. An error or a cancellation is raised only when all have ended, so no undo overtakes one."""
+    """Call `do` for all components in threads. Raises only after all have ended, so no undo overtakes a call."""
     work = asyncio.gather(*(asyncio.to_thread(do, name) for name in components), return_exceptions=True)
     try:
         await asyncio.shield(work)

@@ -1,4 +1,4 @@
-"""The files of the drills: the kit's templates, and the project's loadtest/drills/NAME.yml."""
+"""Finds the drills' files: Quicksand's built-in templates, and the project's loadtest/drills/NAME.yml."""
 
 from collections.abc import Iterable
 from pathlib import Path
@@ -12,7 +12,7 @@ EACH = "SERVICE"  # a template with this in its name gives one drill for each se
 
 
 class Source(NamedTuple):
-    """A drill has the kit's template, the project's own file, or both. `service`: what `EACH` stands for."""
+    """The files of one drill: a built-in template, the project's own file, or both. `service` replaces `EACH`."""
 
     template: Path | None = None
     service: str | None = None
@@ -20,14 +20,14 @@ class Source(NamedTuple):
 
     @property
     def path(self) -> str:
-        """Of the project's file, relative to the project; without one, of the template, relative to the kit."""
+        """The path of the project's file relative to the project, or else of the template relative to Quicksand."""
         file = self.own or self.template
         assert file is not None
         return file.relative_to(CHECKOUT if self.own else KIT).as_posix()
 
 
 def sources(services: Iterable[str]) -> dict[str, Source]:
-    """By the drills' names, sorted. Of two templates for one name, the one that spells it out is taken."""
+    """Return the sources by drill name, sorted. A template with the exact name overrides a per-service one."""
     found = {
         file.stem.replace(EACH, service): Source(file, service)
         for service in services

@@ -16,7 +16,7 @@ from quicksand.drill.faults import Fault, each
 from quicksand.drill.mistakes import refuse_unknown
 from quicksand.stack import Stack, StackError
 
-LEASE_SECONDS = 15.0  # the bug of a drill that was killed ends by itself
+LEASE_SECONDS = 15.0  # if the drill is killed, its bug expires after this time
 RENEW_SECONDS, LOOK_SECONDS = 2.0, 0.1
 
 
@@ -49,7 +49,7 @@ class Buggy(Fault):
 
     @asynccontextmanager
     async def at_work(self, stack: Stack) -> AsyncIterator[set[UUID]]:
-        """Gives the subjects that it has hit. The set grows, and is complete after the block."""
+        """Inject the bug, and yield the set of affected subjects. The set grows, and is complete after the block."""
         injection, over = await asyncio.to_thread(_Injection, self, stack), asyncio.Event()
         try:
             await each(injection.inject, injection.instances)
@@ -81,7 +81,7 @@ class _Injection:
         fault = self._fault
         bug: dict[str, Any] = {"kind": fault.bug, "type": fault.event, "one_in": fault.one_in, "seconds": LEASE_SECONDS}
         if self._choosing:
-            if instance != self.instances[0]:  # each would choose a victim of its own
+            if instance != self.instances[0]:  # each instance would choose a different subject
                 return
             bug["first"] = True
         elif fault.single:

@@ -45,7 +45,7 @@ class Journal:
 
     @asynccontextmanager
     async def at_work(self, name: str, fault: Fault) -> AsyncIterator[None]:
-        """`Fault.at_work`, on record. The record stays if the undo fails, so that it is repaired."""
+        """Run `Fault.at_work` with a record on disk. If the undo fails, the record stays for a later repair."""
         async with self._locked():
             pinned, others = await asyncio.to_thread(lambda: (fault.pinned(self._stack), self._shown()))
             self._write(Record(name=name, fault=pinned.model_dump(mode="json", serialize_as_any=True), others=others))
@@ -87,6 +87,7 @@ class Journal:
         return [group["drill"] for group in groups(gateway(self._stack), faults.JOB) or ()]
 
     def _forget(self, record: Record) -> None:
+        """Remove the fault's annotations from the Pushgateway, and mark its drill as over."""
         for group in set(self._shown()) - set(record.others):
             forget(gateway(self._stack), job=faults.JOB, drill=group)
         drill.show(gateway(self._stack), record.name, drill.registry("over", {}, passed=None))
@@ -106,7 +107,7 @@ class Journal:
 
 @contextmanager
 def _watchdog() -> Iterator[None]:
-    """If this process is killed inside, even with all its children, another one repairs the fault."""
+    """Keep a detached process that repairs the fault if this process and its children are killed in the block."""
     reading, writing = os.pipe()
     with os.fdopen(reading, "rb") as heard, os.fdopen(writing, "wb", buffering=0) as alive:
         subprocess.run(  # noqa: S603  our own program

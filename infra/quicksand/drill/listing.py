@@ -1,4 +1,4 @@
-"""quicksand drill list: the drills, by name. A wrong file is reported, and hides no other drill."""
+"""`quicksand drill list`: prints the drills by name. An invalid file is reported, and hides no other drill."""
 
 import sys
 from collections.abc import Iterable, Iterator
@@ -13,7 +13,7 @@ Line = tuple[str, bool, str]  # a drill's name, whether it is in the short set, 
 
 
 def show() -> int:
-    """Print them, and the mistakes to standard error. Returns the exit status: 1 if there are mistakes."""
+    """Print the drills, and any errors to stderr. Returns the exit status: 1 if there are errors."""
     mistakes: list[BaseException] = []
     for name, short, title in _lines(mistakes):
         print(f"{name:<22}{'short  ' if short else '       '}{title}")
@@ -33,7 +33,7 @@ def _lines(mistakes: list[BaseException]) -> Iterable[Line]:
 
 
 def _unvalidated(mistakes: list[BaseException]) -> Iterator[Line]:
-    """Without the manifests the roles are not known, so titles have their names."""
+    """List the drills although a manifest is invalid. Roles cannot be resolved then, so titles show placeholders."""
     for name, source in sources(file.parent.name for file in CHECKOUT.glob("services/*/service.toml")).items():
         variables = {f"${EACH}": source.service or "", "$SUBJECT": "subject", "$": ""}
         try:

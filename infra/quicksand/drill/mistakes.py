@@ -1,4 +1,4 @@
-"""What people do to servers: wrong settings, a wrong clock, rows written by hand, a transaction that is forgotten."""
+"""Faults that imitate operators' mistakes: wrong settings, a wrong clock, manual commands, a forgotten transaction."""
 
 import asyncio
 import time
@@ -17,11 +17,11 @@ from quicksand.stack import Extra, Stack, StackError
 LOOK_SECONDS = 0.1
 ROWS_SECONDS = 120.0
 NOTHING = "SELECT 0"
-LIBRARY = "*/faketime/libfaketimeMT.so.1"  # below /usr/lib, where Debian and its kin keep it
+LIBRARY = "*/faketime/libfaketimeMT.so.1"  # below /usr/lib, as on Debian and its derivatives
 
 
 class Commanded(Fault):
-    """A server is told something by its own client, and something else when it is over: see `Stack.control`.
+    """A fault: a server's own client runs the command `begin`, and later `end` to undo it. See `Stack.control`.
 
     `server` is a component, or the role of a Postgres node when the fault begins. `current` is a command whose
     output ends with the value that `begin` overwrites. That value replaces the last word of `end`.
@@ -68,7 +68,7 @@ class Commanded(Fault):
 
 
 class Misconfigured(Fault):
-    """All instances of a service run with these settings. They are started anew for that."""
+    """A fault: all instances of a service are restarted with these settings."""
 
     service: str
     settings: dict[str, str] = Field(min_length=1)
@@ -96,15 +96,12 @@ class Misconfigured(Fault):
                 await each(lambda _: changed.close(), [self.service])
 
     async def repair(self, stack: Stack) -> None:
-        async with self.at_work(stack):  # its end restores the settings of the last `up`
+        async with self.at_work(stack):  # leaving the block restores the settings of the last `up`
             pass
 
 
 class Misdated(Fault):
-    """The service's clock is so many minutes ahead; below 0 it is behind.
-
-    Every instance is stopped, and one that asks libfaketime for the time takes its place.
-    """
+    """A fault: a service's instances are restarted with libfaketime, and a clock that is `minutes_ahead` ahead."""
 
     service: str
     minutes_ahead: float
@@ -150,7 +147,7 @@ class Misdated(Fault):
         settings = {
             "LD_PRELOAD": str(_library()),
             "FAKETIME": f"{60 * self.minutes_ahead:+.0f}",
-            "FAKETIME_DONT_FAKE_MONOTONIC": "1",  # a second is as long as ever
+            "FAKETIME_DONT_FAKE_MONOTONIC": "1",  # only the wall clock is shifted
         }
         ports = stack.published
         return stack.start_extra(self.service, ports[instance], ports[f"{instance} (internal)"], settings)
@@ -201,13 +198,13 @@ class Locked(Fault):
 
 
 def refuse_unknown(service: str) -> None:
-    """Raises `StackError` naming those there are."""
+    """Raise `StackError` unless the service exists."""
     if service not in SERVICES:
         raise StackError(f"there is no service '{service}': choose one of {', '.join(SERVICES)}")
 
 
 def _library() -> Path:
-    """Raises `StackError` where it is not installed."""
+    """Return the path of libfaketime. Raises `StackError` if it is not installed."""
     if found := next(Path("/usr/lib").glob(LIBRARY), None):
         return found
     raise StackError("one process gets another time by libfaketime: apt-get install libfaketime")

@@ -1,4 +1,4 @@
-"""What a drill observes in Prometheus: symptoms, alerts, and whether the stack is in its steady state."""
+"""Queries Prometheus for a drill's symptom and alerts, and for whether the stack is in its steady state."""
 
 import asyncio
 import time
@@ -18,13 +18,13 @@ Labels = frozenset[tuple[str, str]]
 
 
 class Monitor:
-    """Each method blocks, and raises `StackError` if Prometheus does not respond."""
+    """A drill's queries to Prometheus. Each method blocks, and raises `StackError` if there is no response."""
 
     def __init__(self, url: str) -> None:
         self._prometheus = Prometheus(url)
 
     def values(self, query: str, at: float | None = None) -> list[float]:
-        """The query's result at this UNIX time, or now."""
+        """Return the query's values at this UNIX time, or now."""
         return [series.values[0] for series in self._prometheus.at(query, at or time.time())]
 
     def shows_symptom(self, drill: Drill) -> bool:
@@ -34,11 +34,11 @@ class Monitor:
         return {frozenset(each["labels"].items()) for each in self._prometheus.alerts() if each["state"] == "firing"}
 
     def active_drills(self) -> list[str]:
-        """The drills, of any process, from whose faults the stack has not recovered."""
+        """Return the drills, of any process, from whose faults the stack has not recovered yet."""
         return [series.labels["drill"] for series in self._prometheus.at(AT_WORK, time.time())]
 
     def first_quiet(self, drills: Iterable[Drill]) -> Drill | None:
-        """The first drill whose symptom is absent, and whose alerts are neither pending nor firing."""
+        """Return the first drill whose symptom is absent, and whose alerts are neither pending nor firing."""
         if self.values(UNSCRAPED):
             return None
         active = {alert_name(frozenset(each["labels"].items())) for each in self._prometheus.alerts()}
@@ -46,7 +46,7 @@ class Monitor:
 
 
 def alert_name(alert: Labels) -> str:
-    """With an SLO's set of windows: the lab's alerts resolve after minutes, the others after hours."""
+    """Return the name, plus an SLO alert's set of windows: `lab` alerts resolve in minutes, the others in hours."""
     labels = dict(alert)
     return f"{labels['alertname']} ({labels['set']})" if "set" in labels else labels["alertname"]
 

@@ -1,4 +1,4 @@
-"""What the control room offers: every drill, and for each part of its map what can be done to that part alone."""
+"""The faults that the control room offers: every drill, and simple actions such as a kill for each component."""
 
 import re
 from collections.abc import Iterator
@@ -12,8 +12,8 @@ from quicksand.drill.faults import Action, Broken, Fault
 from quicksand.drill.files import Source, sources
 from quicksand.stack import Stack, StackError
 
-LASTS_SECONDS = 45  # a part that is frozen or stopped: long enough for an alert, and for a failover
-# By their names on the map: the components, and what a person calls them.
+LASTS_SECONDS = 45  # of a freeze or a stop: long enough for an alert, and for a failover
+# By name on the control room's map: the pattern that matches its components, and its display name.
 PARTS = {
     **{service: (f"{service}*", service) for service in SERVICES},
     "broker": ("rabbitmq", "RabbitMQ"),
@@ -35,36 +35,30 @@ THRESHOLD = re.compile(r"(?P<measure>.+?)\s(?:[<>]=?|==)\s.+", re.DOTALL)
 
 @dataclass(frozen=True, kw_only=True)
 class Offer:
-    """Something that can be broken with a click. `cannot` says why this stack cannot have it, or nothing.
-
-    `parts` are those of the map that it concerns; Postgres nodes may be named by their roles. `cuts` are the pairs of
-    them between which nothing passes. `lasts`: it is there until it is undone. `curve`: a query for the number that
-    shows its symptom. `panel`: the title of the panel with that symptom, its dashboard, and its number there. `file`
-    is relative to the project, or to the kit if the project does not amend the drill.
-    """
+    """A fault that the control room can inject with a click. Fields without a comment are those of `Drill`."""
 
     name: str
     title: str
     question: str
     seen: str
-    cannot: str
-    parts: list[str]
-    lasts: bool
+    cannot: str  # why this stack does not support it; empty if it does
+    parts: list[str]  # the affected parts of the map; Postgres nodes may be named by role
+    lasts: bool  # it stays active until it is undone
     button: str | None = None
-    action: Action | None = None  # of a single part, which is no drill
-    one: bool = False  # of a service's instances
-    cuts: list[tuple[str, str]] = field(default_factory=list)
+    action: Action | None = None  # set for a simple action on one part, which is no drill
+    one: bool = False  # it affects only one of a service's instances
+    cuts: list[tuple[str, str]] = field(default_factory=list)  # pairs of parts that a network partition separates
     alerts: list[str] = field(default_factory=list)
     measured: float | None = None
     pattern: str = ""
     holds: str = ""
-    curve: str = ""
-    panel: tuple[str, str, int] | None = None
-    file: str = ""
+    curve: str = ""  # a PromQL query for the symptom's value
+    panel: tuple[str, str, int] | None = None  # the symptom's panel: title, dashboard uid and panel id
+    file: str = ""  # see `Source.path`
 
 
 def offers(stack: Stack) -> Iterator[Offer]:
-    """The drills, then the single parts."""
+    """Yield the drills, then the simple actions."""
     files = sources(SERVICES)
     for drill in drills().values():
         yield _of_drill(drill, files[drill.name], stack)
@@ -87,12 +81,12 @@ def offers(stack: Stack) -> Iterator[Offer]:
 
 
 def component_faults() -> dict[str, tuple[str, Broken]]:
-    """By name, as in `kill-booking` and `kill-one-booking`: a part of the map, and what is done to it."""
+    """Return each simple action as a part of the map and its fault, by names like `kill-one-booking`."""
     found = {}
     for part, (pattern, _) in PARTS.items():
         for action in ACTIONS:
             if part == "edge" and action != "kill":
-                continue  # the page comes through it
+                continue  # the page itself is served through the edge
             found[f"{action}-{part}"] = part, Broken(action=action, targets=(pattern,), seconds=LASTS_SECONDS)
             if part in SERVICES:
                 found[f"{action}-one-{part}"] = part, Broken(action=action, targets=(part,), seconds=LASTS_SECONDS)

@@ -1,4 +1,4 @@
-"""Pictures of drills, in docs/drills: what each drill's panel showed while it ran, with the faults in red."""
+"""Draws the pictures in docs/drills: each drill's dashboard panel during a recorded run, with the fault in red."""
 
 import json
 from itertools import pairwise
@@ -19,14 +19,11 @@ from quicksand.observe.preview.sheet import card, save
 DIRECTORY = CHECKOUT / "docs" / "drills"
 WIDTH, HEIGHT = 760, 290  # pixels
 SVG = f'<svg xmlns="http://www.w3.org/2000/svg" class="board" viewBox="0 0 {WIDTH} {HEIGHT}">{{}}</svg>'
-BEFORE_SECONDS, MOST_SECONDS = 3.0, 300.0  # around the beginning of a fault; earlier, the drill before it shows
+BEFORE_SECONDS, MOST_SECONDS = 3.0, 300.0  # shown around a fault's start; more would show the previous drill
 
 
 def draw_all(run: Path) -> int:
-    """Draw each drill of a run, up to the next one. Returns how many were drawn.
-
-    Raises `StackError` where the run has no drills.
-    """
+    """Draw each drill of a run, and return the number of pictures. Raises `StackError` if the run has no drills."""
     try:
         seen: dict[str, series.Lines] = json.loads((run / "series.json").read_bytes())
         started = float((run / "started").read_text())
@@ -47,7 +44,7 @@ def draw_all(run: Path) -> int:
         drill, begun = drills()[fault["name"]], fault["at"] - started
         next_ = following["at"] - fault["at"]
         end = min(next_, MOST_SECONDS, last - begun)
-        # Until it is asked again, Prometheus has the fault of the drill before.
+        # Until its next scrape, Prometheus still shows the previous drill's fault.
         own = _lines(seen[series.FAULTS], begun, Window(SCRAPE_SECONDS, end, step))
         window = Window(max(-BEFORE_SECONDS, first - begun), end, step)
         title = drill.symptom.shown()[1].title
@@ -62,7 +59,7 @@ def draw_all(run: Path) -> int:
 
 
 def _lines(lines: series.Lines, begun: float, window: Window) -> Lines:
-    """What they were within the window, whose times count from when the fault began. Gaps are no numbers."""
+    """Clip the series to the window, with times relative to the fault's start. Gaps become NaN."""
     first, last = (round((begun + at) / window.step) for at in (window.start, window.end))
     found: Lines = []
     for name, points in lines.items():

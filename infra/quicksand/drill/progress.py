@@ -1,4 +1,4 @@
-"""A drill's steps as they happen, for the terminal and for the control room."""
+"""Reports a drill's steps as they happen: as text for the terminal, or as JSON for the control room."""
 
 import json
 import time
@@ -14,7 +14,7 @@ INJECTING, ENDED = "injecting the fault", "the fault has ended"
 
 @dataclass(frozen=True)
 class Step:
-    """`words` is the message. `seconds` is how long the step was waited for; `None` after a timeout."""
+    """One step of a drill. `words` is its message, and `seconds` the time waited for it; `None` after a timeout."""
 
     drill: str
     what: Kind
@@ -31,7 +31,7 @@ def print_json(step: Step) -> None:
 
 
 def terminal_reporter() -> Reporter:
-    """Prints each step with the seconds since the first one."""
+    """Return a reporter that prints each step with the seconds since the first one."""
     began = 0.0
 
     def report(step: Step) -> None:

@@ -1,4 +1,4 @@
-"""The results that the manual shows, in docs/drills/results.json: for each drill, those of its latest published run."""
+"""Reads and updates docs/drills/results.json, from which the manual shows each drill's latest published result."""
 
 import json
 from pathlib import Path
@@ -15,7 +15,7 @@ FILE = CHECKOUT / "docs" / "drills" / "results.json"
 
 
 class Measurement(BaseModel):
-    """Seconds, as in `Result`. `run` gives the date, the load and the hardware."""
+    """A drill's published durations in seconds, as in `Result`. `run` gives the date, load and hardware."""
 
     symptom: float
     alerts: float
@@ -31,7 +31,7 @@ def read() -> dict[str, Measurement]:
 
 
 def update(run: Path) -> list[str]:
-    """Store the results of this run's drills that passed, and keep the others. Returns the names of those that failed.
+    """Store the results of this run's passed drills, and keep all other entries. Returns the names of the failed ones.
 
     Raises `StackError` unless it is a run of drills after which the invariants held.
     """

@@ -1,4 +1,4 @@
-"""Measures recovery as clients see it: the first of three sagas in a row that each complete within the usual time."""
+"""Measures recovery as clients see it: the time until three sagas in a row each complete within the usual time."""
 
 import asyncio
 import re
@@ -19,10 +19,10 @@ from quicksand.load.probe import Probe
 from quicksand.load.script import script
 from quicksand.load.target import Target
 
-USUAL_SECONDS = 5.0  # at a third of the capacity a saga takes a fraction of one
+USUAL_SECONDS = 5.0  # at a third of the capacity, a saga takes a fraction of a second
 IN_A_ROW = 3
 POLL_SECONDS = 0.25
-PATIENCE_SECONDS = 180.0  # measured until then, so that a failure says how long it took
+PATIENCE_SECONDS = 180.0  # far above the drills' limits, so that a failure reports the real recovery time
 
 
 class Sample(NamedTuple):
@@ -42,10 +42,10 @@ class Recovery:
 
     def __init__(self, told: Path, target: Target, plan: Plan | None = None) -> None:
         self.target = target
-        self.accepted: list[float] = []  # when each saga was, in UNIX time
+        self.accepted: list[float] = []  # the UNIX time at which each saga was accepted
         self._told = told
         self._probe = Probe(target, told, plan)
-        self._read = 0  # bytes
+        self._read = 0  # bytes of the client history that were read
         self._watching: asyncio.Task[None] | None = None
         self._samples: list[Sample] = []
 
@@ -86,14 +86,14 @@ class Recovery:
             raise StackError(f"{PROJECT.subjects} are not {done} although nothing is broken: see quicksand doctor")
 
     async def since(self, moment: float, injected: float = 0.0) -> float:
-        """Wait for the recovery: how many seconds after this UNIX time it came; infinite if it has not.
+        """Wait for the recovery. Returns its seconds after the UNIX time `moment`, or infinity after a timeout.
 
         `injected` is when the fault's injection ended. It may take effect only then, so the good samples must last
         beyond that time.
         """
         while True:
             if self._watching and self._watching.done():
-                self._watching.result()  # it has failed: without it, the system would seem never to recover
+                self._watching.result()  # raise the sampler's error, or the system would seem never to recover
             seconds = self._recovered(moment, injected)
             if seconds < inf or time.time() > max(moment, injected) + PATIENCE_SECONDS:
                 return seconds
@@ -124,7 +124,7 @@ class Recovery:
             self._samples.append(sample)
 
     def _newest(self) -> list[Request]:
-        """What was accepted since the last look; a line that is still being written is left for the next one."""
+        """Return the saga starts since the last call. A partly written line is left for the next call."""
         with self._told.open("rb") as file:
             file.seek(self._read)
             lines = [line for line in file if line.endswith(b"\n")]
@@ -133,7 +133,7 @@ class Recovery:
 
 
 def requests_since(told: Path, moment: float, offset: int = 0) -> list[Request]:
-    """The requests in a growing client history that were sent at this UNIX time or later.
+    """Return the requests in a growing client history that were sent at this UNIX time or later.
 
     `offset` is a size that the file had before that time; what precedes it is not read.
     """
@@ -146,6 +146,6 @@ def requests_since(told: Path, moment: float, offset: int = 0) -> list[Request]:
 
 
 def longest_pause(accepted: Iterable[float], since: float) -> float:
-    """The longest time in which no saga was accepted, in seconds; from a UNIX time to the last accepted one."""
+    """Return the longest gap in seconds between accepted sagas, from the UNIX time `since` to the last one."""
     after = sorted(at for at in accepted if at > since)
     return max((later - earlier for earlier, later in pairwise([since, *after])), default=0.0)

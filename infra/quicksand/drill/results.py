@@ -1,4 +1,4 @@
-"""What was observed of each drill, how it is judged, and its record in a run's directory."""
+"""A drill's observations, the checks that judge them, and their file in a run's directory."""
 
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from math import inf
@@ -14,7 +14,7 @@ from quicksand.ops.doctor.findings import Finding
 
 FILE = "drills.json"
 SYMPTOM_SECONDS = 180.0  # a saga is overdue after two minutes
-ALERT_SECONDS = 300.0  # twice what a lab alert needs on a quiet machine: a busy one may take its time
+ALERT_SECONDS = 300.0  # twice what a lab alert needs on an idle host, because a busy one is slower
 RESOLVE_SECONDS = 600.0
 
 
@@ -39,7 +39,7 @@ class Result(BaseModel):
         return {"symptom": self.symptom, **alerts, "recovered": self.recovery}
 
     def checks(self, drill: Drill) -> Iterator[Check]:
-        """Compare it with the drill's declaration."""
+        """Compare the observations with the drill's declaration."""
 
         def within(what: str, limit: float, seconds: float) -> Check:
             return Check(f"{drill.name}: {what}", f"within {limit:g} s", after(seconds), seconds <= limit)
@@ -54,13 +54,13 @@ class Result(BaseModel):
 
 
 def check_completion(drill: str, share: float, completed: Sequence[bool]) -> Check:
-    """It fails if there was no saga to judge."""
+    """Check that at least this share of the sagas has completed. The check fails if there was no saga."""
     name, found = f"{drill}: healthy {PROJECT.subjects} complete", f"{sum(completed)} of {len(completed)}"
     return Check(name, f"at least {100 * share:g} %", found, sum(completed) >= share * len(completed) > 0)
 
 
 def check_minimum(drill: str, minimum: Minimum, values: Sequence[float]) -> Check:
-    """It fails if the query gave no value."""
+    """Check that all values reach the minimum. The check fails if there is no value."""
     found = ", ".join(f"{value:.3g}" for value in values) or "no data"
     holds = bool(values) and all(value >= minimum.value for value in values)
     return Check(f"{drill}: {minimum.shows}", f"at least {minimum.value:g}", found, holds)
@@ -71,7 +71,7 @@ def after(seconds: float) -> str:
 
 
 def table(drills: Sequence[Drill], results: Mapping[str, Result], unfinished: Collection[str] = ()) -> Iterator[str]:
-    """The lines of a summary for the terminal. `unfinished` names the drills that were cut short."""
+    """Yield the lines of a summary for the terminal. `unfinished` names the drills that were cut short."""
     rows = [("DRILL", "SYMPTOM", "ALERTS", "ENDED", "RECOVERED")]
     for drill in drills:
         if result := results.get(drill.name):
@@ -93,7 +93,7 @@ def write(run: Path, results: dict[str, Result]) -> None:
 
 
 def read(run: Path) -> dict[str, Result]:
-    """A run's results by drill, in the order of the faults. Raises `StackError` if it has none."""
+    """Read a run's results by drill, in the order of the faults. Raises `StackError` if it has none."""
     try:
         return _RECORD.validate_json((run / FILE).read_bytes())
     except (OSError, ValidationError):

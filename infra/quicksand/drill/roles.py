@@ -1,4 +1,4 @@
-"""Which service and which event a drill of the kit hits. That follows from the load script and the topology."""
+"""Chooses the service and the event that a built-in drill targets, from the load script and the topology."""
 
 import json
 import re
@@ -24,7 +24,7 @@ class Subscription(NamedTuple):
 
 
 class Roles(Declared):
-    """The field `roles` of a file that amends a drill of the kit.
+    """The field `roles` of a project's file that amends a built-in drill.
 
     `entry` accepts the request that starts a saga, and keeps its subjects in `table`. `event` is the first type in the
     entry's contract that has a subscriber, and `subscriber` is the first service that consumes it.
@@ -46,7 +46,7 @@ class Roles(Declared):
         return service
 
     def variables(self) -> dict[str, str]:
-        """The values of the templates' variables. Those of a role that no service can fill are missing."""
+        """Return the values of the templates' variables, except for roles that no service can fill."""
         found = {
             "$SUBJECT": PROJECT.subject,
             "$SUBJECTS": PROJECT.subjects,
@@ -72,7 +72,7 @@ class Roles(Declared):
 
 
 def _is_returned_if_unbound(publisher: str, one: Subscription) -> bool:
-    """The broker returns an event only if it is mandatory, and no other queue takes it."""
+    """Whether the broker returns the event without this binding: it must be mandatory, with no other queue."""
     route = (one.vhost, f"{FIRST}.{one.event}")
     if sum((row["vhost"], row["routing_key"]) == route for row in read_definitions()["bindings"]) > 1:
         return False
@@ -89,7 +89,7 @@ def _not_mandatory() -> set[str]:
 
 @cache
 def subscriptions() -> list[Subscription]:
-    """Those of the services that the stack runs, in the order of the types in each publisher's contract."""
+    """Return the subscriptions of all services but sidecars, in the order of each publisher's contract."""
     definitions = read_definitions()
     contracts = {row["vhost"]: row["write"] for row in definitions.get("topic_permissions", ())}
     found = [
@@ -104,7 +104,7 @@ def subscriptions() -> list[Subscription]:
 
 @cache
 def _entry() -> str:
-    """The service that the load sends its first command to; else the first service, if there is one."""
+    """Return the service that receives the load script's first `START` request, or else the first service."""
     try:
         path = script().starts[0].partition(" ")[2]
     except StackError:  # a drill with load reports this; `fault` and the list need no script

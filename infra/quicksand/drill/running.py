@@ -22,14 +22,13 @@ LOAD = 0.33  # of the capacity
 
 
 def stack_option() -> Parser:
-    """A parent parser."""
     parser = Parser(add_help=False)
     parser.add_argument("--stack", help="stack name (default: $STACK)")
     return parser
 
 
 def load_options() -> Parser:
-    """A parent parser with the arguments that `loaded` reads."""
+    """Return a parent parser with the arguments that `loaded` reads."""
     parser = Parser(add_help=False, parents=[stack_option()])
     parser.add_argument(
         "--rate", type=positive, help=f"{PROJECT.subjects}/s (default: a share of the measured capacity)"
@@ -41,7 +40,7 @@ def load_options() -> Parser:
 
 
 def gates() -> Gates:
-    """Requests may fail during a fault: only what a drill declares is judged, and every invariant."""
+    """Return a drill's pass criteria. Requests may fail during a fault; the drill's checks and invariants count."""
     return replace(PROFILES["ramp"].gates, rejected=None)
 
 
@@ -56,10 +55,10 @@ def loaded(
     panels: Sequence[Panel] = (),
     options: dict[str, Any] | None = None,
 ) -> Verdict:
-    """Act beside a load of this share of the capacity, print what failed, and write the report.
+    """Run the experiment `act` under load, print what failed, and write the report.
 
-    `rate` gives the load in sagas/s instead. `options` are for the load script.
-    Raises `StackError` if the run cannot be made, and `SystemExit` after the report of an interrupted one.
+    `load` is a share of the capacity; `rate` gives it in sagas/s instead. `options` are for the load script.
+    Raises `StackError` if the run is not possible, and `SystemExit` after the report of an interrupted one.
     """
     confirm_production(target.stack)
     profile = Profile(name, "as long as the drill takes", (Phase(load, LONGEST_SECONDS),), options or {}, gates=gates())

@@ -1,4 +1,4 @@
-"""What every command that injects faults does first and last: it asks in production, and finishes its undo."""
+"""Safeguards for commands that inject faults: a confirmation in production, and an undo that survives Ctrl-C."""
 
 from collections.abc import Awaitable
 from typing import TypeVar
@@ -13,11 +13,11 @@ UNDOING = "\nundoing the faults; Ctrl-\\ ends at once, and leaves them active"
 
 
 def confirm_production(stack: Stack) -> None:
-    """The dispatcher's guard, for `python -m` and for a project's command that declares no impact."""
+    """Ask for confirmation on a production stack. `python -m` and some project commands bypass the CLI's guard."""
     if stack.in_production:
         guard.confirm(stack.name, "disturbs")
 
 
 def run_to_undo(work: Awaitable[T]) -> T:
-    """As `asyncio.run`, but only the first Ctrl-C counts: a second one would cancel the undo."""
+    """Like `asyncio.run`, but ignore a second Ctrl-C, which would cancel the undo."""
     return run_cancelling_once(work, UNDOING)

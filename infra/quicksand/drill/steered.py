@@ -1,10 +1,10 @@
-"""Drills for the control room, which has its own traffic. It reads what happens, and may repair the fault.
+"""Runs drills as a subprocess of the control room, which supplies the traffic.
 
-`python -m quicksand.drill.steered` lists what it offers as a JSON document. With a name and the file of the
-traffic's client history it runs that drill. `--repair` undoes the fault of one that was killed: see `journal`.
+Without arguments, it prints the available faults as JSON. With a name and the traffic's client history, it runs that
+drill. `--repair` undoes the fault of a drill that was killed: see `journal`.
 
-Steps are JSON lines on standard output. A line on standard input repairs the fault at once; its end, as when that
-program dies, does the same and ends the drill.
+Steps are printed as JSON lines. A line on standard input undoes the fault at once. The end of standard input, as when
+the control room dies, undoes it and ends the drill.
 """
 
 import argparse
@@ -68,7 +68,7 @@ def _run(arguments: argparse.Namespace) -> None:
 
 
 async def run_drill(target: Target, drill: Drill, history: Path, journal: Journal) -> None:
-    """Until its alerts have ended. Raises `StackError` where it cannot be, or would prove nothing."""
+    """Run a drill until its alerts resolve. Raises `StackError` if it is unsupported, or would prove nothing."""
     drill.check(target.stack)
     campaign = Campaign(target, [drill], print_json, interactive=True, inject=journal.at_work)
     _listen(campaign.repaired)
@@ -76,7 +76,7 @@ async def run_drill(target: Target, drill: Drill, history: Path, journal: Journa
 
 
 async def run_component_fault(target: Target, name: str, fault: Broken, history: Path, journal: Journal) -> None:
-    """Break one part for its time, and wait until the system has recovered. Nothing is said before of what is seen."""
+    """Inject a simple fault for its duration, and wait for the recovery. No symptom or alert is checked."""
     fault.check(target.stack)
     repaired, recovery = asyncio.Event(), extension().recovery(history, target)
     _listen(repaired)
@@ -97,7 +97,7 @@ async def run_component_fault(target: Target, name: str, fault: Broken, history:
 
 
 async def _until_whole(stack: Stack, name: str) -> None:
-    """One more fault could be one too many. Raises `StackError` where something stays away."""
+    """Wait until every component is ready, since a second fault could be fatal. Raises `StackError` on timeout."""
     deadline = time.monotonic() + WHOLE_SECONDS
     if await asyncio.to_thread(whole, stack):
         return
@@ -109,13 +109,13 @@ async def _until_whole(stack: Stack, name: str) -> None:
 
 
 def _listen(repaired: asyncio.Event) -> None:
-    """From now on, standard input steers."""
+    """Watch standard input in a thread: any input sets `repaired`, and its end interrupts this process."""
     loop = asyncio.get_running_loop()
 
     def listen() -> None:
         while os.read(sys.stdin.fileno(), 1024):  # unbuffered: Python cannot end while a thread holds its buffer
             loop.call_soon_threadsafe(repaired.set)
-        os.kill(os.getpid(), signal.SIGINT)  # the main thread's, whoever asks
+        os.kill(os.getpid(), signal.SIGINT)  # Python handles it in the main thread
 
     Thread(target=listen, daemon=True).start()
 

@@ -1,4 +1,4 @@
-"""The command line: exit status 0 without a violation, 1 with one, 2 if the search could not run or did not finish."""
+"""`quicksand explore`. Exit status: 0 without a violation, 1 with one, 2 if the search could not run or finish."""
 
 import argparse
 import asyncio
@@ -73,7 +73,7 @@ async def _run(search: Search, workload: Workload, address: str, play: Play | No
 
 
 def _interrupt(search: Search, *_: object) -> None:
-    """The first signal lets the running history end. The second does not."""
+    """Stop the search after the running history, or at once on the second signal."""
     if search.interrupted:
         raise KeyboardInterrupt
     search.interrupted = True

@@ -1,4 +1,4 @@
-"""What clients can do, as the project declares it in `loadtest/PACKAGE/actions.py`."""
+"""Loads the clients' actions, which the project declares in `loadtest/PACKAGE/actions.py`."""
 
 import ast
 import inspect
@@ -22,7 +22,7 @@ Check = Callable[[System], Awaitable[Iterable[object]]]
 
 @dataclass(frozen=True)
 class Action:
-    """Calling it calls its function, so that tests can use it, too."""
+    """A function that `@action` has declared. It stays callable, so that tests can use it too."""
 
     function: Function
     choices: Mapping[str, Sequence[Any]]
@@ -82,24 +82,26 @@ def action(
 
 @dataclass(frozen=True)
 class Workload:
+    """The project's actions and settings for a search."""
+
     actions: Mapping[str, Action]
     prepare: Callable[[System], Awaitable[None]] | None = None  # before each history
-    checks: Sequence[Check] = ()  # after each, when all time has passed
+    checks: Sequence[Check] = ()  # after each history, when all time has passed
     starts: Sequence[str] = ()  # the load script's START
-    ends: Sequence[str] = ()  # and its ENDS
+    ends: Sequence[str] = ()  # the load script's ENDS
     waits: Sequence[str] = ()  # events after which a saga may wait for a client for ever
     strict: bool = False  # whether the built-in checks and an inconclusive search fail
     successful_ends: Sequence[str] = ()  # the load script's SUCCESSFUL_END; without one, their checks only warn
-    copies: Collection[str] = ()  # services that began as a template, whose faults are tried last
+    copies: Collection[str] = ()  # services copied from a template, whose faults are tried last
 
     def is_helper(self, name: str) -> bool:
-        """Whether this action stands alone, while other actions have follow-ups."""
+        """Whether this action is part of no chain of `after`, in a project that has such chains."""
         followed = {each.after.name for each in self.actions.values() if each.after}
         return bool(followed) and name not in followed and not self.actions[name].after
 
 
 def load() -> Workload:
-    """Raises `StackError` if the project has no such module, or if its settings are wrong."""
+    """Load the project's workload. Raises `StackError` if the module is missing, or its settings are invalid."""
     if (module := PROJECT.module("actions")) is None:
         raise StackError(f"{PLACE} is missing: name there what clients can do, as docs/reference/explore.md shows")
     functions = {name: each for name, each in vars(module).items() if inspect.isfunction(each)}
@@ -128,7 +130,7 @@ def load() -> Workload:
 
 
 def _copies() -> set[str]:
-    """A copy of a template calls a simulator whose code is Quicksand's, and not the project's."""
+    """Return the services copied from a template. They are recognized by calling one of Quicksand's simulators."""
     pinned = {
         each.container
         for name, each in SIMULATORS.items()
@@ -145,7 +147,7 @@ def _is_strict() -> bool:
 
 
 def _is_literal(value: object) -> bool:
-    """Whether a printed test can have it."""
+    """Whether the value can be printed as a literal in a regression test."""
     try:
         return bool(ast.literal_eval(repr(value)) == value)
     except (ValueError, SyntaxError):

@@ -1,4 +1,4 @@
-"""The clients' steps: an action, and the retry of its request."""
+"""Runs the clients' steps of a history: an action, and the retry of its request."""
 
 from collections import Counter
 from collections.abc import Iterator
@@ -54,7 +54,7 @@ AnyStep = Step | Act | Resend
 
 
 class Clients:
-    """What the clients of one history know. The keys are an action's name and a saga."""
+    """Runs actions, and keeps their results for one history. The keys are an action's name and a saga's label."""
 
     def __init__(self, system: System, workload: Workload) -> None:
         self._system = system
@@ -63,7 +63,7 @@ class Clients:
         self.results: dict[tuple[str, str], Any] = {}
         self.commands: dict[tuple[str, str], tuple[Request, Any]] = {}
         self.tries: Counter[tuple[str, str]] = Counter()
-        self.rejections: dict[str, str] = {}  # the last one of each action
+        self.rejections: dict[str, str] = {}  # the last rejection of each action
         self.warnings: dict[str, ViolationError] = {}  # by invariant
 
     def report(self, violation: ViolationError) -> None:
@@ -73,7 +73,7 @@ class Clients:
         self.warnings.setdefault(violation.invariant, violation)
 
     def possible(self) -> Iterator[tuple[Action, str]]:
-        """The actions that are possible now, each with its saga."""
+        """Yield the actions that are possible now, each with its saga."""
         for action in self.actions.values():
             for saga in self.sagas if action.after else [self.next_saga]:
                 if self.tries[action.name, saga] < MAX_TRIES and self.can(action, saga):
@@ -96,7 +96,7 @@ class Clients:
             raise StackError(f"`when` of {action.name} in {PLACE} could not be run: {described(error)}") from error
 
     async def run(self, step: Act | Resend) -> bool:
-        """Returns whether the step was possible. Raises `ViolationError` if an assertion of the action fails."""
+        """Run the step, and return whether it was possible. Raises `ViolationError` if an action's assertion fails."""
         if step.action not in self.actions:
             raise StackError(f"{PLACE} has no action '{step.action}': choose from {', '.join(self.actions)}")
         self._system.world.names.saga = step.saga
@@ -127,7 +127,7 @@ class Clients:
         return True
 
     def _describe(self, step: Act, entries: list[Entry]) -> None:
-        """Add to the story what the action's requests do not show, such as a change of a fake."""
+        """Add to the journal what the action's requests do not show, such as a change of a fake."""
         if not entries:
             text = " ".join([step.action, step.saga, *(f"{name}={value!r}" for name, value in step.values.items())])
             self._system.world.journal.append(Entry(self._system.now, OUTSIDE, text, [(OUTSIDE, OUTSIDE, text)]))

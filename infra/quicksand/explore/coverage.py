@@ -1,4 +1,4 @@
-"""What the histories of a search have reached, and what they have not."""
+"""Tracks and reports which actions, handlers, effects, timers and state transitions a search has reached."""
 
 from collections import defaultdict
 from collections.abc import Iterable, Iterator

@@ -1,4 +1,4 @@
-"""Each way in which production may depart from a history at one of its points.
+"""Enumerates the deviations from a history: the faults, delays and reorderings that are possible at each point.
 
 The idea is that of Emmi, Qadeer and Rakamarić, *Delay-Bounded Scheduling*, and of Meiklejohn et al., *Service-Level
 Fault Injection Testing*: most bugs need only one or two departures from the ordinary schedule.
@@ -20,28 +20,28 @@ JOB_DELAY_SECONDS = 3600  # for a periodic job whose deadline is in no column
 
 @dataclass(frozen=True)
 class Deviation:
-    kind: str  # the same at every point and in every saga
+    kind: str  # its description without sagas and times
     point: Point
     plan: Plan
 
     @property
     def family(self) -> Hashable:
-        """Its kind, whatever the service, the event or the action: a lost response, a timer that comes first."""
+        """The kind without its service, event or action, such as "a lost response" or "a timer that fires first"."""
         if self.kind in (REPETITION, SECOND_SAGA):
             return self.kind
         return tuple((type(step), getattr(step, "fault", None)) for step in self.plan.deviation)
 
     @property
     def service(self) -> str | None:
-        """The service that has the fault, or whose step is delayed by it. Repetitions share a history, so have none."""
+        """The service that has the fault, or is delayed by it. `None` for repetitions, which share a history."""
         services = (getattr(step, "service", None) for step in (*self.plan.deviation, self.point.step))
         return None if self.kind == REPETITION else next(filter(None, services), None)
 
     @property
     def key(self) -> Hashable:
-        """Equal for the same fault on two paths.
+        """A key that is equal for the same fault on two paths, so that it is tried once.
 
-        What a call's fault leads to, and what overtakes a step that is held back, depends on the values and the fakes.
+        A call's fault and a delayed step keep their whole prefix, because their result depends on values and fakes.
         """
         own = self.plan.deviation
         if not own or (isinstance(own[0], Call) and own[0].fault):
@@ -52,7 +52,7 @@ class Deviation:
 
 
 def of(history: History, paths: Paths, start: int = 0) -> Iterator[Deviation]:
-    """The deviations at each point from `start` on, in the order of the points."""
+    """Yield the deviations at each point from `start` on, in the order of the points."""
     points = [*distinct(history)]
     for position, point in points:
         if position < start or not (done := acts(history.points[:position])):
@@ -69,7 +69,7 @@ def of(history: History, paths: Paths, start: int = 0) -> Iterator[Deviation]:
 
 
 def _repetitions(point: Point, prefix: Steps, *, is_last: bool) -> Iterator[AnyStep]:
-    """Steps that should change nothing. A duplicate at once is what follows from a crash after the commit."""
+    """Yield steps that should change nothing. An immediate duplicate stands for a crash after the commit."""
     for step in prefix if is_last else prefix[-1:]:
         if isinstance(step, Deliver):
             yield Redeliver(step.service, step.events)
@@ -80,7 +80,7 @@ def _repetitions(point: Point, prefix: Steps, *, is_last: bool) -> Iterator[AnyS
 
 
 def _call_faults(point: Point, base: Plan) -> Iterator[Plan]:
-    """Each fault is followed by the retry. One that leaves the outcome unknown may also last until the deadline."""
+    """Yield a call's faults, each followed by the retry. One with an unknown outcome may also last to the deadline."""
     if not isinstance(call := point.step, Call):
         return
     key = call.service, call.effect
@@ -102,7 +102,7 @@ def _timeouts(point: Point, base: Plan) -> Iterator[Plan]:
         for at in point.awaited or [math.ceil(point.seconds) + JOB_DELAY_SECONDS]:
             yield replace(base, deviation=tuple(replace(job, at=at) for job in point.jobs))
     for fire, seconds in point.crons.items():
-        # The saga begins so late that the job is due here. Waiting for the job would let the saga time out.
+        # Start the saga so late that the job is due here. Waiting for the job would let the saga time out.
         if fire != point.step:
             delay = max(0, math.floor(seconds - point.seconds) - 1)
             yield Plan((Wait(delay), *_delayed(base.prefix, delay)), (fire,), _delayed(base.later, delay))
@@ -118,7 +118,7 @@ def _delayed(planned: Steps, seconds: int) -> Steps:
 
 
 def _reorderings(point: Point, base: Plan) -> Iterator[Plan]:
-    """The step is overtaken by all other work, or by one step of its service, or shares a batch with that."""
+    """Yield plans in which the step runs after all other work, or after or in a batch with one step of its service."""
     if not isinstance(step := point.step, Deliver | Call):
         return
     if others := [other for other in point.due if other != step]:
@@ -131,7 +131,7 @@ def _reorderings(point: Point, base: Plan) -> Iterator[Plan]:
 
 
 def _actions(point: Point, base: Plan, paths: Paths) -> Iterator[Plan]:
-    """A follow-up, or another first action. That one commutes with a step of parties that it does not involve."""
+    """Yield plans that insert a follow-up or another first action. The latter is skipped where it would commute."""
     begun = {step.action for step in base.prefix if isinstance(step, Act) and not paths.workload.is_helper(step.action)}
     for name, saga in point.actions:
         if paths.workload.actions[name].after:
@@ -142,7 +142,7 @@ def _actions(point: Point, base: Plan, paths: Paths) -> Iterator[Plan]:
 
 
 def _second_saga(base: Plan, done: list[Act], paths: Paths) -> Iterator[Plan]:
-    """It has the same values as the first one, so that they compete, and catches up with its follow-ups."""
+    """Yield a plan with a second saga that competes with the first: it has the same values and follow-ups."""
     own = [act for act in done if act.saga == "#1"]
     if own and not paths.workload.is_helper(own[0].action):
         saga = _new_saga(base)

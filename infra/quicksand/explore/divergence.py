@@ -1,4 +1,4 @@
-"""Compares two runs of the same steps."""
+"""Detects nondeterminism by comparing two runs of the same steps."""
 
 from dataclasses import dataclass
 from itertools import zip_longest
@@ -9,7 +9,7 @@ from quicksand.system.journal import Entry
 
 @dataclass(frozen=True)
 class Divergence:
-    """What two runs have in common, and the first entries that behave differently."""
+    """The common beginning of two runs, and the first entry of each that differs."""
 
     common: list[Entry]
     first: Entry | None
@@ -18,7 +18,7 @@ class Divergence:
 
 
 def between(first: History, second: History) -> Divergence | None:
-    """Values may differ, as long as the behaviour does not."""
+    """Return where two histories first behave differently, or `None`. Different values alone do not count."""
     values: dict[int, list[str]] = {}
     failed_alike = first.violation and second.violation and first.violation.invariant == second.violation.invariant
     for position, (one, other) in enumerate(zip_longest(first.entries, second.entries)):

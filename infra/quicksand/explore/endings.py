@@ -1,4 +1,4 @@
-"""How the sagas of a history have ended."""
+"""Checks how the sagas of a history have ended: in a final state, and at least once successfully."""
 
 import re
 from collections.abc import Collection, Iterator, Sequence
@@ -20,7 +20,7 @@ def is_among(event: str, names: Sequence[str]) -> bool:
 
 
 def check(world: World, workload: Workload) -> ViolationError | None:
-    """The violation, if a saga that a `START` request has begun is at rest without one of the `ENDS`."""
+    """Return a violation if a saga that a `START` request began is quiescent without one of the `ENDS`."""
     if not workload.ends:
         return None
     starts = "|".join("[^/]+".join(map(re.escape, re.split(r"\{\w+\}", start))) for start in workload.starts)
@@ -35,7 +35,7 @@ def check(world: World, workload: Workload) -> ViolationError | None:
 
 
 def check_performers(world: World) -> ViolationError | None:
-    """The violation, if a performer has a bug. A saga hides it: it retries, gives up and compensates."""
+    """Return a violation if a performer has a bug. The saga would hide it by retrying, giving up and compensating."""
     for (service, kind), error in world.performer_bugs.items():
         advice = "correct it, or raise RetryableError if the call should be retried"
         invariant = f"The performer of {kind} in {service} raises an unexpected exception"
@@ -44,7 +44,7 @@ def check_performers(world: World) -> ViolationError | None:
 
 
 def check_reached(wanted: Sequence[str], emitted: Collection[str]) -> ViolationError | None:
-    """The violation, if there are `wanted` ends, and the paths have emitted none of them."""
+    """Return a violation if there are `wanted` end events, and no path has emitted one of them."""
     if not wanted or any(is_among(event, wanted) for event in emitted):
         return None
     seen = f"the only events were {', '.join(sorted(map(unversioned, emitted)))}" if emitted else "there was no event"
@@ -53,14 +53,14 @@ def check_reached(wanted: Sequence[str], emitted: Collection[str]) -> ViolationE
 
 
 def never_reached(ends: Sequence[str], emitted: Collection[str]) -> Iterator[ViolationError]:
-    """Warnings for a load script without a `SUCCESSFUL_END`: any of its ends may be that one."""
+    """Yield a warning for each end that was never reached. Without a `SUCCESSFUL_END`, any could be that one."""
     for end in ends:
         if not any(is_among(event, [end]) for event in emitted):
             yield UnsuccessfulError(f"No history reaches {end}", ["that is a bug if it is the successful end"])
 
 
 def statuses(world: World) -> set[tuple[str, str, str]]:
-    """The service, the table and the value of each row's column `status`."""
+    """Return (service, table, status) for each row that has a column `status`."""
     return {
         (service, table, str(row["status"]))
         for service, state in world.states.items()

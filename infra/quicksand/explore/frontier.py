@@ -1,4 +1,4 @@
-"""What the search has not tried yet, with the least familiar first: single faults, pairs and random histories."""
+"""The plans that the search has not tried yet, the most novel first: single faults, pairs and random histories."""
 
 import math
 from collections import Counter, defaultdict
@@ -17,13 +17,13 @@ from quicksand.system.steps import Fire
 
 MAX_BASES = 500  # histories from which pairs and random histories branch off
 UNTRIED_ENTRY = 0.001  # the familiarity of a pair that may reach a new transition
-GUIDED_RATE = 0.6  # of the random histories
+GUIDED_RATE = 0.6  # the share of random histories that branch off a known one
 
 
 class Group(NamedTuple):
     """One kind of fault along one path."""
 
-    is_in_copy: bool  # of a template, and not in code that the user has written
+    is_in_copy: bool  # in a copy of a template, not in code that the user has written
     rank: int  # the number of earlier groups of its kind
     family: Hashable
     plans: list[Plan]
@@ -32,21 +32,21 @@ class Group(NamedTuple):
 class Frontier:
     def __init__(self, paths: Paths, seed: int) -> None:
         self._paths, self._random = paths, Random(seed)  # noqa: S311  no secret
-        self.singles = 0  # that are known
+        self.singles = 0  # the number of single faults planned so far
         self._expanded: set[int] = set()  # the identities of paths
         self._planned: set[Hashable] = set()
         self._groups: list[Group] = []
         self._ranks: Counter[tuple[str, bool]] = Counter()  # groups, by kind and `is_in_copy`
-        self._families: set[Hashable] = set()  # that were taken
+        self._families: set[Hashable] = set()  # families of which a group was taken
         self._tried: Counter[Hashable] = Counter()  # situations
         self._seen: Counter[Hashable] = Counter()  # behaviours
-        self._origins: dict[Hashable, tuple[History, int]] = {}  # where each was seen first
+        self._origins: dict[Hashable, tuple[History, int]] = {}  # the history and position of each new behaviour
         self._bases: list[History] = []  # with one fault, and not yet expanded
         self._kept = 0
         self._pairs: list[tuple[float, float, Deviation]] = []  # a heap
 
     def expand(self) -> None:
-        """Plan the single faults of the new paths. At a point that paths share, they continue along the furthest."""
+        """Plan the single faults of the new paths. A point that paths share uses the path that gets furthest."""
         for path in (path for path in self._paths.furthest_first() if id(path) not in self._expanded):
             self._expanded.add(id(path))
             groups = defaultdict[tuple[str, bool], list[Deviation]](list)
@@ -64,9 +64,9 @@ class Frontier:
                 self._ranks[kind, is_in_copy] += kind != REPETITION  # those take one history for each path
 
     def take_singles(self, *, new_kinds_only: bool) -> list[list[Plan]]:
-        """The plans of one group of each family, then of the user's services, then of the copies of templates.
+        """Take the planned single faults: one group of each family, then the user's services, then copies of templates.
 
-        `new_kinds_only` leaves the copies for later, and each kind that an earlier path has.
+        `new_kinds_only` postpones the copies, and each kind that an earlier path has.
         """
         firsts, others, later = [], [], []
         for group in sorted(self._groups, key=lambda group: (group.is_in_copy, group.rank, len(group.plans))):
@@ -104,7 +104,7 @@ class Frontier:
                 yield each.plan
 
     def random(self) -> Plan:
-        """Most begin just after a rare behaviour, where those that were never reached are nearest."""
+        """Return a random plan. Most branch off just after a rare behaviour, where new behaviours are likeliest."""
         seed = self._random.getrandbits(32)
         if not self._origins or self._random.random() > GUIDED_RATE:
             return Plan(seed=seed)
@@ -121,20 +121,20 @@ class Frontier:
         self._tried.update([*_situations(deviation), *_entries(deviation)])
 
     def _familiarity(self, deviation: Deviation) -> float:
-        """It never falls, so a rank in the heap is a lower bound."""
+        """Score how often similar deviations were tried. It never falls, so a rank in the heap is a lower bound."""
         if not all(self._tried[entry] for entry in _entries(deviation)):
             return UNTRIED_ENTRY
         return math.prod(1 + 2 * self._tried[situation] for situation in _situations(deviation))
 
 
 def _entries(deviation: Deviation) -> list[Hashable]:
-    """An action or a timer, with each status that it meets: these stand for the entries of the transition tables."""
+    """Pair an action or timer with each current status. The pairs approximate the transition tables' entries."""
     is_input = deviation.kind != REPETITION and any(isinstance(step, Act | Fire) for step in deviation.plan.deviation)
     return [(deviation.kind, status) for status in deviation.point.statuses] if is_input else []
 
 
 def _situations(deviation: Deviation) -> list[Hashable]:
-    """What is tried where: before which step, in which state, and after which actions."""
+    """Return the keys under which a deviation is counted: its kind with the next step, the state and the actions."""
     kind, point = deviation.kind, deviation.point
     actions = tuple(step for step in deviation.plan.prefix if isinstance(step, Act))
     return [(kind, general(point.step), point.facts), (kind, point.statuses), (kind, point.statuses, actions)]

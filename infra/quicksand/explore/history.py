@@ -1,4 +1,4 @@
-"""The plan of a history, and its result. Both travel between processes."""
+"""A history is one execution of the system. This module has its plan and its result, which workers exchange."""
 
 from dataclasses import dataclass, field
 from datetime import datetime
@@ -17,20 +17,20 @@ Steps = tuple[AnyStep, ...]
 
 @dataclass(frozen=True)
 class Plan:
-    prefix: Steps = ()  # run as they are
-    deviation: Steps = ()  # likewise
+    prefix: Steps = ()  # run first, in this order
+    deviation: Steps = ()  # run right after the prefix
     later: Steps = ()  # each is held back until nothing else is due
-    seed: int | None = None  # of random steps before those
+    seed: int | None = None  # if set, random steps run before the `later` ones
 
 
 @dataclass
 class History:
-    steps: list[AnyStep] = field(default_factory=list)  # the scheduled ones that were possible
-    entries: list[Entry] = field(default_factory=list)  # of those, and of all that followed
+    steps: list[AnyStep] = field(default_factory=list)  # the scheduled steps that were possible
+    entries: list[Entry] = field(default_factory=list)  # the journal of those steps, and of all that followed
     skipped: list[AnyStep] = field(default_factory=list)  # scheduled, but impossible
     points: list[Point] = field(default_factory=list)  # one before each step, and one at the end
     deviated_at: int = 0  # the first point after the deviation
-    plans: int = 1  # that it has carried out
+    plans: int = 1  # the number of plans that it has carried out
     ran: set[tuple[str, str, str]] = field(default_factory=set)  # as in `World`
     ended: set[tuple[str, str, str]] = field(default_factory=set)  # a service, a table, and the last status of a row
     emitted: set[str] = field(default_factory=set)  # event types

@@ -1,6 +1,6 @@
-"""The paths of a project: histories without faults, each of which does something that no earlier one does.
+"""Finds a project's paths: histories without faults, each of which does something that no earlier one does.
 
-They grow from single actions, by one action or one value at a time. Clients act only while the services are at rest.
+Paths grow from single actions, by one action or one value at a time. Clients act only while the services are idle.
 """
 
 from collections.abc import Iterator, Sequence
@@ -17,7 +17,7 @@ class Paths:
     def __init__(self, workload: Workload) -> None:
         self.workload = workload
         self.found: list[History] = []
-        self.parties: dict[str, set[str]] = {}  # that each action involves when it runs alone
+        self.parties: dict[str, set[str]] = {}  # the services that each action involves when it runs alone
         self._facts: set[str] = set()
         self._planned: set[Plan] = set()
 
@@ -28,7 +28,7 @@ class Paths:
         for point in history.points:
             # A follow-up that changes nothing leads nowhere, unless other actions wait for it.
             is_empty = isinstance(point.step, Act) and point.step is not own[0] and not point.facts[1:]
-            # What a helper does is new once more when a saga does it, such as a change of a balance.
+            # A helper's change, such as that of a balance, counts as new again when a saga makes it.
             is_helper = isinstance(point.step, Act) and self.workload.is_helper(point.step.action)
             origin = "helper: " if is_helper else ""
             facts.update(origin + fact for fact in point.facts if not is_empty and " ignores " not in fact)
@@ -39,7 +39,7 @@ class Paths:
             self.found.append(history)
 
     def candidates(self, *, combined: bool) -> list[list[Plan]]:
-        """Untried plans that may be paths, in groups. Only `combined` ones add a saga or change an earlier value."""
+        """Return groups of untried plans that may be paths. `combined` ones also add a saga or change a value."""
         firsts = (each for each in self.workload.actions.values() if not each.after)
         groups = [[Plan(later=(act,))] for action in firsts for act in variants(action, "#1")]
         for path in self.found:
@@ -53,7 +53,7 @@ class Paths:
         return [group for group in new if group]
 
     def furthest_first(self) -> list[History]:
-        """By the number of events before the saga ends, and then by the number of actions."""
+        """Return the paths by most events before the saga ends, and then by fewest actions."""
 
         def rank(path: History) -> tuple[int, int]:
             facts = [*dict.fromkeys(fact for point in path.points for fact in point.facts if " emits " in fact)]
@@ -64,12 +64,13 @@ class Paths:
         return sorted(self.found, key=rank)
 
     def telling(self, name: str, saga: str) -> list[Act]:
-        """The variants of an action that matter: the simplest, and those that a path has."""
+        """Return the variants of an action that matter: the simplest, and those that a path has."""
         simplest, *others = variants(self.workload.actions[name], saga)
         used = [act.values for path in self.found for act in acts(path.points) if act.action == name]
         return [simplest, *(act for act in others if act.values in used)]
 
     def _followed(self, path: History) -> Iterator[Plan]:
+        """Yield plans that extend the path by one follow-up or conditional action, wherever the system is idle."""
         seen = set()
         for position, point in distinct(path):
             state = point.statuses or position, *point.actions
@@ -81,14 +82,14 @@ class Paths:
                         yield Plan(steps(path.points[:position]), (act,))
 
     def _after_all_others(self, path: History) -> Iterator[Plan]:
-        """A first action that is rejected on its own may need several others before it."""
+        """Yield a plan that runs all other first actions before one that is rejected on its own."""
         first, *others = acts(path.points)
         if not others and first.action in path.rejections:
             before = (each for each in self.workload.actions.values() if not each.after and each.name != first.action)
             yield Plan(later=(*(variants(each, f"#{number}")[0] for number, each in enumerate(before, 2)), first))
 
     def _combined(self, path: History) -> Iterator[Plan]:
-        """With a value or another first action that has made no difference so far, and with a rival."""
+        """Yield the path with an unused value, after another unused first action, and after a competing saga."""
         script, own = clients_part(path.points), acts(path.points)
         used = [act for each in self.found for act in acts(each.points)]
         for act in own:
@@ -105,7 +106,7 @@ class Paths:
 
 
 def variants(action: Action, saga: str) -> list[Act]:
-    """With the simplest values, and with each other value in turn."""
+    """Return the action with its simplest values, and with each other value in turn."""
     simplest = {name: values[0] for name, values in action.choices.items()}
     changes = [{}, *({name: value} for name, values in action.choices.items() for value in values)]
     return [*dict.fromkeys(Act(action.name, saga, **(simplest | change)) for change in changes)]
@@ -116,7 +117,7 @@ def rival(act: Act, saga: str) -> Act:
 
 
 def distinct(history: History) -> Iterator[tuple[int, Point]]:
-    """Its points with their positions, without idle jobs and without the further rounds of a loop, such as a poll."""
+    """Yield the points with their positions, except idle jobs and further rounds of a loop, such as a poll."""
     facts, seen = set[object](), set[object]()
     for position, point in enumerate(history.points):
         step = None if isinstance(point.step, Wait) else str(point.step).partition(" (")[0]
@@ -136,7 +137,7 @@ def acts(points: Sequence[Point]) -> list[Act]:
 
 
 def clients_part(points: Sequence[Point]) -> Steps:
-    """The steps that do not happen by themselves: actions and late messages, with the time that passes before them."""
+    """Return the steps that do not happen by themselves: actions and late messages, and the waits before them."""
     kept: list[AnyStep] = []
     for point in reversed(points):
         if isinstance(step := point.step, Act | LateRequest | LateResponse) or (kept and isinstance(step, Wait | Fire)):

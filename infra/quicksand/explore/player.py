@@ -24,7 +24,7 @@ from quicksand.system.world import World
 from quicksand.verify.own import shown
 
 INSTANT_SECONDS = 0.5  # a deviation that takes longer has changed the time
-GROWTH = 4  # of the pauses at the end, so that a timer which sets itself again costs few steps
+GROWTH = 4  # factor between the final pauses, so that a timer which sets itself again costs few steps
 MAX_PAUSE = timedelta(days=1)
 MAX_EXTENSIONS = 3  # of the horizon, each to a timer beyond it; a subscription would go on for ever
 LAST_PAUSE = timedelta(hours=1)  # for periodic jobs whose deadline is in no column
@@ -32,13 +32,13 @@ LAST_PAUSE = timedelta(hours=1)  # for periodic jobs whose deadline is in no col
 
 @dataclass(frozen=True)
 class Player:
-    """Plays each history on a system that is reset."""
+    """Plays each history on a freshly reset system."""
 
     host: Host
     workload: Workload
 
     async def play(self, plans: Iterable[Plan]) -> AsyncGenerator[History]:
-        """The histories of these plans. Those whose deviation changes nothing share a history with the next one."""
+        """Yield the histories of these plans. A plan whose deviation changes nothing shares the next one's history."""
         waiting = deque(plans)
         while waiting:
             async with started(self.host) as system:
@@ -51,7 +51,7 @@ class Player:
 
 
 class Playback:
-    """One history, while it runs."""
+    """Executes one history on a running system."""
 
     def __init__(self, system: System, workload: Workload) -> None:
         self._system, self._world, self._workload = system, system.world, workload
@@ -106,7 +106,7 @@ class Playback:
             plan = plans.popleft()
 
     def _snapshot(self) -> object:
-        """Equal to an earlier one only if the services, the fakes and the clients can go on as they could then."""
+        """Return a value that equals an earlier one only if services, fakes and clients are in the same state."""
         world = self._world
         if not all(each.storage.watches_all for each in world.instances.values()):
             return object()
@@ -196,7 +196,7 @@ async def _prepare(system: System, workload: Workload) -> None:
 
 
 def _distant_timer(world: World) -> datetime | None:
-    """The next timer, but for those that poll or keep failing."""
+    """Return when the next distant timer is due, ignoring those that poll or keep failing."""
     timers = (timer for state in world.states.values() for timer in state.timers if not (timer.is_cron or timer.error))
     earliest, latest = world.clock.now + LAST_PAUSE, EPOCH + TIMER_HORIZON
     return min((timer.due_at for timer in timers if earliest < timer.due_at < latest), default=None)

@@ -14,7 +14,7 @@ from quicksand.system.journal import OUTSIDE, Entry
 from quicksand.system.steps import Fire, GiveUp, Run, Step, effects
 from quicksand.system.world import World
 
-INSTANCE = re.compile(r" ?#[\d.]+( \(\d+\))?|(, at|until)=[\d.]+")
+INSTANCE = re.compile(r" ?#[\d.]+( \(\d+\))?|(, at|until)=[\d.]+")  # the parts of a label that name a saga or a time
 
 
 @dataclass
@@ -22,22 +22,22 @@ class Point:
     step: AnyStep
     seconds: float  # since the start
     statuses: frozenset[tuple[str, str, str]]
-    due: list[Step]  # empty at rest
+    due: list[Step]  # steps that are due; empty if the system is idle
     timeouts: list[Step]  # timers and effects' deadlines that could come first
     jobs: list[Run]
-    awaited: list[int]  # the seconds of the future times in rows, for which those jobs may wait
+    awaited: list[int]  # future times in rows, in seconds since the start, for which those jobs may wait
     crons: dict[Fire, float]  # with the seconds of their next run
     actions: list[tuple[str, str]]  # each with its saga
     resends: list[Resend]
-    # Of the step:
-    facts: tuple[str, ...] = ()  # what it has done, whatever the saga and the values
+    # The results of the step:
+    facts: tuple[str, ...] = ()  # its changes, without sagas and values
     parties: frozenset[str] = frozenset()  # the services that it has involved, and the outside
     calls: int = 0
     is_idle: bool = False
 
     @property
     def situation(self) -> Hashable:
-        """Equal for points with the same statuses and pending work, whose steps do the same."""
+        """A key that is equal for points with the same statuses and pending work, whose steps do the same."""
         pending = sorted(general(step) for step in (*self.due, *self.timeouts))
         return self.statuses, tuple(pending), getattr(self.step, "action", "") or general(self.step), self.facts
 
@@ -53,6 +53,7 @@ class Point:
 
 
 def before(step: AnyStep, world: World, clients: Clients) -> Point:
+    """Capture the point just before this step runs."""
     timeouts: list[Step] = []
     crons, now = {}, world.clock.now
     for name, state in world.states.items():
@@ -80,5 +81,5 @@ def before(step: AnyStep, world: World, clients: Clients) -> Point:
 
 
 def general(described: object) -> str:
-    """A step or a fact, without its sagas and times."""
+    """Return a step or a fact as text, without its sagas and times."""
     return INSTANCE.sub("", str(described))

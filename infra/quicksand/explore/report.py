@@ -1,4 +1,4 @@
-"""The result of a search, as text."""
+"""Formats the result of a search as text: the violation with a regression test, or the coverage."""
 
 import math
 from collections.abc import Iterator
@@ -32,7 +32,7 @@ def text(search: Search, command: str = "quicksand explore") -> str:
 
 
 def failure(history: History) -> Iterator[str]:
-    """The violated invariant, the story and its diagram."""
+    """Yield the violated invariant, the history's steps and their sequence diagram."""
     assert history.violation
     yield from _violation(history.violation)
     if history.entries:

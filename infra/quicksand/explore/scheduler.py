@@ -1,4 +1,4 @@
-"""Chooses the next step of a history among all that production permits.
+"""Chooses the steps of a random history, among all that are possible in production.
 
 A uniform choice rarely lets one queue fall far behind, or a saga get far before a fault. So each history has its own
 speed for every queue, effect and action, and changes them at a few random points, after Burckhardt et al., *A
@@ -44,8 +44,8 @@ STEPS_PER_SAGA = 16
 MAX_HELPERS = 3  # actions that stand alone; they do not count as sagas
 SPEEDS = (0.03, 0.3, 1, 1, 3)
 CHANGE_RATE = 0.08  # per step, of the speeds
-BEFORE_CRON_RATE = 0.5  # of histories begin just before a cron job, which otherwise comes after a saga's timeouts
-STOP_WEIGHT = 0.04  # it matters once little else can happen
+BEFORE_CRON_RATE = 0.5  # the share of histories that begin just before a cron job, which otherwise follows all timeouts
+STOP_WEIGHT = 0.04  # the weight of ending the history; it matters once little else can happen
 
 
 class Option(NamedTuple):
@@ -66,7 +66,7 @@ class Scheduler:
         self._speeds: dict[tuple[str, ...], float] = {}
 
     def __iter__(self) -> Iterator[AnyStep]:
-        """Each step must have run before the next one is taken."""
+        """Yield random steps. The caller must run each step before it takes the next one."""
         crons = settling.cron_times(self._world)
         if crons and not self._clients.sagas and self._random.random() < BEFORE_CRON_RATE:
             yield Wait(math.ceil((self._random.choice(crons) - EPOCH).total_seconds()) - 1)
@@ -90,7 +90,7 @@ class Scheduler:
         is_helper = clients.workload.is_helper
         begun = Counter(is_helper(name) for name, _ in clients.tries if not clients.actions[name].after)
         for action, saga in clients.possible():
-            if action.after:  # one with a condition has only a window of time
+            if action.after:  # an action with a condition is possible only for a while, so it gets more weight
                 weight = (0.7 if action.when else 0.25) / (1 + 7 * clients.tries[action.name, saga])
             elif is_helper(action.name):
                 weight = (0.1 if begun[False] else 20) * (begun[True] < MAX_HELPERS)
@@ -156,7 +156,7 @@ class Scheduler:
         yield Option(("wait",), self._impatience / (5 if deadlines else 30), Wait(self._moment(deadlines)))
 
     def _moment(self, deadlines: list[datetime]) -> int:
-        """Seconds since the start: mostly just after a deadline, else just before one, or up to an hour from now."""
+        """Choose seconds since the start: mostly just after a deadline, else just before one, or within an hour."""
         if deadlines and self._random.random() < 0.85:
             seconds = (self._random.choice(deadlines) - EPOCH).total_seconds()
             return math.ceil(seconds) - self._random.choice((0, 0, 0, 2))

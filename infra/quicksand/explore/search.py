@@ -49,7 +49,7 @@ class Search:
     phase: Phase = "paths"
     tried: Counter[Phase] = field(default_factory=Counter)  # plans
     paths: int = 0
-    singles: int = 0  # of those paths
+    singles: int = 0  # the number of single faults on those paths
     has_all_paths: bool = False
     histories: int = 0
     steps: int = 0
@@ -70,7 +70,7 @@ class Search:
         return self.has_all_paths and self.tried["single faults"] == self.singles
 
     async def run(self, player: Player, play: Play | None = None) -> None:
-        """`play` plays groups of plans in other processes.
+        """Run the search, and shrink a failure. `play`, if given, plays groups of plans in other processes.
 
         Raises `StackError` if every action was rejected, because then a pass would prove nothing.
         """
@@ -91,7 +91,7 @@ class Search:
             self.warnings |= {each.invariant: each for each in missed}
 
     async def _systematic(self) -> None:
-        """Each kind of fault is tried on the plain paths early, because most bugs show there."""
+        """Play the paths and their single faults. Each kind is first tried on the plain paths, where most bugs show."""
         for combined in (False, True):
             complete = True
             while complete and (groups := self._paths.candidates(combined=combined)):
@@ -120,7 +120,7 @@ class Search:
         return self.ok and has_budget and not self.interrupted
 
     async def _try(self, phase: Phase, groups: Groups) -> bool:
-        """Returns whether all plans were tried."""
+        """Play these plans while the budget lasts. Returns whether all were tried."""
         goal = self.tried[phase] + sum(map(len, groups))
         async with aclosing(self._play(groups)) as histories:
             while self._may_go_on and (history := await anext(histories, None)):

@@ -14,7 +14,7 @@ MAX_STEPS = 10_000  # of all replays together
 
 
 class Shrinker:
-    """`proceed` gets the smallest history before each replay, and returns whether to go on."""
+    """Shrinks one history. `proceed` gets the smallest one before each replay, and returns whether to go on."""
 
     def __init__(self, player: Player, history: History, proceed: Callable[[History], bool]) -> None:
         self._player, self._best, self._proceed = player, history, proceed
@@ -38,7 +38,7 @@ class Shrinker:
         return self._best
 
     async def _remove_steps(self) -> None:
-        """From the end, because the schedule without faults takes over where a history stops."""
+        """Remove steps, starting from the end, because the fault-free schedule takes over where a history stops."""
         end, size = len(self._best.steps), max(1, len(self._best.steps) // 2)
         while end > 0:
             start = max(0, end - size)
@@ -67,6 +67,7 @@ class Shrinker:
                     yield [Act(step.action, step.saga, **{**step.values, name: values[0]})]
 
     async def _adopt(self, steps: Sequence[AnyStep]) -> bool:
+        """Replay these steps, and keep them if they cause the same violation. Returns whether they were kept."""
         if _key(steps) in self._tried or self._spent > MAX_STEPS or not self._proceed(self._best):
             return False
         self._tried.add(_key(steps))
@@ -83,7 +84,7 @@ def _is_repetition(step: AnyStep) -> bool:
 
 
 def _is_routine(step: AnyStep) -> bool:
-    """Whether the schedule without faults would take it, too."""
+    """Whether the fault-free schedule would take this step anyway."""
     return isinstance(step, Deliver | Call) and not step.fault
 
 
@@ -96,7 +97,7 @@ def _sagas(steps: Sequence[AnyStep]) -> list[str]:
 
 
 def _renumbered(steps: Sequence[AnyStep]) -> list[AnyStep]:
-    """With sagas that count from 1 again."""
+    """Return the steps with their sagas numbered from 1 again."""
     names = {saga: f"#{number}" for number, saga in enumerate(_sagas(steps), 1)}
 
     def rename(step: Any) -> Any:

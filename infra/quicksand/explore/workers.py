@@ -34,7 +34,7 @@ Results = deque[History | StackError | None]  # of a group, which `None` ends
 
 
 async def affordable(address: str) -> int:
-    """One worker for each CPU, as far as the memory and the server's connections allow."""
+    """Return the number of workers: one per CPU, as far as the memory and Postgres' connections allow."""
     limits = [*_host_limits()]
     with suppress(OSError, ValueError, asyncpg.PostgresError):  # the start of the services reports it
         server = await asyncpg.connect(address, database="postgres")
@@ -59,9 +59,9 @@ class Workers:
         self._busy: dict[Connection, Results] = {}
 
     async def play(self, groups: Groups) -> AsyncGenerator[History]:
-        """The histories in the order of their plans. If the caller stops early, the workers cannot be used again.
+        """Yield the histories in the order of their plans. If the caller stops early, the workers cannot be reused.
 
-        Raises `StackError` where one process would, and if a worker has died.
+        Raises a worker's `StackError`, or one of its own if a worker has died.
         """
         waiting = deque((plans, Results()) for plans in groups)
         for _, results in [*waiting]:
@@ -91,7 +91,7 @@ class Workers:
 
 @contextmanager
 def forked(number: int, address: str, workload: Workload) -> Iterator[Workers]:
-    """Call it outside an event loop. A worker ends when its pipe closes, so also when this process is killed."""
+    """Fork the workers, outside an event loop. Each ends when its pipe closes, so also if this process is killed."""
     context, pipes, processes = multiprocessing.get_context("fork"), list[Connection](), []
     seconds = STOP_SECONDS
     try:

@@ -1,1 +1,1 @@
-"""Load tests whose numbers can be trusted: arrivals that wait for nobody, a verdict, a report."""
+"""Open-loop load tests: generates load with Locust, judges the run, and writes an HTML report."""

@@ -1,6 +1,6 @@
 """`python -m quicksand.load`: run smoke | verdict RUN | report RUN | compare A B | capacity --SUBJECTS-per-day N.
 
-Exit status of a run: 0 passed, 1 failed, 2 could not be made or was interrupted, 3 invalid (it proves nothing).
+Exit status of a run: 0 passed, 1 failed, 2 could not run or was interrupted, 3 invalid (it proves nothing).
 """
 
 import argparse
@@ -65,7 +65,7 @@ def _told(verdict: Verdict, name: str) -> int:
 
 
 def _finished() -> list[Path]:
-    """The directories of the runs that have ended, the latest last."""
+    """Return the directories of the finished runs, the latest last."""
     return sorted((file.parent for file in RUNS.glob(f"*/{results.FILE}")), key=lambda run: run.stat().st_mtime)
 
 
@@ -99,7 +99,7 @@ def _capacity(arguments: argparse.Namespace) -> int:
 
 
 def _latest(*profiles: str) -> Path:
-    """The newest run, of the first of these profiles that has one."""
+    """Return the newest complete run of the first of these profiles that has one."""
     for profile in profiles:
         for directory in reversed(_finished()):
             plan = Plan.read(directory / "plan.json")

@@ -1,7 +1,7 @@
-"""When visitors arrive: at times that are fixed before the first one is sent, and that wait for no answer.
+"""The arrival times of virtual users in an open-loop test. They do not depend on any response.
 
-A generator that sends the next request only when the last one was answered sends none while the server stands still,
-and so leaves out what it should have measured ("coordinated omission": Tene, *How NOT to Measure Latency*, 2015).
+A closed-loop generator waits for each response, so it sends nothing while the server stalls, and misses the latencies
+that matter most ("coordinated omission": Tene, *How NOT to Measure Latency*, 2015).
 """
 
 from collections.abc import Iterator, Sequence
@@ -15,10 +15,7 @@ class Phase(NamedTuple):
 
 
 def arrivals(phases: Sequence[Phase], seed: str) -> Iterator[float]:
-    """The seconds, from the start, at which somebody arrives; the same for the same seed.
-
-    They are independent of each other, as people are, so that some come at once (a Poisson process).
-    """
+    """Yield arrival times in seconds from the start, repeatable by the seed. It is a Poisson process, with bursts."""
     random = Random(f"{seed}/arrivals")  # noqa: S311  a choice that can be repeated, not a secret
     start = 0.0
     for phase in phases:
@@ -29,7 +26,7 @@ def arrivals(phases: Sequence[Phase], seed: str) -> Iterator[float]:
 
 
 def rate_at(phases: Sequence[Phase], seconds: float) -> float:
-    """What the phases ask for at this moment; nothing after their end."""
+    """Return the phases' rate at this many seconds from the start; 0 after their end."""
     for phase in phases:
         if seconds < phase.seconds:
             return phase.per_second

@@ -1,7 +1,7 @@
 """Measures the capacity before a run: some hundred sagas, in a closed loop, at a concurrency that keeps the SLO.
 
-Whatever else the machine does is part of the result. These sagas count for every SLO and alert, so no more are started
-at a time than are accepted well within the latency SLO.
+Other load on the host affects the result. These sagas count for every SLO and alert, so the concurrency stays low
+enough that requests are accepted well within the latency SLO.
 """
 
 import asyncio
@@ -25,10 +25,10 @@ from quicksand.load.statistics import percentile
 from quicksand.load.target import Target
 from quicksand.load.words import SUBJECT, SUBJECTS
 
-SLICE, SLICES = 50, 6  # sagas, and how many slices are measured
+SLICE, SLICES = 50, 6  # sagas per slice, and the number of slices that are measured
 BURST_SECONDS = 10.0  # on a slow machine fewer slices are enough
 DRAIN_SECONDS = 60.0
-FEWEST, MOST = 1, 32  # requests at a time
+FEWEST, MOST = 1, 32  # the range of concurrent requests
 USUAL_SECONDS = 0.3  # in place of a latency SLO, if the project has none
 # The share of a burst's rate that can be sustained: full batches make a saga cheap, and a burst is over before late
 # work is due. Ramps of minutes had their knee at 0.52 to 0.65 of the burst before them.
@@ -37,12 +37,12 @@ SUSTAINED = 0.6
 
 @cache
 def comfort_seconds() -> float:
-    """The bound for a slice's p95: half the SLO, because the slowest requests take longer."""
+    """Return the limit for a slice's p95: half the SLO, because the slowest requests take longer."""
     return min((slo.seconds for slo, _ in objectives.of_requests(script().starts)), default=USUAL_SECONDS) / 2
 
 
 class Slice(NamedTuple):
-    """Some requests that start a saga: how many were accepted, and the latency of each."""
+    """The result of a batch of requests that start sagas: how many were accepted, and the latency of each."""
 
     accepted: int
     seconds: Sequence[float]
@@ -53,15 +53,15 @@ class Slice(NamedTuple):
 
     @property
     def comfortable(self) -> bool:
-        """Whether there is room for more at a time."""
+        """Whether the latency allows a higher concurrency."""
         return self.p95 <= comfort_seconds()
 
 
-Place = Callable[[int], Awaitable[Slice]]  # a slice with so many at a time
+Place = Callable[[int], Awaitable[Slice]]  # sends a slice with the given concurrency
 
 
 async def capacity(target: Target, plan: Plan) -> float:
-    """Sagas a second that the stack sustains. Raises `StackError` if none is accepted, or they do not settle.
+    """Return the sagas per second that the stack sustains. Raises `StackError` if they are rejected or never settle.
 
     The project's module `measuring` may have a `burst_rate` of its own.
     """
@@ -70,7 +70,7 @@ async def capacity(target: Target, plan: Plan) -> float:
 
 
 async def burst_rate(target: Target, plan: Plan) -> float:
-    """Sagas a second, from the first request until the last saga has settled, with visits that have no think time."""
+    """Measure sagas per second without think time, from the first request until the last saga has settled."""
     plan, _ = await asyncio.to_thread(set_up, target.edge, target.tokens, plan)
     warm_up, measured = _Visits(target, plan.aside("warm-up")), _Visits(target, plan.aside("calibration"))
     at_a_time, _ = await climb(warm_up.place)
@@ -121,7 +121,7 @@ class _Visits:
 
 
 async def climb(place: Place) -> tuple[int, int]:
-    """The most requests at a time with which a slice is comfortable, and how many were accepted on the way there."""
+    """Double the concurrency while the latency allows. Returns the highest good one, and the requests accepted."""
     at_a_time, accepted = FEWEST, 0
     while True:
         found = await place(at_a_time)
@@ -137,7 +137,7 @@ async def climb(place: Place) -> tuple[int, int]:
 
 
 async def burst(place: Place, at_a_time: int, seconds: float = BURST_SECONDS) -> int:
-    """How many requests were accepted, slice by slice: half as many at a time after one that was not comfortable."""
+    """Send the measured slices, halving the concurrency after a slow one. Returns the number of accepted requests."""
     deadline, accepted = time.monotonic() + seconds, 0
     for _ in range(SLICES):
         found = await place(at_a_time)

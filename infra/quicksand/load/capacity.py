@@ -1,4 +1,4 @@
-"""What a saga cost in a run, what grew meanwhile, and what so many sagas a day need. docs/how-to/capacity-planning.md
+"""Capacity planning: the cost per saga in a run, and the resources for a daily volume. docs/how-to/capacity-planning.md
 
 CPU is a fixed cost, measured on the idle stack, plus a cost per saga. Batching makes a saga cheaper at higher rates, so
 the estimate is too high above the run's rate, and too low below it.
@@ -18,8 +18,8 @@ from quicksand.load import cpu, results
 from quicksand.load.words import ONE, SUBJECTS
 
 DAY_SECONDS, MONTH_DAYS = 86_400, 30
-BUSY = 0.6  # of a core, at the peak: beyond it waiting times grow fast
-SHARED = ("postgres", "rabbitmq", "edge")  # use several cores
+BUSY = 0.6  # the target utilization of a core at the peak; beyond it, queueing delays grow fast
+SHARED = ("postgres", "rabbitmq", "edge")  # components that use several cores
 NODES = 2  # primary and replica; each writes all of the WAL
 SERVICE_CORES = 1  # one event loop
 LEAST_SAMPLES = 6  # for a slope
@@ -28,10 +28,7 @@ NEAR = 2  # within this factor of the run's rate, a saga's cost is about the sam
 
 
 def per_saga(results: dict[str, Any]) -> dict[str, Any]:
-    """What was used from the first visitor until all was at rest, divided by the sagas: milliseconds and kilobytes.
-
-    The generator is listed, but is no part of the system.
-    """
+    """Return the resources per saga in ms and KB, until quiescence. The generator is listed, but not in the total."""
     used = results["system"]
     sagas = sum(results["outcomes"].values())
     share = max(1, sagas)
@@ -63,7 +60,7 @@ def _component(name: str, used: dict[str, Any], sagas: int) -> dict[str, Any]:
 
 
 class Growth(NamedTuple):
-    """A figure at the first look and at the last one, and by how much it grows in an hour, by least squares."""
+    """A quantity's first and last sample, and its growth per hour by least squares."""
 
     name: str
     first: float
@@ -72,7 +69,7 @@ class Growth(NamedTuple):
 
 
 def growth(results: dict[str, Any]) -> list[Growth]:
-    """MB and connections. Empty for a run too short to have a slope; the first quarter is warming up."""
+    """Return the growth of memory, disk and connections after the first quarter (warm-up); empty for a short run."""
     samples = results["system"]["samples"]
     samples = samples[len(samples) // 4 :]
     if len(samples) < LEAST_SAMPLES:
@@ -98,16 +95,16 @@ class Cpu(NamedTuple):
     ms: float
 
     def cores(self, rate: float) -> float:
-        """The cores that it needs at so many sagas a second."""
+        """Return the cores that the component needs at `rate` sagas per second."""
         return (self.idle + self.ms * rate / 1000) / BUSY
 
     def limit(self, cores: float) -> float:
-        """The sagas a second that it sustains on these cores."""
+        """Return the sagas per second that the component sustains on these cores."""
         return max(0.0, BUSY * cores - self.idle) * 1000 / max(self.ms, 1e-9)
 
 
 def lines(directory: Path, per_day: float, peak_factor: float) -> Iterator[str]:
-    """The estimate, for a terminal. Raises `StackError` if the run is too light, or lacks a service's CPU time."""
+    """Yield the estimate as text. Raises `StackError` if the run is too light, or lacks a service's CPU time."""
     found = results.read(directory)
     costs = per_saga(found)
     measured = _cpu(directory.name, found["system"], costs["sagas"])
@@ -141,7 +138,7 @@ def lines(directory: Path, per_day: float, peak_factor: float) -> Iterator[str]:
 
 
 def _cpu(run: str, used: dict[str, Any], sagas: int) -> dict[str, Cpu]:
-    """By component of the stack. Raises `StackError` if the run cannot tell the two costs apart."""
+    """Split each component's CPU time into idle and per-saga cost. Raises `StackError` if the run cannot tell."""
     if missing := [name for name in SERVICES if name not in used["cpu"]]:
         raise StackError(
             f"run {run} has no CPU time of {', '.join(missing)}: measure on the host that runs the stack,"
@@ -183,7 +180,7 @@ def _disk(costs: dict[str, Any], found: dict[str, Any], per_day: float, peak: fl
 
 
 def _first(costs: dict[str, Cpu], replicas: int, peak: float, cores: int) -> Iterator[str]:
-    """A service has one core for each instance; all components together have the host's."""
+    """Yield the bottlenecks, the first one first. A service has one core per instance; all share the host's cores."""
     limits = {f"{name}, with {_instances(replicas)}": costs[name].limit(replicas * SERVICE_CORES) for name in SERVICES}
     limits[f"the host, with its {cores} cores"] = _together(costs.values()).limit(cores)
     first = min(limits, key=lambda name: limits[name])

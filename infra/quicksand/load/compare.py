@@ -1,4 +1,4 @@
-"""Two sets of runs of one profile beside each other: what differs by more than the repeats scatter."""
+"""Compares two sets of runs of one profile, and tests each difference for statistical significance."""
 
 import math
 from collections.abc import Iterator, Sequence
@@ -29,7 +29,7 @@ Call = Literal["higher", "lower", "inside the noise", "too few repeats"]
 
 @dataclass(frozen=True)
 class Difference:
-    """B against A: means, the spread (standard deviation) over repeats, and whether it may be called one."""
+    """One metric in the sets A and B: the means, the standard deviations, and the result of the significance test."""
 
     a: float
     b: float
@@ -39,7 +39,7 @@ class Difference:
 
     @property
     def change(self) -> float | None:
-        """Of A; `None` where A is nothing."""
+        """The relative change from A to B; `None` if A is 0."""
         return self.b / self.a - 1 if self.a else None
 
 
@@ -55,7 +55,7 @@ class Side:
 
 @dataclass(frozen=True)
 class Row:
-    """One figure on both sides; fewer or more of it is better only where the reader knows."""
+    """One metric of the comparison. It does not say whether higher or lower is better."""
 
     name: str
     unit: str
@@ -63,9 +63,9 @@ class Row:
 
 
 def compare(a: Side, b: Side) -> list[Row]:
-    """All figures that both sides have.
+    """Compare all metrics that both sides have.
 
-    Raises `StackError` if they are of different profiles, of different rates, or were invalid.
+    Raises `StackError` if the runs differ in profile or rate, or if one was invalid or interrupted.
     """
     plans = [Plan.read(d / "plan.json") for d in (*a.directories, *b.directories)]
     profiles = {plan.profile.name for plan in plans}
@@ -102,7 +102,7 @@ def lines(rows: Sequence[Row], a: Side, b: Side) -> Iterator[str]:
 
 
 def page(rows: Sequence[Row], a: Side, b: Side) -> str:
-    """For a browser: overlays and the table."""
+    """Render the comparison as HTML, with overlaid charts and the table."""
     seconds = max(found["seconds"] for side in (a, b) for found in side.results)
     placing, completing = {}, {}
     for side in (a, b):
@@ -134,10 +134,9 @@ def _figures(found: dict[str, Any]) -> Iterator[tuple[tuple[str, str], float]]:
 
 
 def difference(a: Sequence[float], b: Sequence[float]) -> Difference:
-    """By Welch's t-test at one per cent, because a comparison asks it of a dozen figures at once.
+    """Compare two samples by Welch's t-test, at the 1 % level because a dozen metrics are tested at once.
 
-    Fewer than three repeats on a side say nothing about how much a figure scatters from run to run, so nothing is
-    called a difference then.
+    With fewer than three runs on a side, the variance is unknown, and no difference counts as significant.
     """
     mean_a, mean_b = fmean(a), fmean(b)
     var_a, var_b = (variance(values) if len(values) > 1 else 0.0 for values in (a, b))
@@ -156,5 +155,5 @@ def _call(a: Sequence[float], b: Sequence[float], shift: float, variances: tuple
 
 
 def critical(freedom: float) -> float:
-    """The point for these degrees of freedom, never too small."""
+    """Return the critical value of t for these degrees of freedom, rounded to the conservative side."""
     return CRITICAL[max(known for known in CRITICAL if known <= max(1.0, freedom))]

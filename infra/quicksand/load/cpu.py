@@ -1,4 +1,4 @@
-"""CPU time by component."""
+"""Groups CPU time into the components that a report shows."""
 
 import os
 import re
@@ -12,14 +12,14 @@ from quicksand.base.simulators import SIMULATORS
 
 PROC = Path("/proc")
 GENERATOR, ELSEWHERE = "generator", "others on the machine"
-OUTSIDE = (*SIMULATORS, "edge", GENERATOR)  # what no version of the services makes dearer or cheaper
+OUTSIDE = (*SIMULATORS, "edge", GENERATOR)  # their cost does not depend on the services' code
 SHOWN = (*SERVICES, "postgres", "rabbitmq", *OUTSIDE)
 ALSO_CALLED = {one.container: name for name, one in SIMULATORS.items()}
-REST = "the rest of the stack"  # prometheus, redis, epmd, etcd: they watch or wait
+REST = "the rest of the stack"  # prometheus, redis, epmd, etcd: mostly idle
 
 
 def by_component(figures: Mapping[str, float]) -> dict[str, float]:
-    """Instances of a service, and the Postgres nodes, count as one."""
+    """Sum the values of a service's instances, and those of the Postgres nodes."""
     together: defaultdict[str, float] = defaultdict(float)
     for name, figure in figures.items():
         together[re.sub(r"-(\d+|primary|replica)$", "", name)] += figure
@@ -27,7 +27,7 @@ def by_component(figures: Mapping[str, float]) -> dict[str, float]:
 
 
 def as_shown(components: Mapping[str, float]) -> defaultdict[str, float]:
-    """A stack's `cpu_seconds`, summed into the rows of a report."""
+    """Sum a stack's `cpu_seconds` into the rows of a report."""
     used: defaultdict[str, float] = defaultdict(float)
     for name, seconds in by_component(components).items():
         component = ALSO_CALLED.get(name, name)
@@ -36,10 +36,10 @@ def as_shown(components: Mapping[str, float]) -> defaultdict[str, float]:
 
 
 def sample(components: Mapping[str, float]) -> Mapping[str, float]:
-    """CPU seconds used so far, from a stack's `cpu_seconds`."""
+    """Return the CPU seconds so far by row, including the generator and the host's other processes."""
     used = as_shown(components)
     used[GENERATOR] = sum(os.times()[:2])
-    if components:  # a stack that is known by its addresses alone is a part of the others
+    if components:  # empty for a remote stack, of which only the addresses are known
         used[ELSEWHERE] = _machine_seconds() - sum(used.values())
     return used
 
@@ -49,8 +49,8 @@ def difference(before: Mapping[str, float], after: Mapping[str, float]) -> dict[
 
 
 def _machine_seconds() -> float:
-    """Everything but idling and waiting for the disk."""
-    if sys.platform != "linux":  # the engine is in a machine of its own
+    """Return the host's busy CPU seconds, without idle time and I/O wait."""
+    if sys.platform != "linux":  # the container engine runs in a virtual machine
         return 0.0
     user, nice, system, _, __, irq, soft_irq = map(int, (PROC / "stat").read_text().split()[1:8])
     return (user + nice + system + irq + soft_irq) / os.sysconf("SC_CLK_TCK")

@@ -1,4 +1,4 @@
-"""Running the load script outside Locust, on a blocking connection: for its set-up, the calibration and probes."""
+"""Runs the load script outside Locust, on a blocking connection: for its set-up, the calibration and probes."""
 
 import json
 import time
@@ -18,16 +18,16 @@ from quicksand.load.plan import Plan
 from quicksand.load.script import FILE, running, script
 from quicksand.load.session import TIMEOUT_SECONDS, Call, Response, Session, parsed
 
-SET_UP = -1  # the number of its session, which no virtual user has
+SET_UP = -1  # the number of the set-up's session, which no virtual user has
 SKIPPED_SECONDS = 0.01  # in place of think time, so that a script that polls does not spin
 
 
 class Leave(BaseException):
-    """Ends a visit from within the script, which must not catch it."""
+    """Ends a virtual user's visit early. It is a `BaseException`, so that the script does not catch it."""
 
 
 class Direct:
-    """One connection, for one thread. After `deadline` (monotonic clock), sending and sleeping raise `Leave`."""
+    """A blocking HTTP transport for one thread. After `deadline` (monotonic), sending and sleeping raise `Leave`."""
 
     def __init__(self, edge: str, tokens: Tokens, deadline: float = inf) -> None:
         self.edge = edge
@@ -75,7 +75,7 @@ class Direct:
 
 
 class Strict(Direct):
-    """Raises `StackError` for a request that fails. One that is shed is retried first, with the same key."""
+    """A transport that raises `StackError` for a failed request. A shed one is retried first, with the same key."""
 
     def send(self, call: Call) -> Response:
         deadline = self.now() + retries.RETRY_SECONDS
@@ -91,7 +91,6 @@ class Strict(Direct):
 
 
 def complaint(what: str, response: Response, failure: str) -> str:
-    """The error message for a failed request."""
     if not response.status:
         return f"nothing responds at {what} ({failure}): see quicksand status"
     if response.status in (401, 403):
@@ -100,7 +99,7 @@ def complaint(what: str, response: Response, failure: str) -> str:
 
 
 def as_admin(edge: str, tokens: Tokens, plan: Plan, work: Callable[[Session], Any]) -> tuple[Any, list[Exchange]]:
-    """What `work` returns, and its requests. Raises `StackError` if one of them fails, or if it raises."""
+    """Run `work` as the administrator. Returns its result and its requests. Raises `StackError` on any failure."""
     with closing(Strict(edge, tokens)) as transport, running():
         admin = Session(transport, plan, SET_UP)
         admin.name = ADMIN
@@ -121,7 +120,7 @@ class _Hurried(Session):
 
 
 def hurried(transport: Direct, plan: Plan, number: int) -> Response | None:
-    """One visit without think time, up to its first wait after it has started a saga.
+    """Run one visit without think time, up to its first wait after it has started a saga.
 
     Returns the response to the request that started it, if any. Raises `StackError` if the script raises.
     """

@@ -18,7 +18,7 @@ from quicksand.metrics.load import result_of
 
 
 class Dispatcher:
-    """At most `plan.most_in_flight` virtual users are active at once; one more is dropped, not delayed.
+    """The transport under load. A virtual user beyond `plan.most_in_flight` active ones is dropped, not delayed.
 
     `started` is the run's start on the monotonic clock, from which `due` counts. `failed` gets the script's exceptions.
     """
@@ -45,11 +45,11 @@ class Dispatcher:
         return time.perf_counter() - self._started
 
     def wait(self, due: float) -> None:
-        """Return when somebody is due, or at once where that has passed."""
+        """Sleep until `due` seconds after the start. Returns at once if that time has passed."""
         gevent.sleep(max(0.0, due - self.now()))
 
     def admit(self, number: int, due: float) -> bool:
-        """Let this visitor in. Returns whether there was room."""
+        """Start this virtual user, or drop it at the concurrency limit. Returns whether it was started."""
         if self._inside.full():
             self.ledger.drop()
             return False
@@ -58,7 +58,7 @@ class Dispatcher:
         return True
 
     def close(self, patience_seconds: float) -> None:
-        """Wait until all have left, but not longer than that."""
+        """Wait for the active virtual users to finish, and kill those that remain after the timeout."""
         self._inside.join(timeout=patience_seconds)
         self._inside.kill()
 
@@ -66,7 +66,7 @@ class Dispatcher:
         gevent.sleep(seconds)
 
     def send(self, call: Call) -> Response:
-        """In all statistics, its time begins when it was due."""
+        """Send a request. Its latency counts from when it was due, also in Locust's statistics."""
         self.ledger.meter.due()
         sent = self.now()
         with self._http.request(
@@ -98,6 +98,6 @@ class Dispatcher:
 
 
 def _status(response: ResponseContextManager) -> int:
-    """An answer that breaks off is none: its service may have been killed between the head and the body."""
-    error = response.request_meta["exception"]  # a refusal is one as well
+    """Return the status, or 0 for an incomplete response: the service may have been killed after the headers."""
+    error = response.request_meta["exception"]  # Locust also sets this for 4xx and 5xx
     return int(response.status_code or 0) if error is None or isinstance(error, LocustBadStatusCode) else 0

@@ -20,7 +20,7 @@ def notify(message: str) -> None:
 
 
 def run_cancelling_once(work: Awaitable[T], notice: str = "") -> T:
-    """As `asyncio.run`, but only the first Ctrl-C counts, and it prints the notice.
+    """Like `asyncio.run`, but only the first Ctrl-C cancels the work. It also prints the notice.
 
     A second one would cancel the cleanup, and programs such as `timeout` send their signal twice.
     """

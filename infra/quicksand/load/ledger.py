@@ -1,4 +1,4 @@
-"""What one generator process keeps: its files, its metrics, the last second's figures, and where a ramp ends."""
+"""The bookkeeping of one load generator process: its files, counters and metrics, and a ramp's stop condition."""
 
 import os
 import time
@@ -17,7 +17,7 @@ from quicksand.load.statistics import percentile
 from quicksand.metrics.load import PLACE, LoadMeter, Result
 
 SHOWN_SECONDS = 5.0
-KEPT_SHARE = 0.7  # of the visitors of a step, those who got what they came for
+KEPT_SHARE = 0.7  # a ramp goes on while this share of a step's virtual users is served
 
 GAUGES = {  # in the order in which `tick` sets them
     "loadtest_target_arrivals_per_second": "Target arrival rate of virtual users, per second.",
@@ -27,6 +27,8 @@ GAUGES = {  # in the order in which `tick` sets them
 
 
 class Ledger:
+    """Counts virtual users and responses, and writes them to the run's files and to Prometheus metrics."""
+
     def __init__(self, directory: Path, starts: Collection[str] = (PLACE,)) -> None:
         self.recorder = Recorder(directory / TOLD)
         self.meter = LoadMeter(starts)
@@ -40,7 +42,7 @@ class Ledger:
         self._gauges = [Gauge(name, words, registry=self.meter.registry) for name, words in GAUGES.items()]
 
     def arrived(self, lag: float) -> None:
-        """A visitor was due, so many seconds ago, and is let in."""
+        """Count a virtual user that has started `lag` seconds after it was due."""
         self.due += 1
         self.in_flight += 1
         self._lag = max(self._lag, lag)
@@ -60,7 +62,7 @@ class Ledger:
         self.meter.done(request.name, result, request.seconds)
 
     def tick(self, at: float, target: float) -> Second:
-        """Once a second: write and show what it was like."""
+        """Record the last second in the file and the gauges, and return it. `target` is the planned arrival rate."""
         due, dropped, then, cpu = self._last
         now, used = time.perf_counter(), sum(os.times()[:2])
         second = Second(
@@ -75,7 +77,7 @@ class Ledger:
         return second
 
     def line(self, second: Second) -> str:
-        """The last seconds for a terminal."""
+        """Return a progress line for the terminal, with the latencies of the last seconds."""
         while self._recent and self._recent[0][0] < time.perf_counter() - SHOWN_SECONDS:
             self._recent.popleft()
         recent = [seconds for _, seconds in self._recent]
@@ -95,7 +97,7 @@ class Ledger:
 
 
 class GoodputFallen:
-    """A ramp ends with the step in which goodput has fallen behind what was offered."""
+    """A ramp's stop condition: goodput has fallen behind the offered load during a step."""
 
     def __init__(self, plan: Plan, ledger: Ledger) -> None:
         self._stops = plan.profile.stops
@@ -105,7 +107,7 @@ class GoodputFallen:
         self._due = self._bad = self._under_way = 0
 
     def reached(self, now: float) -> bool:
-        """Whether the step that has just ended was one too many."""
+        """Whether a step has just ended in which too many virtual users were dropped, failed or are still waiting."""
         if not self._stops or now < self._ends[self._step]:
             return False
         ledger = self._ledger

@@ -1,6 +1,6 @@
-"""The arrival-rate user, for Locust: one dispatcher lets visitors in when they are due, whatever became of the others.
+"""The Locust file of `quicksand load`: a single Locust user starts all virtual users at their arrival times.
 
-`quicksand load` runs this file with `-u 1`, and with LOAD_PLAN naming a plan's file. One Locust user is all there is.
+It is run with `-u 1`, and with LOAD_PLAN naming the plan's file. Arrivals never wait for earlier users (open loop).
 """
 
 import logging
@@ -27,7 +27,7 @@ from quicksand.load.session import TIMEOUT_SECONDS
 FIRST_ARRIVAL_SECONDS = 0.5  # after everything is ready
 PATIENCE_SECONDS = 90.0  # for the users who are still active after the last arrival
 STOP_POLL_SECONDS = 1.0
-FIRST = -10  # a priority; it uses a tenth of a core or so
+FIRST = -10  # a nice value; the generator uses only about a tenth of a core
 METRICS_HOST = os.environ.get("LOAD_METRICS_HOST", "127.0.0.1")
 LINE_SECONDS = 5 if not sys.stdout.isatty() else 1
 _log = logging.getLogger(__name__)
@@ -40,22 +40,22 @@ class Arrivals(FastHttpUser):
 
     @task
     def once(self) -> None:
-        """Let everybody in, wait until they have left, and end Locust, which would begin again otherwise."""
+        """Run the whole test once, and quit Locust, which would otherwise repeat the task."""
         try:
             self._all_of_it()
-        except Exception:  # noqa: BLE001  whatever it is, the run is over, and the log has it
+        except Exception:  # noqa: BLE001  any error ends the run, and is logged
             _log.exception("the generator failed")
             self.environment.process_exit_code = 1
         gevent.spawn(self.environment.runner.quit)
         raise StopUser
 
     def _all_of_it(self) -> None:
-        for number in (signal.SIGINT, signal.SIGHUP):  # the command gets them, too, and lets the active users finish
+        for number in (signal.SIGINT, signal.SIGHUP):  # the parent gets them too, and lets the active users finish
             signal.signal(number, signal.SIG_IGN)
-        with suppress(PermissionError):  # whoever may: on a busy machine the clock of a test comes first
+        with suppress(PermissionError):  # needs privileges; it keeps arrivals punctual on a busy host
             os.setpriority(os.PRIO_PROCESS, 0, FIRST)
         tokens = Tokens.load(PLAN.stack or None)
-        for customer in range(PLAN.customers):  # tokens are signed before anybody is waiting for one
+        for customer in range(PLAN.customers):  # sign the tokens in advance, outside the measurement
             tokens.of(f"load-{customer}")
         with ExitStack() as stack:
             ledger = stack.enter_context(Ledger(PLAN.directory, PLAN.starts))
@@ -80,7 +80,7 @@ class Arrivals(FastHttpUser):
 
 
 def _wait(dispatcher: Dispatcher, due: float) -> None:
-    """Returns early if the run is stopped: a profile may pause for long."""
+    """Sleep until `due`, or until the run is stopped: a profile may pause for a long time."""
     while due - dispatcher.now() > STOP_POLL_SECONDS:
         if PLAN.stop_file.exists():
             return
@@ -89,7 +89,7 @@ def _wait(dispatcher: Dispatcher, due: float) -> None:
 
 
 def _note(error: Exception) -> None:
-    """The first exception of the script makes the run invalid."""
+    """Record the script's first exception, which makes the run invalid."""
     if not (file := PLAN.directory / SCRIPT_ERROR).exists():
         file.write_text(failure(error))
         _log.error("the load script failed", exc_info=error)

@@ -1,4 +1,4 @@
-"""What a run was made with, so that it can be made again: versions, machine, profile, settings."""
+"""Records the conditions of a run, so that it can be reproduced: versions, host, profile and settings."""
 
 import json
 import os
@@ -21,7 +21,7 @@ PACKAGES = ("locust", "gevent", "fastapi", "sqlalchemy", "asyncpg", "aio-pika")
 
 
 def manifest(plan: Plan, stack: Stack, capacity: float | None) -> dict[str, Any]:
-    """As it is written to manifest.json. `capacity`: measured just before, in sagas a second."""
+    """Return the content of manifest.json. `capacity` is in sagas per second, if it was measured before the run."""
     return {
         "run": plan.run,
         "profile": plan.profile.name,
@@ -50,7 +50,7 @@ def manifest(plan: Plan, stack: Stack, capacity: float | None) -> dict[str, Any]
 
 def _git(*words: str) -> str:
     try:
-        said = subprocess.run(["git", *words], cwd=CHECKOUT, capture_output=True, text=True, check=False)  # noqa: S603, S607  fixed words
+        said = subprocess.run(["git", *words], cwd=CHECKOUT, capture_output=True, text=True, check=False)  # noqa: S603, S607  fixed arguments
     except OSError:
         return ""
     return said.stdout.strip()
@@ -65,7 +65,7 @@ def _processor() -> str:
 
 
 def describe(directory: Path) -> str:
-    """The date, commit, load and hardware of the run in this directory, for a reader of its results."""
+    """Describe the date, commit, load and hardware of the run in this directory, in one line."""
     run = json.loads((directory / "manifest.json").read_bytes())
     machine, stack = run["machine"], run["stack"]
     instances = "one instance" if stack["replicas"] == 1 else f"{stack['replicas']} instances"

@@ -8,7 +8,7 @@ SAGAS = "saga_duration_seconds"
 
 
 def of_requests(names: Iterable[str]) -> list[tuple[Objective, str]]:
-    """Those about the latency of one of these requests (`POST /bookings`), each with that request."""
+    """Return the latency SLOs of these requests (such as `POST /bookings`), each paired with its request."""
     return [
         (slo, f"{method} {route}")
         for method, route in (name.split(" ", 1) for name in names)
@@ -18,5 +18,5 @@ def of_requests(names: Iterable[str]) -> list[tuple[Objective, str]]:
 
 
 def of_sagas() -> list[Objective]:
-    """Those about the duration of all sagas, whatever their outcome."""
+    """Return the SLOs on the duration of all sagas, whatever their outcome."""
     return [slo for slo in OBJECTIVES if slo.histogram == SAGAS and slo.series.keys() <= {"job", "service"}]

@@ -1,4 +1,4 @@
-"""The generator's configuration, in one JSON file, so that it can be another process."""
+"""The load generator's configuration. It is passed to the Locust process as one JSON file."""
 
 from datetime import datetime
 from functools import cached_property
@@ -17,14 +17,14 @@ VARIABLE = "LOAD_PLAN"  # the environment variable that names the file
 
 
 class Plan(BaseModel):
-    """One run. The profile's phases are sagas a second here.
+    """The configuration of one run. Here the profile's phases are in sagas per second, not in shares of the capacity.
 
     `starts` are the requests that start a saga, and `data` is what the script's `set_up` returned. `simulators`
     has the URL of each simulator that the generator can reach, by name. With `verify_since`, the run ends with a live
     `verify` from then on.
     """
 
-    model_config = ConfigDict(frozen=True, extra="ignore")  # plans of releases have further fields
+    model_config = ConfigDict(frozen=True, extra="ignore")  # plans of earlier releases have further fields
 
     run: str
     profile: Profile
@@ -51,17 +51,17 @@ class Plan(BaseModel):
 
     @property
     def visits(self) -> tuple[Phase, ...]:
-        """The phases in virtual users a second, including those who start no saga."""
+        """The phases in virtual users per second, including users that start no saga."""
         return tuple(Phase(phase.per_second * self.visits_per_saga, phase.seconds) for phase in self.profile.phases)
 
     @property
     def expected(self) -> float:
-        """How many sagas the phases ask for."""
+        """The number of sagas that the phases are expected to start."""
         return sum(phase.per_second * phase.seconds for phase in self.profile.phases)
 
     @property
     def stop_file(self) -> Path:
-        """Once it exists, no more virtual users arrive."""
+        """The file whose existence stops the arrivals."""
         return self.directory / "stop"
 
     @property
@@ -75,11 +75,11 @@ class Plan(BaseModel):
         self.stop_file.touch()
 
     def aside(self, purpose: str) -> "Plan":
-        """A copy with idempotency keys and a seed of its own, whose sagas do not count as this run's."""
+        """Return a copy with its own idempotency keys and seed, whose sagas do not count as this run's."""
         return self.model_copy(update={"run": f"{purpose}-{uuid4().hex[-12:]}", "seed": f"{self.seed}/{purpose}"})
 
     def write(self) -> Path:
-        """Into the run's directory. Returns the file."""
+        """Write plan.json into the run's directory, and return its path."""
         file = self.directory / "plan.json"
         file.write_text(self.model_dump_json(indent=2) + "\n")
         return file

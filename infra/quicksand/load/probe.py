@@ -1,4 +1,4 @@
-"""One saga from its request to its end, beside a load. Drills measure recovery with it."""
+"""Starts a single saga beside the load, and checks that it completes in time. Drills measure recovery with it."""
 
 import asyncio
 import time
@@ -20,7 +20,7 @@ CONNECT_SECONDS = 10.0
 
 
 class Probe:
-    """Its requests are added to the client history in `told`. Without a `plan`, it runs the script's `set_up` first."""
+    """Sends probes, and adds their requests to the client history `told`. Without a `plan`, it runs `set_up` first."""
 
     def __init__(self, target: Target, told: Path | None, plan: Plan | None = None) -> None:
         self._target = target
@@ -29,9 +29,9 @@ class Probe:
         self._numbers = count()
 
     async def once(self, seconds: float) -> bool:
-        """Whether a new saga was completed within so many seconds. An outage makes it false.
+        """Start a saga, and return whether it completes within `seconds`. An outage gives false.
 
-        It is the script's `probe`. Without one, a visit starts the saga, and its end is read from the databases.
+        The script's `probe` does that. Without one, a visit starts the saga, and its end is read from the databases.
         Raises `StackError` if the script raises, or if its `set_up` fails.
         """
         if self._plan is None:
@@ -41,7 +41,7 @@ class Probe:
             deadline = time.monotonic() + seconds
             return await asyncio.to_thread(self._request, plan, deadline) and time.monotonic() <= deadline
         async with AsyncExitStack() as opened:
-            try:  # before the clock starts: finding the primary is the tool's time, not the saga's
+            try:  # connect before the clock starts, so that finding the primary does not count as latency
                 async with asyncio.timeout(CONNECT_SECONDS):
                     sagas = await opened.enter_async_context(Sagas(self._target.stack, plan))
             except OUTAGES:  # a timeout is an OSError

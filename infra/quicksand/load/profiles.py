@@ -20,32 +20,27 @@ Share = Annotated[float, Field(ge=0, le=1)]
 
 @dataclass(frozen=True, config=STRICT)
 class Gates:
-    """What a run must meet to pass, beside every invariant; times in seconds, shares from 0 to 1. `None`: not checked.
+    """A run's pass criteria, besides the invariants. Times are seconds, shares are 0 to 1, and `None` is unchecked."""
 
-    `errors`: requests without a response or with 5xx, of all requests; 429 and 503 are `refused`. `rejected`: other
-    4xx, of the requests that start a saga. `drops`: whether the generator itself may give up. `objectives`: whether the
-    SLOs must be met and no alert may begin to fire; under overload, the latency bounds stand in for them. `unasked`
-    (sagas that fail unexpectedly) and `gap` (the longest time without progress) are for the project's invariants.
-    """
-
-    errors: Share = 0.0
-    refused: Share | None = 0.0
-    rejected: Share | None = 0.0
-    objectives: bool = True
-    place_p95: float | None = None
+    errors: Share = 0.0  # of all requests: no response, or 5xx other than 503
+    refused: Share | None = 0.0  # of all requests: shed with 429 or 503
+    rejected: Share | None = 0.0  # of the requests that start a saga: other 4xx
+    objectives: bool = True  # SLOs must be met, and no alert may fire; under overload, use the latency limits instead
+    place_p95: float | None = None  # latency of the requests that start a saga
     place_p99: float | None = None
-    complete_p95: float | None = None
-    backlog: float = 30.0
-    unasked: int | None = 0
-    gap: float | None = 30.0
-    drops: bool = False
+    complete_p95: float | None = None  # end-to-end latency of the sagas
+    backlog: float = 30.0  # time to drain after the last arrival
+    unasked: int | None = 0  # sagas that fail unexpectedly, for the project's invariants
+    gap: float | None = 30.0  # the longest time without progress, for the project's invariants
+    drops: bool = False  # whether the generator may drop virtual users, or be saturated
 
 
 @dataclass(frozen=True, config=STRICT)
 class Profile:
-    """`phases` hold shares of the capacity. `stops`: the run ends with the phase in which goodput has fallen.
+    """A load profile. `what` describes it, and the rates of its `phases` are shares of the capacity.
 
-    `options` are all other fields. The load script's `Options` validates them.
+    With `stops`, the run ends after the phase in which goodput falls. `options` collects all other fields of the
+    declaration, which the load script's `Options` validates.
     """
 
     name: str
@@ -75,9 +70,9 @@ class Profile:
 
 
 class Profiles(Mapping[str, Profile]):
-    """Those of these files, by name; a later file replaces an earlier one's, and may be missing.
+    """The profiles in these files, by name. A file may be missing, and a later file overrides an earlier one.
 
-    Each is validated when it is used, and raises `StackError` if it is wrong.
+    A profile is validated on access, which raises `StackError` if it is invalid.
     """
 
     def __init__(self, *files: Path) -> None:
@@ -112,12 +107,12 @@ PROFILES = Profiles(Path(__file__).with_suffix(".yml"), CHECKOUT / "loadtest" / 
 
 
 def capacity_for(profile: Profile, rate: float) -> float:
-    """The capacity with which the profile begins with so many sagas a second, after any idle phases."""
+    """Return the capacity at which the profile's first non-idle phase has `rate` sagas per second."""
     return rate / next(phase.per_second for phase in profile.phases if phase.per_second)
 
 
 def fitted(profile: Profile, capacity: float, seconds: float | None) -> Profile:
-    """The same with sagas a second for shares; `seconds`, if given, is how long all of it shall take."""
+    """Return the profile with its shares converted to sagas per second, and stretched to `seconds` if given."""
     stretch = seconds / sum(phase.seconds for phase in profile.phases) if seconds else 1.0
     phases = tuple(Phase(phase.per_second * capacity, phase.seconds * stretch) for phase in profile.phases)
     return replace(profile, phases=phases)

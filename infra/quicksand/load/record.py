@@ -1,4 +1,4 @@
-"""A run's record: a line for each request and each second, on disk as it happens, and one for each saga afterwards."""
+"""The CSV files of a run: a row per request and per second, written as they happen, and a row per saga afterwards."""
 
 import csv
 from collections.abc import AsyncIterable, Iterator
@@ -13,9 +13,9 @@ SCRIPT_ERROR = "script-error.txt"
 
 
 class Request(NamedTuple):
-    """`due` counts from the run's start; `seconds` from when it was due, `service` from when it was sent.
+    """One request. `due` is in seconds from the run's start, and `status` is 0 if there was no response.
 
-    `status` is 0 where there was no answer.
+    `seconds` is the latency from when it was due, `service` the latency from when it was sent.
     """
 
     due: float
@@ -31,9 +31,9 @@ class Request(NamedTuple):
 
 
 class Second(NamedTuple):
-    """What the generator did in one second: visitors due, sent and dropped; requests under way at its end.
+    """One second of the generator: virtual users that were due, dropped, and in flight at its end (`at`).
 
-    `lag`: how long after it was due the latest visitor was let in. `cpu`: the generator's share of one core.
+    `lag` is the longest delay in starting a virtual user. `cpu` is the generator's share of one core.
     """
 
     at: float
@@ -62,7 +62,7 @@ RowT = TypeVar("RowT", Request, Second)
 
 
 class Lines:
-    """Appends rows to a file; the first line names the columns."""
+    """Writes rows to a CSV file, after a header with the columns' names."""
 
     def __init__(self, file: Path, kind: type[Request] | type[Second]) -> None:
         self._file: IO[str] = file.open("w", buffering=1 << 16)
@@ -83,17 +83,16 @@ class Lines:
 
 
 def requests(directory: Path) -> Iterator[Request]:
-    """What a run sent, in the order of the responses."""
+    """Read a run's requests, in the order of their responses."""
     return _rows(directory / REQUESTS, Request)
 
 
 def seconds(directory: Path) -> list[Second]:
-    """What its generator did, second by second."""
+    """Read the generator's rows, sorted by time."""
     return sorted(_rows(directory / SECONDS, Second))
 
 
 def sagas(directory: Path) -> Iterator[Saga]:
-    """How a run's sagas ended."""
     for placed, took, status, reason in _texts(directory / SAGAS):
         yield Saga(float(placed), float(took) if took else None, status, reason)
 

@@ -1,4 +1,4 @@
-"""What the system used, looked at before and after a run: CPU, memory and disk by component, the databases' books."""
+"""Samples the stack's resource usage during a run: CPU, memory and disk by component, and Postgres' counters."""
 
 import asyncio
 import os
@@ -25,7 +25,7 @@ EVENTS = "SELECT count(*)::float8, coalesce(sum(length(data::text)), 0)::float8 
 
 
 class Sample(NamedTuple):
-    """One look. CPU in seconds; bytes; counters since the server's start; `connections` now.
+    """Resource usage at one time. CPU is in seconds, sizes are bytes, and counters run from the server's start.
 
     `instances` has the counters `cpu` and `written` of each instance, because each can restart on its own.
     """
@@ -45,7 +45,7 @@ class Sample(NamedTuple):
 class System(Reading):
     @property
     def primary(self) -> "asyncpg.Connection[Any]":
-        """A connection to any of its databases."""
+        """A connection to the primary, in any of the services' databases."""
         return self._connections[DATABASES[0]]
 
     async def sample(self) -> Sample:
@@ -66,20 +66,20 @@ class System(Reading):
         )
 
     async def events(self, since: Any) -> tuple[float, float]:
-        """Events published since then, and the bytes of their contents."""
+        """Return the number of events emitted since this time, and the total bytes of their payloads."""
         found = [await connection.fetchrow(EVENTS, since) for connection in self._connections.values()]
         return sum(row[0] for row in found if row), sum(row[1] for row in found if row)
 
 
 def used(before: Mapping[str, float], after: Mapping[str, float]) -> dict[str, float]:
-    """By how much each counter has grown between two samples; 0 if it was reset."""
+    """Return each counter's increase between two samples; 0 if it was reset."""
     return {name: max(0.0, value - before.get(name, 0.0)) for name, value in after.items()}
 
 
 def increase(samples: Sequence[Mapping[str, float]]) -> dict[str, float]:
-    """By how much each counter has grown over these samples, without the intervals in which it was reset.
+    """Return each counter's increase over these samples, without the intervals in which it was reset.
 
-    A counter that a sample lacks, as that of a frozen container, keeps its value.
+    A counter that is missing from a sample, such as that of a frozen container, keeps its value.
     """
     last, total = dict(samples[0]), dict.fromkeys(samples[0], 0.0)
     for sample in samples[1:]:
@@ -89,7 +89,7 @@ def increase(samples: Sequence[Mapping[str, float]]) -> dict[str, float]:
 
 
 async def idle_cores(stack: Stack) -> dict[str, float]:
-    """The CPU cores that each component uses now, measured for some seconds; empty if the stack cannot tell."""
+    """Measure the CPU cores that each component uses now, for some seconds. Empty if the stack cannot tell."""
     if not (before := await asyncio.to_thread(stack.cpu_seconds)):
         return {}
     began = time.monotonic()
@@ -101,7 +101,7 @@ async def idle_cores(stack: Stack) -> dict[str, float]:
 
 
 def consumption(samples: Sequence[Sample]) -> dict[str, Any]:
-    """The field `system` of a run's results. Call it when the generator's process has ended."""
+    """Return the field `system` of a run's results. Call it after the generator's process has ended."""
     before, after = samples[0], samples[-1]
     spent = cpu.as_shown(increase([sample.instances["cpu"] for sample in samples]))
     generator = os.times().children_user + os.times().children_system  # 0 on Windows

@@ -1,4 +1,4 @@
-"""The figures of a run, made from its files alone, so that they can be made again."""
+"""Computes a run's results from its files alone, so that they can be recomputed later."""
 
 import json
 import re
@@ -24,11 +24,11 @@ FILE = "results.json"
 PLACE = metrics.load.PLACE
 OFFERED, ACCEPTED, FINISHED = (f"{what}_{SUBJECTS}_per_second" for what in ("offered", "accepted", "finished"))
 SATURATED_CPU, SATURATED_LAG_SECONDS = 0.85, 0.5
-STEP_KEPT = 0.9  # of the sagas offered in a step, those that must be accepted, and as many ended, for it to be carried
+STEP_KEPT = 0.9  # a step is sustained if this share of its offered sagas is accepted, and as many end
 
 
 def figures(directory: Path) -> dict[str, Any]:
-    """Everything that the verdict, the report and a comparison need; seconds and shares throughout."""
+    """Compute the metrics for the verdict, the report and comparisons. Times are seconds, and shares are 0 to 1."""
     plan, seconds = Plan.read(directory / "plan.json"), record.seconds(directory)
     phases, error = plan.profile.phases, directory / record.SCRIPT_ERROR
     length = max(1.0, sum(phase.seconds for phase in phases))
@@ -88,7 +88,7 @@ def _succeeded(run: Tables, successful_ends: Sequence[str]) -> int:
 
 
 def _lost_reads(run: Tables, starts: Sequence[str]) -> int:
-    """Responses 404 to reads of what was started: after `POST /bookings`, to `GET /bookings/{id}`."""
+    """Count the 404 responses to reads of new subjects: `GET /bookings/{id}` after `POST /bookings`."""
     reads = "|".join(rf"GET {re.escape(name.partition(' ')[2])}/\{{\w+\}}" for name in starts)
     return sum(
         count for name, count in run.counts("name", "requests WHERE status = 404").items() if re.fullmatch(reads, name)
@@ -96,13 +96,13 @@ def _lost_reads(run: Tables, starts: Sequence[str]) -> int:
 
 
 def _late(run: Tables, objective: Objective, rows: str, *arguments: object) -> float:
-    """The share of these that took longer than the objective has it, or has not ended."""
+    """Return the share of these rows that exceeded the SLO's latency, or have not ended."""
     counts = run.counts("seconds IS NULL OR seconds > ?", rows, objective.seconds, *arguments)
     return counts.get(1, 0) / max(1, sum(counts.values()))
 
 
 def _generator(seconds: list[Second]) -> dict[str, float | int]:
-    """Lateness is the visitors', not the seconds': a generator that stands still for ten writes down a single one."""
+    """Summarize the generator's load. Lag is weighted by virtual users, because a long stall leaves only one row."""
     by_lag = sorted((second for second in seconds if second.due), key=lambda second: second.lag)
     visitors = list(accumulate(second.due for second in by_lag))
     busy = [second.cpu for second in seconds if second.due]
@@ -118,7 +118,7 @@ def _generator(seconds: list[Second]) -> dict[str, float | int]:
 
 
 def saturated(generator: dict[str, float]) -> str:
-    """Why the generator's own figures cannot be trusted; empty if they can."""
+    """Return why the generator was saturated, which makes its measurements unreliable; "" if it was not."""
     if generator["cpu_p95"] > SATURATED_CPU:
         return f"the generator used {generator['cpu_p95']:.0%} of a core (p95): lower the rate"
     if generator["lag_p95"] > SATURATED_LAG_SECONDS:
@@ -140,9 +140,10 @@ def _of_name(run: Tables, name: str) -> dict[str, Any]:
 
 
 def _steps(phases: Sequence[Phase], run: Tables, seconds: list[Second]) -> list[dict[str, Any]]:
-    """Sagas end a while after they were started: a step's ends are counted later by what it took in the one before.
+    """Return the throughput and latency of each phase, and whether its rate was sustained (`carried`).
 
-    A step for which visitors had to be dropped was not carried: their sagas are among nothing that was sent.
+    Sagas end some time after they start, so the window for a step's completions is shifted by the previous step's
+    median latency. A step that dropped virtual users is not sustained, because their sagas were never even offered.
     """
     ends = list(accumulate(phase.seconds for phase in phases))
     rows: list[dict[str, Any]] = []
@@ -176,7 +177,7 @@ def _steps(phases: Sequence[Phase], run: Tables, seconds: list[Second]) -> list[
 
 
 def knee(steps: list[dict[str, Any]]) -> dict[str, Any] | None:
-    """The last step that was carried before the first that was not; `None` where not even the first was."""
+    """Return the last sustained step before the first one that was not; `None` if even the first was not."""
     carried = list(takewhile(lambda step: step["carried"], steps))
     return carried[-1] if carried else None
 

@@ -1,4 +1,4 @@
-"""One run, from the question whether the stack is there to the verdict."""
+"""Runs one load test: checks the stack, calibrates, generates the load, waits for the backlog, verifies and judges."""
 
 import asyncio
 import json
@@ -39,33 +39,31 @@ DRAIN_SECONDS = 60.0  # the wait for the backlog is the next multiple of this ab
 ELECTION_SECONDS = 60
 FINISHING = "interrupted: waiting for the backlog and verify, then writing the report; Ctrl-\\ ends at once"
 LONG_HISTORY = "this stack has a long history, so verify may take minutes: --verify-window leaves that out"
-CLOSED = 512  # file descriptors beside one for each visitor
+CLOSED = 512  # file descriptors in addition to one per virtual user
 
 
 @dataclass(frozen=True)
 class Wish:
-    """What the user asks for. `rate`: what the profile begins with, in sagas a second; `None`: as its share of
-    the capacity, which is measured then. `verify_window`: verify live, since the run began.
-    """
+    """The user's options for one run."""
 
     profile: Profile
     directory: Path
-    rate: float | None
-    seconds: float | None
+    rate: float | None  # initial sagas per second; `None`: the profile's share of the measured capacity
+    seconds: float | None  # total duration; `None`: the profile's own
     seed: str
-    verify_window: bool = False
+    verify_window: bool = False  # verify live, and only since the run began
 
 
-# What somebody does to the stack while visitors come, who come for as long as that takes. Returns what is judged of it.
+# An experiment that runs beside the load, which lasts until it ends. It returns its checks.
 # Ctrl-C cancels it. If `plan.interrupted`, it may still return the checks that it has completed.
 Act = Callable[[Plan], Coroutine[None, None, list[Check]]]
 
 
 async def run(target: Target, wish: Wish, act: Act | None = None, panels: Sequence[Panel] = ()) -> Verdict:
-    """Load it, wait until it is at rest, verify, and judge. Raises `StackError` before anything is written.
+    """Generate the load, wait for quiescence, verify and judge. Raises `StackError` before any file is written.
 
     `panels` of the dashboards are shown in the report. Once the load has begun, a cancellation ends only the load and
-    the act: the run is still evaluated, and its verdict is marked as interrupted.
+    the experiment `act`: the run is still evaluated, and its verdict is marked as interrupted.
     """
     directory = wish.directory
     await target.check()
@@ -117,7 +115,7 @@ async def _measure(
         await asyncio.gather(sampling, return_exceptions=True)  # it has connections to close
     if plan.interrupted:
         await _wait_for_primary(target.stack)
-    async with System(target.stack) as looks, watch:  # connected anew: another node may lead by now
+    async with System(target.stack) as looks, watch:  # reconnect: another node may be the primary by now
         started = float((directory / "started").read_text())
         backlog = await _backlog(watch, plan)
         after = await looks.sample()
@@ -137,7 +135,7 @@ async def _measure(
 
 
 async def conclude(target: Target, directory: Path, found: dict[str, Any]) -> Verdict:
-    """Hold what the visitors were told against the system as it is now, judge the run by that, and write both down."""
+    """Verify the client history against the system's current state, judge the run, and write the results."""
     plan = Plan.read(directory / "plan.json")
     verified = await _verify(target, directory, plan)
     found = found | {"interrupted": plan.interrupted}
@@ -155,9 +153,9 @@ async def _capacity(target: Target, wish: Wish) -> float:
 
 
 async def _generate(plan: Plan, target: Target, act: Act | None, interrupted: asyncio.Event) -> list[Check]:
-    """The generator, a process of its own, and what is done beside it, which has the terminal to itself.
+    """Run Locust as a subprocess, and the experiment beside it. Locust's output then goes to its log only.
 
-    Returns what is to be judged of the latter. Raises `StackError` if the generator could not do its work.
+    Returns the experiment's checks. Raises `StackError` if the generator fails.
     """
     log = plan.directory / "locust.log"
     command = [sys.executable, "-m", "locust", "-f", str(LOCUSTFILE), "--host", target.edge, "--headless", "-u", "1"]
@@ -193,9 +191,9 @@ async def _generate(plan: Plan, target: Target, act: Act | None, interrupted: as
 
 
 async def _beside(act: Act, plan: Plan, process: Process, interrupted: asyncio.Event) -> list[Check]:
-    """Act, then stop the arrivals. If the generator ends first, the act is cancelled, and that is a failed check.
+    """Run the experiment, then stop the arrivals. If the generator ends first, the experiment is cancelled and fails.
 
-    Raises `StackError` if a cancelled act fails to undo its fault.
+    Raises `StackError` if a cancelled experiment fails to undo its fault.
     """
     acting = asyncio.create_task(act(plan))
     endings = asyncio.create_task(process.wait()), asyncio.create_task(interrupted.wait())
@@ -218,7 +216,7 @@ async def _beside(act: Act, plan: Plan, process: Process, interrupted: asyncio.E
 
 
 async def _wait_for_primary(stack: Stack) -> None:
-    """An interrupted act has not waited for the recovery from its fault."""
+    """Wait until the primary accepts connections. An interrupted experiment has not waited for the recovery."""
     deadline = time.monotonic() + ELECTION_SECONDS
     while time.monotonic() < deadline:
         with suppress(*sagas.OUTAGES):
@@ -237,7 +235,7 @@ def _allow_files(number: int) -> None:
 
 
 async def _keep_looking(stack: Stack, samples: list[Sample]) -> None:
-    """Connects anew each time: the databases may be away meanwhile, or another node may lead."""
+    """Sample the resource usage for ever. Each sample reconnects, because of outages and failovers."""
     failures = Failures()
     while True:
         await asyncio.sleep(SAMPLE_SECONDS)
@@ -247,7 +245,7 @@ async def _keep_looking(stack: Stack, samples: list[Sample]) -> None:
 
 
 async def _backlog(watch: sagas.Sagas, plan: Plan) -> float | None:
-    """Seconds from the last arrival until nothing was on its way; `None` if that took too long."""
+    """Return the seconds from the last arrival until all sagas had settled; `None` after a timeout."""
     ended = (plan.directory / "ended").stat().st_mtime
     if not plan.interrupted:
         print("waiting until the backlog is gone", flush=True)
@@ -256,7 +254,7 @@ async def _backlog(watch: sagas.Sagas, plan: Plan) -> float | None:
 
 
 async def _verify(target: Target, directory: Path, plan: Plan) -> dict[str, Any] | None:
-    """What `verify` says about what the visitors were told; `None` where it could not check."""
+    """Run `verify` with the run's client history, and return its report; `None` if it could not check."""
     addresses, gates, told = Addresses.load(target.stack.name), plan.profile.gates, stream(directory / TOLD)
     bounds = Bounds(gates.unasked, gates.gap)
     try:

@@ -1,4 +1,4 @@
-"""Runs of load tests and drills: where each one leaves its files, and that it has the stack for itself."""
+"""Names the directory of a load test or drill, and ensures that only one run uses a stack at a time."""
 
 import os
 import re
@@ -16,7 +16,7 @@ RUNS = checkout.RUNS
 
 
 def new_directory(wanted: str | None, profile: str) -> Path:
-    """Where a run will be. Raises `StackError` for a name that cannot be, or is taken."""
+    """Return the path for a new run, without creating it. Raises `StackError` if the name is invalid or taken."""
     name = wanted or re.sub(r"[^A-Za-z0-9.]+", "-", f"{datetime.now(UTC):%Y%m%d-%H%M%S}-{profile}")[:40]
     if not re.fullmatch(r"[A-Za-z0-9][A-Za-z0-9.-]{0,39}", name):
         raise StackError(f"'{name}' is no name for a run: use up to 40 of A-Z, a-z, 0-9, '.' and '-'")
@@ -27,7 +27,7 @@ def new_directory(wanted: str | None, profile: str) -> Path:
 
 @contextmanager
 def alone(stack: str) -> Iterator[None]:
-    """Inside, no other process of this user loads this stack. Raises `StackError` where somebody does already."""
+    """Hold this user's lock on load tests of the stack. Raises `StackError` if another process holds it."""
     user = os.getuid() if os.name == "posix" else ""  # Windows has a temporary directory for each user
     with try_lock(Path(tempfile.gettempdir()) / f"quicksand-load-{stack}-{user}.lock") as held:
         if not held:

@@ -1,4 +1,4 @@
-"""When a run's sagas ended, from the chassis' tables in each service's database, read as `verifier`.
+"""Measures when a run's sagas ended, from the chassis' tables in each service's database, read as `verifier`.
 
 A saga's subject is the command id of the request that started it. It has *settled* when each of its events is published
 and handled by every subscriber, and each of its effects is done. It has *ended* with the first event that the script's
@@ -27,7 +27,7 @@ from quicksand.stack import Stack, StackError
 DATABASES = tuple(service.database for service in HOSTED.values())
 OUTAGES = (StackError, OSError, asyncpg.PostgresError, asyncpg.InterfaceError, asyncpg.InternalClientError)
 POLL_SECONDS = 0.25
-CLOCKS_SECONDS = 5.0  # what the database's clock may be behind ours
+CLOCKS_SECONDS = 5.0  # how far the database's clock may be behind ours
 AT_A_TIME = 2_000
 NO_EVENT = "no event"
 NO_EVENTS = "no accepted request emitted an event with its CommandId as the subject, so no saga was measured"
@@ -50,7 +50,7 @@ WORK = """
 
 
 class Reading:
-    """Connections to the primary, by database. Entering it may be cancelled: what is open by then is closed."""
+    """A context manager with connections to the primary, by database. A cancelled entry closes those opened so far."""
 
     def __init__(self, stack: Stack) -> None:
         self._stack = stack
@@ -83,7 +83,7 @@ class Progress(NamedTuple):
 def progress(
     began: float, events: Sequence[tuple[float, str]], steps: Collection[float | None], ends: Collection[str]
 ) -> Progress:
-    """`events` are times and types. `steps` are the times of its deliveries and effects; `None` for a pending one."""
+    """Compute a saga's progress. `events` are (time, type); `steps` are times of deliveries and effects, or `None`."""
     named = [(at, unversioned(type_), type_) for at, type_ in sorted(events)]
     done = [at for at in steps if at is not None]
     settled = max([began, *done]) if len(done) == len(steps) else None
@@ -129,14 +129,14 @@ class Sagas(Reading):
                 yield Saga(began - started, None if ended is None else max(0.0, ended - began), outcome, "")
 
     async def _started(self) -> AsyncIterator[dict[UUID, float]]:
-        """Batches of subjects, each with when it began."""
+        """Yield batches of the run's subjects, each with its start time."""
         for connection in self._connections.values():
             rows = await connection.fetch(STARTED, self._plan.run, self._since)
             for first in range(0, len(rows), AT_A_TIME):
                 yield {row[0]: row[1] for row in rows[first : first + AT_A_TIME]}
 
     async def _progress(self, began: Mapping[UUID, float]) -> dict[UUID, Progress]:
-        """Inboxes are read first, then effects and parked work, then outboxes.
+        """Read each saga's progress: first the inboxes, then effects and parked work, then the outboxes.
 
         A step commits together with what follows from it, so the successors of a delivery that is seen as done are
         seen, too. Effects cause effects in one database only.
@@ -157,7 +157,7 @@ class Sagas(Reading):
         return {id_: progress(at, events[id_], steps[id_], script().ends) for id_, at in began.items()} | parked
 
     async def _ask(self, query: str, subjects: Collection[UUID]) -> list[tuple[str, asyncpg.Record]]:
-        """The rows of all databases, each with its service."""
+        """Query every service's database. Returns pairs of a service and a row."""
         return [
             (name, row)
             for name, service in HOSTED.items()
@@ -166,6 +166,6 @@ class Sagas(Reading):
 
 
 def of_project(stack: Stack, plan: Plan) -> Sagas:
-    """The subclass `Sagas` of the project's module `measuring`, if it has one."""
+    """Return the `Sagas` of the project's module `measuring`, or else the default."""
     kind: type[Sagas] = getattr(PROJECT.module("measuring"), "Sagas", Sagas)
     return kind(stack, plan)

@@ -31,7 +31,7 @@ class NoOptions(BaseModel, extra="forbid"):
 
 @dataclass(frozen=True)
 class Script:
-    """Its parts, with their defaults: docs/how-to/load-testing.md#the-load-script. Users are `Session`s."""
+    """The parts of a load script, with their defaults: docs/how-to/load-testing.md#the-load-script."""
 
     visit: Callable[[Any], object]
     starts: tuple[str, ...] = (PLACE,)
@@ -45,18 +45,18 @@ class Script:
 
 @cache
 def script() -> Script:
-    """Raises `StackError` if the project's script is wrong, or if there is none and no route to load without one."""
+    """Load the project's script, or derive one from OpenAPI. Raises `StackError` if it is invalid or no route fits."""
     module = PROJECT.module("journeys")
     return of_module(module) if module else of_openapi(OPENAPI)
 
 
 def options_model() -> type[Any]:
-    """What validates a profile's additional fields. It needs no script."""
+    """Return the model that validates a profile's additional fields. This works without a script."""
     return script().options if PROJECT.module("journeys") else NoOptions
 
 
 def of_module(module: ModuleType) -> Script:
-    """Raises `StackError` naming what is missing or wrong."""
+    """Build the script from the project's module. Raises `StackError` naming what is missing or wrong."""
     names = {field.name: field.name for field in fields(Script)} | {"options": "Options"}
     del names["starts"], names["ends"], names["successful_ends"]
     parts = {field: getattr(module, name) for field, name in names.items() if hasattr(module, name)}
@@ -87,7 +87,7 @@ def is_outcome(status: str, events: Collection[str]) -> bool:
 
 
 def _texts(module: ModuleType, name: str, pattern: str, example: str) -> tuple[str, ...]:
-    """A constant that is one text or several."""
+    """Read a module's constant that is one string or several, each of which must match the pattern."""
     value = getattr(module, name, ())
     texts = tuple(value) if isinstance(value, tuple | list | set | frozenset) else (value,)
     if not all(isinstance(text, str) and re.fullmatch(pattern, text) for text in texts):
@@ -96,7 +96,7 @@ def _texts(module: ModuleType, name: str, pattern: str, example: str) -> tuple[s
 
 
 def of_openapi(file: Path) -> Script:
-    """Each virtual user posts `{}` to one of the idempotent routes that accept it. Raises `StackError` if none does."""
+    """Build a script that posts `{}` to a random idempotent route that accepts it. Raises `StackError` if none does."""
     document = json.loads(file.read_bytes()) if file.exists() else {}
     routes = [path for path, item in document.get("paths", {}).items() if _needs_nothing(item.get("post"), document)]
     if not routes:
@@ -108,7 +108,7 @@ def of_openapi(file: Path) -> Script:
 
 
 def _needs_nothing(operation: dict[str, Any] | None, document: dict[str, Any]) -> bool:
-    """Whether it requires an idempotency key, no other parameter, and no field in its body."""
+    """Whether the operation requires an idempotency key, no other parameter, and no field in its body."""
     if not operation or [p["name"] for p in operation.get("parameters", ()) if p.get("required")] != [
         "Idempotency-Key"
     ]:
@@ -122,7 +122,7 @@ def _needs_nothing(operation: dict[str, Any] | None, document: dict[str, Any]) -
 
 
 def failure(error: Exception, what: str = "the load script") -> str:
-    """The error message for an exception of the script, with its last line in the project's code."""
+    """Return the error message for an exception of the script, with its last line in the project's code."""
     own = [frame for frame in traceback.extract_tb(error.__traceback__) if _is_own(Path(frame.filename))]
     place = f"{Path(own[-1].filename).relative_to(CHECKOUT)}, line {own[-1].lineno}" if own else FILE
     return f"{what} raised {type(error).__name__}: {' '.join(str(error).split())} ({place})"
@@ -134,7 +134,7 @@ def _is_own(file: Path) -> bool:
 
 @contextmanager
 def running() -> Iterator[None]:
-    """Inside, an exception of the script becomes a `StackError`."""
+    """Convert an exception of the script in this block into a `StackError`."""
     try:
         yield
     except StackError:

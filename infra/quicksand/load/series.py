@@ -1,4 +1,4 @@
-"""What Prometheus saw during a run: lines for the lower half of the report, and the alerts that fired."""
+"""Reads a run's time series and fired alerts from Prometheus, for the report and the verdict."""
 
 from collections.abc import Sequence
 from itertools import pairwise
@@ -11,9 +11,9 @@ from quicksand.observe.preview.words import legend
 from quicksand.stack import StackError
 
 FIRING = 'max by (alertname, severity, set) (ALERTS{alertstate="firing"})'
-LOOK_SECONDS = 10.0  # two evaluations of the rules: so long before the run begins the look back
+LOOK_SECONDS = 10.0  # two evaluations of the rules; alerts are read from this long before the run
 MOST_POINTS = 600
-GAP_SECONDS = 10.0  # between two faults of the same name: Prometheus asks every five
+GAP_SECONDS = 10.0  # a longer gap separates two faults of the same name; Prometheus scrapes every 5 s
 FAULTS = "Faults"
 QUEUES = '{__name__=~"rabbitmq_(detailed_)?queue_messages_(ready|unacked)",queue!~".+[.]marker"}'
 PANELS = {  # by title
@@ -30,7 +30,7 @@ Lines = dict[str, list[tuple[float, float]]]
 
 
 def of(prometheus: str, panel: Panel, start: float, seconds: float) -> Lines:
-    """Line -> points, in seconds since `start` (UNIX time); empty where Prometheus does not answer."""
+    """Return a panel's series by legend, in seconds since the UNIX time `start`; empty if Prometheus is down."""
     window = Window(start, start + seconds, max(1.0, round(seconds / MOST_POINTS)))
     try:
         return {
@@ -43,7 +43,7 @@ def of(prometheus: str, panel: Panel, start: float, seconds: float) -> Lines:
 
 
 def bands(lines: Lines) -> list[tuple[float, float, str]]:
-    """From when to when each fault was at work."""
+    """Return the start, end and name of each interval in which a fault was active."""
     found: list[tuple[float, float, str]] = []
     for name, points in lines.items():
         for at, _ in points:
@@ -60,7 +60,7 @@ def _points(line: Series, start: float) -> list[tuple[float, float]]:
 
 
 class Alert(NamedTuple):
-    """One alert that fired in the run's time. `before`: already when it began, so that it is no doing of the run's."""
+    """An alert that fired during the run. `before` means that it was firing already, so the run is not its cause."""
 
     name: str
     severity: str
@@ -71,7 +71,7 @@ class Alert(NamedTuple):
 
 
 def fired(prometheus: str, start: float, end: float) -> list[Alert] | None:
-    """Between these two UNIX times, by name; `None` where Prometheus does not answer."""
+    """Return the alerts that fired between two UNIX times, by name; `None` if Prometheus does not respond."""
     try:
         return alerts(Prometheus(prometheus).rows(FIRING, Window(start - LOOK_SECONDS, end)), start)
     except StackError:
@@ -79,7 +79,7 @@ def fired(prometheus: str, start: float, end: float) -> list[Alert] | None:
 
 
 def alerts(rows: Sequence[dict[str, Any]], start: float) -> list[Alert]:
-    """The same from Prometheus' answer. An alert that has ended and fires again counts as new."""
+    """Parse the result of the query `FIRING`. An alert that has resolved and fires again counts as new."""
     found = set()
     for row in rows:
         labels = row["metric"]

@@ -1,4 +1,4 @@
-"""What a load script works with: one virtual user's session, which sends, times and records requests."""
+"""The API of load scripts: a virtual user's session, which sends, times and records requests."""
 
 import json
 import time
@@ -14,7 +14,7 @@ from quicksand.clients.tokens import Tokens
 from quicksand.load.plan import Plan
 
 KEY = "Idempotency-Key"
-TIMEOUT_SECONDS = 15.0  # the edge gives an instance ten
+TIMEOUT_SECONDS = 15.0  # longer than the edge's timeout of 10 s for an instance
 FIRST_POLL_SECONDS, LONGEST_BACKOFF_SECONDS, POLLING_SECONDS = 0.25, 2.0, 60.0
 
 
@@ -48,7 +48,7 @@ class Response(NamedTuple):
 
 
 class Transport(Protocol):
-    """Locust's client under load (`dispatcher`), or a blocking connection (`direct`)."""
+    """Sends a session's requests: Locust's client under load (`dispatcher`), or a blocking connection (`direct`)."""
 
     tokens: Tokens
 
@@ -178,14 +178,14 @@ class Session:
         return response
 
     def _key(self, *, starts: bool) -> str:
-        """The run's sagas are found by the prefix `RUN-`."""
+        """Return a new idempotency key. Only those that start a saga have the prefix `RUN-`, which finds the sagas."""
         key = f"{self.plan.run}{'-' if starts else '.'}{self.number}{f'-{self._commands}' if self._commands else ''}"
         self._commands += 1
         return key
 
 
 def parsed(content: bytes | None) -> Any:
-    """A body's JSON, or `None`."""
+    """Parse a body as JSON; `None` if it is empty or malformed."""
     try:
         return json.loads(content or b"null")
     except ValueError:

@@ -1,4 +1,4 @@
-"""Figures from records: exact, because every request was written down."""
+"""Exact percentiles by the nearest-rank method. They need no histogram, because every request is recorded."""
 
 import math
 from collections.abc import Sequence
@@ -7,12 +7,12 @@ PERCENTS = (50, 95, 99)
 
 
 def percentile(values: Sequence[float], percent: float) -> float:
-    """The measured value that so many percent of them do not exceed. Raises `ValueError` if there is none."""
+    """Return the smallest value that `percent` % of the values do not exceed. Raises `ValueError` if empty."""
     if not values:
         raise ValueError("there is no percentile of nothing")
     return sorted(values)[rank(len(values), percent)]
 
 
 def rank(count: int, percent: float) -> int:
-    """The index of a percentile among so many sorted values."""
+    """Return the index of a percentile among `count` sorted values."""
     return max(0, math.ceil(count * percent / 100) - 1)

@@ -1,6 +1,6 @@
-"""The requests and sagas of runs in a temporary database: exact percentiles of a run that does not fit into memory.
+"""Loads the requests and sagas of runs into temporary SQLite tables, for exact percentiles of runs larger than memory.
 
-Arguments called `value`, `at` and `rows` are SQL of this package. `rows` is a table, with or without a WHERE.
+The arguments `value` and `at` are SQL expressions, and `rows` is a table with an optional WHERE. None is user input.
 """
 # ruff: noqa: S608  see above
 
@@ -29,9 +29,7 @@ SCHEMA = """
 
 
 class Tables:
-    """`requests` and `sagas`; `placing` are the requests that start a saga, `accepted` those of them with 2xx, and
-    `ended` the sagas that have ended.
-    """
+    """Queries over the tables and views of `SCHEMA`. The view `placing` has the requests that start a saga."""
 
     def __init__(self, database: sqlite3.Connection) -> None:
         self._database = database
@@ -40,7 +38,7 @@ class Tables:
         return int(self._database.execute(f"SELECT count(*) FROM {rows}", arguments).fetchone()[0])
 
     def counts(self, value: str, rows: str, *arguments: object) -> dict[Any, int]:
-        """How often each value occurs, the least value first."""
+        """Count the rows for each value, in ascending order of the values."""
         return dict(self._database.execute(f"SELECT {value}, count(*) FROM {rows} GROUP BY 1 ORDER BY 1", arguments))
 
     def most(self, value: str, rows: str) -> float | None:
@@ -48,7 +46,7 @@ class Tables:
         return found
 
     def percentiles(self, value: str, rows: str, *arguments: object) -> dict[str, float]:
-        """p50, p95, p99; empty where there is nothing."""
+        """Return p50, p95 and p99; empty if there are no rows."""
         count = self.count(rows, *arguments)
         ranks = {f"p{percent}": rank(count, percent) for percent in PERCENTS} if count else {}
         wanted, values = {*ranks.values()}, self._database.execute(f"SELECT {value} FROM {rows} ORDER BY 1", arguments)
@@ -56,7 +54,7 @@ class Tables:
         return {name: found[index] for name, index in ranks.items()}
 
     def over_time(self, at: str, rows: str, percent: float, every: float = 1.0) -> list[tuple[float, float]]:
-        """A percentile of `seconds` in each stretch of time; stretches without a value are left out."""
+        """Return a percentile of `seconds` for each interval of `every` seconds. Empty intervals are left out."""
         found = self._database.execute(f"SELECT {at}, seconds FROM {rows} ORDER BY 1")
         return [
             ((number + 0.5) * every, percentile([seconds for _, seconds in stretch], percent))
@@ -64,7 +62,7 @@ class Tables:
         ]
 
     def per_stretch(self, at: str, rows: str, every: float, stretches: int) -> list[int]:
-        """How many rows fall into each stretch of `every` seconds from the start on."""
+        """Count the rows in each interval of `every` seconds from the run's start."""
         counts = self.counts("CAST(at / ? AS INTEGER)", f"(SELECT {at} AS at FROM {rows}) WHERE at >= 0", every)
         return [counts.get(number, 0) for number in range(stretches)]
 
@@ -80,7 +78,6 @@ def tables(requests: Iterable[Request], sagas: Iterable[Saga], starts: Iterable[
 
 
 def of_runs(*directories: Path) -> AbstractContextManager[Tables]:
-    """The rows of these runs together."""
     requests = chain.from_iterable(map(record.requests, directories))
     starts = {name for directory in directories for name in Plan.read(directory / "plan.json").starts}
     return tables(requests, chain.from_iterable(map(record.sagas, directories)), starts)

@@ -1,4 +1,4 @@
-"""The stack under test: where it is, and whether it responds."""
+"""The stack under test: its addresses, its tokens, and a check that it responds."""
 
 import os
 import sys
@@ -29,12 +29,12 @@ class Target:
 
     @classmethod
     def find(cls, name: str | None) -> "Target":
-        """The stack of this name, or what EDGE_URL says. Raises `StackError` where none runs."""
+        """Return the running stack of this name as a target. Raises `StackError` if it does not run."""
         return cls.of(runtimes.running(name))
 
     @classmethod
     def of(cls, stack: Stack) -> "Target":
-        """This stack, or what EDGE_URL says."""
+        """Return this stack as a target. The variables EDGE_URL and PROMETHEUS_URL override its addresses."""
         own = {key: os.environ[key] for key in ("EDGE_URL", "PROMETHEUS_URL") if os.environ.get(key)}
         its = stack.addresses
         addresses = its | own
@@ -50,7 +50,7 @@ class Target:
 
     @property
     def metrics_port(self) -> int | None:
-        """Where the generator tells its numbers; `None` where nobody would ask."""
+        """The port on which the generator serves its metrics; `None` if nothing scrapes them."""
         if chosen := os.environ.get("LOAD_METRICS_PORT"):
             if not chosen.isdigit():
                 raise StackError(f"LOAD_METRICS_PORT={chosen} is no port: write a number, or leave it out")
@@ -58,7 +58,7 @@ class Target:
         return self.stack.load_port
 
     async def check(self) -> None:
-        """Raises `StackError` if the edge does not respond, or is under load already."""
+        """Raise `StackError` if the edge does not respond, or another load test is running."""
         if self.metrics_port and taken(self.metrics_port):
             raise StackError(f"port {self.metrics_port} is taken: is another load test of this stack running?")
         try:
@@ -72,9 +72,9 @@ class Target:
             raise StackError(f"nothing responds at {self.edge} ({reason}): see quicksand status") from None
 
     def plan(self, profile: Profile, directory: Path, seed: str) -> Plan:
-        """A plan for this stack, before the script's set-up. Raises `StackError` if the script is wrong."""
+        """Create a plan for this stack, before the script's set-up. Raises `StackError` if the script is invalid."""
         return Plan(
-            run=f"{directory.name}-{uuid4().hex[-6:]}",  # an earlier run of the same name has other keys
+            run=f"{directory.name}-{uuid4().hex[-6:]}",  # so an earlier run of this name has other idempotency keys
             profile=profile,
             directory=directory,
             stack=self.stack.name,

@@ -1,4 +1,4 @@
-"""Passed, failed or invalid: the gates of the profile, the invariants, and whether the generator can be believed."""
+"""Judges a run as passed, failed or invalid, by the profile's criteria, the invariants and the generator's health."""
 
 from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
@@ -17,12 +17,12 @@ from quicksand.observe.slos import OBJECTIVES
 Outcome = Literal["passed", "failed", "interrupted", "invalid"]
 EXIT: Mapping[Outcome, int] = {"passed": 0, "failed": 1, "interrupted": 2, "invalid": 3}
 MAX_NAMED = 5
-NOISY_SHARE = 0.25  # of the host's CPU time: with more for other processes, a failed gate may be their doing
+NOISY_SHARE = 0.25  # if other processes used more of the host's CPU time, they may have caused a failed check
 
 
 @dataclass(frozen=True)
 class Check:
-    """One gate: what was asked for and what was found."""
+    """One pass criterion, with its expected and its measured value as text."""
 
     name: str
     wanted: str
@@ -35,20 +35,15 @@ class Check:
 
 @dataclass(frozen=True)
 class Verdict:
-    """`doubts`: why the run proves nothing, however its checks came out. A broken invariant fails it all the same.
-
-    `faults` were injected during the run: each is a name and a target.
-    `noise` is the share of the host's CPU time that other processes used.
-    An `interrupted` run never passes: its first doubt says how long it lasted. `notes` do not change the outcome.
-    """
+    """The result of a run, with its reasons. An `interrupted` run never passes."""
 
     checks: list[Check]
-    doubts: list[str]
-    broken: list[str]
-    faults: list[str] = field(default_factory=list)
-    noise: float = 0.0
+    doubts: list[str]  # why the run is invalid, whatever its checks say
+    broken: list[str]  # violated invariants, which fail even an invalid run
+    faults: list[str] = field(default_factory=list)  # injected during the run, each as "FAULT TARGET"
+    noise: float = 0.0  # the share of the host's CPU time that other processes used
     interrupted: bool = False
-    notes: list[str] = field(default_factory=list)
+    notes: list[str] = field(default_factory=list)  # these do not change the outcome
 
     @property
     def outcome(self) -> Outcome:
@@ -95,7 +90,7 @@ class Verdict:
 
 
 def judge(gates: Gates, results: dict[str, Any], verified: dict[str, Any] | None) -> Verdict:
-    """`verified` is what `verify --json` said; `None` where it could not check."""
+    """Judge a run's results. `verified` is the report of `verify --json`; `None` if it could not check."""
     interrupted = results.get("interrupted", False)
     doubts = [f"the load ran for {results['seconds']:.0f} s before the interruption"] if interrupted else []
     generator = results["generator"]
@@ -162,7 +157,7 @@ def _checks(gates: Gates, results: dict[str, Any]) -> Iterator[Check]:
 
 
 def _alerts(gates: Gates, results: dict[str, Any]) -> Iterator[Check]:
-    """What would have called somebody. It has to, where a fault was injected or more was asked than can be done."""
+    """Check that no alert began to fire. Alerts are allowed after an injected fault, and in an overload profile."""
     fired = [Alert(*row) for row in results["alerts"] or ()]
     new, old = (", ".join(str(alert) for alert in fired if alert.before == before) for before in (False, True))
     expected = not gates.objectives or bool(results["faults"])

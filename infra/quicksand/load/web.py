@@ -1,8 +1,7 @@
-"""The load test in Locust's web UI, spread over any number of workers: docker compose --profile loadtest up.
+"""The Locust file for the web UI, with any number of workers: docker compose --profile loadtest up.
 
-One Locust user is one saga a second, open loop: an independent source of virtual users who arrive when they are due.
-Poisson processes add up, however they are spread over workers. So "Number of users" is the rate, which the UI can
-change while the test runs.
+Each Locust user is an independent open-loop source of one saga per second. Poisson processes add up, however they are
+spread over workers. So "Number of users" is the rate, which the UI can change while the test runs.
 """
 
 import os
@@ -38,14 +37,14 @@ from quicksand.load.words import SUBJECTS
 
 KINDS = ("steady", *(name for name in PROFILES if name != "steady" and PROFILES[name].options))  # others differ in rate
 FOREVER_SECONDS = 1e9
-MOST_INSIDE = 60  # visitors of one source
+MOST_INSIDE = 60  # concurrent virtual users of one Locust user
 EXPECTED = 1000  # sagas, for a set-up that depends on their number
 METRICS_PORT = int(os.environ.get("LOAD_METRICS_PORT", "9646"))
 DIRECTORY = Path(os.environ.get("LOADTEST_DIRECTORY", "/data"))
 
 
 class SagaASecond(FastHttpUser):
-    """One saga a second, and the virtual users beside it who start none."""
+    """A source of one saga per second, plus the script's share of virtual users that start none."""
 
     concurrency = MOST_INSIDE
     network_timeout = connection_timeout = TIMEOUT_SECONDS
@@ -56,7 +55,7 @@ class SagaASecond(FastHttpUser):
 
     @task
     def come(self) -> None:
-        """Let visitors in until the UI has no use for this user any more. Those who are inside finish."""
+        """Start virtual users until the UI stops this Locust user. The active ones still finish."""
         if self.plan is None:
             raise StopUser
         name = f"{self.environment.runner.worker_index}-{next(self.numbers)}"
@@ -106,7 +105,7 @@ def _begin(environment: Environment, **_: Any) -> None:
     options = environment.parsed_options
     assert options is not None
     if isinstance(environment.runner, MasterRunner):
-        options.run = f"web-{time.time_ns():x}"  # its workers are told
+        options.run = f"web-{time.time_ns():x}"  # Locust passes the options on to the workers
         return
     SagaASecond.plan, SagaASecond.numbers = None, count()
     try:
@@ -133,7 +132,7 @@ def _plan(options: Namespace) -> Plan:
 
 
 def _tell(environment: Environment, message: str) -> None:
-    """Into the UI's list of exceptions, with how often it happened."""
+    """Add the message to the UI's list of exceptions, which counts its occurrences."""
     hook = environment.events.user_error
     hook.fire(user_instance=None, exception=RuntimeError(message), tb=None)  # type: ignore[no-untyped-call]  # the library's own
 

@@ -1,4 +1,4 @@
-"""What the project calls its sagas, for messages and for the keys of results."""
+"""The project's names for the subject of a saga ("booking", "bookings", "a booking"), for messages and result keys."""
 
 from quicksand.base.project import PROJECT
 

@@ -1,4 +1,4 @@
-"""The broker's place: queues in memory, with the guarantees that the services have in production, and no others."""
+"""An in-memory replacement for RabbitMQ. It gives the ordering guarantees of production, and no stronger ones."""
 
 from collections import Counter
 from collections.abc import Iterable, Iterator, Sequence
@@ -16,7 +16,7 @@ class Message:
 
 
 class Broker:
-    """With `by_partition`, the subjects of a partition share a queue. By hash, any two subjects may be apart."""
+    """The services' queues. With `by_partition`, a partition's subjects share one; else each subject has its own."""
 
     def __init__(self, contracts: Iterable[Contract], *, by_partition: bool) -> None:
         self._contracts = list(contracts)
@@ -39,7 +39,7 @@ class Broker:
                 )
 
     def heads(self, after: Sequence[Message] = ()) -> Iterator[Message]:
-        """The messages that can be delivered next, oldest first. `after` are those before them in the same batch."""
+        """Yield the messages that can be delivered next, oldest first. `after` are those already in the batch."""
         seen = set()
         for message in self.waiting:
             if message.queue not in seen and message not in after:

@@ -20,16 +20,16 @@ UUID7_BITS = 7 << 76 | 2 << 62  # version and variant
 
 
 class Clock:
-    """Stands still until it is moved. `time.monotonic`, and with it the event loop, keeps real time."""
+    """A clock that advances only when it is moved. `time.monotonic`, and so the event loop, keeps real time."""
 
     def __init__(self) -> None:
         self.now = EPOCH
-        self._ids = 0  # since the clock has moved
-        self._draws: Counter[int] = Counter()  # likewise, by size, so that a login's nonce shifts no id
+        self._ids = 0  # ids generated since the clock last moved
+        self._draws: Counter[int] = Counter()  # random draws since then, by size, so that a login's nonce shifts no id
 
     @contextmanager
     def installed(self) -> Iterator[None]:
-        """Inside, `datetime.now`, `time.time` and `uuid7` follow this clock, and `random` is seeded."""
+        """Make `datetime.now`, `time.time` and `uuid7` follow this clock in the block, and seed `random`."""
         state = random.getstate()
         random.seed(0)
         try:
@@ -40,7 +40,7 @@ class Clock:
 
     @contextmanager
     def seeding(self) -> Iterator[None]:
-        """Inside, `os.urandom` follows this clock, and so do `uuid4` and `secrets`."""
+        """Derive `os.urandom` from this clock in the block, which also makes `uuid4` and `secrets` repeatable."""
         before = os.urandom
         os.urandom = vars(random)["_urandom"] = self._next_bytes  # `secrets` reads the second name
         try:
@@ -57,7 +57,7 @@ class Clock:
 
     @property
     def seconds(self) -> float:
-        """Since the start."""
+        """The seconds since the history's start."""
         return (self.now - EPOCH).total_seconds()
 
     def _next_bytes(self, size: int, /) -> bytes:

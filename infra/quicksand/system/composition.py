@@ -21,8 +21,8 @@ from quicksand.base.project import PROJECT
 from quicksand.base.services import ADDRESSES, SERVICES
 from quicksand.system.network import NOWHERE
 
-SECRET = "dev-only-in-process"  # noqa: S105  no server has it
-NEVER = 2**33  # a Unix time
+SECRET = "dev-only-in-process"  # noqa: S105  no real server accepts it
+NEVER = 2**33  # a Unix time in the far future, at which tokens expire
 
 
 class Secrets:
@@ -45,7 +45,7 @@ class Secrets:
 
 
 def compose(name: str, database: DatabaseSettings, secrets: Secrets) -> Service:
-    """A new instance of the service. Nothing is opened. Raises `StackError`."""
+    """Run the service's `app.py`, and return its new, unopened `Service`. Raises `StackError`."""
     declared = SERVICES[name].variables(**ADDRESSES)
     variables = {
         **{key: value for key, value in declared.items() if not key.startswith(("QS_TOKEN_", "QS_DATABASE_"))},
@@ -73,7 +73,7 @@ def compose(name: str, database: DatabaseSettings, secrets: Secrets) -> Service:
 
 @contextmanager
 def _environment(variables: Mapping[str, object]) -> Iterator[None]:
-    """The shell's settings are left out: they may have real keys and addresses."""
+    """Set these variables for the block. The shell's settings are removed, since they may have real keys and hosts."""
     before = dict(os.environ)
     for name in before:
         if name.startswith("QS_") or name in ("ENVIRONMENT", "FAULT"):

@@ -1,4 +1,4 @@
-"""The ways in which a test of the in-process system fails."""
+"""The exceptions with which a test of the in-process system fails."""
 
 from collections.abc import Iterable
 

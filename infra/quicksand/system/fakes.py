@@ -24,17 +24,17 @@ NetworkFault = Literal["request lost", "response lost", "request delayed"]
 
 
 class Fakes:
-    """The outside world. `fault` hits the `nth` call from now. `delayed` is that call while it is in flight."""
+    """Holds the fakes. `fault` hits the `nth` call from now, and `delayed` is that call while it is in flight."""
 
     def __init__(self) -> None:
-        self._kinds: dict[type, None] = {}  # of the clients
+        self._kinds: dict[type, None] = {}  # the clients' classes, as an ordered set
         self._declared: list[type] = []
         self._fakes: list[object] = []
         self.fault: NetworkFault | None = None
         self.nth = 1
         self._loop_thread = threading.current_thread()
         self.delayed: Callable[[], Awaitable[Any]] | None = None
-        self.missing = ""  # a sentence; it is kept here because the services catch what a client raises
+        self.missing = ""  # an error message; it is kept here because the services catch what a client raises
 
     def load(self) -> None:
         """Import the declared fakes. Raises `StackError`."""
@@ -44,7 +44,7 @@ class Fakes:
             raise StackError(f"a fakes.py cannot be imported: {described(error)}") from error
 
     def redirect(self, service: str, client: object) -> None:
-        """From now on, the client's public methods and attributes are those of its fake."""
+        """Make the client's public methods and attributes resolve to those of its fake."""
         kind: type = getattr(type(client), "__faked__", type(client))  # services may share a client
         self._kinds[kind] = None
         members = {
@@ -57,7 +57,7 @@ class Fakes:
         object.__setattr__(client, "__class__", type(kind.__name__, (kind,), members))
 
     def check(self) -> None:
-        """Raises `StackError` if a fake was missing since the last check."""
+        """Raise `StackError` if a fake was missing since the last check."""
         missing, self.missing = self.missing, ""
         if missing:
             raise StackError(missing)
@@ -85,7 +85,7 @@ class Fakes:
         return next((fake for fake in self._fakes if isinstance(fake, kind)), None)
 
     def snapshot(self) -> object:
-        """Equal to an earlier one only if no fake has changed since."""
+        """Return a value that equals an earlier one only if no fake has changed since."""
         try:
             return pickle.dumps(self._fakes)
         except Exception:  # noqa: BLE001  a fake may hold anything, and then counts as changed
@@ -134,7 +134,7 @@ class Fakes:
         raise RetryableError("timeout")
 
     def _send_blocking(self, /, *arguments: Any, **options: Any) -> Any:
-        """A plain method counts as a request if a thread calls it, as a blocking performer does."""
+        """Call a synchronous method. Faults apply only outside the loop's thread, as in a blocking performer."""
         call = partial(self._call, *arguments, **options)
         if threading.current_thread() is self._loop_thread or (fault := self._next_fault()) is None:
             return call()
@@ -154,13 +154,13 @@ class Fakes:
 
 
 async def unheard(call: Callable[[], Awaitable[Any]]) -> None:
-    """Make a call whose response nobody receives."""
+    """Make a call, and discard its result or exception, as if the response was lost."""
     with suppress(Exception):  # a rejection is a response, too
         await call()
 
 
 def _declared() -> Iterator[type]:
-    """The classes in the project's `fakes.py`, then those in each service's."""
+    """Yield the classes in the project's `fakes.py`, then those in each service's."""
     own = (import_module(name) for service in SERVICES if find_spec(name := f"{service}.fakes"))
     for module in filter(None, [PROJECT.module("fakes"), *own]):
         yield from (

@@ -1,4 +1,4 @@
-"""The services and their databases. They are set up once, and reset for each history."""
+"""Hosts all services and their databases in this process. They are set up once, and reset for each history."""
 
 import gc
 from collections.abc import AsyncIterator, Iterator
@@ -24,11 +24,11 @@ class Host:
         self.fakes = Fakes()
 
     def offline(self, service: str | None = None) -> AbstractContextManager[None]:
-        """Inside, only Postgres can be reached. Another connection is noted in `fakes.missing`."""
+        """Block all connections but those to Postgres in the block. An attempt is noted in `fakes.missing`."""
         return network.closed(self._postgres, partial(self.fakes.refuse_connection, service))
 
     def owner(self, path: str) -> str:
-        """The service to which the edge routes this path. Raises `StackError`."""
+        """Return the service to which the edge routes this path. Raises `StackError`."""
         prefixes = {prefix: name for name, service in SERVICES.items() for prefix in service.paths}
         matching = [prefix for prefix in prefixes if f"{path.partition('?')[0]}/".startswith(f"{prefix}/")]
         if not matching:
@@ -38,7 +38,7 @@ class Host:
 
 @asynccontextmanager
 async def hosted(address: str) -> AsyncIterator[Host]:
-    """The project's services, with new databases on the Postgres at this URL. Raises `StackError`."""
+    """Start the project's services, with new databases on the Postgres at this URL. Raises `StackError`."""
     async with AsyncExitStack() as stack:
         databases = {name: await stack.enter_async_context(storage.created(address, name)) for name in SERVICES}
         secrets = Secrets(Path(stack.enter_context(TemporaryDirectory())))
@@ -71,7 +71,7 @@ async def _start(host: Host, databases: dict[str, storage.Storage], parts: Async
 
 @contextmanager
 def _without_collection() -> Iterator[None]:
-    """What the start creates stays, so the garbage collector need not scan it, then or later."""
+    """Disable garbage collection during startup, and freeze its objects: they stay, so scanning them is wasted."""
     gc.disable()
     try:
         yield

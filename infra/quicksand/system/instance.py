@@ -54,7 +54,7 @@ class Instance:
         self._parts = service.parts
         self.clients = [each for part in self._all(Clients) for each in part.clients if not isinstance(each, Peer)]
         self.performers = {each.kind: each for part in self._all(Effects) for each in part.performers}
-        # The chassis' other parts need a server, or only observe.
+        # Only schedulers and the service's own parts are opened. The chassis' others need a server, or only observe.
         self._own = [part for part in service.parts if part.stage is Stage.SCHEDULE or not _of_chassis(part)]
         # Importing `Timers` would declare its table for services that have none.
         self._firings = [_patient(part.firing) for part in self._own if hasattr(part, "firing")]
@@ -69,7 +69,7 @@ class Instance:
         await check_migrated(self.database, self.contract.service)
         if isinstance(hand_over := self.database.shared.get(HandOver), HandOver):
             self._lease_seconds = hand_over.lease_seconds
-            self.database.shared[HandOver] = replace(hand_over, room=lambda _: 0)  # no call starts by itself
+            self.database.shared[HandOver] = replace(hand_over, room=lambda _: 0)  # no effect starts by itself
         for part in reversed(self._own):
             stack.push_async_callback(part.close)
             await part.open()
@@ -85,7 +85,7 @@ class Instance:
         await Processor(_patient(self.shared.get(Consumer)), self.database).process(batch)
 
     async def read(self) -> State:
-        """The state of its database. A sidecar first moves its application's events into the outbox."""
+        """Read the database's state. A sidecar first moves its application's events into the outbox."""
         for intake in (part for part in self._parts if hasattr(part, "move") and _of_chassis(part)):
             await _drain(intake.move)  # importing `Intake` would declare its table for all services
         state = await self.storage.read()
@@ -97,7 +97,7 @@ class Instance:
         await Retries(_patient(self.shared.get(Consumer)), self.database).step()
 
     async def fire_timers(self) -> set[tuple[UUID, str]]:
-        """Returns the row and the kind of each timer that was dropped without a call of its handler."""
+        """Fire the due timers. Returns (row id, kind) of each one that was dropped without a call of its handler."""
         dropped: set[tuple[UUID, str]] = set()
 
         async def fire(original: Any, transaction: object, keys: Sequence[tuple[UUID, str]], progress: object) -> Any:
@@ -123,9 +123,9 @@ class Instance:
         return attempt
 
     async def perform(self, attempt: Attempt, on_bug: Callable[[str], object]) -> Result:
-        """Make the call. There is no circuit breaker, which could only delay it.
+        """Run the performer, without a circuit breaker, which could only delay it.
 
-        `on_bug` gets an exception that says nothing of the dependency, as one line. The effect is retried all the same.
+        `on_bug` gets any exception that is not an outage of the dependency, as one line. The effect is still retried.
         """
         call = asyncio.create_task(self._outcome(attempt), context=guarded(self.shared.new_context()))
         result = await result_of(attempt, call)
@@ -147,14 +147,14 @@ class Instance:
 
 
 async def _drain(step: Callable[[], Awaitable[float | None]]) -> None:
-    """Repeat a loop's step while it says that there is more to do."""
+    """Repeat a loop's step while it reports more work."""
     for _ in range(MAX_BATCHES):
         if (await step() or 0) < 1:
             return
 
 
 def _bug(error: BaseException) -> BaseException | None:
-    """The error, unless it or its cause tells of an outage. A typo is a bug even if `RetryableError` wraps it."""
+    """Return the error if it is a bug, or `None` for an outage. A typo is a bug even inside a `RetryableError`."""
     if isinstance(wrapped := error.__cause__ or error.__context__, TypeError | AttributeError | NameError):
         return wrapped
     causes = filter(None, (error, error.__cause__))
@@ -162,12 +162,12 @@ def _bug(error: BaseException) -> BaseException | None:
 
 
 def _of_chassis(part: Part) -> bool:
-    """Whether it is one of the chassis' parts, or derived from one."""
+    """Whether the part is one of the chassis', or derived from one."""
     return any(each.__module__.startswith("chassis.") for each in type(part).__mro__ if each not in (Part, Looping))
 
 
 def _patient(handlers: Any) -> Any:
-    """A copy with a long timeout. The original is a global of its module, which other tests use."""
+    """Return a copy of the handlers with a long timeout. The original is a module's global, which other tests use."""
     patient = copy(handlers)
     patient.timeout_seconds = HANDLER_SECONDS
     return patient

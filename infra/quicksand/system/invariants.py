@@ -10,7 +10,7 @@ from quicksand.verify.own import check_own
 
 
 def check_safety(world: World) -> None:
-    """What holds after every step: no route has failed, and nothing is dead-lettered."""
+    """Check after every step that no route has failed, and nothing is dead-lettered."""
     for status, entry in world.server_errors:
         errors = (note.detail.strip() for note in entry.notes if note.fact == "raises")
         raise ViolationError(f"A route of {entry.service} responds {status}", errors)
@@ -21,7 +21,7 @@ def check_safety(world: World) -> None:
 
 
 def check_progress(world: World) -> None:
-    """What holds at rest: no handler, effect, timer or periodic job keeps failing."""
+    """Check at quiescence that no handler, effect, timer or periodic job keeps failing."""
     for service, state in world.states.items():
         stuck = [(f"The handler of {each.type}", each.reason.removeprefix("retrying: ")) for each in state.parked]
         stuck += [(f"The effect {each.kind}", each.error or "no performer has taken it") for each in state.effects]
@@ -32,7 +32,7 @@ def check_progress(world: World) -> None:
 
 
 async def check_services(world: World) -> None:
-    """The checks in `services/*/checks`, as `verify` runs them. Raises `StackError` if one cannot be run."""
+    """Run the checks in `services/*/checks`, as `verify` does. Raises `StackError` if one cannot be run."""
     async with AsyncExitStack() as stack:
         databases = await world.databases()
         for connection in databases.values():
@@ -43,7 +43,7 @@ async def check_services(world: World) -> None:
 
 
 async def pending(world: World) -> int:
-    """How many sagas have not ended, if the project's invariants count them. `verify` waits for those."""
+    """Return the number of unfinished sagas, or 0 if the project's invariants do not count them."""
     if (count := project.invariants().pending) is None:
         return 0
     databases = await world.databases()

@@ -1,4 +1,4 @@
-"""The record of a history: for each step, what has triggered it, and what it has changed."""
+"""The journal of a history: an entry for each step, with its trigger and the changes that it has made."""
 
 import json
 from collections import defaultdict
@@ -13,12 +13,12 @@ from quicksand.system.names import ID, Names
 from quicksand.system.state import State, Table
 
 OUTSIDE = "outside"
-MAX_COLUMNS = 4  # that are shown of a changed row
+MAX_COLUMNS = 4  # shown of a changed row
 MAX_VALUE = 24  # characters
 
 
 class Note(NamedTuple):
-    """`fact` is the same in every run of a history. `detail` may have values that are random by design."""
+    """One change by a step. `fact` is the same in every run; `detail` may have values that are random by design."""
 
     fact: str
     detail: str = ""
@@ -31,11 +31,11 @@ class Entry:
     text: str
     arrows: list[tuple[str, str, str]] = field(default_factory=list)  # for the diagram: from, to, label
     notes: list[Note] = field(default_factory=list)
-    is_idle: bool = False  # a periodic job without an effect that can be seen
+    is_idle: bool = False  # a periodic job that has changed nothing visible
     times: int = 1
-    fact: str = ""  # what is the same in every run, if `text` is not
-    calls: int = 0  # of a performer to its clients
-    written: dict[str, str] = field(default_factory=dict)  # the data of the changed rows and of the events, by place
+    fact: str = ""  # replaces `text` in comparisons, if that differs between runs
+    calls: int = 0  # made by a performer to its clients
+    written: dict[str, str] = field(default_factory=dict)  # the values of changed rows and events, by column or type
 
     @property
     def facts(self) -> tuple[str, ...]:
@@ -43,16 +43,16 @@ class Entry:
 
 
 def condensed(entries: Iterable[Entry]) -> list[Entry]:
-    """Without idle ones, and with one entry for a step that is repeated with the same result."""
+    """Drop idle entries, and merge consecutive repeats of a step that have the same result."""
     runs = groupby((entry for entry in entries if not entry.is_idle), key=attrgetter("service", "text", "notes"))
     return [replace(first, times=1 + len(others)) for _, (first, *others) in runs]
 
 
 def summarized(entries: Iterable[Entry], since: datetime) -> list[Entry]:
-    """Shorter, for a reader.
+    """Shorten a long journal for a reader.
 
-    An event that is only ignored or postponed joins the step before, if that has emitted it. After `since`, a step that
-    recurs with the same facts is counted at its first place.
+    An event that is only ignored or postponed joins the previous step, if that has emitted it. After `since`, a step
+    that recurs with the same facts is counted at its first occurrence.
     """
     kept: list[Entry] = []
     firsts: dict[frozenset[str], Entry] = {}
@@ -71,13 +71,14 @@ def summarized(entries: Iterable[Entry], since: datetime) -> list[Entry]:
 
 
 def _is_unheeded(entry: Entry, before: Entry) -> bool:
+    """Whether the entry only ignores or postpones an event that the previous entry has emitted."""
     emitted = Note(entry.text.partition(" (")[0].replace("receives", "emits", 1))
     verbs = {note.fact.partition(" ")[0] for note in entry.notes}
     return emitted in before.notes and verbs in ({"ignores"}, {"postpones"})
 
 
 def differences(before: State, after: State, tables: Mapping[str, Table], names: Names) -> list[Note]:
-    """What a step has done. Subjects get their names first, so that they are the ones without a suffix."""
+    """Return a step's changes as notes. Subjects are named before rows, so that they get the names without suffix."""
     work = [Note(f"emits {names.label(event.type, event.subject)}") for event in after.published]
     known = {effect.seq for effect in before.effects}
     work += [
@@ -99,7 +100,7 @@ def differences(before: State, after: State, tables: Mapping[str, Table], names:
 
 
 def written(before: State, after: State) -> dict[str, str]:
-    """The values that a step has stored or emitted, by column or event type."""
+    """Return the values that a step has stored or emitted, by column or event type."""
     values = defaultdict[str, str](str)
     for table, rows in after.tables.items():
         for key, row in rows.items():

@@ -1,4 +1,4 @@
-"""Keeps the services' log off the terminal, and passes on its errors."""
+"""Keeps the services' log off the terminal, and reports the exceptions in it."""
 
 import logging
 import sys
@@ -15,7 +15,7 @@ from quicksand.base.checkout import CHASSIS, CHECKOUT, PACKAGE, VENV
 
 @contextmanager
 def captured(report: Callable[[str], None]) -> Iterator[None]:
-    """Inside, `report` gets each logged exception as one line."""
+    """Silence the log in the block, and pass each logged exception to `report` as one line."""
 
     def capture(_: object, __: str, fields: structlog.typing.EventDict) -> NoReturn:
         error = sys.exception() if fields.get("exc_info") is True else fields.get("exc_info")
@@ -34,7 +34,7 @@ def captured(report: Callable[[str], None]) -> Iterator[None]:
 
 
 def described(error: BaseException) -> str:
-    """Its class, the first line of its message, and the last place in the project's own code."""
+    """Describe an exception by its class, its message's first line, and its last line in the project's code."""
     text = f"{type(error).__name__}: {error}".partition("\n")[0].removesuffix(": ")
     for frame in reversed(traceback.extract_tb(error.__traceback__)):
         file = Path(frame.filename)

@@ -12,7 +12,7 @@ class Names:
     """The first id of a saga is `#1`. Further ids that its steps create are `#1.1`, `#1.2` and so on."""
 
     def __init__(self) -> None:
-        self.saga = ""  # of the running step; empty: a new id begins a new saga
+        self.saga = ""  # the saga of the running step; if empty, a new id begins a new saga
         self._names: dict[str, str] = {}
         self._taken: set[str] = set()
 
@@ -25,9 +25,9 @@ class Names:
         return self._names[key]
 
     def label(self, kind: str, id_: UUID | None) -> str:
-        """An event, an effect or a timer, as steps name it: `thing.created #1`."""
+        """Return the label by which steps name an event, an effect or a timer: `thing.created #1`."""
         return kind.removesuffix(".v1") + (f" {self.of(id_)}" if id_ and id_.int else "")
 
     def within(self, text: str) -> str:
-        """The text, with names in place of the ids that have one."""
+        """Replace each known id in the text by its name."""
         return ID.sub(lambda found: self._names.get(found[0], found[0]), text)

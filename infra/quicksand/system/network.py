@@ -11,7 +11,7 @@ from typing import Any
 
 NOWHERE = "nowhere.invalid"  # the host of Redis and the broker; the services go on as during an outage of Redis
 
-Guard = tuple[set[str], Callable[[str], None]]  # the permitted addresses, and what is told of any other
+Guard = tuple[set[str], Callable[[str], None]]  # the permitted addresses, and the callback for any other
 
 _guards: list[Guard] = []
 _inherited: ContextVar[Guard | None] = ContextVar("guard", default=None)
@@ -19,9 +19,9 @@ _inherited: ContextVar[Guard | None] = ContextVar("guard", default=None)
 
 @contextmanager
 def closed(postgres: Iterable[tuple[str, int]], report: Callable[[str], None]) -> Iterator[None]:
-    """Inside, a connection or a lookup for another address raises `OSError`, and `report` gets the address.
+    """Make each connection or DNS lookup for another address raise `OSError` in the block, and pass it to `report`.
 
-    That holds for all threads. A task that is created inside stays guarded afterwards.
+    This applies to all threads. A task that is created in the block stays guarded afterwards.
     """
     _install()
     guard, outer = ({each for node in postgres for each in _addresses(*node)}, report), _inherited.get()
@@ -35,7 +35,7 @@ def closed(postgres: Iterable[tuple[str, int]], report: Callable[[str], None]) -
 
 
 def guarded(context: Context) -> Context:
-    """Keep the tasks of this context guarded like the caller's. Returns it."""
+    """Give the context the caller's network guard, and return it."""
     context.run(_inherited.set, _inherited.get())
     return context
 

@@ -28,7 +28,7 @@ class Request:
 
 
 async def send(world: World, request: Request, *, again: bool = False) -> Any:
-    """One step. Returns the response's JSON, or else its text. Raises `ResponseError` unless the status is 2xx."""
+    """Send a request as one step. Returns its JSON, or else its text. Raises `ResponseError` unless it is 2xx."""
     service, line = world.host.owner(request.path), world.names.within(f"{request.method} {request.path}")
     if service in world.paused:
         raise StackError(f"{line} gets no response while {service} is paused: send it after the block")
@@ -51,7 +51,7 @@ async def send(world: World, request: Request, *, again: bool = False) -> Any:
 
 
 async def ask_peer(world: World, name: str, path: str, headers: Mapping[str, str]) -> Any:
-    """A service's query to another one, inside its own step."""
+    """Send one service's query to another, within the caller's step."""
     if (service := world.host.owner(path)) in world.paused:
         raise TimeoutError
     await world.instances[service].storage.set_time(world.clock.now)

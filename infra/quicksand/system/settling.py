@@ -1,4 +1,4 @@
-"""The schedule without faults: whatever is due happens, the oldest first."""
+"""The fault-free schedule: runs whatever is due, the oldest first, until the system is quiescent."""
 
 from collections.abc import Container, Iterator
 from datetime import datetime, timedelta
@@ -10,10 +10,10 @@ from quicksand.system.steps import Call, Deliver, Fire, LateRequest, LateRespons
 from quicksand.system.world import World
 
 MAX_STEPS = 1000  # of one `settle`
-MAX_STEPS_PER_ITEM = 100  # more, for each piece of work that waits at its start
+MAX_STEPS_PER_ITEM = 100  # additional steps for each piece of work that waits at its start
 MAX_JOB_RUNS = 60  # of one job in one `advance`, besides those at other work's times
 MAX_IDLE_RUNS = 3  # of a cron job, in a row
-RETRY_SHARE = 0.2  # of the time that has been advanced: the least backoff, so that days take few attempts
+RETRY_SHARE = 0.2  # the minimum backoff, as a share of the time advanced so far, so that days take few attempts
 
 
 async def settle(world: World) -> None:
@@ -23,7 +23,7 @@ async def settle(world: World) -> None:
 
 
 def until_rest(world: World, held: Container[object] = ()) -> Iterator[Step]:
-    """The steps of `settle`, without those that are `held` back. Each must have run before the next one is taken."""
+    """Yield the steps of `settle`, except those `held` back. The caller must run each before taking the next."""
     waiting = len(world.broker.waiting) + sum(len(state.effects) + len(state.timers) for state in world.states.values())
     jobs, retried = _due_jobs(world), dict[str, int]()
     for _ in range(MAX_STEPS + MAX_STEPS_PER_ITEM * waiting):
@@ -52,7 +52,7 @@ async def advance(world: World, span: timedelta) -> None:
 
 
 def deadlines(world: World) -> Iterator[datetime]:
-    """The future times of timers, of effects' deadlines, and in the rows of services that have periodic jobs."""
+    """Yield the future times of timers, effects' deadlines, and rows of services that have periodic jobs."""
     for name in _running(world):
         state = world.states[name]
         times = [timer.due_at for timer in state.timers if not (timer.error or timer.is_cron)]
@@ -62,7 +62,7 @@ def deadlines(world: World) -> Iterator[datetime]:
 
 
 def cron_times(world: World, idle_until: datetime = EPOCH) -> list[datetime]:
-    """The next run of each scheduled job. In a search, one that keeps changing nothing waits for `idle_until`."""
+    """Return each cron job's next run. In a search, a job that keeps changing nothing waits for `idle_until`."""
     idle = {key for key, runs in world.idle_runs.items() if world.skips_idle_crons and runs >= MAX_IDLE_RUNS}
     return [
         max(timer.due_at, idle_until) if (name, timer.kind) in idle else timer.due_at
@@ -73,7 +73,7 @@ def cron_times(world: World, idle_until: datetime = EPOCH) -> list[datetime]:
 
 
 def retry_times(world: World) -> Iterator[datetime]:
-    """When the effects, timers and events that have failed are tried again."""
+    """Yield the times at which failed effects, timers and events are retried."""
     for name in _running(world):
         state = world.states[name]
         yield from (effect.due_at for effect in effects(world, name).values())
@@ -82,7 +82,7 @@ def retry_times(world: World) -> Iterator[datetime]:
 
 
 def due(world: World, retried: dict[str, int]) -> Iterator[Step]:
-    """What is due now, except jobs. `retried` has the number of deliveries at each service's last failed retry."""
+    """Yield the steps that are due, except jobs. `retried` has the delivery count at each service's failed retry."""
     running, now = _running(world), world.clock.now
     yield from (Deliver(each.service, each.label) for each in world.broker.heads() if each.service in running)
     yield from (LateResponse(*key) for key in world.responses if key[0] in running)
@@ -101,7 +101,7 @@ def due(world: World, retried: dict[str, int]) -> Iterator[Step]:
 
 
 def _due_jobs(world: World) -> Iterator[Step]:
-    """Each job once, so that a frequent one cannot keep the system busy."""
+    """Yield each due job once, so that a frequent one cannot keep the system busy."""
     for key, interval in _jobs(world):
         if key not in world.ran_at or world.ran_at[key] + interval <= world.clock.now:
             yield Run(*key)
@@ -111,7 +111,7 @@ def _due_jobs(world: World) -> Iterator[Step]:
 
 
 def _job_times(world: World, stride: timedelta) -> Iterator[datetime]:
-    """When each job runs next: after the stride, or on time if a deadline in its service's rows has passed."""
+    """Yield each job's next run: after the stride, or on time if a deadline in its service's rows has passed."""
     for key, interval in _jobs(world):
         last = world.ran_at.get(key, world.clock.now)
         is_awaited = any(last < at <= world.clock.now for at in world.row_times[key[0]])

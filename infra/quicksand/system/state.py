@@ -1,4 +1,4 @@
-"""What a service's database holds between two steps, and the one statement that reads it."""
+"""The state of a service's database between two steps, and the single SQL statement that reads it."""
 
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
@@ -12,7 +12,7 @@ from chassis.messaging.publishing.message import Stored
 
 Rows = dict[str, dict[str, Any]]  # by primary key
 
-# It also does the relay's part: events count as published once they are returned.
+# This statement also replaces the relay: events count as published once it has returned them.
 READ = """
     WITH published AS (
         UPDATE outbox SET published_at = now() WHERE published_at IS NULL
@@ -71,7 +71,7 @@ class SetTimer:
 
     @property
     def is_cron(self) -> bool:
-        """Whether it is the next run of a scheduled job, which belongs to no row and never ends."""
+        """Whether this timer is the next run of a cron job, which belongs to no row and never ends."""
         return not self.aggregate_id.int
 
 
@@ -83,7 +83,7 @@ class State(BaseModel):
     tables: dict[str, Rows] = {}  # the service's own
 
     def next_effects(self) -> Iterator[OpenEffect]:
-        """The first effect of each subject, unless a parked one blocks it."""
+        """Yield the first open effect of each subject, unless a parked one blocks it."""
         blocked = {item.subject for item in self.parked if item.source == "effect"}
         for effect in self.effects:
             if effect.subject not in blocked:
@@ -92,17 +92,17 @@ class State(BaseModel):
 
     @property
     def retry_at(self) -> datetime | None:
-        """When the next failed event is retried."""
+        """The time of the next retry of a failed event."""
         return min((item.retry_at for item in self.parked if item.retry_at), default=None)
 
     def times(self, tables: Mapping[str, Table]) -> Iterator[datetime]:
-        """All times in the service's rows. A periodic job may wait for one of them."""
+        """Yield all timestamps in the service's rows. A periodic job may wait for one of them."""
         for name, rows in self.tables.items():
             values = (row[column] for column in tables[name].times for row in rows.values())
             yield from (datetime.fromisoformat(value) for value in values if value and value[4] == "-")  # not infinity
 
 
 def statement(watched: Mapping[str, Table], *, has_timers: bool) -> str:
-    """The SQL that returns a `State` as JSON."""
+    """Return the SQL that reads a `State` as JSON."""
     tables = (ROWS.format(name=table.name, key=", ".join(table.key or ["_row"])) for table in watched.values())
     return READ.format(timers=TIMERS if has_timers else "json_build_array()", tables="".join(tables))

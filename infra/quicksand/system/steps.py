@@ -1,7 +1,7 @@
 """The steps of a history. Each names what it acts on, and does nothing if that is not possible now.
 
-So a history stays valid when steps are removed from it, or when the services' code changes. A step that is not due yet
-lets the time pass: in production, everything else can be late by any amount.
+A history therefore stays valid when steps are removed from it, or when the services' code changes. A step that is
+not due yet advances the clock, because in production everything else can be late by any amount.
 """
 
 from abc import ABC, abstractmethod
@@ -41,10 +41,10 @@ FAULTS = {
 class Step(ABC):
     @abstractmethod
     async def run(self, world: World) -> bool:
-        """Returns whether the step was possible."""
+        """Run the step, and return whether it was possible."""
 
     def __str__(self) -> str:
-        """The step as Python."""
+        """Return the step as Python source, for a regression test."""
         given = ((each, value) for each in fields(self) if (value := getattr(self, each.name)) != each.default)
         arguments = (repr(value) if each.default is MISSING else f"{each.name}={value!r}" for each, value in given)
         return f"{type(self).__name__}({', '.join(arguments)})"
@@ -145,7 +145,7 @@ class Call(Step):
             world.ran.add((self.service, "effect", effect.kind))
             if self.nth > 1 and not fakes.fault:
                 entry.notes.append(Note(f"in its call number {self.nth}:"))
-            with _injected(None if fakes.fault else self.fault, entry):  # still set: it has made no such call
+            with _injected(None if fakes.fault else self.fault, entry):  # a fault that is still set has hit no call
                 if fakes.delayed:
                     world.delayed[key] = fakes.delayed
                 fakes.fault = fakes.delayed = None
@@ -287,7 +287,7 @@ class Wait(Step):
 
 
 def effects(world: World, service: str) -> dict[str, OpenEffect]:
-    """The effects that the service can attempt next, by label."""
+    """Return the effects that the service can attempt next, by label."""
     found = (each for each in world.states[service].next_effects() if each.kind in world.instances[service].performers)
     return {world.names.label(each.kind, each.subject): each for each in found}
 

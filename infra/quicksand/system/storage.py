@@ -66,7 +66,7 @@ DAYS = "SELECT string_agg(tablename, ', ') FROM pg_tables WHERE tablename ~ '^(i
 
 
 class Storage:
-    """`settings` are the service's. `connection` is that of the server's administrator, who sees all rows."""
+    """One service's database. `settings` are the service's login; `connection` is the admin's, and sees all rows."""
 
     def __init__(self, logins: Logins, connection: Connection) -> None:
         self.settings = logins.app
@@ -123,13 +123,13 @@ class Storage:
         await self.set_time(EPOCH)
 
     async def read(self) -> State:
-        """The current state. Each event of the outbox is returned once."""
+        """Read the current state. Each event of the outbox is returned only once."""
         return State.model_validate_json(await self.connection.fetchval(self._read))
 
 
 @asynccontextmanager
 async def created(address: str, service: str) -> AsyncIterator[Storage]:
-    """A new, empty database on the server at this URL. It is dropped afterwards. Raises `StackError`."""
+    """Create an empty database on the server at this URL, and drop it afterwards. Raises `StackError`."""
     name = f"system_{service}_{secrets.token_hex(4)}"
     try:
         url = urlsplit(address)
@@ -159,5 +159,5 @@ async def created(address: str, service: str) -> AsyncIterator[Storage]:
 
 
 def _at_once(statements: list[str]) -> str:
-    """One statement, so that foreign keys are checked after all of them."""
+    """Combine the statements into one, so that foreign keys are checked after all of them."""
     return f"WITH {', '.join(f'_{number} AS ({each})' for number, each in enumerate(statements))} SELECT"

@@ -1,4 +1,4 @@
-"""A history for a reader: as numbered steps, and as a sequence diagram."""
+"""Formats a history for a reader: as numbered steps, and as a sequence diagram."""
 
 from collections.abc import Iterator, Sequence
 from datetime import timedelta
@@ -29,7 +29,7 @@ def steps(entries: Sequence[Entry]) -> Iterator[str]:
 
 
 def duration(length: timedelta) -> str:
-    """In its two largest units; empty below half a second."""
+    """Format a duration in its two largest units; empty below half a second."""
     seconds, parts = round(length.total_seconds()), []
     for unit, size in UNITS:
         if seconds >= size:
@@ -39,7 +39,7 @@ def duration(length: timedelta) -> str:
 
 
 def diagram(entries: Sequence[Entry]) -> Iterator[str]:
-    """A lifeline for each party, and an arrow for each message at the step that receives it."""
+    """Yield a sequence diagram: a lifeline for each party, and an arrow at the step that receives each message."""
     arrows = [(number, *arrow) for number, entry in enumerate(entries[:MAX_STEPS], 1) for arrow in entry.arrows]
     involved = dict.fromkeys(party for _, source, target, _ in arrows for party in (source, target))
     ranks = {name: rank for rank, name in enumerate([*SERVICES, OUTSIDE], 1)}

@@ -1,4 +1,4 @@
-"""The in-process system as tests and actions use it."""
+"""`System` and `User`: the API of the in-process system for tests and actions."""
 
 import json
 from collections.abc import AsyncIterator, Iterator, Mapping
@@ -200,7 +200,7 @@ class User:
 
 @asynccontextmanager
 async def started(host: Host) -> AsyncIterator[System]:
-    """The system as it is after its first start. One can run at a time."""
+    """Reset the host to its state after the first start, and yield a `System`. Only one can run at a time."""
     world, before = World(host), Peer.transport
     with world.clock.installed(), logs.captured(world.note_error), transitions.recorded(world.note_transition):
         await world.reset()

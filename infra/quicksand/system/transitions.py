@@ -34,7 +34,7 @@ class _Recording(dict[Key, str | Verdict]):
 
 
 def declared() -> list[Transition]:
-    """All entries, but for those that a table declares impossible."""
+    """Return the entries of all transition tables, except those that a table declares impossible (`PARK`)."""
     entries = (_transition(model, key, result) for model in _models() for key, result in model.transitions.items())
     return [entry for entry in entries if entry.result is not Verdict.PARK]
 

@@ -1,4 +1,4 @@
-"""The state of one history, and the frame in which each of its steps runs."""
+"""The mutable state of one history, and `World.step`, in which each of its steps runs."""
 
 import asyncio
 from collections import Counter
@@ -41,7 +41,7 @@ class World:
         self.states: dict[str, State] = {}
         self.row_times: dict[str, list[datetime]] = {}  # in the rows of each service that has periodic jobs
         self.paused: list[str] = []
-        self.responses: dict[Key, Result] = {}  # that are not written yet
+        self.responses: dict[Key, Result] = {}  # delayed responses, whose results are not written yet
         self.delayed: dict[Key, Callable[[], Awaitable[Any]]] = {}  # requests that have timed out, and may still arrive
         self.ran_at = {(name, job): self.clock.now for name, each in host.instances.items() for job in each.jobs}
         self.failed_jobs: dict[Key, str] = {}  # with the error of the last run
@@ -52,7 +52,7 @@ class World:
         self.ran: set[tuple[str, str, str]] = set()  # a service; "handler", "effect" or "timer"; the type or kind
         self.idle_runs: Counter[Key] = Counter()  # of each cron job, in a row
         self.skips_idle_crons = False  # in `advance`
-        self.subjects: list[tuple[str, set[UUID]]] = []  # each request's method and path, with those of its events
+        self.subjects: list[tuple[str, set[UUID]]] = []  # each request's method and path, and its events' subjects
         self._sees_all_rows = False
         self._entry: Entry | None = None
         self._turn = asyncio.Lock()
@@ -64,11 +64,11 @@ class World:
             await self.read(name)
 
     async def read(self, service: str) -> None:
-        """Catch up with a change of the service's database that no step has made."""
+        """Read the service's state again, after a change to its database outside any step."""
         self._take(service, await self.instances[service].read())
 
     async def databases(self) -> Node:
-        """A connection to each service's database, at the current time. It sees the rows of all tenants."""
+        """Return a connection to each service's database, at the virtual time. It sees the rows of all tenants."""
         for instance in self.instances.values():
             await instance.storage.set_time(self.clock.now)
         databases = {name: instance.storage.connection for name, instance in self.instances.items()}
@@ -81,7 +81,7 @@ class World:
     async def step(self, service: str, text: str) -> AsyncIterator[Entry]:
         """Run code of a service, one tick later. Then record its changes, and publish its events.
 
-        Raises `StackError` if it has needed a fake that is missing, and `ViolationError` if it does not end.
+        Raises `StackError` if the code has needed a missing fake, and `ViolationError` if it does not end.
         """
         async with self._turn:
             storage, outer = self.instances[service].storage, self.names.saga

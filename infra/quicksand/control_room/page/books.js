@@ -1,4 +1,4 @@
-// The totals, and whether every invariant holds. The main ones and all violated ones are always in view.
+// Shows the totals, and whether each invariant holds. The main invariants and all violated ones are always visible.
 import { $, ask, clock, count, make, show } from "./dom.js";
 import { project, words } from "./system.js";
 import { explained } from "./terms.js";
@@ -22,7 +22,7 @@ async function check() {
 
 const part = ([number, what, kind]) => make("span", { class: kind }, make("b", {}, count(number)), ...explained(what));
 
-// Each is a number, its words, and its classes.
+// Returns each total as [number, label, CSS class].
 function totals({ counts: { events = 0, parked = 0 }, pending }) {
   return [[events, "events in 10 min"], [pending, "pending", pending > 5 && "moving"], [parked, "parked"]];
 }

@@ -1,4 +1,4 @@
-// The drills, each a button with the question that it answers; and the course of the one that runs.
+// Lists the drills as buttons, each with the question that it answers, and shows the progress of the running one.
 import { curve } from "./curve.js";
 import { $, ask, make, show } from "./dom.js";
 import { anchor, file, grafana, links, runbook } from "./links.js";
@@ -18,13 +18,13 @@ const elsewhere = make("p", { class: "elsewhere" });
 const refusal = make("p", { class: "refusal", role: "alert" });
 section.append(course, elsewhere, refusal, list);
 
-let mine = false; // this page has asked for the drill that comes next
+let mine = false; // this page has requested the next drill
 
 const seconds = (number) => `${number.toFixed(number < 10 ? 1 : 0)} s`;
 const listed = (items) => items.flatMap((item, place) => (place ? [", ", item] : [item]));
 export const because = (cannot) => `Unavailable: ${cannot}.`;
 
-// Whether it has begun. Why it has not is written into the element.
+// Starts a drill, and returns whether it has begun. An error is shown in the element `why`.
 export async function play(name, why = refusal) {
   why.textContent = "";
   try {
@@ -63,7 +63,7 @@ function recovery({ seconds: after }, { measured }) {
   return `Recovered in ${seconds(after)}${measured ? `; usually ${seconds(measured)}` : ""}`;
 }
 
-// What has happened: when, in UNIX time, and what to show of it.
+// Returns the drill's steps so far, each with its UNIX time and its content.
 function happened(run, drill) {
   const said = {
     "fault in": () => [drill.title],
@@ -105,7 +105,7 @@ function verdict({ verdict: found, refusal: why }, rules) {
   return make("p", { class: "good verdict" }, found.unasked.length ? "✓ Every invariant holds." : `✓ All ${rules} invariants hold.`);
 }
 
-// The course of a drill that is over, in a line.
+// Summarizes a finished drill in one line.
 function briefly(run, drill) {
   const after = (at) => `${Math.round(at - fact(run, "fault in").at)} s`;
   const [alert] = Object.values(run.alerts);
@@ -143,7 +143,7 @@ function showCourse({ curve: points, ...run }, drill, rules, now) {
   }
 }
 
-// A fault that is not the running drill's: two sentences, or none.
+// Describes a fault that does not belong to the running drill, in two sentences, if there is one.
 function otherFault({ drill, faults }, interrupted, named) {
   if (interrupted && ["", interrupted.name].includes(drill)) {
     return [`The drill ${interrupted.name} was interrupted.`, `Its process was killed. ${interrupted.repaired ? "The control room has repaired its fault." : "The control room is repairing its fault…"}`];

@@ -1,4 +1,4 @@
-// A drill over time: pending sagas on the left axis, its symptom on the right one, the fault as a band, and the first alert.
+// A drill's chart: pending sagas on the left axis, the symptom on the right one, the fault as a band, and the first alert.
 import { draw, make, ticks } from "./dom.js";
 import { system } from "./system.js";
 
@@ -11,12 +11,12 @@ const LEAST_PENDING = 20;
 const brief = new Intl.NumberFormat("en", { notation: "compact", maximumSignificantDigits: 3 }).format;
 const text = (kind, x, y, words) => draw("text", { class: kind, x, y }, words);
 
-// Lifts the pen where a value is missing.
+// Returns an SVG path, with a gap wherever a value is missing.
 function path(points, x, y) {
   return points.map(([at, value], place) => (value === null ? "" : `${(points[place - 1]?.[1] ?? null) === null ? "M" : "L"}${x(at).toFixed(1)} ${y(value).toFixed(1)}`)).join("");
 }
 
-// 0, a round step, and twice that step.
+// Returns an axis with three marks: 0, a round step, and twice that step.
 function scale(most) {
   const step = ticks(most, 2)[1];
   return { marks: [0, step, 2 * step], y: (value) => BOTTOM - ((BOTTOM - TOP) * value) / (2 * step) };

@@ -1,4 +1,4 @@
-// Elements are made of text and attributes, never of HTML: what others wrote stays text.
+// DOM helpers. Elements are built from text and attributes, never from HTML, so untrusted text cannot inject markup.
 const SVG = "http://www.w3.org/2000/svg";
 
 export const $ = (id) => document.getElementById(id);
@@ -28,7 +28,7 @@ export function closeByClickBeside(dialog) {
 
 export const closer = (dialog) => make("button", { type: "button", class: "button close", click: () => dialog.close() }, "Close");
 
-// Shows what `render` makes of this value, unless it shows that already: who has the focus keeps it.
+// Renders the value into the element only if it has changed, so that a focused element keeps the focus.
 export function show(element, value, render) {
   const key = JSON.stringify([value]);
   if (element.shownKey === key) return;
@@ -40,14 +40,14 @@ export const count = (number) => number.toLocaleString("en");
 export const rate = (number, unit) => `${number.toFixed(number < 10 && number >= 0.05 ? 1 : 0)} ${unit}`;
 export const clock = (seconds) => new Date(1000 * seconds).toLocaleTimeString("en-GB");
 
-// An axis from 0 that reaches `most` in so many equal, round steps at most.
+// Returns the marks of an axis from 0 to at least `most`, in `steps` equal, round steps.
 export function ticks(most, steps) {
   const unit = 10 ** Math.floor(Math.log10(most / steps));
   const step = unit * [1, 2, 2.5, 5, 10].find((factor) => unit * factor * steps >= most * (1 - 1e-9));
   return Array.from({ length: steps + 1 }, (_, place) => place * step);
 }
 
-// A request to the control room. A rejection is an error with its reason.
+// Sends a request to the control room. A rejection throws an error with its reason.
 export async function ask(method, path, body) {
   const options = body ? { headers: { "Content-Type": "application/json" }, body: JSON.stringify(body) } : {};
   const answer = await fetch(path, { method, ...options });

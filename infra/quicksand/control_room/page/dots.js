@@ -1,8 +1,8 @@
-// Events in flight: a dot each, from one end of a path to the other.
+// Animates events in flight as dots that move along a path.
 import { draw } from "./dom.js";
 
 const TRAVEL_MS = 1300;
-const SPREAD_MS = 500; // the time between two looks at the stack
+const SPREAD_MS = 500; // the interval between two polls of the stack
 const FRAME_MS = 33;
 const MOST = 150;
 const calm = matchMedia("(prefers-reduced-motion: reduce)");
@@ -11,7 +11,7 @@ const measured = new WeakMap();
 let moving = [];
 let drawnAt = 0;
 
-// Lets so many dots go along the path within the next half second. `end`: how far, from 0 to 1.
+// Starts `number` dots on the path within the next half second. `end` is how far they go, from 0 to 1.
 export function travel(path, number, end = 1) {
   if (calm.matches || document.hidden) return;
   const now = performance.now();
@@ -21,7 +21,7 @@ export function travel(path, number, end = 1) {
   if (moving.length && !drawnAt) requestAnimationFrame(frame);
 }
 
-// A point for each unit of the path's length. Asking the path while dots move would force a layout for each dot.
+// Caches a point per unit of the path's length. Querying the path while dots move would force a layout for each dot.
 function pointsOf(path) {
   if (!measured.has(path)) measured.set(path, Array.from({ length: path.getTotalLength() + 1 }, (_, at) => path.getPointAtLength(at)));
   return measured.get(path);

@@ -1,4 +1,4 @@
-// Computes where everything is on the map, from the declarations: for wide screens and for narrow ones.
+// Computes the positions on the map from the project's declarations, for wide and for narrow screens.
 //
 // The services stand in a column on the right, and every queue is a lane that ends at its subscriber. On a wide screen
 // the best connected service, the hub, stands on the left and has straight lanes to the others. Between two services of
@@ -42,7 +42,7 @@ function typesLabel(types, width, short) {
   return short || !shared ? [["strong", `${types.length} types`]] : [["strong", fitted(`${prefix}*`, width - 55)], ["soft", `${types.length} types`]];
 }
 
-// `top` is where its words begin.
+// Places a service's box. Its text begins at `top`.
 function putService(layout, name, [x, y, width, height], top = y) {
   const [left, room] = [x + 14, width - 22];
   layout.parts[name] = ["box", x, y, width, height];
@@ -54,7 +54,7 @@ function putService(layout, name, [x, y, width, height], top = y) {
   });
 }
 
-// Its words are below its dot, or beside it.
+// Places a simulator's dot, with its text below or `beside` it.
 function putSimulator(layout, name, [x, y], beside) {
   layout.parts[name] = ["dot", x, y];
   layout.labels[name] = [["strong", fitted(called(name), 100)]];
@@ -183,7 +183,7 @@ function wide(system) {
   return { ...layout, size: [1000, bus + 72], broker: [282, 2, 430, bottom + 6], copies: [[606, bus + 36], [702, bus + 36]], grain: [15, bus + 29.5] };
 }
 
-// The clients and the edge in a row, and the broker's words below them.
+// Places the clients and the edge in a row, and the broker's text below them.
 function putHead(layout) {
   layout.streams.clients = ["M128 20H174", null, 5];
   Object.assign(layout.parts, { "#visitors": ["dot", 119, 20], edge: ["box", 176, 4, 58, 32] });

@@ -1,4 +1,4 @@
-// Where to look closer: the manual and the code, which the room serves itself, and the other servers of this machine.
+// Links to the manual and the code, which the control room serves itself, and to the stack's other servers.
 import { $, ask, make, show } from "./dom.js";
 import { capital, project, system } from "./system.js";
 
@@ -12,7 +12,7 @@ const OPTIONAL = ["grafana", "loadtest"]; // they have a port even where their p
 let ports = null;
 let running = [];
 
-const link = (href, words) => make("a", { href, target: "_blank" }, words); // a page that is left repairs its fault
+const link = (href, words) => make("a", { href, target: "_blank" }, words); // a new tab, because leaving the page undoes its fault
 const runs = (name) => ports?.[name] && (running.includes(name) || !OPTIONAL.includes(name));
 const server = (name, path, words) => runs(name) && link(`http://${location.hostname}:${ports[name]}${path}`, words);
 
@@ -21,7 +21,7 @@ export const file = (path, words) => link(`/room/read/${path}`, words);
 export const runbook = (alert) => file(`docs/runbooks/${alert.split(" ")[0]}.md`, alert.split(" ")[0]);
 export const links = (...all) => make("p", { class: "links" }, ...all.filter(Boolean));
 
-// In Grafana while it runs, else in the control room's own dashboards.
+// Links to Grafana while it runs, else to the control room's own dashboards.
 export function grafana(board, panel, words) {
   const path = `/d/${board}${panel ? `?viewPanel=${panel}` : ""}`;
   return server("grafana", path, words) || link(system.dashboards + path, words);

@@ -1,4 +1,4 @@
-// The map: what runs, what is in flight, and where it piles up. Shape and word say what colour says, too.
+// Draws the map: components, events in flight, and backlogs. Shapes and text repeat whatever colour shows.
 import { $, count, draw, rate, show } from "./dom.js";
 import { travel } from "./dots.js";
 import { layouts, withNodes } from "./layout.js";
@@ -6,7 +6,7 @@ import { openPart } from "./part.js";
 import { called, project, system, words } from "./system.js";
 import { explained } from "./terms.js";
 
-const GRAIN = 9; // from one waiting dot to the next
+const GRAIN = 9; // the distance between two dots of a backlog
 const SCALES = [1, 2, 5, 10, 20, 50, 100, 1000];
 const MANY = 5;
 const SINCE_SECONDS = 1000;
@@ -23,7 +23,7 @@ const SAMPLES = [[400, "3 vhosts, 4 partitions per subscriber", 232], [650, "hou
 
 const narrow = matchMedia("(max-width: 860px)");
 let map = null;
-let starting = false; // what is missing then is not broken
+let starting = false; // during startup, a missing component is not shown as broken
 
 const rectangle = (kind, [x, y, width, height], more = {}) => draw("rect", { class: kind, x, y, width, height, rx: Math.min(10, height / 4), ...more });
 const stripes = (id, turn) => draw("pattern", { id, width: 8, height: 8, patternUnits: "userSpaceOnUse", patternTransform: `rotate(${turn})` },
@@ -140,7 +140,7 @@ function showService(name, instances, { work, todo: [number, todo] }) {
   say(`${name}.runs`, ["", running === known.length || !running ? `${running} running` : `${running} of ${known.length} up`]);
 }
 
-// The stack sees only whether it consumes.
+// Shows an external service, of which the stack knows only whether it consumes.
 function showExternal(name, { state }, { work }) {
   map.parts[name].setAttribute("class", `box external ${state}`);
   map.hits[name].setAttribute("aria-label", `${name}, an external service`);
@@ -148,9 +148,9 @@ function showExternal(name, { state }, { work }) {
   say(`${name}.todo`, ["soft", "external"]);
 }
 
-// --- what waits
+// --- backlogs
 
-// For how many events a dot has to stand, so that the longest jam fits between the services.
+// Returns the number of events per dot with which the longest backlog fits between the services.
 function scale(lanes) {
   const { length, bend } = map.layout.lane;
   const most = Math.floor((length - bend[1] - 20) / GRAIN);
@@ -177,7 +177,7 @@ function showLane(name, { waits, passed }, unit, stuck) {
   say(`${name}.wait`, [waiting > MANY ? "loud" : "soft", `${count(waiting)} ${said}`]);
 }
 
-// A heap that is full says no more: the number is beside it.
+// Draws a service's backlog as a heap of dots. A full heap stops growing; the number is beside it.
 function showHeap(name, number, unit) {
   if (!map.heaps[name]) return;
   const [x, y, across, most] = map.layout.heaps[name];
@@ -188,7 +188,7 @@ function showHeap(name, number, unit) {
   map.heaps[name].setAttribute("d", rows.join(""));
 }
 
-// --- everybody else
+// --- other components
 
 function showServer(name, shape, { state, trouble }, work) {
   const said = trouble || STATES[state];
@@ -277,6 +277,6 @@ export function showMap(state) {
   showServer("redis", "disk", seen.redis, figures.cache_reads ? `${rate(figures.cache_reads, "reads/s")}${narrow.matches ? "" : `, ${Math.round(100 * (figures.cache_found ?? 0))} % hits`}`
     : figures.redis_commands ? rate(figures.redis_commands, narrow.matches ? "calls/s" : "commands/s") : "up");
   showNodes(seen.nodes);
-  for (const lane of [started, ...Object.values(lanes)]) lane.passed = []; // they are on their way, however often this is drawn
+  for (const lane of [started, ...Object.values(lanes)]) lane.passed = []; // animate each event once, however often this is drawn
   say("#grain", ["soft", unit === 1 ? `= 1 ${words.dot[0]}` : `= ${count(unit)} ${words.dot[1]}`]);
 }

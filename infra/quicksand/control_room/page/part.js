@@ -1,4 +1,4 @@
-// One part of the map: what it is for, and what can be done to it.
+// The details of one part of the map: its purpose, and the faults that can be injected into it.
 import { because, offer, play } from "./breaking.js";
 import { $, closeByClickBeside, closer, make, show } from "./dom.js";
 import { file, grafana, links } from "./links.js";
@@ -19,7 +19,7 @@ function aboutService(name, { external, paths, simulators }) {
     : { does, board: "services", code: `services/${name}/${name}/handlers.py`, page: "docs/concepts/architecture.md" };
 }
 
-// Its title, what it does, its dashboard, its code, and its page of the manual.
+// Returns a part's title, description, dashboard, code, and page of the manual.
 function about(name) {
   const known = name in system.services ? aboutService(name, system.services[name])
     : name in system.simulators ? { does: capital(`${system.simulators[name]}.`), board: "resilience", page: "docs/how-to/drills.md#manual-fault-injection" }

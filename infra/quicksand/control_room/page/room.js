@@ -1,4 +1,4 @@
-// The page. It is sent all that is seen, twice a second, and each part shows its share of that.
+// The page's entry point. It receives the stack's state twice a second, and passes it to each section.
 import { showBooks } from "./books.js";
 import { showBreaking } from "./breaking.js";
 import { $, ask, make, show } from "./dom.js";
@@ -19,7 +19,7 @@ let learnt = false;
 let checkedAt = 0;
 
 function showSentence({ bad, rest, soft, degraded }) {
-  const [number] = rest.match(/^[\d,]*/); // its digits are of one width, so that the words behind it stand still
+  const [number] = rest.match(/^[\d,]*/); // set in tabular digits, so that the following text does not move
   show($("now"), [bad, rest, soft], () => [
     bad && make("em", { class: degraded ? "degraded" : "bad" }, `${bad} `),
     rest && make("b", {}, make("i", {}, number), `${rest.slice(number.length)} `),
@@ -59,7 +59,7 @@ function hear({ data }) {
   showBooks(state, offers);
 }
 
-// The browser connects again by itself, but not after every kind of end. The room may be another one by then.
+// Reopens the event stream where the browser does not. The control room may have restarted by then.
 async function keepListening() {
   if (stream?.readyState !== EventSource.OPEN) learnt = false;
   if (!stream || stream.readyState === EventSource.CLOSED) {

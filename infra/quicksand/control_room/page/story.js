@@ -1,4 +1,4 @@
-// One subject's history. It is read again while any of its steps is in flight.
+// Shows one subject's history, and reloads it while any of its steps is in flight.
 import { $, ask, closeByClickBeside, closer, make } from "./dom.js";
 import { file } from "./links.js";
 import { capital, project, system } from "./system.js";

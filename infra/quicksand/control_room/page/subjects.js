@@ -1,4 +1,4 @@
-// The newest subjects, each a row with its events.
+// The list of the newest subjects, each a row with its events.
 import { $, clock, make, show } from "./dom.js";
 import { tell } from "./story.js";
 import { capital, project, system, words } from "./system.js";
@@ -33,7 +33,7 @@ function row({ id, at, what }) {
     make("td", { title: what }, what), ...COLUMNS.map(() => make("td")));
 }
 
-// A row stays the same element while it is shown, and none moves while somebody points at the list.
+// A row keeps its element while it is shown, and no row moves while the pointer is over the list.
 export function showSubjects({ seen: { flow: { subjects } }, now }) {
   const lines = new Map([...body.rows].map((line) => [line.dataset.id, line]));
   const changed = subjects.length !== lines.size || subjects.some(({ id }) => !lines.has(id));

@@ -1,4 +1,4 @@
-// The project: what it declares (system.py), and what its own project.js adds. Every export of that is optional.
+// The project's declarations (system.py), and the additions in its project.js, whose exports are all optional.
 export let projectFailure = "";
 export const project = await import("/room/extension/project.js").catch((error) => {
   projectFailure = `Loading the project's control_room/page/project.js failed: ${error}`;

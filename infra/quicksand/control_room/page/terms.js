@@ -1,4 +1,4 @@
-// Technical terms explain themselves on hover and on focus, in one tooltip. Escape closes it.
+// Explains technical terms in one tooltip, on hover and on focus. Escape closes it.
 import { $, draw, make } from "./dom.js";
 
 const EVERYWHERE = {
@@ -27,7 +27,7 @@ const tip = $("tip");
 const attributes = (name) => ({ class: "term", tabindex: 0, "data-term": name });
 export const term = (name, text = name) => make("span", attributes(name), text);
 
-// The text as nodes in which each term explains itself; `svg` for the map.
+// Returns the text as nodes in which each term has a tooltip. `svg` is for the map.
 export function explained(text, svg = false) {
   const nodes = [];
   let from = 0;

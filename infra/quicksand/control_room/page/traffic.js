@@ -1,4 +1,4 @@
-// Starts sagas: one, or some each second. Everybody who has the page open sees the same choice.
+// The controls that start sagas: one, or a steady rate. All open pages show the same setting.
 import { $, ask, make, show } from "./dom.js";
 import { capital, project, system, words } from "./system.js";
 
@@ -6,7 +6,7 @@ const OPTIONS = Object.entries(project.options ?? {});
 const rates = [...document.querySelectorAll("[data-rate]")];
 const fields = $("traffic").elements;
 let perSecond = 0;
-let theirs = {}; // the options of the traffic that flows now
+let theirs = {}; // the options of the current traffic
 
 async function wish(method, path, more = {}) {
   try {

@@ -1,4 +1,4 @@
-// Where a saga's time went: a lane for each service, and a row for each step (waterfall.py).
+// A saga's waterfall chart: a lane for each service, and a row for each step (waterfall.py).
 import { make, ticks } from "./dom.js";
 import { called, system } from "./system.js";
 import { term } from "./terms.js";
@@ -12,7 +12,7 @@ function placed(element, properties) {
   return element;
 }
 
-// By their first steps, but a simulator follows its caller.
+// Returns the lanes in the order of their first steps, but with each simulator after its caller.
 function lanes(steps) {
   const all = new Set(steps.map(({ lane }) => lane));
   return [...new Set([...all].flatMap((name) => [name, ...(system.services[name]?.simulators ?? [])]))].filter((name) => all.has(name));

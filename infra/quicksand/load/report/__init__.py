@@ -1,1 +1,1 @@
-"""A run, or several, on one page that needs nothing else: HTML with its pictures inside."""
+"""Writes the report of a run as one self-contained HTML page, with inline SVG charts."""

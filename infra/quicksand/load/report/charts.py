@@ -1,4 +1,4 @@
-"""Which charts a run has: what visitors saw above, what the system did below, on one axis."""
+"""The SVG charts of a report: the client's view, the load generator and the servers, on one time axis."""
 
 import json
 from collections.abc import Iterator, Mapping, Sequence
@@ -19,12 +19,12 @@ WIDTH, HEIGHT = 960, 150
 LEFT, RIGHT, TOP, BOTTOM = 56, 18, 6, 18
 LABEL_PIXELS = 70
 MOST_POINTS = 240
-LEAST_SECONDS = 2.0  # that a percentile is taken of
+LEAST_SECONDS = 2.0  # the shortest interval over which a percentile is computed
 
 
 @dataclass(frozen=True)
 class Chart:
-    """Lines over the seconds of a run. `bands`: from when to when something was broken on purpose."""
+    """A line chart over the seconds of a run. `bands` are the injected faults, each with start, end and name."""
 
     title: str
     unit: str
@@ -60,7 +60,7 @@ class Chart:
 
 
 def ticks(seconds: float) -> list[float]:
-    """Round moments along the axis, not too close together."""
+    """Return round times for the axis' labels, far enough apart to be legible."""
     most = (WIDTH - LEFT - RIGHT) / LABEL_PIXELS
     steps = (1, 2, 5, 10, 15, 30, 60, 120, 300, 600, 900, 1800, 3600, 7200, 14400, 43200, 86400)
     step = next((step for step in steps if seconds / step <= most), steps[-1])
@@ -68,14 +68,14 @@ def ticks(seconds: float) -> list[float]:
 
 
 def clock(at: float, seconds: float) -> str:
-    """Seconds, minutes or hours, as the whole run needs."""
+    """Format a time on the axis in seconds, minutes or hours, depending on the run's length `seconds`."""
     if seconds <= 180:
         return f"{at:.0f} s"
     return f"{at / 60:g} min" if seconds <= 10800 else f"{at / 3600:.1f} h"
 
 
 class Charts:
-    """Of one run's files. `seconds`: how long the axis is, the time until all was at rest included."""
+    """Builds the charts from one run's files. `seconds` is the axis' length, including the time to drain."""
 
     def __init__(self, directory: Path, results: dict[str, Any], run: Tables) -> None:
         self._run = run
@@ -104,7 +104,7 @@ class Charts:
 
     @property
     def generator(self) -> list[Chart]:
-        """What the generator did; its lateness is in the times above."""
+        """The generator's CPU use, lag and drops. Its lag is included in the client's latencies."""
         points = self._generator
         cpu: list[Point] = [(second.at, second.cpu) for second in points]
         lag: list[Point] = [(second.at, second.lag) for second in points]
@@ -116,7 +116,7 @@ class Charts:
 
     @property
     def server(self) -> list[Chart]:
-        """What Prometheus saw; empty where it saw nothing."""
+        """The charts of the series that were recorded from Prometheus, except empty ones."""
         return [
             self._chart(title, "", lines) for title, lines in self._seen.items() if lines and title != series.FAULTS
         ]

@@ -1,4 +1,4 @@
-"""The page: verdict on top, figures, pictures, then everything in tables."""
+"""Renders a run's report.html from its files: the result first, then the key figures, charts and tables."""
 
 import json
 from pathlib import Path
@@ -16,7 +16,7 @@ from quicksand.observe.preview.words import value
 
 
 def write(directory: Path) -> Path:
-    """Into the run's directory. Returns the file."""
+    """Write report.html into the run's directory, and return its path."""
     results = figures.read(directory)
     template = environment().get_template("page.html")
     with of_runs(directory) as run:
@@ -36,7 +36,7 @@ def write(directory: Path) -> Path:
 
 
 def environment() -> Environment:
-    """Templates; a name that is not there is an error, and what is written is escaped."""
+    """Return the Jinja environment of the reports. It escapes output, and an undefined name is an error."""
     loader = Environment(loader=PackageLoader("quicksand.load.report"), autoescape=True, undefined=StrictUndefined)
     loader.globals.update(plot_style=plot.STYLE, subjects=SUBJECTS, one=ONE)
     loader.filters["ms"] = lambda seconds: "-" if seconds is None else value(seconds, "s")
