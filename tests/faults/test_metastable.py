@@ -6,7 +6,7 @@ Load that a system carries before a fault, and cannot carry after it, is a metas
 
 import asyncio
 import time
-from collections.abc import AsyncIterator, Callable
+from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager
 
 import pytest
@@ -14,7 +14,7 @@ import pytest
 from faults.pipeline import Pipeline
 from faults.system import MANY, System
 from outside.meters import Meters
-from outside.waiting import eventually
+from outside.waiting import POLL_SECONDS, eventually, until
 
 pytestmark = [pytest.mark.long, pytest.mark.timed]
 
@@ -45,7 +45,7 @@ async def flowing(system: System) -> AsyncIterator[Pipeline]:
         async with asyncio.TaskGroup() as group:
             watching = group.create_task(pipeline.watch())
             group.create_task(load.run(MANY, system.per_second, {"tok_ok": 1}))
-            await until(pipeline.settled)
+            await until(pipeline.settled, seconds=GIVEN_UP_SECONDS, poll_seconds=POLL_SECONDS)
             yield pipeline
             load.stop()
             watching.cancel()
@@ -54,15 +54,6 @@ async def flowing(system: System) -> AsyncIterator[Pipeline]:
     await system.verified()
     # All orders there are: some customers were gone before they had their answer.
     assert await system.books.value("orders", NOT_CONFIRMED) == 0, "expired, or given up"
-
-
-async def until(condition: Callable[[], bool]) -> None:
-    """Wait for it."""
-
-    async def look() -> bool:
-        return condition()
-
-    await eventually(look, bool, seconds=GIVEN_UP_SECONDS)
 
 
 async def killed(system: System, service: str, times: int) -> None:
@@ -77,7 +68,7 @@ async def killed(system: System, service: str, times: int) -> None:
 async def seconds_to_recover(pipeline: Pipeline) -> float:
     """From now on, until all is as it was before the fault."""
     started = time.monotonic()
-    await until(lambda: pipeline.normal_again(started))
+    await until(lambda: pipeline.normal_again(started), seconds=GIVEN_UP_SECONDS, poll_seconds=POLL_SECONDS)
     return time.monotonic() - started
 
 

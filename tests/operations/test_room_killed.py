@@ -1,14 +1,13 @@
 """A fault does not outlive the control room that has injected it."""
 
 import asyncio
-import json
 from collections.abc import AsyncIterator, Callable
 from contextlib import asynccontextmanager
-from typing import Any
 
 import aiohttp
 import pytest
 
+from outside.room import next_state
 from outside.waiting import eventually
 from quicksand.drill.declared import drills
 from quicksand.drill.journal import Record
@@ -17,7 +16,6 @@ from quicksand.metrics.gateway import groups
 from quicksand.runtimes.native import Stack
 from quicksand.topology.management import Management
 
-State = dict[str, Any]
 pytestmark = pytest.mark.long
 SECONDS = 200.0
 
@@ -27,13 +25,6 @@ async def watching(stack: Stack) -> AsyncIterator[aiohttp.ClientResponse]:
     """The stream of an open page."""
     async with aiohttp.ClientSession() as http, http.get(f"{stack.url('room')}/room/stream") as stream:
         yield stream
-
-
-async def until(stream: aiohttp.ClientResponse, holds: Callable[[State], object]) -> State:
-    async for line in stream.content:
-        if line.strip() and holds(state := json.loads(line.removeprefix(b"data: "))):
-            return dict(state)
-    raise AssertionError("the stream has ended")
 
 
 def bands(stack: Stack) -> list[str]:
@@ -50,7 +41,7 @@ async def interrupt(stack: Stack, session: aiohttp.ClientSession, drill: str, ho
 
     async with watching(stack) as stream:
         await eventually(start, lambda status: status == 202, seconds=SECONDS)  # it lists the drills first
-        await until(stream, lambda state: state["seen"]["faults"] and state["run"] and state["run"]["facts"])
+        await next_state(stream, lambda state: state["seen"]["faults"] and state["run"] and state["run"]["facts"])
         await eventually(lambda: asyncio.to_thread(bands, stack), bool, seconds=SECONDS)
         await asyncio.to_thread(how, "room")
 
@@ -61,7 +52,7 @@ async def test_after_a_kill_the_fault_is_repaired_and_reported_as_its_own(
     await interrupt(stack, session, "freeze-notification", stack.kill)
     await asyncio.to_thread(stack.wait_ready, "room")
     async with watching(stack) as stream:
-        state = await until(stream, lambda state: state["interrupted"] and state["interrupted"]["repaired"])
+        state = await next_state(stream, lambda state: state["interrupted"] and state["interrupted"]["repaired"])
     assert state["interrupted"]["name"] == "freeze-notification"
     assert (state["seen"]["fault"], bands(stack)) == (None, [])
     await asyncio.to_thread(stack.wait_ready, "notification")
@@ -90,6 +81,6 @@ async def test_without_a_watchdog_it_repairs_its_fault_at_the_start_and_no_other
         faults.begin(gateway, "close", "rabbitmq")
         await asyncio.to_thread(stack.start, "room")
         async with watching(stack) as stream:
-            state = await until(stream, lambda state: state["interrupted"] and state["interrupted"]["repaired"])
+            state = await next_state(stream, lambda state: state["interrupted"] and state["interrupted"]["repaired"])
         assert state["interrupted"]["name"] == "broker-closed"
         assert ([limit for limit in api.get("vhost-limits") if limit["value"]], bands(stack)) == ([], ["other redis"])

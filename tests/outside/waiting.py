@@ -29,6 +29,13 @@ async def eventually(
         await asyncio.sleep(poll_seconds)
 
 
+async def until(
+    condition: Callable[[], object], *, seconds: float = PATIENCE_SECONDS, poll_seconds: float = 0.005
+) -> None:
+    """Wait until a plain function, which must not block, returns something true. Raises `AssertionError` otherwise."""
+    await eventually(lambda: asyncio.sleep(0, condition()), bool, seconds=seconds, poll_seconds=poll_seconds)
+
+
 async def lasted(
     look: Callable[[], Awaitable[T]],
     until: Callable[[T], object],

@@ -1,20 +1,11 @@
 """The control room of a project that has no line for it."""
 
-import json
 import re
 
 import aiohttp
 
 from outside.project import quicksand
-
-
-async def until(stream, holds):
-    """The first document of the stream for which this holds."""
-    while True:
-        line = await stream.content.readline()
-        assert line, "the stream has ended"
-        if line.strip() and holds(state := json.loads(line.removeprefix(b"data: "))):
-            return state
+from outside.room import next_state
 
 
 async def test_a_saga_is_started_by_the_load_script_followed_and_verified(hotel):
@@ -25,7 +16,7 @@ async def test_a_saga_is_started_by_the_load_script_followed_and_verified(hotel)
         def completed(state):
             return [one for one in state["seen"]["flow"]["subjects"] if one["id"] == booking and one["seconds"]]
 
-        state = await until(stream, completed)
+        state = await next_state(stream, completed)
         assert state["system"]["lanes"]["slot>booking"] == ["slot.held", "slot.refused"]
         assert {"booking", "slot"} <= state["seen"]["services"].keys()
         assert completed(state)[0]["events"][0][0] == "booking.requested"
@@ -33,7 +24,7 @@ async def test_a_saga_is_started_by_the_load_script_followed_and_verified(hotel)
         assert story["events"][0]["handled"]["slot"] is not None
 
         await (await http.post("/room/books")).read()
-        checked = (await until(stream, lambda state: state["books"]["at"]))["books"]
+        checked = (await next_state(stream, lambda state: state["books"]["at"]))["books"]
         assert (checked["broken"], checked["refusal"]) == ({}, "")
         offers = await (await http.get("/room/offers")).json()
         assert offers["rules"].keys() == checked["names"].keys()

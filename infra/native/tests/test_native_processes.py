@@ -3,24 +3,17 @@
 import os
 import signal
 import subprocess
-import time
-from collections.abc import Callable, Iterator
+from collections.abc import Iterator
 from pathlib import Path
 from unittest.mock import Mock
 
 import pytest
 
+from quicksand.base.waiting import until
 from quicksand.runtimes.native import processes, reaper, usage
 
 # A parent whose child is a group and session of its own, as PostgreSQL's are; the child has a child too.
 FAMILY = "setsid sh -c 'sleep 600 & wait' & wait"
-
-
-def until(condition: Callable[[], bool]) -> None:
-    deadline = time.monotonic() + 10
-    while not condition():
-        assert time.monotonic() < deadline, "it did not happen within 10 s"
-        time.sleep(0.01)
 
 
 @pytest.fixture
@@ -28,7 +21,7 @@ def family(tmp_path: Path) -> Iterator[subprocess.Popen[bytes]]:
     """Three generations, with the mark of a stack."""
     environment = {**os.environ, processes.MARK: str(tmp_path)}
     with subprocess.Popen(["sh", "-c", FAMILY], env=environment, start_new_session=True) as parent:
-        until(lambda: len(processes.tree(parent.pid)) == 3)
+        assert until(lambda: len(processes.tree(parent.pid)) == 3, 10, 0.01)
         everyone = processes.tree(parent.pid)
         yield parent
         reaper.send(everyone, signal.SIGKILL)
@@ -49,9 +42,9 @@ def test_kill_leaves_nobody(family: subprocess.Popen[bytes]) -> None:
 
 def test_freeze_stops_everybody_and_resume_lets_them_go_on(family: subprocess.Popen[bytes]) -> None:
     everyone = processes.freeze(family.pid)
-    until(lambda: all(map(processes.is_frozen, everyone)))
+    assert until(lambda: all(map(processes.is_frozen, everyone)), 10, 0.01)
     processes.resume(family.pid)
-    until(lambda: not any(map(processes.is_frozen, everyone)))
+    assert until(lambda: not any(map(processes.is_frozen, everyone)), 10, 0.01)
 
 
 def test_the_mark_finds_those_who_lost_their_parent(family: subprocess.Popen[bytes], tmp_path: Path) -> None:

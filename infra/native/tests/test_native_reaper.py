@@ -4,12 +4,12 @@ import shutil
 import signal
 import subprocess
 import sys
-import time
 from collections.abc import Callable, Iterator
 from pathlib import Path
 
 import pytest
 
+from quicksand.base.waiting import until
 from quicksand.runtimes.native import processes, reaper
 
 Start = Callable[[], "subprocess.Popen[bytes]"]
@@ -31,7 +31,7 @@ def start(directory: Path) -> Iterator[Start]:
     def start() -> "subprocess.Popen[bytes]":
         words = [sys.executable, reaper.__file__, str(directory), "/bin/sh", "-c", patroni]
         started.append(subprocess.Popen(words))
-        until(lambda: bool(servers := reaper.left_in(directory)) and serves(started[-1].pid, servers))
+        assert until(lambda: bool(servers := reaper.left_in(directory)) and serves(started[-1].pid, servers), 10, 0.01)
         return started[-1]
 
     def serves(pid: int, servers: list[int]) -> bool:
@@ -43,13 +43,6 @@ def start(directory: Path) -> Iterator[Start]:
             processes.kill(process.pid)
         process.wait(10)
     reaper.kill(reaper.left_in(directory))
-
-
-def until(condition: Callable[[], bool]) -> None:
-    deadline = time.monotonic() + 10
-    while not condition():
-        assert time.monotonic() < deadline, "it did not happen within 10 s"
-        time.sleep(0.01)
 
 
 def test_the_server_is_below_it_and_can_be_killed_and_frozen_with_it(start: Start, directory: Path) -> None:

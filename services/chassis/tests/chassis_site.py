@@ -7,7 +7,6 @@ from contextlib import asynccontextmanager
 from types import SimpleNamespace
 
 import aiohttp
-from chassis_kit import eventually
 from starlette.middleware import Middleware
 
 from chassis.data import Database
@@ -18,18 +17,12 @@ from chassis.http.authentication import Authenticator, Caller
 from chassis.overload.shedding import Shedding
 from chassis.runtime import BaseProcessSettings, Shared
 from chassis.testing.routes import _bearer
+from outside.waiting import until
 
 
 async def named(header: str | None) -> Caller:
     """The header is the caller's name."""
     return Caller(header or "somebody", "", expires_at=0 if header == "expiring" else math.inf)
-
-
-async def until(condition) -> None:
-    async def holds() -> bool:
-        return bool(condition())
-
-    await eventually(holds)
 
 
 @asynccontextmanager

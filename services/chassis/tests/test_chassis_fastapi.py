@@ -11,7 +11,7 @@ from typing import Annotated, Any
 import aiohttp
 import pytest
 from chassis_kit import Thing, make
-from chassis_site import site, until
+from chassis_site import site
 from fastapi import (
     APIRouter,
     BackgroundTasks,
@@ -54,6 +54,7 @@ from chassis.http import (
 )
 from chassis.http.middleware import MAX_BODY_BYTES
 from chassis.testing import call
+from outside.waiting import until
 
 HERE, ONE, KEY = Path(__file__), text("SELECT 1"), {"Idempotency-Key": "key"}
 seen: list[Any] = []

@@ -5,7 +5,7 @@ from contextlib import asynccontextmanager
 
 import aiohttp
 import pytest
-from chassis_site import site, until
+from chassis_site import site
 from fastapi import APIRouter, FastAPI, Response
 from fastapi.responses import StreamingResponse
 from prometheus_client import REGISTRY
@@ -13,6 +13,7 @@ from starlette.middleware import Middleware
 
 from chassis.http import Http
 from chassis.runtime import HeadAsGet, Server
+from outside.waiting import until
 
 router, mounted = APIRouter(), FastAPI()
 calls = []

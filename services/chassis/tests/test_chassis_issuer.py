@@ -19,7 +19,7 @@ from chassis.http.keys import TokenSettings
 from chassis.http.problems import ProblemError
 from chassis.runtime import SettingsError
 from outside.certificates import Authority
-from outside.waiting import eventually
+from outside.waiting import eventually, until
 
 RSA = rsa.generate_private_key(65537, 2048)
 PRIVATE = {
@@ -103,10 +103,6 @@ async def status(authenticator, header):
     except ProblemError as error:
         return error.status
     return 200
-
-
-async def until(condition):
-    await eventually(lambda: asyncio.sleep(0, condition()), bool, poll_seconds=0.005)
 
 
 @pytest.mark.parametrize("algorithm", PRIVATE)

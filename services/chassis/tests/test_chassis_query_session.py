@@ -3,7 +3,6 @@
 import asyncio
 
 import pytest
-from chassis_site import until
 from sqlalchemy import Column, Integer, Table, Text, event, inspect, select, text
 from sqlalchemy.exc import NoResultFound
 from sqlalchemy.ext.asyncio import AsyncSession
@@ -19,6 +18,8 @@ from sqlalchemy.orm import (
     validates,
     with_loader_criteria,
 )
+
+from outside.waiting import until
 
 
 def model(members=lambda _: {}):

@@ -9,7 +9,7 @@ from collections.abc import AsyncIterator
 import aiohttp
 import pytest
 from chassis_kit import Thing, make
-from chassis_site import site, until
+from chassis_site import site
 from fastapi import APIRouter, BackgroundTasks
 from fastapi.responses import StreamingResponse
 from fastapi.sse import EventSourceResponse
@@ -22,6 +22,7 @@ from chassis.data.ids import uuid7
 from chassis.data.reading import LATE_READS, LATE_READS_PER_CALLER, Reads
 from chassis.http import CurrentChanges, CurrentQuery, CurrentReading, FreshQuery, Http, ServiceRoute
 from chassis.overload.shedding import START
+from outside.waiting import until
 
 ONE, ID = text("SELECT 1"), uuid7()
 KINDS = ("/returned", "/events", "/lines", "/reading")

@@ -8,7 +8,7 @@ from pathlib import Path
 import aiohttp
 import pytest
 from chassis_kit import PATIENCE_SECONDS, Thing
-from chassis_site import site, until
+from chassis_site import site
 from fastapi import APIRouter, Request, Response, UploadFile
 from fastapi.exceptions import RequestValidationError
 from hypothesis import given
@@ -27,6 +27,7 @@ from chassis.http import (
     spool,
 )
 from chassis.http.fingerprints import hash_parts
+from outside.waiting import until
 
 MB = 1024**2
 router = APIRouter(route_class=ServiceRoute, max_body_size=25 * MB)

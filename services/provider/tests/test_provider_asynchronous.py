@@ -2,7 +2,7 @@
 
 import asyncio
 import sqlite3
-from collections.abc import AsyncIterator, Awaitable, Callable, Iterator
+from collections.abc import AsyncIterator, Iterator
 from contextlib import asynccontextmanager, closing
 from dataclasses import dataclass
 from datetime import datetime
@@ -15,11 +15,11 @@ import pytest
 from aiohttp import web
 
 from chassis.webhooks import sign
+from outside.waiting import eventually
 from provider.testing import RunningProvider
 from simulator.testing import free_port
 
 SECRET = "a secret for tests"
-WAIT_SECONDS = 30
 RELEASED = sorted(Path(__file__).parents[3].glob("tests/released/*/ledger.sql"))
 
 
@@ -88,7 +88,7 @@ class Merchant:
         async def came() -> bool:
             return len(self.received.get(charge["key"], [])) >= count
 
-        await until(came)
+        await eventually(came, bool, poll_seconds=0.01)
         return [webhook.body["data"]["status"] for webhook in self.received[charge["key"]]]
 
 
@@ -96,18 +96,12 @@ def new() -> str:
     return str(uuid4())
 
 
-async def until(condition: Callable[[], Awaitable[bool]]) -> None:
-    async with asyncio.timeout(WAIT_SECONDS):
-        while not await condition():  # noqa: ASYNC110  the other process cannot set an event
-            await asyncio.sleep(0.01)
-
-
 async def all_delivered(provider: RunningProvider) -> None:
     async def none_stored() -> bool:
         with closing(sqlite3.connect(provider.ledger_file)) as db:
             return not db.execute("SELECT * FROM webhooks").fetchall()
 
-    await until(none_stored)
+    await eventually(none_stored, bool, poll_seconds=0.01)
 
 
 def sending_to(port: int, data_dir: Path) -> RunningProvider:
@@ -362,7 +356,7 @@ async def test_a_released_ledger_opens_and_works_without_webhooks(tmp_path: Path
             assert [(await merchant.refund_part(old, key, 1))[0] for key in "ab"] == [200, 200]
             await merchant.faults(refund_delay_ms=1)
             assert await merchant.request("refund", old) == "refund_pending"
-            await until(refunded)
+            await eventually(refunded, bool, poll_seconds=0.01)
             charge = await merchant.charge("tok_3ds")
             assert charge["action"] == {"url": f"https://bank.example/bank/{charge['id']}"}
             assert await merchant.decide(charge) == 200
