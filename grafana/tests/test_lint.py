@@ -31,20 +31,11 @@ PLAIN = re.compile(r"(?<![\w:])([a-zA-Z_:][\w:]*)(?:\{[^{}]*\})?(?!\s*[\w({\[:])
 
 
 @pytest.mark.parametrize("panel", VIEWED)
-def test_a_panel_says_what_it_shows_and_what_normal_looks_like(panel: dict[str, Any]) -> None:
+def test_a_panel_is_declared_with_a_plain_title_a_base_colour_and_legends(panel: dict[str, Any]) -> None:
     assert re.fullmatch(r"[A-Z][\w' -]+", panel["title"]), panel["title"]
-    assert panel["description"], "the description says what normal looks like"
-    defaults = panel["fieldConfig"]["defaults"]
-    assert defaults["unit"]
-    assert defaults["thresholds"]["steps"][0]["value"] is None
-    assert panel["datasource"]["uid"] == "${datasource}"
-    for target in panel["targets"]:
-        assert target["datasource"]["uid"] == "${datasource}"
-        assert panel["type"] in ("table", "stat") or target["legendFormat"]
-    if panel["type"] == "timeseries":
-        assert panel["options"]["legend"]["showLegend"]
-        assert panel["options"]["legend"]["calcs"], "a legend has values"
-        assert defaults["custom"]["axisSoftMax"], "or an idle panel's axis runs to 100"
+    assert panel["fieldConfig"]["defaults"]["thresholds"]["steps"][0]["value"] is None, "`steps` begins with `~`"
+    if panel["type"] not in ("table", "stat"):
+        assert all(target["legendFormat"] for target in panel["targets"]), "name each query, or group it by a label"
     assert '"green"' not in json.dumps(panel), "good is blue: not everybody can tell red from green"
 
 

@@ -90,6 +90,19 @@ def test_a_drill_names_a_panel_and_alerts_and_metrics_that_there_are(found: Dril
     assert read <= promql.known() | RECORDED
 
 
+def test_a_symptoms_panel_shows_a_metric_of_its_query() -> None:
+    def metrics(*queries: str) -> set[str]:
+        return {PART.sub("", name) for query in queries for name in promql.names(query)}
+
+    def is_shown(drill: Drill) -> bool:
+        queries = drill.symptom.shown()[1].queries
+        shown = metrics(queries) if isinstance(queries, str) else metrics(*queries.values())
+        return bool(metrics(drill.symptom.query) & shown)
+
+    by_their_effect = {"broker-full", "cards-declined", "table-locked"}  # memory; compensations; errors at the edge
+    assert {name for name, drill in drills().items() if not is_shown(drill)} == by_their_effect
+
+
 def test_every_alert_is_fired_by_a_drill_or_is_known_not_to_be() -> None:
     fired = {name.partition(" ")[0] for found in drills().values() for name in found.alert_names}
     assert {rule["alert"] for rule in alerts()} - fired - FIRED_BY_TESTS == NOT_FIRED

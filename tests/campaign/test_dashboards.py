@@ -1,4 +1,4 @@
-"""The dashboards show each symptom, and the failures that clients saw. The alerts reach somebody."""
+"""The dashboards show the failures that clients saw. The alerts reach somebody."""
 
 import math
 
@@ -25,13 +25,6 @@ def lowest_availability(recording, start, end):
     """As clients saw it, in any window of a rate's length that begins between these times."""
     windows = ((at, at + MEASURED_SECONDS) for at in range(int(start), int(end) + 1))
     return min(1 - recording.failures(*window) / max(1, len(recording.statuses(*window))) for window in windows)
-
-
-def test_the_symptoms_panel_moves(recording, drill, result):
-    lines = recording.document("series.json")[drill.symptom.shown()[1].title]
-    start, end = result.started_at - SCRAPE_SECONDS, result.finished_at + LAG_SECONDS
-    shown = [[value for at, value in line if start <= recording.started_at + at < end] for line in lines.values()]
-    assert any(len(set(values)) > 1 for values in shown) or len({len(values) for values in shown if values}) > 1
 
 
 def test_the_overview_counts_the_failures_that_clients_saw(recording, result):

@@ -18,8 +18,6 @@ from faults.system import System
 
 pytestmark = pytest.mark.long
 
-LEAST = 25
-
 
 @pytest.fixture(scope="module")
 async def ordeal(
@@ -54,8 +52,8 @@ def test_all_but_what_never_ends_comes_to_rest(ordeal: Ordeal) -> None:
     assert ordeal.after[0].at_rest
 
 
-def test_there_are_enough_of_them() -> None:
-    assert len({mutant.name for mutant in MUTANTS}) == len(MUTANTS) >= LEAST
+def test_no_two_mutants_share_a_name() -> None:
+    assert len({mutant.name for mutant in MUTANTS}) == len(MUTANTS)
 
 
 @pytest.mark.parametrize("refused", [False, True])

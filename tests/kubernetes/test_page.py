@@ -23,10 +23,19 @@ PAGE = (CHECKOUT / "docs" / "how-to" / "kubernetes.md").read_text()
 RELEASE = f"{NAME}-page"  # in place of `shop`, which may be the reader's own
 
 
-def commands(heading, block=0):
+def commands(heading):
+    """The lines of the section's shell blocks."""
     section = PAGE.partition(f"\n## {heading}\n")[2].partition("\n## ")[0]
-    text = re.findall(r"^```sh\n(.*?)^```", section, re.MULTILINE | re.DOTALL)[block]
+    text = "".join(re.findall(r"^```sh\n(.*?)^```", section, re.MULTILINE | re.DOTALL))
+    assert text, f"the page has no commands under '{heading}'"
     return re.sub(r"\bshop\b(?!\.yaml)", RELEASE, text).replace("\\\n", "").splitlines()
+
+
+def select(heading, *phrases):
+    """For each phrase, the one command of the section that contains it."""
+    matches = {phrase: [line for line in commands(heading) if phrase in line] for phrase in phrases}
+    assert all(len(lines) == 1 for lines in matches.values()), matches
+    return [line for (line,) in matches.values()]
 
 
 @pytest.fixture
@@ -51,8 +60,8 @@ def shell(tmp_path):
 
 
 def test_try_it_in_the_lab(shell):
-    *lines, last = commands("Try it in the lab")
-    assert last == "quicksand lab down"  # the fixture `cluster` does that
+    lines = commands("Try it in the lab")
+    lines.remove("quicksand lab down")  # the fixture `cluster` does that
 
     # The load test's verdict includes the latency SLOs, which depend on the host's speed.
     output = {line.split()[1]: shell(f"{line} || true" if line == "quicksand load" else line) for line in lines}
@@ -64,7 +73,7 @@ def test_try_it_in_the_lab(shell):
 
 def test_install_with_helm(shell, tmp_path):
     """The lab's own way of loading images stands in for the build and for kind."""
-    *_, install, test, forward = commands("Install with Helm")
+    install, test, forward = select("Install with Helm", "helm install", "helm test", "port-forward")
     values = _load_images(["1.0.0"]) | {"image": {"prefix": f"{NAME}-", "tag": "1.0.0"}}
     (tmp_path / "images.yaml").write_text(yaml.safe_dump(values))
 
@@ -78,23 +87,24 @@ def test_install_with_helm(shell, tmp_path):
 
 
 def test_from_production_secrets_to_the_uninstall(shell, tmp_path):
-    *prepare, install, test = commands("Production")
-    for line in prepare:
+    lines = commands("Production")
+    install, test = select("Production", "helm install", "helm test")
+    for line in lines[: lines.index(install)]:
         shell(line)
     _fill_in(tmp_path / "shop.yaml")
     shell(install)
     assert "Succeeded" in shell(test)
 
-    upgrade, rollback = commands("Upgrade and rollback")
+    upgrade, rollback = select("Upgrade and rollback", "helm upgrade", "helm rollback")
     image = f"kubectl --namespace {RELEASE} get deployment order --output jsonpath='{{..image}}'"
     shell(upgrade)
     assert shell(image).endswith(":1.4.0")
     shell(rollback)
     assert shell(image).endswith(":1.0.0")
 
-    export, backup, _restore, failover, rotate = commands("Backups, restore and secret rotation")
+    export, *operations = select("Backups, restore and secret rotation", "export", "backup", "failover", "rotate")
     named = export.replace("my-cluster", lab.CONTEXT).partition("#")[0]
-    for line in (backup, failover, rotate):  # test_upheavals.py restores
+    for line in operations:  # test_upheavals.py restores
         shell(f"{named}; {line}")
     assert "Succeeded" in shell(test)
 

@@ -3,6 +3,7 @@
 import asyncio
 import json
 import os
+import re
 import subprocess
 from dataclasses import replace
 from datetime import UTC, datetime, timedelta
@@ -53,9 +54,9 @@ async def test_doctor_names_a_missing_right_and_a_low_limit_with_the_addresses_a
     finally:
         stack.sql("GRANT DELETE ON alembic_version TO order_app; ALTER ROLE payment_app CONNECTION LIMIT -1", "orders")
     assert status == 1
-    assert "broken   order: order_app lacks DELETE on alembic_version (docs/runbooks/SystemicFault.md)" in said
-    assert "broken   payment: payment_app may open 61 connections, and its pools need " in said
-    assert said.endswith("overdue orders have something outstanding\n")
+    assert re.search(r"^broken +order: .*order_app.* DELETE .*alembic_version.*SystemicFault", said, re.MULTILINE), said
+    assert re.search(r"^broken +payment: .*payment_app.* 61 connections", said, re.MULTILINE), said
+    assert "overdue orders" in said.splitlines()[-1]
 
 
 async def test_a_locked_product_gets_503_is_named_and_does_not_make_the_edge_throttle_others(

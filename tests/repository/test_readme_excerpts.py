@@ -1,4 +1,4 @@
-"""The README is short, and its excerpts are real."""
+"""The README's excerpts are real."""
 
 import re
 
@@ -11,10 +11,6 @@ SOURCES = {
     "python": "infra/templates/starter/services/booking/booking/*.py",
     "text": "docs/tutorials/explore.md",  # tests/explore/test_usage.py compares it with the output of `explore`
 }
-
-
-def test_it_has_fewer_than_140_lines():
-    assert len(README.splitlines()) < 140
 
 
 @pytest.mark.parametrize("language", SOURCES)

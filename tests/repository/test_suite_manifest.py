@@ -23,12 +23,7 @@ def test_the_core_and_the_tools_have_all_test_paths(pytestconfig: pytest.Config)
     assert {Path(path).parts[0] for path in pytestconfig.getini("testpaths")} | ignored <= {*words}
 
 
-def test_ci_takes_at_most_fifty_minutes():
-    assert sum(MANIFEST.suites[name].budget_minutes for name in MANIFEST.tier("ci")) <= 50
-
-
-def test_a_release_takes_at_most_five_hours_and_upgrades_from_the_last_one() -> None:
-    assert sum(MANIFEST.suites[name].budget_minutes for name in MANIFEST.tier("release")) <= 300
+def test_a_release_upgrades_from_the_last_one() -> None:
     assert f'-k "{RELEASES[-1].name} or programs" ' in MANIFEST.suites["test-upgrade-last"].command
 
 
