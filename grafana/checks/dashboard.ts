@@ -1,5 +1,5 @@
-// A dashboard's JSON file in the types of Grafana. They leave open what a panel's type and the data source decide:
-// that is filled in here, for the panel types that are used.
+// The type of a dashboard's JSON file. Grafana's types omit the options of each panel type and data source,
+// so this file adds them for the panel types in use.
 import type {
     AnnotationQuery,
     Dashboard as Shared,
@@ -14,7 +14,7 @@ import type * as timeline from "@grafana/schema/dist/types/raw/composable/statet
 import type * as table from "@grafana/schema/dist/types/raw/composable/table/panelcfg/x/types.gen";
 import type * as timeseries from "@grafana/schema/dist/types/raw/composable/timeseries/panelcfg/x/types.gen";
 
-/** The type of a value as JSON has it: an enumeration is one of its words. */
+/** A type as it appears in JSON: an enum becomes the union of its strings. */
 type Json<T> = T extends string ? `${T}` : T extends object ? { [Key in keyof T]: Json<T[Key]> } : T;
 
 /** Grafana adds its defaults for what is left out. */
@@ -50,7 +50,7 @@ type Panels =
 
 type Row = Omit<RowPanel, "panels"> & { panels: Panels[] };
 
-/** What the Prometheus data source calls an event, beside its query. */
+/** The Prometheus data source's options for an annotation. */
 type Events = AnnotationQuery<Query> & { titleFormat?: string; textFormat?: string };
 
 export type Dashboard = Json<

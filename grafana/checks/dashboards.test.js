@@ -1,4 +1,4 @@
-// The dashboards as Grafana's own packages see them. Mistakes are planted, so that each check is seen to find its own.
+// Validates the dashboards with Grafana's own packages. Planted errors prove that each check can fail.
 const assert = require("node:assert");
 const fs = require("node:fs");
 const path = require("node:path");
@@ -15,7 +15,7 @@ const committed = Object.fromEntries(
         .map((file) => [path.parse(file).name, fs.readFileSync(path.join(DIRECTORY, file), "utf8")]),
 );
 
-// What is changed in the first panel of this type, and what is said then.
+// Each case: a panel type, a change to the first panel of that type, and the expected message.
 const MISTAKES = {
     "a unit": ["stat", (panel) => (panel.fieldConfig.defaults.unit = "bananas"), /unknown unit: bananas/],
     "a reducer": ["stat", (panel) => (panel.options.reduceOptions.calcs = ["latest"]), /unknown reducer: latest/],

@@ -1,4 +1,4 @@
-// Units, reducers, matchers and colours are known to Grafana.
+// Checks that Grafana knows every unit, reducer, matcher and colour.
 require("./browser");
 const { createTheme, fieldMatchers, fieldReducers, getValueFormats } = require("@grafana/data");
 

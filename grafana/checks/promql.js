@@ -1,7 +1,7 @@
-// Every expression can be read by the parser of Prometheus' own editor, which Grafana uses, too.
+// Checks every expression with the parser of Prometheus' editor, which Grafana uses, too.
 const { parser } = require("@prometheus-io/lezer-promql");
 
-/** Where the parser stops to understand. In a variable's place Grafana puts a duration, or a text within quotes. */
+/** Finds syntax errors. Grafana replaces a variable with a duration or a quoted string. */
 exports.unreadable = (expr) => {
     const query = expr.replaceAll("$__rate_interval", "1m").replace(/\$(namespace|service|instance)/g, ".*");
     const found = [];

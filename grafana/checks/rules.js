@@ -1,4 +1,4 @@
-// What has the right type, and is still not what anybody wants to see.
+// Checks for settings that have the right type but display badly.
 
 exports.brokenRules = (panel) => {
     const { custom } = panel.fieldConfig.defaults;

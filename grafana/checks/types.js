@@ -1,4 +1,4 @@
-// Every value of a dashboard has the type that Grafana declares for it.
+// Checks that every value of a dashboard has the type that Grafana declares for it.
 const path = require("node:path");
 const ts = require("typescript");
 
@@ -11,10 +11,10 @@ const OPTIONS = {
     target: ts.ScriptTarget.ES2022,
     types: [],
 };
-// JSON is an expression of TypeScript. This stands before it, on its first line: the numbers of lines stay the same.
+// JSON is a TypeScript expression. This prefix goes on its first line, so that the line numbers stay the same.
 const DECLARED = 'import type { Dashboard } from "./dashboard"; export const dashboard: Dashboard = ';
 
-/** Takes the texts of dashboards by their names, and returns what does not fit, as [name, line, complaint]. */
+/** Takes the dashboards' JSON by name, and returns the type errors as [name, line, message]. */
 exports.misfits = (texts) => {
     const files = new Map(
         Object.entries(texts).map(([name, json]) => [path.join(__dirname, `${name}.ts`), DECLARED + json]),

@@ -1,4 +1,4 @@
-// A dashboard as Grafana lays it out. `recorded` has its JSON file, with what Prometheus answered to each query.
+// Lays out a dashboard as Grafana does. `recorded` has its JSON, and Prometheus' response to each query.
 import React from "react";
 import { createRoot } from "react-dom/client";
 import "@fontsource/inter/latin-400.css";

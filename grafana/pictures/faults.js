@@ -1,9 +1,9 @@
-// What was broken on purpose, as Grafana draws an annotation: a pale area between two dashed lines, and a bar below it.
+// Draws injected faults like Grafana's annotations: a pale area between two dashed lines, and a bar below it.
 
 const COLOUR = "rgb(255, 96, 96)";
 const BAR = 5; // pixels
 
-/** Adds them to a plot that is about to be made. Faults are pairs of times. */
+/** Adds the faults, as [start, end], to a plot's configuration. */
 export function shade(config, faults) {
     config.addHook("draw", (plot) => {
         const { ctx, bbox } = plot;
@@ -32,7 +32,7 @@ export function shade(config, faults) {
     });
 }
 
-/** From when to when each series of faults had values: those less than a step apart are one. */
+/** Returns the time ranges in which each fault's series has values. Ranges less than a step apart are merged. */
 export function regions(faults) {
     return faults.flatMap(({ times, values }) => {
         const step = times[1] - times[0];

@@ -1,4 +1,4 @@
-// What Prometheus answered, in Grafana's own form: a frame has columns, and each has a panel's settings.
+// Converts Prometheus' responses to Grafana's data frames, and applies a panel's settings to their fields.
 import {
     createDataFrame,
     fieldMatchers,

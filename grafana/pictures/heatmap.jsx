@@ -1,4 +1,4 @@
-// Heatmap: a row for each bucket, or each series, and colours for how much there is.
+// Heatmap: a row for each bucket, or each series, coloured by value.
 import React from "react";
 import { interpolateBlues } from "d3-scale-chromatic";
 import { formattedValueToString, getValueFormat } from "@grafana/data";
@@ -11,7 +11,7 @@ export function Heatmap({ panel, theme, faults, timeRange, width, height }) {
     const lines = panel.targets[0].format === "heatmap" ? buckets(panel, theme) : series(panel, theme).map(plain);
     const { color, filterValues, cellGap } = panel.options;
     const most = Math.max(...lines.flatMap((line) => line.values));
-    // On a dark ground Grafana turns the colours round: much is bright.
+    // On a dark background Grafana reverses the colours: high values are bright.
     const palette = Array.from({ length: color.steps }, (_, step) => interpolateBlues(1 - step / (color.steps - 1)));
     const paint = (plot) => {
         lines.forEach(({ times, values }, row) =>
@@ -52,7 +52,7 @@ const legend = (palette, most) => (
 
 const plain = ({ name, fields: [{ values: times }, { values }] }) => ({ name, times, values });
 
-/** A histogram's buckets count everything below them: what is in each alone. */
+/** Converts a histogram's cumulative buckets to the count of each bucket. */
 function buckets(panel, theme) {
     const format = getValueFormat(panel.options.yAxis.unit);
     const limit = ({ fields }) => Number(fields[1].labels.le.replace("+Inf", "Infinity"));

@@ -2,7 +2,7 @@
 import { AxisPlacement, ScaleDirection, ScaleOrientation } from "@grafana/schema";
 import { UPlotConfigBuilder } from "@grafana/ui";
 
-/** `paint` gets the plot, and draws what is in the rows. The first row is on top, or the lowest one. */
+/** `paint` gets the plot, and draws the rows' contents. The first row may be at the top or at the bottom. */
 export function rowPlot(names, { theme, timeRange, paint, first }) {
     const config = new UPlotConfigBuilder("utc");
     const range = [timeRange.from.valueOf(), timeRange.to.valueOf()];
@@ -35,7 +35,7 @@ export function rowPlot(names, { theme, timeRange, paint, first }) {
     return config;
 }
 
-/** Where a cell is, in the canvas' pixels: left, top, width, height. */
+/** A cell's position in canvas pixels: left, top, width, height. */
 export function cell(plot, row, from, to, share) {
     const { left, width } = plot.bbox;
     const begin = Math.max(left, plot.valToPos(from, "x", true));

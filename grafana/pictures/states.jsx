@@ -58,7 +58,7 @@ function legend(panel, theme) {
     );
 }
 
-/** Each value that a series had, for as long as it stayed the same; where it had none there is none. */
+/** Returns a series' runs of equal values. Gaps have no run. */
 function runs({ fields: [{ values: times }, { values }] }) {
     const found = [];
     const step = times[1] - times[0];
