@@ -20,7 +20,7 @@ from quicksand.drill.faults import Broken, each
 from quicksand.drill.journal import Journal
 from quicksand.drill.recovery import Recovery, Sample
 from quicksand.drill.safety import confirm_production
-from quicksand.load.run import _beside
+from quicksand.load.run import _run_experiment
 from quicksand.stack import StackError
 
 
@@ -66,7 +66,7 @@ async def test_a_cancelled_pair_of_faults_ends_when_both_are_undone():
         fault = SimpleNamespace(at_work=at_work, lasts=True, seconds=300)
         return SimpleNamespace(fault=fault, kind=SimpleNamespace(stand_in=False))
 
-    striking = asyncio.create_task(chaos._struck(None, None, [strike("quick"), strike("slow")]))
+    striking = asyncio.create_task(chaos._run_round(None, None, [strike("quick"), strike("slow")]))
     await turns()
     striking.cancel()
     await turns()
@@ -85,7 +85,7 @@ async def test_a_control_room_that_stops_while_its_page_is_left_finishes_the_und
         finally:
             undone.append(await go_on.wait())
 
-    room, stops = SimpleNamespace(_playing=asyncio.create_task(play()), _cancelled=None), []
+    room, stops = SimpleNamespace(_drill_task=asyncio.create_task(play()), _cancelled=None), []
     for _ in range(2):
         await turns()
         stops.append(asyncio.create_task(Room._stop_drill(room)))
@@ -97,7 +97,7 @@ async def test_a_control_room_that_stops_while_its_page_is_left_finishes_the_und
 
 async def test_a_run_whose_load_ends_first_fails(tmp_path):
     generator = SimpleNamespace(wait=turns)
-    (check,) = await _beside(lambda _: asyncio.Event().wait(), plan(tmp_path), generator, asyncio.Event())
+    (check,) = await _run_experiment(lambda _: asyncio.Event().wait(), plan(tmp_path), generator, asyncio.Event())
     assert (check.ok, check.found) == (False, "the load ended first")
 
 
@@ -109,7 +109,7 @@ async def test_an_undo_that_fails_after_ctrl_c_is_reported(tmp_path):
             raise StackError("cannot resume order")
 
     generator, interrupted = SimpleNamespace(wait=asyncio.Event().wait), asyncio.Event()
-    running = asyncio.create_task(_beside(act, plan(tmp_path), generator, interrupted))
+    running = asyncio.create_task(_run_experiment(act, plan(tmp_path), generator, interrupted))
     await turns()
     interrupted.set()
     with pytest.raises(StackError, match=r"a fault may still be active \(cannot resume order\)"):

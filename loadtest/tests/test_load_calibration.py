@@ -5,7 +5,7 @@ from collections.abc import Callable
 
 import pytest
 
-from quicksand.load.calibrate import MOST, SLICE, SLICES, Slice, burst, climb
+from quicksand.load.calibrate import MAX_CONCURRENCY, SLICE, SLICES, Slice, burst, climb
 from quicksand.observe.slos import REQUEST_LATENCY
 
 Server = Callable[[int], float]  # what an order takes with so many at a time
@@ -39,7 +39,7 @@ class Stack:
         return Slice(SLICE, seconds)
 
 
-@pytest.mark.parametrize(("server", "most"), [(fast, MOST), (usual, 4), (starved, 1)])
+@pytest.mark.parametrize(("server", "most"), [(fast, MAX_CONCURRENCY), (usual, 4), (starved, 1)])
 def test_as_many_orders_are_placed_at_a_time_as_are_accepted_comfortably(server: Server, most: int) -> None:
     stack = Stack(server)
     at_a_time, accepted = asyncio.run(climb(stack.place))

@@ -40,7 +40,7 @@ def test_percentiles_are_values_that_were_measured() -> None:
 
 def test_seconds_and_stretches_count_what_falls_into_them() -> None:
     with tables(map(placed, [0.1, 0.9, 2.5, 9, -0.5]), []) as run:
-        assert run.per_stretch("due", "placing", 1, 3) == [2, 0, 1]
+        assert run.per_interval("due", "placing", 1, 3) == [2, 0, 1]
     with tables([], [Saga(*times, "confirmed", "") for times in ((3.5, 2), (0.1, 5), (0.2, 1))]) as run:
         assert run.over_time("placed", "ended", 50) == [(0.5, 1), (3.5, 2)]
 
@@ -398,5 +398,5 @@ def test_a_ramp_ends_with_the_step_in_which_visitors_no_longer_get_what_they_cam
         assert not steps.reached(10.1)
         ledger.due, ledger.in_flight = 300, 40
         assert not steps.reached(20.1)  # 35 more inside, of 200: they may still get it
-        ledger.due, ledger.answers["refused"] = 600, 150
+        ledger.due, ledger.responses["refused"] = 600, 150
         assert steps.reached(30.1)

@@ -104,7 +104,7 @@ def test_a_hurried_visit_skips_think_time_and_ends_at_the_first_wait_after_its_s
 
     monkeypatch.setattr(direct, "script", lambda: script.Script(visit))
     with closing(direct.Direct(*hotel.edge)) as transport:
-        assert direct.hurried(transport, hotel.plan, 0).ok
+        assert direct.visit_without_think_time(transport, hotel.plan, 0).ok
     assert [name for name, _ in hotel.seen] == [START]
 
 

@@ -44,8 +44,8 @@ def main() -> None:
     except StackError as error:
         sys.exit(str(error))
     if gateway := os.environ.get("PUSHGATEWAY_URL"):  # no other permanent process may inspect the broker
-        watched = (lambda: drift.monitor(places.broker, places.password(drift.USER)), gateway, room.failures)
-        threading.Thread(target=drift.export, args=watched, name="broker drift", daemon=True).start()
+        arguments = (lambda: drift.monitor(places.broker, places.password(drift.USER)), gateway, room.failures)
+        threading.Thread(target=drift.export, args=arguments, name="broker drift", daemon=True).start()
     config = uvicorn.Config(
         create_app(room),
         host=os.environ.get("ROOM_HOST", "127.0.0.1"),

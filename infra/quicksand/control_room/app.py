@@ -23,7 +23,7 @@ from quicksand.control_room.guard import HEADERS, Guard
 from quicksand.control_room.room import Room
 
 PAGE = Path(__file__).with_name("page")
-MOST_A_SECOND = 50
+MAX_RATE = 50
 
 
 async def _room(request: Request) -> Room:
@@ -31,14 +31,14 @@ async def _room(request: Request) -> Room:
     return room
 
 
-TheRoom = Annotated[Room, Depends(_room)]
+RoomDependency = Annotated[Room, Depends(_room)]
 router = APIRouter()
 
 
-class Wish(BaseModel, extra="allow"):
+class TrafficRequest(BaseModel, extra="allow"):
     """A request for one saga, or for `per_second` sagas each second. Further fields are the extension's options."""
 
-    per_second: Annotated[int, Field(ge=0, le=MOST_A_SECOND)] = 0
+    per_second: Annotated[int, Field(ge=0, le=MAX_RATE)] = 0
 
     def options(self, room: Room) -> BaseModel:
         try:
@@ -47,7 +47,7 @@ class Wish(BaseModel, extra="allow"):
             raise RequestValidationError(error.errors(include_url=False, include_context=False)) from None
 
 
-class Files(StaticFiles):
+class PageFiles(StaticFiles):
     """Static files with the security headers, each from the first of these directories that has it."""
 
     def __init__(self, *directories: Path) -> None:
@@ -55,9 +55,9 @@ class Files(StaticFiles):
         self.all_directories = [*directories]
 
     async def get_response(self, path: str, scope: Scope) -> Response:
-        answer = await super().get_response(path, scope)
-        answer.headers.update(HEADERS)
-        return answer
+        response = await super().get_response(path, scope)
+        response.headers.update(HEADERS)
+        return response
 
 
 @router.get("/")
@@ -72,12 +72,12 @@ async def describe_api() -> Response:
 
 
 @router.get("/room/healthz")
-async def be_healthy() -> dict[str, str]:
+async def check_health() -> dict[str, str]:
     return {"status": "ok"}
 
 
 @router.get("/room/stream")
-async def stream(room: TheRoom) -> Response:
+async def stream(room: RoomDependency) -> Response:
     async def events() -> AsyncIterator[bytes]:
         async for state in room.watch():
             yield b"data: " + state + b"\n\n"
@@ -86,7 +86,7 @@ async def stream(room: TheRoom) -> Response:
 
 
 @router.get("/room/offers")
-async def offer(room: TheRoom) -> dict[str, Any]:
+async def list_offers(room: RoomDependency) -> dict[str, Any]:
     """List the drills known so far, and the invariants. The page polls this until `final` is true."""
     rules = {number: rule._asdict() for number, rule in room.rules.items()}
     return {"drills": list(room.drills.offered.values()), "final": room.drills.listed, "rules": rules}
@@ -107,41 +107,41 @@ def show_file(path: str) -> Response:
 
 
 @router.post("/room/subjects")
-async def start_saga(wish: Wish, room: TheRoom) -> dict[str, UUID | None]:
-    return {"id": await room.start(wish.options(room))}
+async def start_saga(traffic: TrafficRequest, room: RoomDependency) -> dict[str, UUID | None]:
+    return {"id": await room.start(traffic.options(room))}
 
 
 @router.get("/room/subjects/{subject}")
-async def tell_story(subject: UUID, room: TheRoom) -> dict[str, Any]:
+async def read_story(subject: UUID, room: RoomDependency) -> dict[str, Any]:
     return await room.story(subject)
 
 
 @router.put("/room/visitors")
-async def let_visitors_come(wish: Wish, room: TheRoom) -> None:
-    room.let_come(wish.per_second, wish.options(room))
+async def set_traffic(traffic: TrafficRequest, room: RoomDependency) -> None:
+    room.set_traffic(traffic.per_second, traffic.options(room))
 
 
 @router.post("/room/drills/{name}", status_code=202)
-async def break_something(name: str, room: TheRoom) -> None:
+async def start_drill(name: str, room: RoomDependency) -> None:
     await room.drill(name)
 
 
 @router.delete("/room/drill", status_code=202)
-async def repair(room: TheRoom) -> None:
+async def repair(room: RoomDependency) -> None:
     await room.repair()
 
 
 @router.post("/room/books", status_code=202)
-async def check_books(room: TheRoom) -> None:
-    room.check_soon()
+async def start_verify(room: RoomDependency) -> None:
+    room.start_verify()
 
 
 # Aliases under the project's name for its subjects. They come last, because that name may match a path above.
 router.post(f"/room/{PROJECT.subjects}")(start_saga)
-router.get(f"/room/{PROJECT.subjects}/{{subject}}")(tell_story)
+router.get(f"/room/{PROJECT.subjects}/{{subject}}")(read_story)
 
 
-async def _refuse(_: Request, error: Exception) -> Response:
+async def _conflict_response(_: Request, error: Exception) -> Response:
     problem = {"type": "about:blank", "title": "Conflict", "status": 409, "detail": str(error)}
     return JSONResponse(problem, 409, media_type="application/problem+json")
 
@@ -156,13 +156,13 @@ def create_app(room: Room) -> FastAPI:
     app = FastAPI(
         lifespan=lifespan,
         middleware=[Middleware(Guard), Middleware(HeadAsGet)],
-        exception_handlers={StackError: _refuse},
+        exception_handlers={StackError: _conflict_response},
         openapi_url=None,
         docs_url=None,
         redoc_url=None,
     )
     app.include_router(dashboards.router)
     app.include_router(router)
-    app.mount("/room/page", Files(PAGE))
-    app.mount("/room/extension", Files(extension.PAGE, PAGE / "default"))
+    app.mount("/room/page", PageFiles(PAGE))
+    app.mount("/room/extension", PageFiles(extension.PAGE, PAGE / "default"))
     return app

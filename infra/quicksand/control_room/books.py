@@ -12,10 +12,10 @@ from quicksand.base.project import PROJECT
 from quicksand.control_room.children import document
 
 WAIT_SECONDS = "90"
-NAMES_SHOWN = 5
+MAX_NAMES = 5
 ACTIVITY = "Verifying"
 SUBJECTS = PROJECT.subjects.capitalize()
-REST = 0  # the invariant that the system is quiescent; no other can be checked without it
+QUIESCENCE = 0  # the invariant that the system is quiescent; no other can be checked without it
 
 
 @dataclass
@@ -30,27 +30,26 @@ class Verdict:
     names: dict[int, str] = field(default_factory=dict)  # of all invariants that were checked
 
 
-async def check(told: Path, failures: Failures) -> Verdict:
+async def check(history: Path, failures: Failures) -> Verdict:
     """Run `verify` on the databases and the client history of the page's traffic."""
     try:
-        report = await document("quicksand.verify", "--json", "--wait", WAIT_SECONDS, "--told", str(told))
+        report = await document("quicksand.verify", "--json", "--wait", WAIT_SECONDS, "--told", str(history))
     except StackError as error:
         failures.report(ACTIVITY, error, grace_seconds=math.inf)  # the page shows it as the verdict
         return Verdict(time.time(), refusal=str(error))
     failures.clear(ACTIVITY)
     found: list[dict[str, Any]] = report["invariants"]
-    broken = {each["number"]: [_said(finding) for finding in each["findings"]] for each in found if not each["ok"]}
-    if REST in broken:
+    broken = {each["number"]: [_describe(finding) for finding in each["findings"]] for each in found if not each["ok"]}
+    if QUIESCENCE in broken:
         return Verdict(
-            time.time(),
-            refusal=f"{SUBJECTS} are still in flight, so nothing was verified: {broken[REST][0]}",
+            time.time(), refusal=f"{SUBJECTS} are still in flight, so nothing was verified: {broken[QUIESCENCE][0]}"
         )
     unasked = [each["number"] for each in found if not each["checked"]]
     names = {each["number"]: each["name"] for each in found}
     return Verdict(time.time(), report["seconds"], broken, unasked, names=names)
 
 
-def _said(finding: dict[str, Any]) -> str:
+def _describe(finding: dict[str, Any]) -> str:
     names = finding["names"]
-    more = f" and {len(names) - NAMES_SHOWN:,} more" if len(names) > NAMES_SHOWN else ""
-    return f"{finding['words']}: {', '.join(names[:NAMES_SHOWN])}{more}"
+    more = f" and {len(names) - MAX_NAMES:,} more" if len(names) > MAX_NAMES else ""
+    return f"{finding['words']}: {', '.join(names[:MAX_NAMES])}{more}"

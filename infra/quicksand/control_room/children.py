@@ -11,21 +11,21 @@ from quicksand.base import killed
 from quicksand.base.errors import StackError
 
 Process = asyncio.subprocess.Process
-LONGEST_LINE = 1 << 24  # a report of `verify` may name many subjects
-END_SECONDS = 60.0  # the longest time that undoing a fault takes
+MAX_LINE_BYTES = 1 << 24  # a report of `verify` may name many subjects
+STOP_SECONDS = 60.0  # the longest time that undoing a fault takes
 
 
 @asynccontextmanager
-async def running(*words: str) -> AsyncIterator[Process]:
+async def run_module(*arguments: str) -> AsyncIterator[Process]:
     """Run `python -m` with these arguments. After the block it gets SIGTERM, and time to undo its fault."""
     process = await asyncio.create_subprocess_exec(
         sys.executable,
         "-m",
-        *words,
+        *arguments,
         stdin=asyncio.subprocess.PIPE,
         stdout=asyncio.subprocess.PIPE,
         stderr=asyncio.subprocess.PIPE,
-        limit=LONGEST_LINE,
+        limit=MAX_LINE_BYTES,
     )
     try:
         yield process
@@ -33,7 +33,7 @@ async def running(*words: str) -> AsyncIterator[Process]:
         if process.returncode is None:
             process.terminate()
             try:
-                async with asyncio.timeout(END_SECONDS):
+                async with asyncio.timeout(STOP_SECONDS):
                     # `communicate` closes stdin since Python 3.12, and a drill takes that for a second interruption.
                     await asyncio.gather(*(pipe.read() for pipe in (process.stdout, process.stderr) if pipe))
                     await process.wait()
@@ -42,9 +42,9 @@ async def running(*words: str) -> AsyncIterator[Process]:
                 await process.wait()
 
 
-async def document(*words: str) -> Any:
+async def document(*arguments: str) -> Any:
     """Run a module, and return the JSON that it prints. Raises `StackError` with its last error line otherwise."""
-    async with running(*words) as process:
+    async with run_module(*arguments) as process:
         output, errors = await process.communicate()
     try:
         return json.loads(output)

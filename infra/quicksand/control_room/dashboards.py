@@ -28,7 +28,7 @@ from quicksand.observe.preview.sheet import OWN_STYLE, periods
 RANGES = {5: "5 min", 15: "15 min", 60: "1 h", 360: "6 h", 1440: "24 h"}
 MAX_MINUTES = 7 * 1440  # Prometheus' retention
 QUERY_SECONDS = 4.0
-ALONE = {"gridPos": {"w": grafana.COLUMNS, "h": 18}}
+FULL_WIDTH = {"gridPos": {"w": grafana.COLUMNS, "h": 18}}
 
 router = APIRouter()
 
@@ -58,7 +58,7 @@ class View:
             raise StackError(f"there is no service '{self.service}': choose from {', '.join(SERVICES)}")
         if not self.panel:
             return board
-        if not (found := [panel | ALONE for panel in grafana.panels(board) if panel["id"] == self.panel]):
+        if not (found := [panel | FULL_WIDTH for panel in grafana.panels(board) if panel["id"] == self.panel]):
             raise StackError(f"the dashboard '{self.uid}' has no panel {self.panel}: leave out viewPanel")
         return board | {"panels": found}
 

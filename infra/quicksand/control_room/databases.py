@@ -19,12 +19,12 @@ if TYPE_CHECKING:
     from chassis.data import DatabaseSettings
 
 ROLE = "verifier"
-ANSWER_SECONDS = 1.0
-RATE_LOOKS = 20  # polls over which the commit rate is averaged; Postgres updates its counters in bursts
-NEW_LEADER_SECONDS = 60.0  # how long a promoted node is shown as new
-UP_TO_DATE_SECONDS = 2.5  # of replication lag; the heartbeat that measures it is written once a second
+TIMEOUT_SECONDS = 1.0
+RATE_POLLS = 20  # polls over which the commit rate is averaged; Postgres updates its counters in bursts
+NEW_PRIMARY_SECONDS = 60.0  # how long a promoted node is shown as new
+MAX_LAG_SECONDS = 2.5  # of replication lag; the heartbeat that measures it is written once a second
 FAILURES = (OSError, TimeoutError, asyncpg.PostgresError, asyncpg.InterfaceError, asyncpg.InternalClientError)
-STATE = """
+STATE_QUERY = """
     SELECT NOT pg_is_in_recovery() AS leads, (SELECT extract(epoch FROM at)::float8 FROM heartbeat) AS beat,
            (SELECT sum(xact_commit)::float8 FROM pg_stat_database) AS commits
 """
@@ -36,7 +36,7 @@ class AwayError(StackError):
     """A Postgres node cannot be queried."""
 
 
-class SilentError(AwayError):
+class NodeTimeoutError(AwayError):
     """A Postgres node has not responded within the timeout."""
 
 
@@ -49,25 +49,25 @@ class Server:
         self._port = int(port)
         self._password = password
         self._connections: dict[str, Connection] = {}
-        self._turns: defaultdict[str, asyncio.Lock] = defaultdict(asyncio.Lock)
+        self._locks: defaultdict[str, asyncio.Lock] = defaultdict(asyncio.Lock)
 
     async def ask(self, service: str, query: str, *arguments: object) -> list[asyncpg.Record]:
         """Query a service's database. Raises `AwayError` if the query fails or times out."""
-        async with self._turns[service]:
+        async with self._locks[service]:
             try:
-                async with asyncio.timeout(ANSWER_SECONDS):
+                async with asyncio.timeout(TIMEOUT_SECONDS):
                     connection = self._connections.get(service) or await self._connect(service)
                     return await connection.fetch(query, *arguments)
             except FAILURES as error:
                 if broken := self._connections.pop(service, None):
                     broken.terminate()
-                kind = SilentError if isinstance(error, TimeoutError) else AwayError
+                kind = NodeTimeoutError if isinstance(error, TimeoutError) else AwayError
                 raise kind(f"{self.name} does not respond: {str(error) or type(error).__name__}") from None
 
-    async def accept(self) -> None:
+    async def check_port(self) -> None:
         """Check that the node's port accepts a connection. Raises `AwayError` otherwise."""
         try:
-            async with asyncio.timeout(ANSWER_SECONDS):
+            async with asyncio.timeout(TIMEOUT_SECONDS):
                 _, writer = await asyncio.open_connection(self._host, self._port)
         except OSError as error:
             raise AwayError(f"{self.name} does not respond: {str(error) or type(error).__name__}") from None
@@ -121,29 +121,31 @@ class Databases:
         self._failures = failures
         password = places.password(ROLE)
         self._servers = [Server(name, address, password) for name, address in places.nodes.items()]
-        self._of_sidecars = _application_servers(password) if SIDECARS else {}
+        self._sidecar_servers = _application_servers(password) if SIDECARS else {}
         self._ranked = self._servers  # the preferred node first
-        self._away: set[str] = set()
-        self._leader = ""
+        self._unavailable: set[str] = set()
+        self._primary = ""
         self._caught_up: dict[str, float] = {}  # when each standby last had the newest heartbeat
-        self._new_until = 0.0  # until then, the primary is shown as newly promoted
-        self._commits: defaultdict[str, deque[tuple[float, float]]] = defaultdict(lambda: deque(maxlen=RATE_LOOKS))
+        self._promoted_until = 0.0  # until then, the primary is shown as newly promoted
+        self._commits: defaultdict[str, deque[tuple[float, float]]] = defaultdict(lambda: deque(maxlen=RATE_POLLS))
 
     async def look(self) -> list[Node]:
         """Poll the nodes for their state, role and replication lag, and rank them for queries."""
-        found = await asyncio.gather(*map(self._state, self._servers))
-        beats = {node.name: beat for node, beat in found if node.state == "ready"}
-        nodes = [node for node, _ in found]
-        compared = any(node.leads for node in nodes)
+        polled = await asyncio.gather(*map(self._poll_node, self._servers))
+        heartbeats = {node.name: beat for node, beat in polled if node.state == "ready"}
+        nodes = [node for node, _ in polled]
+        has_primary = any(node.leads for node in nodes)
         for node in nodes:
-            if node.name in beats and not node.leads:
-                node.behind = self._behind(node.name, max(beats.values()) - beats[node.name], compared=compared)
-        self._note_leader(nodes)
+            if node.name in heartbeats and not node.leads:
+                node.behind = self._lag(
+                    node.name, max(heartbeats.values()) - heartbeats[node.name], has_primary=has_primary
+                )
+        self._track_primary(nodes)
         rank = {
-            node.name: (node.state != "ready", node.behind > UP_TO_DATE_SECONDS, bool(node.leads), node.name)
+            node.name: (node.state != "ready", node.behind > MAX_LAG_SECONDS, bool(node.leads), node.name)
             for node in nodes
         }
-        self._away = {node.name for node in nodes} - beats.keys()
+        self._unavailable = {node.name for node in nodes} - heartbeats.keys()
         self._ranked = sorted(self._servers, key=lambda server: rank[server.name])
         return nodes
 
@@ -152,50 +154,52 @@ class Databases:
 
         A node that times out is skipped until the next `look`, or each query would wait for it.
         """
-        if service in self._of_sidecars:
-            return await self._of_sidecars[service].ask(service, query, *arguments)
-        *preferred, last = [server for server in self._ranked if server.name not in self._away] or self._ranked[:1]
+        if service in self._sidecar_servers:
+            return await self._sidecar_servers[service].ask(service, query, *arguments)
+        *preferred, last = [server for server in self._ranked if server.name not in self._unavailable] or self._ranked[
+            :1
+        ]
         for server in preferred:
             try:
                 return await server.ask(service, query, *arguments)
             except AwayError as error:
-                if isinstance(error, SilentError):
-                    self._away.add(server.name)
+                if isinstance(error, NodeTimeoutError):
+                    self._unavailable.add(server.name)
         return await last.ask(service, query, *arguments)
 
     def close(self) -> None:
-        for server in (*self._servers, *self._of_sidecars.values()):
+        for server in (*self._servers, *self._sidecar_servers.values()):
             server.close()
-        self._leader = ""
+        self._primary = ""
 
-    def _behind(self, name: str, seconds: float, *, compared: bool) -> float:
+    def _lag(self, name: str, seconds: float, *, has_primary: bool) -> float:
         """Return a standby's lag from the heartbeats' difference. An idle primary writes none, which is no lag."""
         now = time.monotonic()
-        if compared and not seconds:
+        if has_primary and not seconds:
             self._caught_up[name] = now
         return min(seconds, now - self._caught_up.get(name, -math.inf))
 
-    def _note_leader(self, nodes: list[Node]) -> None:
-        if leader := next((node for node in nodes if node.leads), None):
-            if self._leader not in {"", leader.name}:
-                self._new_until = time.monotonic() + NEW_LEADER_SECONDS
-            self._leader = leader.name
-            leader.took_over = time.monotonic() < self._new_until
+    def _track_primary(self, nodes: list[Node]) -> None:
+        if primary := next((node for node in nodes if node.leads), None):
+            if self._primary not in {"", primary.name}:
+                self._promoted_until = time.monotonic() + NEW_PRIMARY_SECONDS
+            self._primary = primary.name
+            primary.took_over = time.monotonic() < self._promoted_until
 
-    async def _state(self, server: Server) -> tuple[Node, float]:
+    async def _poll_node(self, server: Server) -> tuple[Node, float]:
         activity = f"Checking {server.name}"
         try:
             if not HOSTED:  # `verifier` may connect to the services' databases only
-                await server.accept()
+                await server.check_port()
                 return Node(server.name, "ready", leads=None), 0.0
-            [row] = await server.ask(next(iter(HOSTED)), STATE)
+            [row] = await server.ask(next(iter(HOSTED)), STATE_QUERY)
         except (AwayError, ValueError) as error:
             self._failures.report(activity, error, grace_seconds=math.inf)  # the map shows it
             self._commits.pop(server.name, None)
-            return Node(server.name, "silent" if isinstance(error, SilentError) else "gone"), 0.0
+            return Node(server.name, "silent" if isinstance(error, NodeTimeoutError) else "gone"), 0.0
         self._failures.clear(activity)
-        counted = self._commits[server.name]
-        counted.append((time.monotonic(), row["commits"]))
-        (then, before), (now, commits) = counted[0], counted[-1]
+        samples = self._commits[server.name]
+        samples.append((time.monotonic(), row["commits"]))
+        (then, before), (now, commits) = samples[0], samples[-1]
         rate = max(0.0, commits - before) / max(1.0, now - then)
         return Node(server.name, "ready", leads=row["leads"], commits=rate), row["beat"] or 0.0

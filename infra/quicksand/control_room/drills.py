@@ -12,14 +12,14 @@ from typing import Any
 from quicksand.base.errors import StackError
 from quicksand.base.failures import Failures
 from quicksand.control_room.books import Verdict
-from quicksand.control_room.children import Process, document, failure, running
+from quicksand.control_room.children import Process, document, failure, run_module
 from quicksand.control_room.seen import Alert
 
 AGAIN_SECONDS = 5.0
 INTERRUPTED_SECONDS = 60.0  # how long the page reports a repair; Prometheus shows the fault for part of that time
 REPAIRING = "Repairing the fault of an interrupted drill"
-OBJECTIVE = "Burning"  # marks the names of SLO alerts, which also fire on a busy host
-Fact = dict[str, Any]  # a `Step` of quicksand.drill.progress
+SLO_MARK = "Burning"  # marks the names of SLO alerts, which also fire on a busy host
+Step = dict[str, Any]  # a `Step` of quicksand.drill.progress
 Offer = dict[str, Any]  # an `Offer` of quicksand.drill.offers
 Point = tuple[float, int, float | None]  # a UNIX time, the number of waiting sagas, and the symptom's value
 
@@ -30,7 +30,7 @@ class Run:
 
     name: str
     began: float = field(default_factory=time.time)
-    facts: list[Fact] = field(default_factory=list)
+    facts: list[Step] = field(default_factory=list)
     curve: list[Point] = field(default_factory=list)
     alerts: dict[str, float] = field(default_factory=dict)  # by name: when each was first seen to fire
     alerts_ended: float | None = None
@@ -38,8 +38,8 @@ class Run:
     verdict: Verdict | None = None
     refusal: str = ""  # why the drill could not run
 
-    def happened(self, what: str) -> Fact | None:
-        return next((fact for fact in self.facts if fact["what"] == what), None)
+    def happened(self, what: str) -> Step | None:
+        return next((step for step in self.facts if step["what"] == what), None)
 
     @property
     def at_work(self) -> bool:
@@ -50,12 +50,12 @@ class Run:
         if (fault := self.happened("fault in")) is None or self.alerts_ended:
             return
         new = {alert.name for alert in firing if alert.since >= fault["at"]}
-        caused = {name for name in new if name in expected or OBJECTIVE not in name}
+        caused = {name for name in new if name in expected or SLO_MARK not in name}
         if self.verdict is None:
             self.alerts |= dict.fromkeys(sorted(caused - self.alerts.keys()), time.time())
-        if not self.alerts and (told := self.happened("alerts")) and told["seconds"] is not None:
+        if not self.alerts and (reported := self.happened("alerts")) and reported["seconds"] is not None:
             # The drill also sees alerts that resolved between two polls, or have fired since an earlier fault.
-            self.alerts = {name: told["at"] for name in expected if name in told["words"]}
+            self.alerts = {name: reported["at"] for name in expected if name in reported["words"]}
         if self.over and self.alerts and not any(alert.name in self.alerts for alert in firing):
             self.alerts_ended = time.time()
 
@@ -77,7 +77,7 @@ class Drills:
         self._interrupted: Interrupted | None = None
         self.offered: dict[str, Offer] = {}
         self._provisional = False  # listed during the stack's start, when some instances may have been missing
-        self._learning = asyncio.Lock()
+        self._listing_lock = asyncio.Lock()
         self._process: Process | None = None
 
     @property
@@ -94,7 +94,7 @@ class Drills:
         with self._failures.attempt(REPAIRING):
             with suppress(OSError, ValueError, LookupError, TypeError):  # the repair says what is wrong with the record
                 self._interrupted = Interrupted(json.loads(self._journal.read_text())["name"])
-            async with running("quicksand.drill.steered", "--repair") as process:
+            async with run_module("quicksand.drill.steered", "--repair") as process:
                 _, errors = await process.communicate()
             self._journal.unlink(missing_ok=True)  # a repair that has failed for minutes is an operator's job
             if process.returncode:
@@ -104,8 +104,8 @@ class Drills:
                 self._interrupted.repaired = time.time()
 
     async def prefetch(self) -> None:
-        """List the drills for the first viewer. `learn` lists them again, and reports a failure."""
-        async with self._learning:
+        """List the drills for the first viewer. `list_once` lists them again, and reports a failure."""
+        async with self._listing_lock:
             if not self.offered:
                 with suppress(StackError):
                     await self._list(provisional=True)
@@ -114,9 +114,9 @@ class Drills:
     def listed(self) -> bool:
         return bool(self.offered) and not self._provisional
 
-    async def learn(self) -> None:
+    async def list_once(self) -> None:
         """List the drills once, which takes some seconds. A failure is shown on the page, and retried."""
-        async with self._learning:
+        async with self._listing_lock:
             while not self.listed:
                 with self._failures.attempt("Listing the drills"):
                     await self._list(provisional=False)
@@ -127,11 +127,11 @@ class Drills:
         self.offered |= {each["name"]: each for each in await document("quicksand.drill.steered")}
         self._provisional = provisional
 
-    async def play(self, run: Run, told: Path) -> None:
+    async def play(self, run: Run, history: Path) -> None:
         """Run a drill until its alerts resolve. A cancellation undoes the fault first. Raises `StackError`."""
         self._interrupted = None
         self._failures.clear(REPAIRING)
-        async with running("quicksand.drill.steered", run.name, str(told)) as process:
+        async with run_module("quicksand.drill.steered", run.name, str(history)) as process:
             assert process.stdout is not None
             assert process.stderr is not None
             self._process = process

@@ -11,7 +11,7 @@ from quicksand.base.services import SERVICES
 from quicksand.control_room.seen import Instance, State
 
 PATH = "/;csv;norefresh"
-NO_INSTANCES = ("FRONTEND", "BACKEND", "any")  # totals, and the backup server at a Kubernetes Service
+NOT_INSTANCES = ("FRONTEND", "BACKEND", "any")  # totals, and the backup server at a Kubernetes Service
 RATE_SECONDS = 5.0  # over which requests are counted
 # By the result of HAProxy's last health check: connection refused, a timeout, or an error status.
 STATES: dict[str, State] = {"L4CON": "gone", "L4TOUT": "silent", "L7TOUT": "silent", "L7STS": "waiting"}
@@ -19,17 +19,17 @@ STATES: dict[str, State] = {"L4CON": "gone", "L4TOUT": "silent", "L7TOUT": "sile
 Row = dict[str, str]
 
 
-class Edge:
+class EdgePoller:
     def __init__(self, http: aiohttp.ClientSession, url: str, stand_ins: Collection[str]) -> None:
         self._http = http
         self._url = url
         self._stand_ins = stand_ins  # temporary instances, which are listed only while they are ready
-        self._counted: list[tuple[float, int]] = []  # each poll's time, and the total of requests until then
+        self._totals: list[tuple[float, int]] = []  # each poll's time, and the total of requests until then
 
     async def look(self) -> tuple[dict[str, list[Instance]], float]:
         """Return each service's instances, and the requests per second. Raises aiohttp's errors."""
-        async with self._http.get(self._url + PATH) as answer:
-            rows = list(csv.DictReader(io.StringIO((await answer.text()).removeprefix("# "))))
+        async with self._http.get(self._url + PATH) as response:
+            rows = list(csv.DictReader(io.StringIO((await response.text()).removeprefix("# "))))
         found = {service: instances(rows, service) for service in SERVICES}
         for service, known in found.items():
             found[service] = [one for one in known if one.state == "ready" or one.name not in self._stand_ins]
@@ -38,9 +38,9 @@ class Edge:
     def _rate(self, rows: Iterable[Row]) -> float:
         total = next(int(row["req_tot"]) for row in rows if (row["pxname"], row["svname"]) == ("edge", "FRONTEND"))
         now = time.monotonic()
-        self._counted = [(at, count) for at, count in self._counted if now - at < RATE_SECONDS and count <= total]
-        self._counted.append((now, total))
-        at, count = self._counted[0]
+        self._totals = [(at, count) for at, count in self._totals if now - at < RATE_SECONDS and count <= total]
+        self._totals.append((now, total))
+        at, count = self._totals[0]
         return (total - count) / max(now - at, 1.0)
 
 
@@ -49,7 +49,7 @@ def instances(rows: Iterable[Row], service: str) -> list[Instance]:
     return [
         Instance(row["svname"], state(row), int(row["lastchg"] or 0))
         for row in rows
-        if row["pxname"] == service and row["svname"] not in NO_INSTANCES and not row["status"].startswith("MAINT")
+        if row["pxname"] == service and row["svname"] not in NOT_INSTANCES and not row["status"].startswith("MAINT")
     ]
 
 

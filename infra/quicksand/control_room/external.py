@@ -14,12 +14,12 @@ from quicksand.control_room.places import Places
 from quicksand.control_room.seen import Outside
 
 
-class External:
+class ExternalPoller:
     def __init__(self, http: aiohttp.ClientSession, places: Places, failures: Failures) -> None:
         self._failures = failures
         self._http = http
         self._url = f"{places.broker}/api/queues?columns=vhost,name,messages,consumers"
-        self._monitor = {"Authorization": aiohttp.encode_basic_auth(MONITOR, places.password(MONITOR))}
+        self._auth_headers = {"Authorization": aiohttp.encode_basic_auth(MONITOR, places.password(MONITOR))}
         self._publishers = {service.vhost: name for name, service in DECLARED.items()}
 
     async def look(self) -> tuple[dict[str, Outside], dict[str, list[int]]]:
@@ -43,6 +43,6 @@ class External:
         rows: list[dict[str, Any]] = []
         if EXTERNAL:
             with self._failures.attempt("Reading the queues", *FAILURES, grace_seconds=math.inf):  # the map shows it
-                async with self._http.get(self._url, headers=self._monitor, raise_for_status=True) as answer:
-                    rows = await answer.json()
+                async with self._http.get(self._url, headers=self._auth_headers, raise_for_status=True) as response:
+                    rows = await response.json()
         return rows

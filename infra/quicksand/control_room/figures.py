@@ -15,27 +15,27 @@ from quicksand.control_room.seen import Alert
 from quicksand.metrics.drill import AT_WORK
 
 ACTIVITY = "Querying Prometheus"
-AGAIN_SECONDS = 2.5  # Prometheus scrapes every 5 s
-READS = "sum(rate(cache_requests_total[30s]))"
+REFRESH_SECONDS = 2.5  # Prometheus scrapes every 5 s
+CACHE_READS = "sum(rate(cache_requests_total[30s]))"
 FIGURES = {
     "redis_commands": "sum(rate(redis_commands_processed_total[30s]))",
-    "cache_reads": READS,
-    "cache_found": f'sum(rate(cache_requests_total{{result=~"hit|negative|absent"}}[30s])) / {READS}',
+    "cache_reads": CACHE_READS,
+    "cache_found": f'sum(rate(cache_requests_total{{result=~"hit|negative|absent"}}[30s])) / {CACHE_READS}',
 }
 FAULTS = f"faults_active == 1 or ({AT_WORK})"
 
 
-class Figures:
-    """The latest results from Prometheus. `more` has the project's additional PromQL queries, by name."""
+class PrometheusPoller:
+    """The latest results from Prometheus. `extra_queries` has the project's additional PromQL queries, by name."""
 
     def __init__(
-        self, http: aiohttp.ClientSession, places: Places, failures: Failures, more: Mapping[str, str]
+        self, http: aiohttp.ClientSession, places: Places, failures: Failures, extra_queries: Mapping[str, str]
     ) -> None:
-        self._queries = {**FIGURES, **more}
+        self._queries = {**FIGURES, **extra_queries}
         self._failures = failures
         self._http = http
         self._url = f"{places.prometheus}/api/v1"
-        self._again = 0.0
+        self._refresh_at = 0.0
         self._curve = ""
         self.known: dict[str, float] = {}  # the value of each query, by name
         self.faults: list[str] = []  # each as "FAULT TARGET", whichever process has injected it
@@ -44,14 +44,14 @@ class Figures:
 
     async def look(self, curve: str) -> None:
         """Refresh the results. The query `curve`, if given, is named `symptom`. A failure keeps the last alerts."""
-        if time.monotonic() < self._again and curve == self._curve:
+        if time.monotonic() < self._refresh_at and curve == self._curve:
             return
-        self._again, self._curve = time.monotonic() + AGAIN_SECONDS, curve
-        wanted = self._queries | ({"symptom": curve} if curve else {})
-        query = " or ".join(f'label_replace({each}, "figure", "{name}", "", "")' for name, each in wanted.items())
+        self._refresh_at, self._curve = time.monotonic() + REFRESH_SECONDS, curve
+        queries = self._queries | ({"symptom": curve} if curve else {})
+        query = " or ".join(f'label_replace({each}, "figure", "{name}", "", "")' for name, each in queries.items())
         try:
-            rows = (await self._ask("query", query=f"{query} or {FAULTS}"))["result"]
-            alerts = (await self._ask("alerts"))["alerts"]
+            rows = (await self._get("query", query=f"{query} or {FAULTS}"))["result"]
+            alerts = (await self._get("alerts"))["alerts"]
         except FAILURES as error:
             self._failures.report(ACTIVITY, error, *FAILURES, grace_seconds=GRACE_SECONDS)
             self.known, self.faults, self.drill = {}, [], ""
@@ -63,13 +63,13 @@ class Figures:
         self.drill = next((labels["drill"] for labels, _ in found if labels.get("__name__") == "drill_phase"), "")
         self.alerts = [_alert(each) for each in alerts if each["state"] == "firing"]
 
-    async def _ask(self, what: str, **parameters: str) -> Any:
-        async with self._http.get(f"{self._url}/{what}", params=parameters) as answer:
-            return (await answer.json())["data"]
+    async def _get(self, endpoint: str, **parameters: str) -> Any:
+        async with self._http.get(f"{self._url}/{endpoint}", params=parameters) as response:
+            return (await response.json())["data"]
 
 
-def _alert(told: dict[str, Any]) -> Alert:
+def _alert(alert: dict[str, Any]) -> Alert:
     """Convert an alert of Prometheus' API. An SLO's alert is named as in drills: `SagasInTimeBurning (lab)`."""
-    labels = told["labels"]
+    labels = alert["labels"]
     name = f"{labels['alertname']} ({labels['set']})" if "set" in labels else labels["alertname"]
-    return Alert(name, datetime.fromisoformat(told["activeAt"]).timestamp())
+    return Alert(name, datetime.fromisoformat(alert["activeAt"]).timestamp())

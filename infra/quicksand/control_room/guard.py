@@ -10,8 +10,8 @@ from starlette.datastructures import Headers
 from starlette.responses import JSONResponse
 from starlette.types import ASGIApp, Receive, Scope, Send
 
-OWN = re.compile(r"(localhost|127\.0\.0\.1|\[::1\])(:\d+)?", re.IGNORECASE)
-SAME = {None, "same-origin", "none"}  # no header: not a browser; `none`: the user has typed the address
+LOOPBACK_HOST = re.compile(r"(localhost|127\.0\.0\.1|\[::1\])(:\d+)?", re.IGNORECASE)
+SAME_ORIGIN = {None, "same-origin", "none"}  # no header: not a browser; `none`: the user has typed the address
 LINKABLE = re.compile(r"/|/room/page/.*|(/room)?/dashboards(/|/d/[^/]+)?")  # may be opened from a link anywhere
 HEADERS = {
     "Cache-Control": "no-store",
@@ -26,23 +26,23 @@ class Guard:
         self._app = app
 
     async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
-        refusal = _refusal(scope) if scope["type"] == "http" else None
-        await (refusal or self._app)(scope, receive, send)
+        rejection = _rejection(scope) if scope["type"] == "http" else None
+        await (rejection or self._app)(scope, receive, send)
 
 
-def _refusal(scope: Scope) -> JSONResponse | None:
-    path, headers, reads = scope["path"], Headers(scope=scope), scope["method"] in {"GET", "HEAD"}
+def _rejection(scope: Scope) -> JSONResponse | None:
+    path, headers, is_read = scope["path"], Headers(scope=scope), scope["method"] in {"GET", "HEAD"}
     host, origin = headers.get("host", ""), headers.get("origin")
-    if reads and path == "/openapi.json":  # public, as when the edge serves it
+    if is_read and path == "/openapi.json":  # public, as when the edge serves it
         return None
-    if not OWN.fullmatch(host):
-        return _refused(421, "the control room serves only loopback host names: use http://localhost")
-    own = origin in {None, f"http://{host}", f"https://{host}"} and headers.get("sec-fetch-site") in SAME
-    if not own and not (reads and LINKABLE.fullmatch(path)):
-        return _refused(403, "the control room rejects cross-origin requests")
+    if not LOOPBACK_HOST.fullmatch(host):
+        return _problem(421, "the control room serves only loopback host names: use http://localhost")
+    is_own = origin in {None, f"http://{host}", f"https://{host}"} and headers.get("sec-fetch-site") in SAME_ORIGIN
+    if not is_own and not (is_read and LINKABLE.fullmatch(path)):
+        return _problem(403, "the control room rejects cross-origin requests")
     return None
 
 
-def _refused(status: int, detail: str) -> JSONResponse:
+def _problem(status: int, detail: str) -> JSONResponse:
     problem = {"type": "about:blank", "title": "Rejected", "status": status, "detail": detail}
     return JSONResponse(problem, status, media_type="application/problem+json")

@@ -16,8 +16,8 @@ from quicksand.clients.broker import declared
 from quicksand.control_room.databases import Databases
 from quicksand.control_room.seen import SLOW_SECONDS, Lane
 
-LEAST, MOST = 100, 6400  # the range of how many of a service's newest events are read
-WAITS_SECONDS = 1.0
+MIN_EVENTS, MAX_EVENTS = 100, 6400  # the range of how many of a service's newest events are read
+LATE_SECONDS = 1.0
 RATE_SECONDS = 10.0
 KEPT_SECONDS = 86400.0
 OVERDUE_SECONDS = 600.0  # an older unhandled event may predate its subscriber
@@ -40,13 +40,13 @@ class Event(NamedTuple):
     starts: bool
 
 
-class Lanes:
+class LanePoller:
     """Polls all lanes. `delayed` counts the subjects with a waiting event; `overdue` has those with an old one."""
 
     def __init__(self, databases: Databases) -> None:
         self._databases = databases
         self._subscribers = declared(DECLARED)
-        self._depth = dict.fromkeys(SERVICES, LEAST)
+        self._limits = dict.fromkeys(SERVICES, MIN_EVENTS)
         began = least_id(time.time())
         self._newest: defaultdict[str, UUID] = defaultdict(lambda: began)  # by lane, and by publisher
         self.delayed = 0
@@ -60,60 +60,60 @@ class Lanes:
         oldest, slow = (least_id(time.time() - seconds) for seconds in (OVERDUE_SECONDS, SLOW_SECONDS))
         for publisher in SERVICES:
             rows = await self._databases.ask(
-                publisher, EVENTS, least_id(time.time() - KEPT_SECONDS), self._depth[publisher]
+                publisher, EVENTS, least_id(time.time() - KEPT_SECONDS), self._limits[publisher]
             )
-            events, full = [Event(*row) for row in rows], len(rows) == self._depth[publisher]
+            events, full = [Event(*row) for row in rows], len(rows) == self._limits[publisher]
             starts.append(self._lane(publisher, [event for event in events if event.starts], full=full))
-            shards |= {event.subject: event.shard for event in events[:LEAST]}
-            deeper = False
-            for subscriber, heard in self._heard(publisher, events).items():
-                name, late = f"{publisher}>{subscriber}", await self._late(subscriber, heard)
-                lanes[name] = self._lane(name, heard, late, full=full)
+            shards |= {event.subject: event.shard for event in events[:MIN_EVENTS]}
+            has_backlog = False
+            for subscriber, subscribed in self._by_subscriber(publisher, events).items():
+                name, late = f"{publisher}>{subscriber}", await self._late_events(subscriber, subscribed)
+                lanes[name] = self._lane(name, subscribed, late, full=full)
                 delayed |= {event.subject for event in late}
                 overdue |= {event.subject for event in late if oldest < event.id < slow}
-                deeper = deeper or 2 * len(late) > len(heard) > LEAST // 4
-            depth = self._depth[publisher]
-            self._depth[publisher] = min(MOST, 2 * depth) if deeper else max(LEAST, depth // 2)
+                has_backlog = has_backlog or 2 * len(late) > len(subscribed) > MIN_EVENTS // 4
+            limit = self._limits[publisher]
+            self._limits[publisher] = min(MAX_EVENTS, 2 * limit) if has_backlog else max(MIN_EVENTS, limit // 2)
         for publisher in EXTERNAL:
-            lanes |= await self._received(publisher, shards)
+            lanes |= await self._external_lanes(publisher, shards)
         self.delayed, self.overdue = len(delayed), overdue
         return lanes, Lane([], [sum(sum(lane.passed) for lane in starts)], sum(lane.rate for lane in starts))
 
-    def _heard(self, publisher: str, events: Iterable[Event]) -> dict[str, list[Event]]:
-        heard: defaultdict[str, list[Event]] = defaultdict(list)
+    def _by_subscriber(self, publisher: str, events: Iterable[Event]) -> dict[str, list[Event]]:
+        subscribed: defaultdict[str, list[Event]] = defaultdict(list)
         for event in events:
             for subscriber in self._subscribers[publisher].get(event.type, ()):
-                heard[subscriber].append(event)
-        return heard
+                subscribed[subscriber].append(event)
+        return subscribed
 
-    async def _late(self, subscriber: str, events: Sequence[Event]) -> list[Event]:
+    async def _late_events(self, subscriber: str, events: Sequence[Event]) -> list[Event]:
         """Return the events that the subscriber has not handled, if one of them is older than a second."""
         if subscriber in EXTERNAL:
             return []
-        old = least_id(time.time() - WAITS_SECONDS)
+        old = least_id(time.time() - LATE_SECONDS)
         handled = {row["id"] for row in await self._databases.ask(subscriber, HANDLED, [event.id for event in events])}
         unhandled = [event for event in events if event.id not in handled]
         return unhandled if any(event.id < old for event in unhandled) else []
 
-    async def _received(self, publisher: str, shards: Mapping[UUID, int]) -> dict[str, Lane]:
+    async def _external_lanes(self, publisher: str, shards: Mapping[UUID, int]) -> dict[str, Lane]:
         """Return an external publisher's lanes, from the inboxes. `shards` maps the subjects to partitions."""
         lanes = {}
         for subscriber in {name for names in self._subscribers[publisher].values() for name in names} & {*SERVICES}:
             rows = await self._databases.ask(subscriber, RECEIVED, [*shards], publisher)
             events = [Event(least_id(at), shards[subject], type_, subject, starts=False) for at, type_, subject in rows]
             name = f"{publisher}>{subscriber}"
-            lanes[name] = self._lane(name, events, full=len(events) > LEAST // 4)
+            lanes[name] = self._lane(name, events, full=len(events) > MIN_EVENTS // 4)
         return lanes
 
     def _lane(self, name: str, events: Sequence[Event], late: Iterable[Event] = (), *, full: bool) -> Lane:
         """Summarize `events`, which are sorted newest first. `full` means that the query has hit its limit."""
-        now, seen = time.time(), self._newest[name]
+        now, previous = time.time(), self._newest[name]
         if events:
-            self._newest[name] = max(seen, events[0].id)
+            self._newest[name] = max(previous, events[0].id)
         recent = least_id(now - RATE_SECONDS)
         return Lane(
             by_partition((event.shard, 1) for event in late),
-            by_partition((event.shard, 1) for event in events if event.id > seen),
+            by_partition((event.shard, 1) for event in events if event.id > previous),
             _rate([event.id for event in events if event.id >= recent], now, full=full),
         )
 

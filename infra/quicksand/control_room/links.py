@@ -18,13 +18,13 @@ class Links:
     async def look(self) -> None:
         """Check the addresses one by one: the DNS lookup of a missing container blocks its thread for seconds."""
         for name, address in self._addresses.items():
-            if await asyncio.to_thread(_listens, address):
+            if await asyncio.to_thread(_is_listening, address):
                 self.running.add(name)
             else:
                 self.running.discard(name)
 
 
-def _listens(address: str) -> bool:
+def _is_listening(address: str) -> bool:
     host, _, port = address.rpartition(":")
     try:
         socket.create_connection((host, int(port)), CONNECT_SECONDS).close()

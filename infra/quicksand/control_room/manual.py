@@ -48,7 +48,7 @@ def render(markdown: str, path: str) -> str:
     """Render Markdown with GitHub's anchors. Images are dropped, and links to unreadable files become text."""
     tokens = MARKDOWN.parse(COMMENT.sub("", markdown))
     for before, token in pairwise(tokens):
-        token.children = token.children and list(_inline(token.children, path))
+        token.children = token.children and list(_filter_inline(token.children, path))
         if before.type == "heading_open":
             text = "".join(child.content for child in token.children or ())
             before.attrSet("id", re.sub(r"[^\w -]", "", text.lower()).replace(" ", "-"))
@@ -58,16 +58,16 @@ def render(markdown: str, path: str) -> str:
     return html.replace("<th></th>", "<td></td>")  # a screen reader would announce an empty heading
 
 
-def _inline(tokens: Sequence[Token], path: str) -> Iterator[Token]:
+def _filter_inline(tokens: Sequence[Token], path: str) -> Iterator[Token]:
     linked = True
     for token in tokens:
         if token.type == "link_open":
-            linked = _leads_somewhere(str(token.attrGet("href")), path)
+            linked = _is_linkable(str(token.attrGet("href")), path)
         if token.type != "image" and (linked or token.type not in {"link_open", "link_close"}):
             yield token
 
 
-def _leads_somewhere(href: str, path: str) -> bool:
+def _is_linkable(href: str, path: str) -> bool:
     try:
         target = urlsplit(href)
     except ValueError:

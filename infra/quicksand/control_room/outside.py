@@ -11,7 +11,7 @@ from quicksand.base.simulators import SIMULATORS
 from quicksand.control_room.places import Places
 from quicksand.control_room.seen import Outside
 
-ANSWER_SECONDS = 1.0
+TIMEOUT_SECONDS = 1.0
 GRACE_SECONDS = 10.0  # a failing poll is shown only after this long, because a busy host misses single ones
 FAILURES = (aiohttp.ClientError, OSError, TimeoutError, ValueError, LookupError)
 MONITOR = "monitor"
@@ -20,7 +20,7 @@ MONITOR = "monitor"
 Check = Callable[[aiohttp.ClientSession, str], Awaitable[str]]
 
 
-class Neighbours:
+class HealthChecks:
     """Runs the health checks. `checks` replace the readiness checks of the simulators that they name."""
 
     def __init__(
@@ -30,7 +30,7 @@ class Neighbours:
         self._http = http
         self._places = places
         self._checks = checks
-        self._monitor = {"Authorization": aiohttp.encode_basic_auth(MONITOR, places.password(MONITOR))}
+        self._auth_headers = {"Authorization": aiohttp.encode_basic_auth(MONITOR, places.password(MONITOR))}
 
     async def look(self) -> tuple[Outside, Outside, dict[str, Outside]]:
         """Return the state of the broker, of Redis, and of each simulator by name."""
@@ -56,13 +56,13 @@ class Neighbours:
     async def _broker(self) -> Outside:
         """Check RabbitMQ's resource alarms, during which it blocks publishers."""
         url = f"{self._places.broker}/api/health/checks/local-alarms"
-        async with self._http.get(url, headers=self._monitor) as answer:
-            return Outside("ready", "" if answer.status == 200 else "blocks publishers")
+        async with self._http.get(url, headers=self._auth_headers) as response:
+            return Outside("ready", "" if response.status == 200 else "blocks publishers")
 
     async def _redis(self) -> Outside:
         """Send HELLO, for which even an authentication error proves life. A paused server rejects PING at once."""
         host, _, port = self._places.redis.rpartition(":")
-        async with asyncio.timeout(ANSWER_SECONDS):
+        async with asyncio.timeout(TIMEOUT_SECONDS):
             reader, writer = await asyncio.open_connection(host, int(port))
             try:
                 writer.write(b"HELLO\r\n")
@@ -74,5 +74,5 @@ class Neighbours:
         url = self._places.simulators[name]
         if check := self._checks.get(name):
             return Outside("ready", await check(self._http, url))
-        async with self._http.get(url + SIMULATORS[name].ready) as answer:
-            return Outside("ready" if answer.ok else "waiting")
+        async with self._http.get(url + SIMULATORS[name].ready) as response:
+            return Outside("ready" if response.ok else "waiting")

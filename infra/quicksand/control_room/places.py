@@ -40,23 +40,23 @@ class Places:
     optional: Mapping[str, str] = field(default_factory=dict)  # `host:port` of servers that may run, by host
 
     @classmethod
-    def load(cls, given: Mapping[str, str]) -> Self:
+    def load(cls, environ: Mapping[str, str]) -> Self:
         """Read the environment variables. Raises `StackError` naming what is missing or malformed."""
         needed = ("QUICKSAND_SECRETS", *VARIABLES.values(), *(one.http.variable for one in SIMULATORS.values()))
-        if missing := [variable for variable in needed if not given.get(variable)]:
+        if missing := [variable for variable in needed if not environ.get(variable)]:
             raise StackError(f"the control room needs {', '.join(missing)}: quicksand up sets them")
-        found = {name: given[variable] for name, variable in VARIABLES.items()}
+        found = {name: environ[variable] for name, variable in VARIABLES.items()}
         pair = dict(zip(postgres.DEFAULT, (found.pop("first_node"), found.pop("second_node")), strict=True))
-        logs = Path(given["ROOM_LOGS"]) if given.get("ROOM_LOGS") else None
-        stand_ins = frozenset(given.get("ROOM_STAND_INS", "").split())
-        optional = {address.partition(":")[0]: address for address in given.get("ROOM_OPTIONAL", "").split()}
+        logs = Path(environ["ROOM_LOGS"]) if environ.get("ROOM_LOGS") else None
+        stand_ins = frozenset(environ.get("ROOM_STAND_INS", "").split())
+        optional = {address.partition(":")[0]: address for address in environ.get("ROOM_OPTIONAL", "").split()}
         return cls(
             **found,
-            nodes=postgres.addresses(given) or pair,
-            secrets=Path(given["QUICKSAND_SECRETS"]),
-            simulators={name: given[one.http.variable] for name, one in SIMULATORS.items()},
+            nodes=postgres.addresses(environ) or pair,
+            secrets=Path(environ["QUICKSAND_SECRETS"]),
+            simulators={name: environ[one.http.variable] for name, one in SIMULATORS.items()},
             logs=logs,
-            journal=Path(given["ROOM_JOURNAL"]) if given.get("ROOM_JOURNAL") else None,
+            journal=Path(environ["ROOM_JOURNAL"]) if environ.get("ROOM_JOURNAL") else None,
             stand_ins=stand_ins,
             optional=optional,
         )

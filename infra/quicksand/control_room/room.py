@@ -27,18 +27,18 @@ from quicksand.control_room.places import Places
 from quicksand.control_room.rules import RULES, Rule
 from quicksand.control_room.seen import Fault, Seen
 from quicksand.control_room.story import tell
-from quicksand.control_room.visitors import CHECKING, REQUEST_SECONDS, Visitors
+from quicksand.control_room.visitors import CHECKING, REQUEST_SECONDS, TrafficGenerator
 
-LOOK_SECONDS = 0.5
-ANSWER_SECONDS = 1.0
+POLL_SECONDS = 0.5
+POLL_TIMEOUT_SECONDS = 1.0
 LEAVE_SECONDS = 10.0  # without a viewer, before faults are undone; a page that reloads is absent briefly
-RETURN_SECONDS = 90.0  # how long `verify` is retried while a killed component restarts
-JUDGE_AGAIN_SECONDS = 3.0
+VERIFY_DEADLINE_SECONDS = 90.0  # how long `verify` is retried while a killed component restarts
+VERIFY_RETRY_SECONDS = 3.0
 ROUTES_POLL_SECONDS = 2.0
-RECENT_LOOKS = 20  # polls from before a drill that its chart includes
-MOST_RECORDED = 20_000  # sagas: in a container the client history is in memory (tmpfs)
+RECENT_POLLS = 20  # polls from before a drill that its chart includes
+MAX_RECORDED = 20_000  # sagas: in a container the client history is in memory (tmpfs)
 DRILL = "The drill"
-A_FEW = 4  # sagas per second: a drill shows nothing without traffic
+MIN_DRILL_RATE = 4  # sagas per second: a drill shows nothing without traffic
 
 
 class NoOptions(BaseModel):
@@ -58,31 +58,31 @@ class Room:
         self.failures = Failures()
         self.drills = Drills(self.failures, places.journal)
         self._links = links.Links(places.optional)
-        self._watching = 0
-        self._news = asyncio.Condition()
+        self._viewers = 0
+        self._updated = asyncio.Condition()
         self._latest = b""
         self._verdict = Verdict()
         self._checking = False
         self._recovering = False
         self._run: Run | None = None
-        self._playing: asyncio.Task[None] | None = None
+        self._drill_task: asyncio.Task[None] | None = None
         self._cancelled: asyncio.Task[None] | None = None
-        self._turn = asyncio.Lock()  # two people may click at once
-        self._recent: deque[Point] = deque(maxlen=RECENT_LOOKS)
+        self._lock = asyncio.Lock()  # two people may click at once
+        self._recent: deque[Point] = deque(maxlen=RECENT_POLLS)
         self._tasks: set[asyncio.Task[None]] = set()
 
     @asynccontextmanager
     async def open(self) -> AsyncIterator[None]:
         """Start the background tasks. On exit, any fault that the control room has injected is undone."""
         async with AsyncExitStack() as stack:
-            self._looking, requesting = [
+            self._poll_http, traffic_http = [
                 await stack.enter_async_context(aiohttp.ClientSession(timeout=aiohttp.ClientTimeout(total=seconds)))
-                for seconds in (ANSWER_SECONDS, REQUEST_SECONDS)
+                for seconds in (POLL_TIMEOUT_SECONDS, REQUEST_SECONDS)
             ]
             directory = stack.enter_context(tempfile.TemporaryDirectory(prefix="quicksand-room-"))
-            self._lookout = Lookout(self._looking, self.places, self.failures, self._extension)
-            self.visitors = Visitors(
-                requesting,
+            self._lookout = Lookout(self._poll_http, self.places, self.failures, self._extension)
+            self.traffic = TrafficGenerator(
+                traffic_http,
                 self.places,
                 Path(directory),
                 self.failures,
@@ -90,47 +90,47 @@ class Room:
                 options=self.options(),
             )
             stack.callback(self._lookout.databases.close)
-            stack.callback(self.visitors.close)
-            for forever in (self._look_on(), self._look_for_links(), self.visitors.come()):
-                task = asyncio.create_task(forever)
-                task.add_done_callback(_fail)
-                stack.push_async_callback(ended, task)
+            stack.callback(self.traffic.close)
+            for loop in (self._poll_forever(), self._poll_links(), self.traffic.generate()):
+                task = asyncio.create_task(loop)
+                task.add_done_callback(_exit_on_crash)
+                stack.push_async_callback(cancel_and_wait, task)
             stack.push_async_callback(self._end_tasks)
             stack.push_async_callback(self._stop_drill)
             self._recover_soon()
-            self._soon("Prefetching the drills", self._prefetch())
+            self._spawn("Prefetching the drills", self._prefetch())
             yield
 
     async def watch(self) -> AsyncIterator[bytes]:
         """Yield the whole state as JSON after each poll."""
-        self._watching += 1
+        self._viewers += 1
         if not self.drills.listed:
-            self._soon("Listing the drills", self.drills.learn())
+            self._spawn("Listing the drills", self.drills.list_once())
         try:
             while True:
-                async with self._news:
-                    await self._news.wait()
+                async with self._updated:
+                    await self._updated.wait()
                 yield self._latest
         finally:
-            self._watching -= 1
+            self._viewers -= 1
 
     async def start(self, options: BaseModel) -> UUID | None:
         """Start one saga, and list it. Returns its subject, if known. Raises `StackError` if it was rejected."""
-        if subject := await self.visitors.start(options):
+        if subject := await self.traffic.start(options):
             self._lookout.subjects.show(subject)
         return subject
 
-    def let_come(self, per_second: int, options: BaseModel) -> None:
+    def set_traffic(self, per_second: int, options: BaseModel) -> None:
         """Set the rate and options of the traffic. Raises `StackError` if a running drill needs the current ones."""
         if self._is_busy and (per_second == 0 or options != self.options()):
             raise StackError("a drill needs traffic with the default options: repair it first")
-        self.visitors.per_second, self.visitors.options = per_second, options
+        self.traffic.per_second, self.traffic.options = per_second, options
 
     async def story(self, subject: UUID) -> dict[str, Any]:
         """Return a subject's `Story` with the extension's details. Raises `StackError` if it does not exist."""
         databases, details = self._lookout.databases, self._extension.details
         story = asdict(await tell(databases, self.places.logs, subject, self._extension.compensations))
-        more = await details(databases, self._looking, self.places, subject) if details else {}
+        more = await details(databases, self._poll_http, self.places, subject) if details else {}
         return story | more | {"steps": [*story["steps"], *map(asdict, more.get("steps", ()))]}
 
     async def drill(self, name: str) -> None:
@@ -140,30 +140,33 @@ class Room:
             raise StackError(f"there is no drill '{name}'")
         if offered[name]["cannot"]:
             raise StackError(offered[name]["cannot"])
-        async with self._turn:
-            self._refuse_busy()
+        async with self._lock:
+            self._require_idle()
             await self._stop_drill()
-            await self.visitors.record_anew()
-            self.visitors.per_second, self.visitors.options = max(self.visitors.per_second, A_FEW), self.options()
+            await self.traffic.rotate_history()
+            self.traffic.per_second, self.traffic.options = (
+                max(self.traffic.per_second, MIN_DRILL_RATE),
+                self.options(),
+            )
             self._run = Run(name, curve=list(self._recent))
-            self._playing = asyncio.create_task(self._play(self._run))
+            self._drill_task = asyncio.create_task(self._run_drill(self._run))
 
     async def repair(self) -> None:
         """Undo the fault now, or cancel a drill before its injection. Raises `StackError` if there is neither."""
-        async with self._turn:
+        async with self._lock:
             if self._is_busy and self._run and not self._run.happened("fault in"):
                 await self._stop_drill()
                 self._run = None
             else:
                 await self.drills.repair()
 
-    def check_soon(self) -> None:
+    def start_verify(self) -> None:
         """Start `verify` in the background. Raises `StackError` during a drill or another check."""
-        self._refuse_busy()
+        self._require_idle()
         self._checking = True
-        self._soon("Checking the invariants", self._check())
+        self._spawn("Checking the invariants", self._check())
 
-    def _refuse_busy(self) -> None:
+    def _require_idle(self) -> None:
         if self._run and self._is_busy:
             raise StackError(f"a drill is running: {self.drills.offered[self._run.name]['title']}")
         if self._checking:
@@ -175,7 +178,7 @@ class Room:
         """Wait until the edge reaches the services, because the available drills depend on what runs."""
         while not self.drills.offered:
             with suppress(aiohttp.ClientError, TimeoutError):
-                async with self._looking.get(f"{self.places.edge_metrics}/routes", raise_for_status=True):
+                async with self._poll_http.get(f"{self.places.edge_metrics}/routes", raise_for_status=True):
                     break
             await asyncio.sleep(ROUTES_POLL_SECONDS)
         await self.drills.prefetch()
@@ -189,20 +192,20 @@ class Room:
 
         if self.places.journal and self.places.journal.exists():
             self._recovering = True
-            self._soon("Reading the fault's record", recover())
+            self._spawn("Reading the fault's record", recover())
 
     async def _check(self) -> None:
         """Run `verify`, with the page's traffic paused."""
         self._checking = True
         try:
-            async with self.visitors.away():
-                self._verdict = await books.check(self.visitors.told, self.failures)
+            async with self.traffic.paused():
+                self._verdict = await books.check(self.traffic.told, self.failures)
             for number, name in self._verdict.names.items():
                 self.rules.setdefault(number, Rule.named(name))
         finally:
             self._checking = False
 
-    def _soon(self, activity: str, work: Coroutine[None, None, None]) -> None:
+    def _spawn(self, activity: str, work: Coroutine[None, None, None]) -> None:
         """Run the work in the background. The page shows its failure under the name `activity`."""
 
         async def attempt() -> None:
@@ -214,122 +217,122 @@ class Room:
         task.add_done_callback(self._tasks.discard)
 
     async def _end_tasks(self) -> None:
-        await asyncio.gather(*map(ended, self._tasks))
+        await asyncio.gather(*map(cancel_and_wait, self._tasks))
 
     @property
     def _is_busy(self) -> bool:
         """Whether a drill is running and has not been verified yet."""
-        playing = self._playing is not None and not self._playing.done()
+        playing = self._drill_task is not None and not self._drill_task.done()
         return playing and self._run is not None and self._run.verdict is None
 
-    async def _play(self, run: Run) -> None:
+    async def _run_drill(self, run: Run) -> None:
         """Run a drill, and verify as soon as the services have recovered. Its alerts may take longer to resolve."""
         self.failures.clear(DRILL)
-        playing = asyncio.create_task(self.drills.play(run, self.visitors.told))
+        playing = asyncio.create_task(self.drills.play(run, self.traffic.told))
         try:
             while not (run.over or playing.done()):
-                await asyncio.wait({playing}, timeout=LOOK_SECONDS)
+                await asyncio.wait({playing}, timeout=POLL_SECONDS)
             if run.over:
-                run.verdict = await self._judge()
+                run.verdict = await self._verify_with_retries()
             await playing
         except Exception as error:  # noqa: BLE001  no caller waits for it
-            refused = isinstance(error, StackError) and not run.over  # the page shows that in place of a verdict
-            run.refusal = str(error) if refused else ""
-            self.failures.report(DRILL, error, grace_seconds=math.inf if refused else 0)
+            rejected = isinstance(error, StackError) and not run.over  # the page shows that in place of a verdict
+            run.refusal = str(error) if rejected else ""
+            self.failures.report(DRILL, error, grace_seconds=math.inf if rejected else 0)
         finally:
-            await ended(playing)
+            await cancel_and_wait(playing)
             self._recover_soon()  # its process may have been killed
 
-    async def _judge(self) -> Verdict:
+    async def _verify_with_retries(self) -> Verdict:
         """Run `verify`, with retries: it reads every Postgres node, and the services may recover before one is back."""
-        deadline = time.monotonic() + RETURN_SECONDS
+        deadline = time.monotonic() + VERIFY_DEADLINE_SECONDS
         await self._check()
         while self._verdict.refusal and time.monotonic() < deadline:
-            await asyncio.sleep(JUDGE_AGAIN_SECONDS)
+            await asyncio.sleep(VERIFY_RETRY_SECONDS)
             await self._check()
         return self._verdict
 
     async def _stop_drill(self) -> None:
         """Cancel the drill, and wait for it. Never cancel twice, which would interrupt the undo of its fault."""
-        if playing := self._playing:
+        if playing := self._drill_task:
             if playing is not self._cancelled:
                 self._cancelled = playing
                 playing.cancel()
             await asyncio.wait({playing})
 
-    async def _leave(self) -> None:
-        async with self._turn:
+    async def _stop_activity(self) -> None:
+        async with self._lock:
             if self._run and self._is_busy:
                 self._run.refusal = "The drill was cancelled and repaired, because nobody had the page open."
             await self._stop_drill()
-            self.visitors.per_second = 0
+            self.traffic.per_second = 0
 
-    async def _shorten_record(self) -> None:
-        async with self._turn:
+    async def _rotate_history(self) -> None:
+        async with self._lock:
             if not (self._is_busy or self._checking):
                 await self._stop_drill()
-                await self.visitors.record_anew()
+                await self.traffic.rotate_history()
 
-    async def _look_on(self) -> None:
+    async def _poll_forever(self) -> None:
         """Poll while a page is open. Once all pages are closed, undo the faults and stop the traffic."""
-        left, empty = time.monotonic(), True
+        last_viewed, idle = time.monotonic(), True
         while True:
             began = time.monotonic()
-            if self._watching:
+            if self._viewers:
                 self._latest = json.dumps(await self._state(), default=str).encode()
-                left, empty = time.monotonic(), False  # a slow update does not count as the page's absence
-                async with self._news:
-                    self._news.notify_all()
-            elif empty and (self._is_busy or self.visitors.per_second) and not self._turn.locked():
-                left, empty = began, False  # a client without a page has started a drill or traffic
-            elif not empty and began - left > LEAVE_SECONDS:
-                empty = True
+                last_viewed, idle = time.monotonic(), False  # a slow update does not count as the page's absence
+                async with self._updated:
+                    self._updated.notify_all()
+            elif idle and (self._is_busy or self.traffic.per_second) and not self._lock.locked():
+                last_viewed, idle = began, False  # a client without a page has started a drill or traffic
+            elif not idle and began - last_viewed > LEAVE_SECONDS:
+                idle = True
                 self._lookout.databases.close()
-                self._soon("Undoing the faults", self._leave())
-            if self.visitors.recorded > MOST_RECORDED and not self._turn.locked():
-                self._soon("Starting a new client history", self._shorten_record())
-            await asyncio.sleep(max(0.05, began + LOOK_SECONDS - time.monotonic()))
+                self._spawn("Undoing the faults", self._stop_activity())
+            if self.traffic.recorded > MAX_RECORDED and not self._lock.locked():
+                self._spawn("Starting a new client history", self._rotate_history())
+            await asyncio.sleep(max(0.05, began + POLL_SECONDS - time.monotonic()))
 
-    async def _look_for_links(self) -> None:
+    async def _poll_links(self) -> None:
         while True:
-            async with self._news:
-                await self._news.wait()  # nothing is polled while all pages are closed
+            async with self._updated:
+                await self._updated.wait()  # nothing is polled while all pages are closed
             await self._links.look()
             await asyncio.sleep(links.AGAIN_SECONDS)
 
     async def _state(self) -> dict[str, Any]:
         playing = self.drills.offered[self._run.name] if self._run and self._is_busy else {}
-        seen = await self._lookout.look(playing.get("curve", ""))
-        visitors, run, now = self.visitors, self._run, time.time()
-        seen.fault = self._fault(seen)
-        seen.rejected = bool(visitors.per_second and visitors.refusal)
+        snapshot = await self._lookout.look(playing.get("curve", ""))
+        traffic, run, now = self.traffic, self._run, time.time()
+        snapshot.fault = self._fault(snapshot)
+        snapshot.rejected = bool(traffic.per_second and traffic.refusal)
         interrupted = self.drills.interrupted
-        self._recent.append((round(now, 1), seen.flow.waiting, None))
+        self._recent.append((round(now, 1), snapshot.flow.waiting, None))
         if run:
-            run.hear(seen.alerts, self.drills.offered[run.name]["alerts"])
+            run.hear(snapshot.alerts, self.drills.offered[run.name]["alerts"])
             if self._is_busy and not run.over:
-                run.curve.append((round(now, 1), seen.flow.waiting, seen.figures.get("symptom")))
+                run.curve.append((round(now, 1), snapshot.flow.waiting, snapshot.figures.get("symptom")))
         broken = [] if self._is_busy else [self.rules[number].broken for number in self._verdict.broken]
         return {
             "now": now,
             "system": self._system,
-            "sentence": self._sentences.say(seen, broken)._asdict(),
-            "seen": asdict(seen),
+            "sentence": self._sentences.say(snapshot, broken)._asdict(),
+            "seen": asdict(snapshot),
             "visitors": {
-                "per_second": visitors.per_second,
-                "refusal": visitors.refusal,
-                **visitors.options.model_dump(),
+                "per_second": traffic.per_second,
+                "refusal": traffic.refusal,
+                **traffic.options.model_dump(),
             },
             "run": run and {**asdict(run), "busy": self._is_busy},
             "interrupted": interrupted and asdict(interrupted),
             "books": {**asdict(self._verdict), "checking": self._checking},
-            "failures": [] if seen.starting else self.failures.lasting,
+            "failures": [] if snapshot.starting else self.failures.lasting,
             "running": sorted(self._links.running),
         }
 
-    def _fault(self, seen: Seen) -> Fault | None:
+    def _fault(self, snapshot: Seen) -> Fault | None:
         """Return the lasting fault of any active drill. Our own drill takes precedence, because Prometheus lags."""
-        name = seen.drill
+        name = snapshot.drill
         if self._run and self._is_busy and self._run.happened("fault in"):
             name = self._run.name if self._run.at_work else ""
         elif (interrupted := self.drills.interrupted) and interrupted.repaired and interrupted.name == name:
@@ -338,14 +341,14 @@ class Room:
         return Fault(offer["title"], offer["cuts"]) if offer and offer["lasts"] else None
 
 
-def _fail(task: asyncio.Task[None]) -> None:
+def _exit_on_crash(task: asyncio.Task[None]) -> None:
     """Stop the process if an endless background task has crashed, so that its supervisor restarts it."""
     if not task.cancelled():
         task.print_stack()
         signal.raise_signal(signal.SIGTERM)
 
 
-async def ended(task: asyncio.Task[None]) -> None:
+async def cancel_and_wait(task: asyncio.Task[None]) -> None:
     """Cancel the task, and wait until it has cleaned up."""
     task.cancel()
     await asyncio.wait({task})

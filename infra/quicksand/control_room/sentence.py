@@ -6,8 +6,8 @@ from typing import ClassVar, NamedTuple
 from quicksand.base.project import PROJECT
 from quicksand.control_room.seen import SLOW_SECONDS, Outside, Seen, State
 
-MANY = 5  # up to this many sagas in flight are normal, and not mentioned
-NAMED = 3  # how many of the starting parts the headline names
+MIN_BACKLOG = 5  # the headline mentions sagas in flight only above this number
+MAX_NAMED = 3  # how many of the starting parts the headline names
 ABSENT: dict[State, str] = {"gone": "is down", "silent": "hangs", "waiting": "is not ready"}
 SUBJECTS = PROJECT.subjects
 
@@ -43,9 +43,9 @@ class Sentences:
             return Sentence("The stack does not respond.", soft="This page reconnects by itself.")
         if seen.starting:
             missing = [self.called.get(name, name) for name in seen.missing] or ["the edge"]
-            return Sentence(rest=f"{self.whole} is starting.", soft=f"It waits for {_listed(missing)}.")
-        parts = (self.cuts, _primary, self.outages, _cache, _spares, _declared, _external, _degraded)
-        return next((found for part in parts for found in part(seen)), None) or self._calm(seen)
+            return Sentence(rest=f"{self.whole} is starting.", soft=f"It waits for {_join_names(missing)}.")
+        parts = (self.cuts, _no_primary, self.outages, _cache, _redundancy, _drill_fault, _external, _degraded)
+        return next((found for part in parts for found in part(seen)), None) or self._healthy(seen)
 
     def cuts(self, seen: Seen) -> Iterator[Sentence]:
         """Yield a headline for each network partition that the running drill declares."""
@@ -64,22 +64,22 @@ class Sentences:
     def outages(self, seen: Seen) -> Iterator[Sentence]:
         """Yield a headline for each outage of the broker, a whole service or a simulator, the most important first."""
         flow = seen.flow
-        if words := server(seen.broker):
-            yield Sentence(f"RabbitMQ {words}.", waiting(flow.pending, "in Postgres"))
+        if problem := server(seen.broker):
+            yield Sentence(f"RabbitMQ {problem}.", waiting(flow.pending, "in Postgres"))
         for name in seen.services:
-            if words := service(seen, name):
+            if problem := service(seen, name):
                 queued = flow.inbound(name)
                 rest = (
                     waiting(queued, "in its queues", "event") if queued else "Its requests fail; its events are kept."
                 )
-                yield Sentence(f"{name.title()} {words}.", rest)
+                yield Sentence(f"{name.title()} {problem}.", rest)
         for name, simulator in seen.simulators.items():
-            if words := server(simulator):
+            if problem := server(simulator):
                 called = self.called.get(name, f"the simulator {name}")
                 rest = waiting(sum(flow.calls.values()), "in Postgres", "call")
-                yield Sentence(f"{called[0].upper()}{called[1:]} {words}.", rest)
+                yield Sentence(f"{called[0].upper()}{called[1:]} {problem}.", rest)
 
-    def _calm(self, seen: Seen) -> Sentence:
+    def _healthy(self, seen: Seen) -> Sentence:
         flow = seen.flow
         if not (seen.services or seen.external):
             return Sentence(rest="There is no service yet.", soft="Add one with quicksand new-service.")
@@ -90,7 +90,7 @@ class Sentences:
         if flow.seconds is not None:
             soft = _latency(flow.seconds)
         else:
-            soft = f"{flow.pending:,} {SUBJECTS} are in flight." if flow.pending > MANY else self.invitation
+            soft = f"{flow.pending:,} {SUBJECTS} are in flight." if flow.pending > MIN_BACKLOG else self.invitation
         return Sentence(rest="Everything works.", soft=failover or soft)
 
 
@@ -116,26 +116,26 @@ def waiting(number: int, where: str, what: str = "") -> str:
     return f"{number:,} {many} wait safely {where}." if number > 1 else f"1 {one} waits safely {where}."
 
 
-def _primary(seen: Seen) -> Iterator[Sentence]:
-    away = [node for node in seen.nodes if node.state != "ready"]
-    there = [node for node in seen.nodes if node.state == "ready"]
+def _no_primary(seen: Seen) -> Iterator[Sentence]:
+    down = [node for node in seen.nodes if node.state != "ready"]
+    ready = [node for node in seen.nodes if node.state == "ready"]
     pause = f"{SUBJECTS.capitalize()} pause until"
-    if seen.leader or any(node.leads is None for node in there):
+    if seen.leader or any(node.leads is None for node in ready):
         return
-    if len(away) == len(there) == 1:
-        yield Sentence(f"{away[0].name} {ABSENT[away[0].state]}.", f"{pause} {there[0].name} takes over.")
-    elif len(away) == 1:
-        yield Sentence(f"{away[0].name} {ABSENT[away[0].state]}.", f"{pause} the synchronous standby takes over.")
+    if len(down) == len(ready) == 1:
+        yield Sentence(f"{down[0].name} {ABSENT[down[0].state]}.", f"{pause} {ready[0].name} takes over.")
+    elif len(down) == 1:
+        yield Sentence(f"{down[0].name} {ABSENT[down[0].state]}.", f"{pause} the synchronous standby takes over.")
     else:
         yield Sentence("Postgres has no primary.", f"{pause} a node is promoted.")
 
 
 def _cache(seen: Seen) -> Iterator[Sentence]:
-    if words := server(seen.redis):
-        yield Sentence(f"Redis {words}.", f"Reads go to Postgres, and {SUBJECTS} continue.")
+    if problem := server(seen.redis):
+        yield Sentence(f"Redis {problem}.", f"Reads go to Postgres, and {SUBJECTS} continue.")
 
 
-def _spares(seen: Seen) -> Iterator[Sentence]:
+def _redundancy(seen: Seen) -> Iterator[Sentence]:
     """Yield a headline for each missing node or instance whose work others have taken over."""
     for node in seen.nodes:
         if node.state != "ready":
@@ -149,11 +149,11 @@ def _spares(seen: Seen) -> Iterator[Sentence]:
                 yield Sentence(f"One instance of {name} {ABSENT[one.state]}.", "Another one takes its load.")
 
 
-def _declared(seen: Seen) -> Iterator[Sentence]:
+def _drill_fault(seen: Seen) -> Iterator[Sentence]:
     """Yield the title of a drill's fault that no health check shows."""
     if seen.fault:
         number = seen.flow.waiting
-        yield Sentence(f"{seen.fault.title}.", f"{number:,} {SUBJECTS} wait safely." if number > MANY else "")
+        yield Sentence(f"{seen.fault.title}.", f"{number:,} {SUBJECTS} wait safely." if number > MIN_BACKLOG else "")
 
 
 def _external(seen: Seen) -> Iterator[Sentence]:
@@ -180,7 +180,7 @@ def _latency(seconds: float) -> str:
     return f"{PROJECT.a_subject.capitalize()} takes {max(seconds, 0.1):.1f} s."
 
 
-def _listed(names: Sequence[str]) -> str:
-    if len(names) > NAMED:
-        return f"{', '.join(names[: NAMED - 1])} and {len(names) - NAMED + 1} more"
+def _join_names(names: Sequence[str]) -> str:
+    if len(names) > MAX_NAMED:
+        return f"{', '.join(names[: MAX_NAMED - 1])} and {len(names) - MAX_NAMED + 1} more"
     return " and ".join(filter(None, [", ".join(names[:-1]), names[-1]]))

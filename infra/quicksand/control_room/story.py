@@ -69,7 +69,7 @@ async def tell(databases: Databases, logs: Path | None, subject: UUID, compensat
         )
         for name, row in rows
     ]
-    log = await asyncio.to_thread(_logged, logs, str(subject)) if logs else None
+    log = await asyncio.to_thread(_log_lines, logs, str(subject)) if logs else None
     calls = [{"kind": row["kind"], "tries": row["tries"]} for _, row in effects]
     trace = next(iter(history.values("trace")), None)
     events.sort(key=lambda event: event.after)
@@ -77,7 +77,7 @@ async def tell(databases: Databases, logs: Path | None, subject: UUID, compensat
     return Story(subject, events, calls, waterfall, time.time(), log, trace)
 
 
-def _logged(directory: Path, subject: str) -> list[str]:
+def _log_lines(directory: Path, subject: str) -> list[str]:
     """Return the services' last log lines about the subject, sorted by time, with duplicates counted."""
     found = []
     for service in SERVICES:
@@ -85,18 +85,18 @@ def _logged(directory: Path, subject: str) -> list[str]:
             with file.open("rb") as lines:
                 lines.seek(max(0, file.stat().st_size - LOG_BYTES))
                 found += [line.decode(errors="replace") for line in lines if subject.encode() in line]
-    said = Counter(_words(line) for line in sorted(found, key=_time))
-    return [words if times == 1 else f"{words} ({times} times)" for words, times in said.items()][-LOG_LINES:]
+    counts = Counter(_summary(line) for line in sorted(found, key=_time))
+    return [summary if times == 1 else f"{summary} ({times} times)" for summary, times in counts.items()][-LOG_LINES:]
 
 
 def _time(line: str) -> str:
     return line.partition('"time": "')[2][:26]
 
 
-def _words(line: str) -> str:
+def _summary(line: str) -> str:
     """Shorten a JSON log line to "service: message"."""
     try:
-        said = json.loads(line)
-        return f"{said['service']}: {said['event']}"
+        parsed = json.loads(line)
+        return f"{parsed['service']}: {parsed['event']}"
     except (ValueError, LookupError):
         return line.strip()

@@ -16,21 +16,21 @@ from quicksand.base.errors import StackError
 from quicksand.base.services import SERVICES
 from quicksand.clients.broker import declared
 from quicksand.control_room.databases import Databases
-from quicksand.control_room.lanes import KEPT_SECONDS, STARTS, Lanes, least_id
+from quicksand.control_room.lanes import KEPT_SECONDS, STARTS, LanePoller, least_id
 from quicksand.control_room.seen import SLOW_SECONDS, Flow, Subject
 from quicksand.control_room.waterfall import unversioned
 from quicksand.load.script import script
 from quicksand.ops.story.steps import TRIES
 
-SHOWN = 8
-NEW_AT_A_TIME = 2  # sagas added per poll, besides those that were started from the page
-NEWEST_TAKEN = 3  # the displayed latency is the median of this many sagas
+MAX_SHOWN = 8
+NEW_PER_POLL = 2  # sagas added per poll, besides those that were started from the page
+LATENCY_SAMPLES = 3  # the displayed latency is the median of this many sagas
 CURRENT_SECONDS = 15.0  # a saga that completed longer ago does not count towards that latency
-TREND_LOOKS = 20
-DRAINING = 0.9  # a backlog below this share of its recent peak is draining
+TREND_POLLS = 20
+DRAINING_SHARE = 0.9  # a backlog below this share of its recent peak is draining
 CHOSEN_SECONDS = 20.0  # how long a saga that was started with a click stays in the list
 LATE_SECONDS = 10.0  # by which an event's id may precede its commit
-FEW = 2000  # totals below this are counted at every poll
+SMALL_TOTAL = 2000  # totals below this are counted at every poll
 COUNTING_SHARE = 0.01  # of the time may be spent on counting larger totals
 COUNTED_MINUTES = 10
 FIRST = "SELECT id, subject, extract(epoch FROM created_at)::float8 AS at"
@@ -38,7 +38,7 @@ NEWEST = f"""
     {FIRST} FROM (SELECT * FROM outbox WHERE id > $1 ORDER BY id DESC LIMIT 10000) AS newest
     WHERE {STARTS} AND subject <> ALL($2) ORDER BY id DESC LIMIT $3
 """  # noqa: S608  constants
-NAMED = f"{FIRST} FROM outbox WHERE subject = ANY($1) AND {STARTS}"
+BY_SUBJECT = f"{FIRST} FROM outbox WHERE subject = ANY($1) AND {STARTS}"
 EVENTS = """
     SELECT id, subject, type, coalesce(data ->> 'reason', data ->> 'kind', '') AS detail,
            extract(epoch FROM created_at)::float8 AS at
@@ -49,7 +49,7 @@ EFFECTS = f"""
     SELECT subject, kind, {TRIES} AS tries, done_at IS NULL AS pending
     FROM effects WHERE subject = ANY($1) AND (attempt > untried + 1 OR done_at IS NULL)
 """  # noqa: S608  a constant
-TODO = "SELECT kind, count(*) AS number FROM effects WHERE open GROUP BY kind"
+OPEN_EFFECTS = "SELECT kind, count(*) AS number FROM effects WHERE open GROUP BY kind"
 STALLED = "SELECT subject FROM effects WHERE open AND created_at < now() - make_interval(secs => $1) LIMIT 5000"
 COUNTS = "SELECT (SELECT count(*) FROM outbox WHERE id >= $1) AS events, (SELECT count(*) FROM parked) AS parked"
 
@@ -65,13 +65,13 @@ class Subjects:
         self.databases = databases
         self._ends = self.ends()
         self._subscribers = declared()
-        self._lanes = Lanes(databases)
+        self._lanes = LanePoller(databases)
         self._shown: list[Subject] = []  # newest first
         self._newest = least_id(time.time() - KEPT_SECONDS)
-        self._wanted: dict[UUID, float] = {}  # subjects that were started from the page, with the time of the click
+        self._requested: dict[UUID, float] = {}  # subjects that were started from the page, with the time of the click
         self._completed: dict[UUID, tuple[float, float]] = {}  # when, and after how many seconds
-        self._overdue: deque[int] = deque(maxlen=TREND_LOOKS)
-        self._count_again = 0.0
+        self._overdue: deque[int] = deque(maxlen=TREND_POLLS)
+        self._recount_at = 0.0
         self._counts: dict[str, int] = {}
 
     def ends(self) -> Collection[str]:
@@ -86,7 +86,7 @@ class Subjects:
 
     async def count(self) -> dict[str, int]:
         """Return the page's totals by name. The longer this takes, the less often it is called."""
-        rows = await self._of_all(COUNTS, least_id(time.time() - 60 * COUNTED_MINUTES))
+        rows = await self._query_all(COUNTS, least_id(time.time() - 60 * COUNTED_MINUTES))
         return {name: sum(row[name] for _, row in rows) for name in ("events", "parked")}
 
     async def backlog(self, flow: Flow) -> tuple[int, int]:
@@ -96,7 +96,7 @@ class Subjects:
 
     async def overdue(self) -> int:
         """Return the number of sagas with an overdue event or effect."""
-        return len(self._lanes.overdue | {row["subject"] for _, row in await self._of_all(STALLED, SLOW_SECONDS)})
+        return len(self._lanes.overdue | {row["subject"] for _, row in await self._query_all(STALLED, SLOW_SECONDS)})
 
     def is_timed(self, subject: Subject) -> bool:
         """Whether this saga counts towards the displayed latency. Exclude those that have waited for a person."""
@@ -104,74 +104,74 @@ class Subjects:
 
     def show(self, subject: UUID) -> None:
         """Add a subject that was started from the page to the list."""
-        self._wanted[subject] = time.monotonic()
+        self._requested[subject] = time.monotonic()
 
     async def look(self) -> Flow:
-        flow = Flow(await self._follow())
-        for service, row in await self._of_all(TODO):
+        flow = Flow(await self._refresh_list())
+        for service, row in await self._query_all(OPEN_EFFECTS):
             flow.todo[row["kind"]] = flow.todo.get(row["kind"], 0) + row["number"]
             flow.calls[service] = flow.calls.get(service, 0) + row["number"]
         flow.lanes, flow.started = await self._lanes.look()
         flow.seconds = self._latency(flow.subjects)
-        flow.counts = await self._counted()
+        flow.counts = await self._cached_counts()
         flow.pending, flow.waiting = await self.backlog(flow)
         flow.overdue = await self.overdue()
         self._overdue.append(flow.overdue)
-        flow.draining = flow.overdue < DRAINING * max(self._overdue)
+        flow.draining = flow.overdue < DRAINING_SHARE * max(self._overdue)
         return flow
 
     def _latency(self, shown: Sequence[Subject]) -> float | None:
         """Return the median duration of the last completed sagas, even if they have left the list."""
         timed = filter(self.is_timed, shown)
         self._completed |= {one.id: (one.at + one.seconds, one.seconds) for one in timed if one.seconds is not None}
-        newest = sorted(self._completed.items(), key=lambda found: found[1])[-NEWEST_TAKEN:]
+        newest = sorted(self._completed.items(), key=lambda found: found[1])[-LATENCY_SAMPLES:]
         self._completed = {id_: when for id_, when in newest if when[0] > time.time() - CURRENT_SECONDS}
         return median(seconds for _, seconds in self._completed.values()) if self._completed else None
 
-    async def _of_all(self, query: str, *arguments: object) -> list[tuple[str, asyncpg.Record]]:
+    async def _query_all(self, query: str, *arguments: object) -> list[tuple[str, asyncpg.Record]]:
         """Query every service's database. Returns pairs of a service and a row."""
         return [(name, row) for name in SERVICES for row in await self.databases.ask(name, query, *arguments)]
 
-    async def _counted(self) -> dict[str, int]:
+    async def _cached_counts(self) -> dict[str, int]:
         began = time.monotonic()
-        if began >= self._count_again or sum(self._counts.values()) < FEW:
+        if began >= self._recount_at or sum(self._counts.values()) < SMALL_TOTAL:
             self._counts = await self.count()
             ended = time.monotonic()
-            self._count_again = ended + (ended - began) / COUNTING_SHARE
+            self._recount_at = ended + (ended - began) / COUNTING_SHARE
         return self._counts
 
-    async def _follow(self) -> list[Subject]:
-        new = await self._new()
-        kept = sorted([*new, *self._shown], key=_worth, reverse=True)[:SHOWN]
+    async def _refresh_list(self) -> list[Subject]:
+        new = await self._new_subjects()
+        kept = sorted([*new, *self._shown], key=_priority, reverse=True)[:MAX_SHOWN]
         self._shown = sorted(kept, key=lambda subject: (subject.at, subject.id), reverse=True)
         if self._shown:
             await self._read_events()
         return self._shown
 
-    async def _new(self) -> list[Subject]:
-        began, wanted, known = time.time(), {*self._wanted}, {subject.id for subject in self._shown}
-        number = NEW_AT_A_TIME if self._shown else SHOWN
-        rows = [row for _, row in await self._of_all(NEWEST, self._newest, [*known, *wanted], number)]
+    async def _new_subjects(self) -> list[Subject]:
+        began, requested, known = time.time(), {*self._requested}, {subject.id for subject in self._shown}
+        number = NEW_PER_POLL if self._shown else MAX_SHOWN
+        rows = [row for _, row in await self._query_all(NEWEST, self._newest, [*known, *requested], number)]
         newest = max(self._newest, least_id(began - LATE_SECONDS), *(row["id"] for row in rows))
-        if wanted:
-            rows += [row for _, row in await self._of_all(NAMED, [*wanted])]
+        if requested:
+            rows += [row for _, row in await self._query_all(BY_SUBJECT, [*requested])]
         started = {row["subject"]: row["at"] for row in rows if row["subject"] not in known}
-        words = await self.describe([*started]) if started else {}
+        descriptions = await self.describe([*started]) if started else {}
         self._newest, oldest = newest, time.monotonic() - CHOSEN_SECONDS
-        self._wanted = {
-            id_: at for id_, at in self._wanted.items() if at > oldest and id_ not in wanted & {*known, *started}
+        self._requested = {
+            id_: at for id_, at in self._requested.items() if at > oldest and id_ not in requested & {*known, *started}
         }
         for subject in self._shown:
-            subject.chosen |= subject.id in wanted
-        return [Subject(id_, at, words.get(id_, ""), chosen=id_ in wanted) for id_, at in started.items()]
+            subject.chosen |= subject.id in requested
+        return [Subject(id_, at, descriptions.get(id_, ""), chosen=id_ in requested) for id_, at in started.items()]
 
     async def _read_events(self) -> None:
         ids = [subject.id for subject in self._shown]
         since = min(*ids, least_id(self._shown[-1].at - LATE_SECONDS))  # leaves out the partitions of earlier days
         # Inboxes first: a delivery commits with the events that follow from it, so no saga seems complete too early.
-        handled = {(name, row["id"]) for name, row in await self._of_all(HANDLED, ids, since)}
-        effects = [row for _, row in await self._of_all(EFFECTS, ids)]
-        events = sorted(await self._of_all(EVENTS, ids, since), key=lambda found: found[1]["at"])
+        handled = {(name, row["id"]) for name, row in await self._query_all(HANDLED, ids, since)}
+        effects = [row for _, row in await self._query_all(EFFECTS, ids)]
+        events = sorted(await self._query_all(EVENTS, ids, since), key=lambda found: found[1]["at"])
         for subject in self._shown:
             own = [(name, row) for name, row in events if row["subject"] == subject.id]
             calls = [row for row in effects if row["subject"] == subject.id]
@@ -196,6 +196,6 @@ class Subjects:
         return subject.events[-1][2] if subject.events and not subject.waits else None
 
 
-def _worth(subject: Subject) -> tuple[bool, float, UUID]:
+def _priority(subject: Subject) -> tuple[bool, float, UUID]:
     """Return the sort key by which sagas stay in the list: recently clicked ones first, then the newest."""
     return subject.chosen and time.time() - subject.at < CHOSEN_SECONDS, subject.at, subject.id

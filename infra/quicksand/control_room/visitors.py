@@ -21,19 +21,19 @@ from quicksand.base.failures import Failures
 from quicksand.base.project import PROJECT
 from quicksand.clients.history import Exchange, Recorder
 from quicksand.control_room.places import Places
-from quicksand.load.direct import Direct, complaint, hurried, set_up
+from quicksand.load.direct import Direct, error_message, set_up, visit_without_think_time
 from quicksand.load.plan import Plan
 from quicksand.load.profiles import PROFILES
 from quicksand.load.script import FILE, script
 from quicksand.load.session import Response
 
 REQUEST_SECONDS = 15.0
-MOST_AT_ONCE = 100
-MOST_WAITING = 20  # sagas that may queue for the set-up; each of them would retry a failing one
-MOST_VISITS = 100  # runs of the load script to start one saga: some virtual users only read
+MAX_IN_FLIGHT = 100
+MAX_WAITING = 20  # sagas that may queue for the set-up; each of them would retry a failing one
+MAX_VISITS = 100  # runs of the load script to start one saga: some virtual users only read
 CHECKING = "the invariants are being verified: try again in a few seconds"
 # A load script blocks. In the event loop's small default pool, it would delay DNS lookups, and so the polls.
-THREADS = ThreadPoolExecutor(MOST_AT_ONCE, "load script")
+THREADS = ThreadPoolExecutor(MAX_IN_FLIGHT, "load script")
 
 
 class Client:
@@ -83,7 +83,7 @@ class ScriptClient(Client):
         if response is None:
             raise StackError(transport.failure or f"no virtual user has sent {request}: see {FILE}")
         if not response.ok:
-            raise StackError(complaint(request, response, transport.failure))
+            raise StackError(error_message(request, response, transport.failure))
         try:
             return UUID(str(response.json["id"]))
         except (TypeError, KeyError, ValueError):
@@ -92,8 +92,8 @@ class ScriptClient(Client):
     def _visit(self, transport: Direct) -> Response | None:
         assert self._plan is not None
         with closing(transport):
-            for _ in range(MOST_VISITS):
-                response = hurried(transport, self._plan, next(self._numbers))
+            for _ in range(MAX_VISITS):
+                response = visit_without_think_time(transport, self._plan, next(self._numbers))
                 if response is not None or transport.failure:
                     return response
         return None
@@ -103,7 +103,7 @@ class ScriptClient(Client):
             self.recorder.add(exchange.line)
 
 
-class Visitors:
+class TrafficGenerator:
     """The traffic generator. It starts `per_second` sagas each second with these `options`, unless it is paused."""
 
     def __init__(
@@ -119,68 +119,68 @@ class Visitors:
         self._failures = failures
         self._http = http
         self._places = places
-        self._kind = kind
+        self._client_class = kind
         self._directory = directory
         self._numbers = itertools.count(1)
-        self._starting: set[asyncio.Task[UUID | None]] = set()
+        self._in_flight: set[asyncio.Task[UUID | None]] = set()
         self._record = ExitStack()
-        self._preparing = asyncio.Lock()
-        self._closed = 0  # the number of active pauses
+        self._prepare_lock = asyncio.Lock()
+        self._pauses = 0  # the number of active pauses
         self.per_second = 0
         self.options = options
         self.refusal = ""  # why the last saga was rejected, if it was
-        self._begin_record()
+        self._open_history()
 
-    async def record_anew(self) -> None:
+    async def rotate_history(self) -> None:
         """Begin a new client history."""
-        async with self.away():
-            self._begin_record()
+        async with self.paused():
+            self._open_history()
 
     def close(self) -> None:
         self._record.close()
 
     async def start(self, options: BaseModel) -> UUID | None:
         """Start one saga. Raises `StackError` saying why that was rejected."""
-        if self._closed:
+        if self._pauses:
             raise StackError(CHECKING)
-        return await asyncio.shield(self._visit(options))
+        return await asyncio.shield(self._spawn(options))
 
-    async def come(self) -> None:
+    async def generate(self) -> None:
         """Start sagas at even intervals, for ever. Skips a start while the maximum number of requests is in flight."""
         due = time.monotonic()
         while True:
-            if self.per_second and not self._closed and len(self._starting) < MOST_AT_ONCE:
-                self._visit(self.options)
+            if self.per_second and not self._pauses and len(self._in_flight) < MAX_IN_FLIGHT:
+                self._spawn(self.options)
             due = max(due + 1 / (self.per_second or 2), time.monotonic())
             await asyncio.sleep(due - time.monotonic())
 
     @asynccontextmanager
-    async def away(self) -> AsyncIterator[None]:
+    async def paused(self) -> AsyncIterator[None]:
         """Pause the traffic for the block, which begins once the requests in flight have ended."""
-        self._closed += 1
+        self._pauses += 1
         try:
-            if self._starting:
-                await asyncio.wait(self._starting)
+            if self._in_flight:
+                await asyncio.wait(self._in_flight)
             yield
         finally:
-            self._closed -= 1
+            self._pauses -= 1
 
-    def _begin_record(self) -> None:
+    def _open_history(self) -> None:
         self._record.close()
         for last in self._directory.iterdir():
             last.unlink()
         self.told = self._directory / f"told-{next(self._numbers)}.jsonl"
         self.recorded = 0  # sagas
-        self._client = self._kind(self._http, self._places, self._record.enter_context(Recorder(self.told)))
+        self._client = self._client_class(self._http, self._places, self._record.enter_context(Recorder(self.told)))
 
-    def _visit(self, options: BaseModel) -> asyncio.Task[UUID | None]:
+    def _spawn(self, options: BaseModel) -> asyncio.Task[UUID | None]:
         task = asyncio.create_task(self._start(options))
-        self._starting.add(task)
-        task.add_done_callback(self._leave)
+        self._in_flight.add(task)
+        task.add_done_callback(self._on_done)
         return task
 
-    def _leave(self, task: asyncio.Task[UUID | None]) -> None:
-        self._starting.discard(task)
+    def _on_done(self, task: asyncio.Task[UUID | None]) -> None:
+        self._in_flight.discard(task)
         if task.cancelled():
             return
         self.refusal = ""
@@ -191,9 +191,9 @@ class Visitors:
                 self.refusal = str(error)
 
     async def _start(self, options: BaseModel) -> UUID | None:
-        if self._preparing.locked() and len(self._starting) > MOST_WAITING:
+        if self._prepare_lock.locked() and len(self._in_flight) > MAX_WAITING:
             raise StackError("the services do not respond: try again")
-        async with self._preparing:
+        async with self._prepare_lock:
             await self._client.prepare()
         self.recorded += 1
         return await self._client.start(options)

@@ -53,14 +53,14 @@ def steps(
     for service, row in (*outbox, *effects):
         cause = service, row["causation_id"]
         if cause in deliveries and deliveries[cause]["at"] == row["at"]:  # the same transaction
-            handled[cause] = max(handled[cause], _made(row["id"], row["at"]))
+            handled[cause] = max(handled[cause], _uuid_time(row["id"], row["at"]))
             by_handlers.add(row["id"])
 
     found: list[Step] = []
     began = min(row["at"] for _, row in outbox)
     for service, row in outbox:
-        name, made = unversioned(row["type"]), _made(row["id"], row["at"])
-        times = [made, row["at"], _made(subject, row["at"]) if row["at"] == began else made]
+        name, created = unversioned(row["type"]), _uuid_time(row["id"], row["at"])
+        times = [created, row["at"], _uuid_time(subject, row["at"]) if row["at"] == began else created]
         commit = Bar("commit", max(times) if row["id"] in by_handlers else min(times), max(times))
         sent = None if row["published"] is None else max(row["published"], *times)
         bars = [commit] if sent == commit.end else [commit, Bar("outbox", max(times), sent)]
@@ -68,36 +68,36 @@ def steps(
         for subscriber in sorted(subscribers[service].get(row["type"], ())):
             if delivery := deliveries.pop((subscriber, row["id"]), None):
                 queue = Bar("queue", min(sent or max(times), delivery["at"]), delivery["at"])
-                found.append(_handled(subscriber, delivery, [queue], handled[subscriber, row["id"]], undoing))
+                found.append(_handler_step(subscriber, delivery, [queue], handled[subscriber, row["id"]], undoing))
             elif sent is not None:
                 found.append(Step(subscriber, f"on {name}", [Bar("queue", sent, None)], compensates=name in undoing))
     # The remaining deliveries are in no outbox: webhooks, and events of external services.
-    found += [_handled(key[0], row, [], handled[key], undoing) for key, row in deliveries.items()]
-    found += [_called(service, row, undoing) for service, row in effects]
+    found += [_handler_step(key[0], row, [], handled[key], undoing) for key, row in deliveries.items()]
+    found += [_effect_step(service, row, undoing) for service, row in effects]
     return sorted(found, key=lambda step: step.bars[0].start)
 
 
-def _handled(service: str, row: Row, before: list[Bar], end: float, undoing: Collection[str]) -> Step:
+def _handler_step(service: str, row: Row, before: list[Bar], end: float, undoing: Collection[str]) -> Step:
     name = unversioned(row["type"])
     note = "parked" if row["parked"] else f"delivered {row['seen']} times" if row["seen"] > 1 else ""
     return Step(service, f"on {name}", [*before, Bar("handler", row["at"], end)], note, row["parked"], name in undoing)
 
 
-def _called(service: str, row: Row, undoing: Collection[str]) -> Step:
+def _effect_step(service: str, row: Row, undoing: Collection[str]) -> Step:
     """Return the row of an effect, whose bar covers all attempts and the backoff between them."""
     failed = row["done"] is not None and row["outcome"] in {"given up", "parked"}
     notes = [f"{row['tries']} attempts"] if row["tries"] > 1 else []
     if row["done"] is not None and row["outcome"] not in {None, "done"}:
         notes.append(row["outcome"])
-    start = max(row["at"], _made(row["id"], row["at"]))
+    start = max(row["at"], _uuid_time(row["id"], row["at"]))
     bar = Bar("call", start, None if row["done"] is None else max(start, row["done"]))
     return Step(service, row["kind"], [bar], ", ".join(notes), failed, row["kind"] in undoing)
 
 
-def _made(id_: UUID, otherwise: float) -> float:
-    """Return the UNIX time in a UUIDv7, or `otherwise` if the two are implausibly far apart."""
+def _uuid_time(id_: UUID, fallback: float) -> float:
+    """Return the UNIX time in a UUIDv7, or `fallback` if the two are implausibly far apart."""
     at = (id_.int >> 80) / 1000
-    return at if abs(at - otherwise) < SKEW_SECONDS else otherwise
+    return at if abs(at - fallback) < SKEW_SECONDS else fallback
 
 
 def unversioned(type_: str) -> str:

@@ -36,7 +36,7 @@ from quicksand.stack import Stack
 
 
 def main() -> None:
-    if command := _of_project().get("".join(sys.argv[1:2])):
+    if command := _project_commands().get("".join(sys.argv[1:2])):
         sys.argv[1:2] = command.runs.split()[1:]
         runpy.run_module(command.module, run_name="__main__", alter_sys=True)
         return
@@ -45,7 +45,7 @@ def main() -> None:
         sys.exit(arguments.do(arguments))
 
 
-def _of_project() -> dict[str, Command]:
+def _project_commands() -> dict[str, Command]:
     """Return the project's own `drill NAME` commands, by NAME."""
     own = (command for command in COMMANDS.values() if command.module.partition(".")[0] == PROJECT.package)
     return {command.name.removeprefix("drill "): command for command in own if command.name.startswith("drill ")}
@@ -58,18 +58,18 @@ def _list(_: argparse.Namespace) -> int:
 
 
 def _run(arguments: argparse.Namespace) -> int:
-    return _drills(arguments, chosen(arguments.names))
+    return _run_drills(arguments, chosen(arguments.names))
 
 
 def _short(arguments: argparse.Namespace) -> int:
-    return _drills(arguments, _possible(arguments, [drill for drill in drills().values() if drill.short]))
+    return _run_drills(arguments, _supported(arguments, [drill for drill in drills().values() if drill.short]))
 
 
 def _without(arguments: argparse.Namespace) -> int:
     (drill,) = chosen([arguments.name])
     if drill.switch is None:
-        able = ", ".join(name for name, each in drills().items() if each.switch)
-        raise StackError(f"no setting switches off the pattern of '{drill.name}': choose one of {able}")
+        switchable = ", ".join(name for name, each in drills().items() if each.switch)
+        raise StackError(f"no setting switches off the pattern of '{drill.name}': choose one of {switchable}")
     target = Target.of(starting.with_new_services(arguments.stack))
     drill.fault.check(target.stack)
     drill.switch.off.check(target.stack)
@@ -78,10 +78,10 @@ def _without(arguments: argparse.Namespace) -> int:
 
 
 def _all(arguments: argparse.Namespace) -> int:
-    return _drills(arguments, _possible(arguments, drills().values()))
+    return _run_drills(arguments, _supported(arguments, drills().values()))
 
 
-def _possible(arguments: argparse.Namespace, wanted: Iterable[Drill]) -> list[Drill]:
+def _supported(arguments: argparse.Namespace, wanted: Iterable[Drill]) -> list[Drill]:
     """Return the drills that this stack supports. Prints why each other one is left out."""
     stack = Target.find(arguments.stack).stack
     possible = []
@@ -94,7 +94,7 @@ def _possible(arguments: argparse.Namespace, wanted: Iterable[Drill]) -> list[Dr
     return possible
 
 
-def _drills(arguments: argparse.Namespace, wanted: Sequence[Drill]) -> int:
+def _run_drills(arguments: argparse.Namespace, wanted: Sequence[Drill]) -> int:
     """Run the drills, with one campaign for each load level. Returns the worst exit status."""
     target = Target.of(starting.with_new_services(arguments.stack))
     for drill in wanted:
@@ -125,11 +125,11 @@ def _fault(arguments: argparse.Namespace) -> int:
     (drill,) = chosen([arguments.name])
     drill.fault.check(stack)
     confirm_production(stack)
-    run_to_undo(_broken(drill.fault, stack, arguments.seconds))
+    run_to_undo(_hold_fault(drill.fault, stack, arguments.seconds))
     return 0
 
 
-async def _broken(fault: Fault, stack: Stack, seconds: float) -> None:
+async def _hold_fault(fault: Fault, stack: Stack, seconds: float) -> None:
     async with fault.at_work(stack):
         print(f"injected the fault: {fault}", flush=True)
         await asyncio.sleep(seconds if fault.lasts else 0)
@@ -163,8 +163,8 @@ def _parser() -> argparse.ArgumentParser:
     parser = Parser(prog="python -m quicksand.drill", description="Fault injection under load: docs/how-to/drills.md.")
     commands = parser.add_subparsers(required=True, metavar="command")
 
-    def command(name: str, do: Callable[[argparse.Namespace], int], words: str, *parents: Parser) -> Parser:
-        added = commands.add_parser(name, parents=parents, help=words)
+    def command(name: str, do: Callable[[argparse.Namespace], int], summary: str, *parents: Parser) -> Parser:
+        added = commands.add_parser(name, parents=parents, help=summary)
         added.set_defaults(do=do)
         return added
 
@@ -193,7 +193,7 @@ def _parser() -> argparse.ArgumentParser:
     random.add_argument("--scenario", metavar="NAME", help="a load and lasting faults that the project declares")
     command("pictures", _pictures, "draw each drill's panel into docs/drills, from a run").add_argument("id")
     command("publish", _publish, "write a run's results and pictures into docs/drills").add_argument("id")
-    for word, own in _of_project().items():
+    for word, own in _project_commands().items():
         commands.add_parser(word, help=own.does)
     return parser
 

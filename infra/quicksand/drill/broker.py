@@ -14,7 +14,7 @@ from quicksand.topology.partitions import as_grown
 
 BROKER, USER, EXCHANGE = "rabbitmq", "topology", "events"
 LIMIT = "max-connections"
-AGAIN_SECONDS = 2.0  # the list of connections comes from statistics, and may lack the newest
+CLOSE_AGAIN_SECONDS = 2.0  # the list of connections comes from statistics, and may lack the newest
 
 
 class BrokerFault(Fault):
@@ -45,7 +45,7 @@ class Closed(BrokerFault):
             try:
                 await each(lambda vhost: api.put("vhost-limits", vhost, LIMIT, body={"value": 0}), vhosts)
                 await each(lambda vhost: _close(api, vhost), vhosts)
-                await asyncio.sleep(AGAIN_SECONDS)
+                await asyncio.sleep(CLOSE_AGAIN_SECONDS)
                 await each(lambda vhost: _close(api, vhost), vhosts)
                 yield
             finally:
@@ -121,9 +121,9 @@ def _wipe(api: Management, vhosts: Sequence[str]) -> None:
         for vhost in vhosts:
             api.delete("vhosts", vhost)
     finally:
-        refused = apply.attempt(definitions, api)
-    if refused:
-        raise StackError(f"the broker {refused[0]}: quicksand up declares the rest")
+        errors = apply.attempt(definitions, api)
+    if errors:
+        raise StackError(f"the broker {errors[0]}: quicksand up declares the rest")
 
 
 def _management(stack: Stack) -> Management:

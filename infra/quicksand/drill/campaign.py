@@ -85,7 +85,7 @@ class Campaign:
             self._report("", "load on", f"the load is running: {load}")
             try:
                 while remaining:
-                    remaining.remove(drill := await self._next(remaining))
+                    remaining.remove(drill := await self._next_drill(remaining))
                     record_fault(history, drill.name)
                     result, fired = await self._experiment(drill, recovery)
                     # Alerts take up to minutes to resolve: the next drill runs meanwhile.
@@ -95,9 +95,9 @@ class Campaign:
                 for task in resolving:
                     task.cancel()
                 for drill in list(self._unfinished.values()):
-                    await self._show(drill, "over")
+                    await self._push_phase(drill, "over")
 
-    async def _next(self, remaining: Sequence[Drill]) -> Drill:
+    async def _next_drill(self, remaining: Sequence[Drill]) -> Drill:
         """Wait for the steady state. Returns the first drill whose symptom and alerts are not present already."""
         first, ready = remaining[0], None
         active: list[str] = []
@@ -130,7 +130,7 @@ class Campaign:
         Returns the result, and the declared alerts that fired.
         """
         self._report(drill.name, "fault in", f"{INJECTING}: {drill.fault}")
-        await self._show(drill, "broken")
+        await self._push_phase(drill, "broken")
         result = self.results[drill.name] = Result(started_at=time.time())
         fired: set[Labels] = set()
         takeover = 0.0
@@ -141,8 +141,8 @@ class Campaign:
             if drill.stand_in:
                 takeover = await recovery.since(result.started_at, injected_at)
             await watching
-            least = max(drill.fault.seconds, INTERACTIVE_SECONDS if self._interactive and drill.fault.lasts else 0.0)
-            await asyncio.sleep(result.started_at + least - time.time())
+            minimum = max(drill.fault.seconds, INTERACTIVE_SECONDS if self._interactive and drill.fault.lasts else 0.0)
+            await asyncio.sleep(result.started_at + minimum - time.time())
             if not self._interactive:
                 await self._diagnose(drill, result)
 
@@ -155,7 +155,7 @@ class Campaign:
             watching.cancel()
             await asyncio.gather(watching, return_exceptions=True)  # or asyncio logs an unretrieved exception
         self._report(drill.name, "fault out", ENDED)
-        await self._show(drill, "recovering")
+        await self._push_phase(drill, "recovering")
 
         result.recovery = max(takeover, await recovery.since(result.fault_ended_at, injected_at))
         gap = longest_pause(recovery.accepted, result.started_at)
@@ -164,7 +164,7 @@ class Campaign:
         if not self._interactive:
             result.service_levels = await self._service_levels(drill, result, recovery)
         result.finished_at = time.time()
-        await self._show(drill, "alerts ending")
+        await self._push_phase(drill, "alerts ending")
         return result, fired
 
     async def _watch_symptom(self, drill: Drill, result: Result) -> None:
@@ -212,7 +212,7 @@ class Campaign:
         )
         if fired:
             self._report(drill.name, "alerts ended", f"alerts ended {after(result.resolved)}", result.resolved)
-        await self._show(drill, "over", None if self.repaired.is_set() else result)
+        await self._push_phase(drill, "over", None if self.repaired.is_set() else result)
         self.checks[drill.name] = list(result.checks(drill))
         return self.checks[drill.name]
 
@@ -226,7 +226,7 @@ class Campaign:
             working.cancel()
             repaired.cancel()
 
-    async def _show(self, drill: Drill, phase: Phase, result: Result | None = None) -> None:
+    async def _push_phase(self, drill: Drill, phase: Phase, result: Result | None = None) -> None:
         """Push the drill's phase and result to the dashboard Drills."""
         self._unfinished[drill.name] = drill
         if phase == "over":

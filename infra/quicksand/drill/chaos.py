@@ -23,7 +23,7 @@ from quicksand.drill.extension import extension
 from quicksand.drill.faults import Action, Broken, Fault
 from quicksand.drill.gray import Buggy
 from quicksand.drill.mistakes import Locked
-from quicksand.drill.recovery import PATIENCE_SECONDS, Recovery, requests_since
+from quicksand.drill.recovery import RECOVERY_TIMEOUT_SECONDS, Recovery, requests_since
 from quicksand.drill.roles import subscriptions
 from quicksand.load.plan import Plan
 from quicksand.load.record import TOLD
@@ -63,7 +63,7 @@ class Kind:
 
 
 @dataclass(frozen=True)
-class Strike:
+class DrawnFault:
     """A fault that was drawn from a `Kind`, with its duration chosen."""
 
     kind: Kind
@@ -84,8 +84,8 @@ def kinds(instances: Mapping[str, Sequence[str]], others: Sequence[str]) -> list
     """
     found = []
     for service, replicas in instances.items():
-        several = len(replicas) > 1
-        for replica in replicas if several else ():
+        has_several = len(replicas) > 1
+        for replica in replicas if has_several else ():
             found.append(Kind("kill", (replica,), service, stand_in=True))
             found.append(Kind("freeze", (replica,), service, (10, 40), stand_in=True))
         found.append(Kind("kill", tuple(replicas), service))
@@ -132,15 +132,15 @@ def gray_kinds(instances: Mapping[str, Sequence[str]], others: Sequence[str]) ->
     return [*stalls, *locks, *bugs]
 
 
-def schedule(seed: str, known: Sequence[Kind]) -> Iterator[tuple[Strike, ...]]:
+def schedule(seed: str, known: Sequence[Kind]) -> Iterator[tuple[DrawnFault, ...]]:
     """Yield rounds of faults endlessly: every kind once in random order, half of them paired, then all again."""
-    choose = random.Random(seed)  # noqa: S311  a choice that can be repeated, not a secret
+    rng = random.Random(seed)  # noqa: S311  a choice that can be repeated, not a secret
     while True:
-        for kind in choose.sample(known, len(known)):
-            struck = [kind]
-            if choose.random() < PAIRED_SHARE:
-                struck.append(choose.choice([other for other in known if other.group != kind.group]))
-            yield tuple(Strike(each, each.fault(choose.uniform(*each.seconds))) for each in struck)
+        for kind in rng.sample(known, len(known)):
+            chosen = [kind]
+            if rng.random() < PAIRED_SHARE:
+                chosen.append(rng.choice([other for other in known if other.group != kind.group]))
+            yield tuple(DrawnFault(each, each.fault(rng.uniform(*each.seconds))) for each in chosen)
 
 
 @dataclass(frozen=True)
@@ -151,7 +151,7 @@ class Outcome:
     is how long after the end the killed processes needed to start; 0 if the primary was hit.
     """
 
-    strikes: Sequence[Strike]
+    strikes: Sequence[DrawnFault]
     after_begin: float | None
     after_end: float
     undone: float
@@ -168,42 +168,42 @@ class Outcome:
 
 async def outcomes(stack: Stack, recovery: Recovery, seed: str, faults: Faults = "all") -> AsyncIterator[Outcome]:
     """Inject one round of faults after another, endlessly, and yield the recovery from each."""
-    there = {component.name for component in await asyncio.to_thread(stack.components)}
+    components = {component.name for component in await asyncio.to_thread(stack.components)}
     instances = {service: stack.instances(service) for service in SERVICES}
     names = await asyncio.to_thread(stack.names)
     others = [name for name in OTHERS if name in names]
     crashes = [kind for kind in kinds(instances, others) if "etcd" in names or "etcd" not in kind.components]
     gray = gray_kinds(instances, others)
     for strikes in schedule(seed, {"all": [*crashes, *gray], "crash": crashes, "gray": gray}[faults]):
-        yield await _struck(stack, recovery, strikes)
+        yield await _run_round(stack, recovery, strikes)
         await asyncio.sleep(QUIET_SECONDS)
-        for component in there:  # Postgres would not survive the next fault without its standby
+        for component in components:  # Postgres would not survive the next fault without its standby
             await asyncio.to_thread(stack.wait_ready, component)
 
 
-async def _struck(stack: Stack, recovery: Recovery, strikes: Sequence[Strike]) -> Outcome:
+async def _run_round(stack: Stack, recovery: Recovery, strikes: Sequence[DrawnFault]) -> Outcome:
     """Inject the faults together, undo each after its duration, and measure the recovery."""
     begun, after_begin = time.time(), None
     injected: list[asyncio.Future[float]] = [asyncio.Future() for _ in strikes]
-    striking = [asyncio.create_task(_strike(stack, *pair)) for pair in zip(strikes, injected, strict=True)]
+    tasks = [asyncio.create_task(_inject_one(stack, *pair)) for pair in zip(strikes, injected, strict=True)]
     try:
         active = max(await asyncio.gather(*injected))
-        if all(strike.kind.stand_in for strike in strikes):
+        if all(drawn.kind.stand_in for drawn in strikes):
             after_begin = await recovery.since(begun, active)
-        await asyncio.wait(striking, return_when=asyncio.FIRST_EXCEPTION)
+        await asyncio.wait(tasks, return_when=asyncio.FIRST_EXCEPTION)
     finally:
-        for task in striking:
+        for task in tasks:
             task.cancel()
-        for outcome in await asyncio.gather(*striking, return_exceptions=True):  # until all is undone
+        for outcome in await asyncio.gather(*tasks, return_exceptions=True):  # until all is undone
             if isinstance(outcome, Exception):
                 raise outcome
-    over, undone = map(max, zip(*(task.result() for task in striking), strict=True))
+    over, undone = map(max, zip(*(task.result() for task in tasks), strict=True))
     # A process that starts during an election waits for it, and the election is part of the recovery.
-    restart_seconds = 0.0 if any(strike.hits_primary for strike in strikes) else max(0.0, undone - over)
+    restart_seconds = 0.0 if any(drawn.hits_primary for drawn in strikes) else max(0.0, undone - over)
     return Outcome(strikes, after_begin, await recovery.since(over, active), undone, restart_seconds)
 
 
-async def _strike(stack: Stack, strike: Strike, injected: asyncio.Future[float]) -> tuple[float, float]:
+async def _inject_one(stack: Stack, drawn: DrawnFault, injected: asyncio.Future[float]) -> tuple[float, float]:
     """Inject one fault for its duration. Returns when it ended, and when it was undone and the components were ready.
 
     `injected` gets the time at which the injection has ended, also if that has failed.
@@ -211,17 +211,17 @@ async def _strike(stack: Stack, strike: Strike, injected: asyncio.Future[float])
     over = time.time()
     async with AsyncExitStack() as active:
         try:
-            await active.enter_async_context(strike.fault.at_work(stack))
+            await active.enter_async_context(drawn.fault.at_work(stack))
         finally:
             if not injected.done():
                 injected.set_result(time.time())
-        if strike.fault.lasts:
-            await asyncio.sleep(strike.fault.seconds)
+        if drawn.fault.lasts:
+            await asyncio.sleep(drawn.fault.seconds)
             over = time.time()
     return over, time.time()
 
 
-async def no_request_fails(told: Path, undone: float) -> Check:
+async def no_request_fails(history: Path, undone: float) -> Check:
     """Check that no request fails after the last fault, which was undone at the UNIX time `undone`.
 
     It waits `GRACE_SECONDS`, and then watches the client history for `PROBE_SECONDS`. A request fails with 5xx, with
@@ -229,14 +229,14 @@ async def no_request_fails(told: Path, undone: float) -> Check:
     """
     since = undone + GRACE_SECONDS
     await asyncio.sleep(since + PROBE_SECONDS - time.time())
-    statuses = [line.status for line in await asyncio.to_thread(requests_since, told, since)]
+    statuses = [line.status for line in await asyncio.to_thread(requests_since, history, since)]
     failed = Counter(status for status in statuses if status == "timeout" or status == 429 or status >= 500)  # noqa: PLR1714  narrows the type
     details = "".join(f", {count} with {status}" for status, count in failed.items())
     found = f"{failed.total()} of {len(statuses)}{details}"
     return Check(f"failed requests {GRACE_SECONDS:g} s after the last fault", "0", found, bool(statuses) and not failed)
 
 
-async def _inject(active: AsyncExitStack, stack: Stack, lasting: Sequence[Fault]) -> None:
+async def _reinject(active: AsyncExitStack, stack: Stack, lasting: Sequence[Fault]) -> None:
     """Undo the `active` faults, and inject `lasting` again, because a restart clears a component's faults."""
     await active.aclose()
     for fault in lasting:
@@ -250,27 +250,27 @@ async def chaos(
 
     The `lasting` faults are active throughout. The last check is `no_request_fails`.
     """
-    told = plan.directory / TOLD
-    recovery = extension().recovery(told, target, plan)
-    record_fault(told, f"chaos, seed {plan.seed}")
+    history = plan.directory / TOLD
+    recovery = extension().recovery(history, target, plan)
+    record_fault(history, f"chaos, seed {plan.seed}")
     for fault in lasting:
         print(f"throughout: {fault}")
     print(f"seed {plan.seed}; recovered after the fault's begin and end:", flush=True)
     checks = []
     try:
         async with recovery.watching(), AsyncExitStack() as active:
-            await _inject(active, target.stack, lasting)
+            await _reinject(active, target.stack, lasting)
             await recovery.baseline()
             async for outcome in outcomes(target.stack, recovery, plan.seed, faults):
                 print(f"{len(recovery.accepted):7} {PROJECT.subjects} {outcome}", flush=True)
                 ok = isfinite(outcome.slowest)
                 found = f"after {outcome.slowest:.1f} s" if ok else "never"
-                wanted = f"recovers within {PATIENCE_SECONDS:g} s"
+                wanted = f"recovers within {RECOVERY_TIMEOUT_SECONDS:g} s"
                 checks.append(Check("; ".join(map(str, outcome.strikes)), wanted, found, ok))
-                await _inject(active, target.stack, lasting)
+                await _reinject(active, target.stack, lasting)
                 if len(recovery.accepted) >= sagas:
                     break
-            last = await no_request_fails(told, outcome.undone)
+            last = await no_request_fails(history, outcome.undone)
     except asyncio.CancelledError:
         if not plan.interrupted:
             raise

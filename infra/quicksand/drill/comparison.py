@@ -15,14 +15,14 @@ from quicksand.load.verdict import Check
 
 async def compare(target: Target, drill: Drill, switch: Switch, plan: Plan) -> list[Check]:
     """Run both halves beside a load. The values are reported but not judged, because they depend on the host."""
-    told = plan.directory / TOLD
-    record_fault(told, f"{drill.name}, with and without its pattern")
-    recovery, off = extension().recovery(told, target, plan), switch.off
+    history = plan.directory / TOLD
+    record_fault(history, f"{drill.name}, with and without its pattern")
+    recovery, off = extension().recovery(history, target, plan), switch.off
 
-    async def played(how: str) -> int:
+    async def measure(label: str) -> int:
         """Inject the fault, and return the value of the switch's query at its end."""
         await recovery.baseline()
-        print(f"{drill.fault}, for {switch.seconds:g} s, {how}", flush=True)
+        print(f"{drill.fault}, for {switch.seconds:g} s, {label}", flush=True)
         async with drill.fault.at_work(target.stack):
             await asyncio.sleep(switch.seconds)
             found = Prometheus(target.prometheus).at(switch.query, time.time())
@@ -31,7 +31,7 @@ async def compare(target: Target, drill: Drill, switch: Switch, plan: Plan) -> l
         return number
 
     async with recovery.watching():
-        present = await played("with the pattern")
+        on_value = await measure("with the pattern")
         async with off.at_work(target.stack):
-            absent = await played(f"without it ({off})")
-    return [Check(f"{drill.name}: {switch.shows}", "any", f"{present} with the pattern, {absent} without", ok=True)]
+            off_value = await measure(f"without it ({off})")
+    return [Check(f"{drill.name}: {switch.shows}", "any", f"{on_value} with the pattern, {off_value} without", ok=True)]

@@ -163,13 +163,13 @@ def read(name: str, source: Source) -> Drill:
         roles = declarations.validated(Roles, own.pop("roles", {}), file, within="roles")
         variables = roles.variables() | ({f"${EACH}": source.service} if source.service else {})
         if set(VARIABLE.findall(source.template.read_text(encoding="utf-8"))) - variables.keys():
-            raise _unfilled(name, roles, variables)
+            raise _missing_role_error(name, roles, variables)
         longest_first = {variable: variables[variable] for variable in sorted(variables, key=len, reverse=True)}
         own = declarations.load(source.template, longest_first) | own
     return declarations.validated(Drill, own, file, name=name)
 
 
-def _unfilled(name: str, roles: Roles, variables: Mapping[str, str]) -> StackError:
+def _missing_role_error(name: str, roles: Roles, variables: Mapping[str, str]) -> StackError:
     if "$ENTRY" not in variables:
         return InapplicableError(f"the drill {name} needs a service: add one with quicksand new-service")
     entry = variables["$ENTRY"]
@@ -205,9 +205,9 @@ def drills(rejected: Callable[[StackError], None] | None = None) -> dict[str, Dr
 def chosen(names: Collection[str]) -> list[Drill]:
     """Load the named drills, accepting `X-down` for `X-gone`. Raises `StackError` for an unknown name."""
     known, found = sources(SERVICES), []
-    for typed in names:
-        name = typed if typed in known else re.sub(r"-down$", "-gone", typed)
+    for requested in names:
+        name = requested if requested in known else re.sub(r"-down$", "-gone", requested)
         if name not in known:
-            raise StackError(f"there is no drill '{typed}': choose one of {', '.join(known)}")
+            raise StackError(f"there is no drill '{requested}': choose one of {', '.join(known)}")
         found.append(read(name, known[name]))
     return found

@@ -24,7 +24,7 @@ from quicksand.stack import Stack, StackError
 
 Action = Literal["kill", "lose", "freeze", "stop", "restart", "failover"]
 
-UNDONE_BY: dict[Action, str] = {"lose": "start", "freeze": "resume", "stop": "start"}
+UNDO_ACTIONS: dict[Action, str] = {"lose": "start", "freeze": "resume", "stop": "start"}
 ROLES = ("leader", "standby")  # the Postgres primary and standby, resolved when the fault begins
 
 
@@ -90,7 +90,7 @@ class Broken(Fault):
 
     @property
     def lasts(self) -> bool:
-        return self.action in UNDONE_BY
+        return self.action in UNDO_ACTIONS
 
     def __str__(self) -> str:
         return f"{self.action} {' and '.join(self.targets)}"
@@ -100,7 +100,7 @@ class Broken(Fault):
         return self.targets
 
     def check(self, stack: Stack) -> None:
-        refuse_unable(stack, self.action, self.targets)
+        require_action(stack, self.action, self.targets)
 
     @asynccontextmanager
     async def at_work(self, stack: Stack) -> AsyncIterator[None]:
@@ -111,7 +111,7 @@ class Broken(Fault):
             yield
         finally:
             if self.lasts:
-                await each(partial(perform, stack, UNDONE_BY[self.action]), components)
+                await each(partial(perform, stack, UNDO_ACTIONS[self.action]), components)
 
     def pinned(self, stack: Stack) -> Self:
         return self.model_copy(update={"targets": tuple(named(stack, self.targets))})
@@ -138,19 +138,19 @@ class Starved(Fault):
         return self.starve
 
     def check(self, stack: Stack) -> None:
-        refuse_unable(stack, "freeze", self.starve)
+        require_action(stack, "freeze", self.starve)
 
     @asynccontextmanager
     async def at_work(self, stack: Stack) -> AsyncIterator[None]:
         components = await asyncio.to_thread(named, stack, self.starve)
-        turns = asyncio.create_task(self._turns(stack, components))
+        alternating = asyncio.create_task(self._alternate(stack, components))
         try:
             with marked(stack, "starve", " ".join(self.starve)):
                 yield
         finally:
-            turns.cancel()
+            alternating.cancel()
             with suppress(asyncio.CancelledError):
-                await turns
+                await alternating
 
     def pinned(self, stack: Stack) -> Self:
         return self.model_copy(update={"starve": tuple(named(stack, self.starve))})
@@ -158,7 +158,7 @@ class Starved(Fault):
     async def repair(self, stack: Stack) -> None:
         await each(stack.resume, self.starve)
 
-    async def _turns(self, stack: Stack, components: Iterable[str]) -> None:
+    async def _alternate(self, stack: Stack, components: Iterable[str]) -> None:
         while True:
             try:
                 await each(stack.freeze, components)
@@ -263,8 +263,8 @@ def named(stack: Stack, targets: Iterable[str]) -> list[str]:
         elif matching := [name for name in known if _matches(name, target)]:
             found += matching
         else:
-            there = ", ".join(known) or "none"
-            raise StackError(f"'{stack.name}' has no component '{target}' that can be broken from here: it has {there}")
+            names = ", ".join(known) or "none"
+            raise StackError(f"'{stack.name}' has no component '{target}' that can be broken from here: it has {names}")
     return found
 
 
@@ -274,7 +274,7 @@ def _matches(component: str, target: str) -> bool:
     return fnmatch(component, target) or (target in SIMULATORS and component == SIMULATORS[target].container)
 
 
-def refuse_unable(stack: Stack, action: str, targets: Iterable[str]) -> None:
+def require_action(stack: Stack, action: str, targets: Iterable[str]) -> None:
     """Raise `StackError` unless each target exists, and the stack can apply the action to it."""
     for component in named(stack, targets):
         if action in stack.actions(component):
@@ -291,9 +291,9 @@ def whole(stack: Stack) -> bool:
     return all(component.state == "ready" for component in stack.components())
 
 
-async def each(do: Callable[[str], object], components: Iterable[str]) -> None:
-    """Call `do` for all components in threads. Raises only after all have ended, so no undo overtakes a call."""
-    work = asyncio.gather(*(asyncio.to_thread(do, name) for name in components), return_exceptions=True)
+async def each(function: Callable[[str], object], components: Iterable[str]) -> None:
+    """Call `function` for all components in threads. Raises only after all have ended, so no undo overtakes a call."""
+    work = asyncio.gather(*(asyncio.to_thread(function, name) for name in components), return_exceptions=True)
     try:
         await asyncio.shield(work)
     finally:

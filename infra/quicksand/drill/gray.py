@@ -13,11 +13,11 @@ from quicksand.base.failures import Failures
 from quicksand.base.project import PROJECT
 from quicksand.clients.tokens import ADMIN, Tokens
 from quicksand.drill.faults import Fault, each
-from quicksand.drill.mistakes import refuse_unknown
+from quicksand.drill.mistakes import require_service
 from quicksand.stack import Stack, StackError
 
 LEASE_SECONDS = 15.0  # if the drill is killed, its bug expires after this time
-RENEW_SECONDS, LOOK_SECONDS = 2.0, 0.1
+RENEW_SECONDS, POLL_SECONDS = 2.0, 0.1
 
 
 class Buggy(Fault):
@@ -43,21 +43,21 @@ class Buggy(Fault):
         return (self.service,)
 
     def check(self, stack: Stack) -> None:
-        refuse_unknown(self.service)
+        require_service(self.service)
         if stack.runtime == "remote":
             raise StackError(f"{self.service} cannot be given a bug from here: run the drill where the stack runs")
 
     @asynccontextmanager
     async def at_work(self, stack: Stack) -> AsyncIterator[set[UUID]]:
         """Inject the bug, and yield the set of affected subjects. The set grows, and is complete after the block."""
-        injection, over = await asyncio.to_thread(_Injection, self, stack), asyncio.Event()
+        injection, stopped = await asyncio.to_thread(_Injection, self, stack), asyncio.Event()
         try:
             await each(injection.inject, injection.instances)
-            renewing = asyncio.create_task(injection.renew_until(over))
+            renewing = asyncio.create_task(injection.renew_until(stopped))
             try:
                 yield injection.victims
             finally:
-                over.set()
+                stopped.set()
                 await renewing
         finally:
             await each(injection.remove, injection.instances)
@@ -98,13 +98,13 @@ class _Injection:
             if not self._fault.single or instance == self.instances[0]:  # others may remember an earlier bug
                 self.victims.update(victims)
 
-    async def renew_until(self, over: asyncio.Event) -> None:
-        pause = LOOK_SECONDS
+    async def renew_until(self, stopped: asyncio.Event) -> None:
+        interval = POLL_SECONDS
         while True:
             with suppress(TimeoutError):
-                await asyncio.wait_for(over.wait(), pause)
+                await asyncio.wait_for(stopped.wait(), interval)
                 return
-            pause = LOOK_SECONDS if self._choosing else RENEW_SECONDS
+            interval = POLL_SECONDS if self._choosing else RENEW_SECONDS
             await each(self._renew, self.instances)
 
     def _renew(self, instance: str) -> None:

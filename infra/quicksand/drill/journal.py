@@ -47,7 +47,7 @@ class Journal:
     async def at_work(self, name: str, fault: Fault) -> AsyncIterator[None]:
         """Run `Fault.at_work` with a record on disk. If the undo fails, the record stays for a later repair."""
         async with self._locked():
-            pinned, others = await asyncio.to_thread(lambda: (fault.pinned(self._stack), self._shown()))
+            pinned, others = await asyncio.to_thread(lambda: (fault.pinned(self._stack), self._pushed_faults()))
             self._write(Record(name=name, fault=pinned.model_dump(mode="json", serialize_as_any=True), others=others))
             with _watchdog() if self._stack.runtime == "native" else nullcontext():
                 active = AsyncExitStack()
@@ -70,7 +70,7 @@ class Journal:
                 raise StackError(f"{self._file} names no known fault: see quicksand status") from None
             if not record.repaired:
                 await self._undo(record.name, fault)
-                await asyncio.to_thread(self._forget, record)
+                await asyncio.to_thread(self._clear_metrics, record)
                 self._write(record.model_copy(update={"repaired": True}))
 
     async def _undo(self, name: str, fault: Fault) -> None:
@@ -83,12 +83,12 @@ class Journal:
                     raise StackError(f"the fault of {name} ({fault}) may still be active: {error}") from None
             await asyncio.sleep(RETRY_SECONDS)
 
-    def _shown(self) -> list[str]:
+    def _pushed_faults(self) -> list[str]:
         return [group["drill"] for group in groups(gateway(self._stack), faults.JOB) or ()]
 
-    def _forget(self, record: Record) -> None:
+    def _clear_metrics(self, record: Record) -> None:
         """Remove the fault's annotations from the Pushgateway, and mark its drill as over."""
-        for group in set(self._shown()) - set(record.others):
+        for group in set(self._pushed_faults()) - set(record.others):
             forget(gateway(self._stack), job=faults.JOB, drill=group)
         drill.show(gateway(self._stack), record.name, drill.registry("over", {}, passed=None))
 
@@ -109,10 +109,10 @@ class Journal:
 def _watchdog() -> Iterator[None]:
     """Keep a detached process that repairs the fault if this process and its children are killed in the block."""
     reading, writing = os.pipe()
-    with os.fdopen(reading, "rb") as heard, os.fdopen(writing, "wb", buffering=0) as alive:
+    with os.fdopen(reading, "rb") as pipe_out, os.fdopen(writing, "wb", buffering=0) as pipe_in:
         subprocess.run(  # noqa: S603  our own program
             ["/bin/sh", "-c", WATCHDOG, sys.executable],
-            stdin=heard,
+            stdin=pipe_out,
             stdout=subprocess.DEVNULL,
             stderr=subprocess.DEVNULL,
             start_new_session=True,
@@ -121,4 +121,4 @@ def _watchdog() -> Iterator[None]:
         try:
             yield
         finally:
-            alive.write(b"\n")
+            pipe_in.write(b"\n")

@@ -14,25 +14,25 @@ Line = tuple[str, bool, str]  # a drill's name, whether it is in the short set, 
 
 def show() -> int:
     """Print the drills, and any errors to stderr. Returns the exit status: 1 if there are errors."""
-    mistakes: list[BaseException] = []
-    for name, short, title in _lines(mistakes):
+    errors: list[BaseException] = []
+    for name, short, title in _lines(errors):
         print(f"{name:<22}{'short  ' if short else '       '}{title}")
-    for mistake in mistakes:
-        print(mistake, file=sys.stderr)
-    return int(bool(mistakes))
+    for failure in errors:
+        print(failure, file=sys.stderr)
+    return int(bool(errors))
 
 
-def _lines(mistakes: list[BaseException]) -> Iterable[Line]:
+def _lines(errors: list[BaseException]) -> Iterable[Line]:
     try:
         from quicksand.drill.declared import drills  # noqa: PLC0415  this reads the project's manifests and code
 
-        return [(name, drill.short, drill.title) for name, drill in drills(mistakes.append).items()]
+        return [(name, drill.short, drill.title) for name, drill in drills(errors.append).items()]
     except DeclarationError as error:
-        mistakes.append(error)
-        return _unvalidated(mistakes)
+        errors.append(error)
+        return _unvalidated(errors)
 
 
-def _unvalidated(mistakes: list[BaseException]) -> Iterator[Line]:
+def _unvalidated(errors: list[BaseException]) -> Iterator[Line]:
     """List the drills although a manifest is invalid. Roles cannot be resolved then, so titles show placeholders."""
     for name, source in sources(file.parent.name for file in CHECKOUT.glob("services/*/service.toml")).items():
         variables = {f"${EACH}": source.service or "", "$SUBJECT": "subject", "$": ""}
@@ -41,7 +41,7 @@ def _unvalidated(mistakes: list[BaseException]) -> Iterator[Line]:
             drill = {key: value for one in documents if isinstance(one, dict) for key, value in one.items()}
             yield name, bool(drill.get("short")), str(drill.get("title", ""))
         except StackError as error:
-            mistakes.append(error)
+            errors.append(error)
 
 
 if __name__ == "__main__":

@@ -11,12 +11,12 @@ import asyncpg
 from pydantic import Field
 
 from quicksand.base.services import SERVICES
-from quicksand.drill.faults import ROLES, Fault, each, marked, named, refuse_unable
+from quicksand.drill.faults import ROLES, Fault, each, marked, named, require_action
 from quicksand.stack import Extra, Stack, StackError
 
-LOOK_SECONDS = 0.1
+POLL_SECONDS = 0.1
 ROWS_SECONDS = 120.0
-NOTHING = "SELECT 0"
+NO_ROWS = "SELECT 0"
 LIBRARY = "*/faketime/libfaketimeMT.so.1"  # below /usr/lib, as on Debian and its derivatives
 
 
@@ -40,12 +40,12 @@ class Commanded(Fault):
         return (self.server,)
 
     def check(self, stack: Stack) -> None:
-        refuse_unable(stack, "control", [self.server])
+        require_action(stack, "control", [self.server])
 
     @asynccontextmanager
     async def at_work(self, stack: Stack) -> AsyncIterator[None]:
         servers = await asyncio.to_thread(named, stack, [self.server])
-        end = await asyncio.to_thread(self._restoring, stack, servers[0])
+        end = await asyncio.to_thread(self._undo_command, stack, servers[0])
         with marked(stack, "settings", self.server):
             try:
                 await each(lambda server: stack.control(server, *self.begin), servers)
@@ -56,11 +56,11 @@ class Commanded(Fault):
     def pinned(self, stack: Stack) -> Self:
         first = named(stack, [self.server])[0]
         server = first if self.server in ROLES else self.server
-        return self.model_copy(update={"server": server, "end": self._restoring(stack, first), "current": ()})
+        return self.model_copy(update={"server": server, "end": self._undo_command(stack, first), "current": ()})
 
-    def _restoring(self, stack: Stack, server: str) -> tuple[str, ...]:
-        words = stack.control(server, *self.current).split() if self.current else []
-        return (*self.end[:-1], words[-1]) if words else self.end
+    def _undo_command(self, stack: Stack, server: str) -> tuple[str, ...]:
+        output = stack.control(server, *self.current).split() if self.current else []
+        return (*self.end[:-1], output[-1]) if output else self.end
 
     async def repair(self, stack: Stack) -> None:
         servers = await asyncio.to_thread(named, stack, [self.server])
@@ -81,7 +81,7 @@ class Misconfigured(Fault):
         return (self.service,)
 
     def check(self, stack: Stack) -> None:
-        refuse_unknown(self.service)
+        require_service(self.service)
         stack.configured(self.service, self.settings)
 
     @asynccontextmanager
@@ -116,7 +116,7 @@ class Misdated(Fault):
     def check(self, stack: Stack) -> None:
         if stack.runtime != "native":
             raise StackError("a container always has the host's clock: use RUNTIME=native")
-        _library()
+        _libfaketime()
 
     @asynccontextmanager
     async def at_work(self, stack: Stack) -> AsyncIterator[None]:
@@ -128,7 +128,7 @@ class Misdated(Fault):
             misdated[instance] = self._start(stack, instance)
             stack.wait_ready(instance)
 
-        def put_back(instance: str) -> None:
+        def restore(instance: str) -> None:
             if instance in misdated:
                 misdated[instance].end()
             stack.start(instance)
@@ -138,14 +138,14 @@ class Misdated(Fault):
                 await each(misdate, instances)
                 yield
             finally:
-                await each(put_back, instances)
+                await each(restore, instances)
 
     async def repair(self, stack: Stack) -> None:
         await each(stack.start, stack.instances(self.service))
 
     def _start(self, stack: Stack, instance: str) -> Extra:
         settings = {
-            "LD_PRELOAD": str(_library()),
+            "LD_PRELOAD": str(_libfaketime()),
             "FAKETIME": f"{60 * self.minutes_ahead:+.0f}",
             "FAKETIME_DONT_FAKE_MONOTONIC": "1",  # only the wall clock is shifted
         }
@@ -170,7 +170,7 @@ class Locked(Fault):
         return (self.service,)
 
     def check(self, stack: Stack) -> None:
-        refuse_unknown(self.service)
+        require_service(self.service)
         if SERVICES[self.service].sidecar:
             raise StackError(
                 f"{self.service} is a sidecar, and no drill locks an application's database: choose another"
@@ -179,8 +179,8 @@ class Locked(Fault):
     @asynccontextmanager
     async def at_work(self, stack: Stack) -> AsyncIterator[None]:
         dsn = await asyncio.to_thread(stack.dsn, f"{self.service}_owner", SERVICES[self.service].database)
-        forgotten = {"application_name": "forgotten", "idle_in_transaction_session_timeout": "0", "lock_timeout": "0"}
-        connection = await asyncpg.connect(dsn, server_settings=forgotten)
+        settings = {"application_name": "forgotten", "idle_in_transaction_session_timeout": "0", "lock_timeout": "0"}
+        connection = await asyncpg.connect(dsn, server_settings=settings)
         try:
             async with connection.transaction():
                 await self._lock(connection)
@@ -191,19 +191,19 @@ class Locked(Fault):
 
     async def _lock(self, connection: "asyncpg.Connection[asyncpg.Record]") -> None:
         deadline = time.monotonic() + ROWS_SECONDS
-        while await connection.execute(self.lock) == NOTHING:
+        while await connection.execute(self.lock) == NO_ROWS:
             if time.monotonic() > deadline:
                 raise StackError(f"{self} has found no row to lock in {ROWS_SECONDS:.0f} s: this fault needs load")
-            await asyncio.sleep(LOOK_SECONDS)
+            await asyncio.sleep(POLL_SECONDS)
 
 
-def refuse_unknown(service: str) -> None:
+def require_service(service: str) -> None:
     """Raise `StackError` unless the service exists."""
     if service not in SERVICES:
         raise StackError(f"there is no service '{service}': choose one of {', '.join(SERVICES)}")
 
 
-def _library() -> Path:
+def _libfaketime() -> Path:
     """Return the path of libfaketime. Raises `StackError` if it is not installed."""
     if found := next(Path("/usr/lib").glob(LIBRARY), None):
         return found

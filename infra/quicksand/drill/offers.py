@@ -12,7 +12,7 @@ from quicksand.drill.faults import Action, Broken, Fault
 from quicksand.drill.files import Source, sources
 from quicksand.stack import Stack, StackError
 
-LASTS_SECONDS = 45  # of a freeze or a stop: long enough for an alert, and for a failover
+FAULT_SECONDS = 45  # of a freeze or a stop: long enough for an alert, and for a failover
 # By name on the control room's map: the pattern that matches its components, and its display name.
 PARTS = {
     **{service: (f"{service}*", service) for service in SERVICES},
@@ -23,11 +23,11 @@ PARTS = {
     **{name: (name, f"the {name} simulator") for name in SIMULATORS},
     "edge": ("edge", "the edge"),
 }
-ON_THE_MAP = {"rabbitmq": "broker"}
+MAP_NAMES = {"rabbitmq": "broker"}
 ACTIONS: dict[Action, tuple[str, str]] = {
     "kill": ("killed", "SIGKILL in the middle of its work. It is restarted."),
-    "freeze": ("frozen", f"It hangs for {LASTS_SECONDS} s, with its connections open."),
-    "stop": ("stopped", f"A graceful shutdown. It stays down for {LASTS_SECONDS} s."),
+    "freeze": ("frozen", f"It hangs for {FAULT_SECONDS} s, with its connections open."),
+    "stop": ("stopped", f"A graceful shutdown. It stays down for {FAULT_SECONDS} s."),
     "restart": ("restarted", "A graceful shutdown, and an immediate start."),
 }
 THRESHOLD = re.compile(r"(?P<measure>.+?)\s(?:[<>]=?|==)\s.+", re.DOTALL)
@@ -61,18 +61,18 @@ def offers(stack: Stack) -> Iterator[Offer]:
     """Yield the drills, then the simple actions."""
     files = sources(SERVICES)
     for drill in drills().values():
-        yield _of_drill(drill, files[drill.name], stack)
+        yield _drill_offer(drill, files[drill.name], stack)
     for name, (part, fault) in component_faults().items():
-        (done, seen), (pattern, called) = ACTIONS[fault.action], PARTS[part]
+        (done, description), (pattern, called) = ACTIONS[fault.action], PARTS[part]
         called = extension().called.get(part, called)
         one = fault.targets != (pattern,)
-        who = f"one instance of {called}" if one else called
+        subject = f"one instance of {called}" if one else called
         yield Offer(
             name=name,
-            title=f"{who[0].upper()}{who[1:]} is {done}",
-            question=f"Is anything lost when {who} is {done}?",
-            seen=seen,
-            cannot=_cannot(fault, stack),
+            title=f"{subject[0].upper()}{subject[1:]} is {done}",
+            question=f"Is anything lost when {subject} is {done}?",
+            seen=description,
+            cannot=_unsupported_reason(fault, stack),
             parts=[part],
             lasts=fault.lasts,
             action=fault.action,
@@ -87,15 +87,15 @@ def component_faults() -> dict[str, tuple[str, Broken]]:
         for action in ACTIONS:
             if part == "edge" and action != "kill":
                 continue  # the page itself is served through the edge
-            found[f"{action}-{part}"] = part, Broken(action=action, targets=(pattern,), seconds=LASTS_SECONDS)
+            found[f"{action}-{part}"] = part, Broken(action=action, targets=(pattern,), seconds=FAULT_SECONDS)
             if part in SERVICES:
-                found[f"{action}-one-{part}"] = part, Broken(action=action, targets=(part,), seconds=LASTS_SECONDS)
+                found[f"{action}-one-{part}"] = part, Broken(action=action, targets=(part,), seconds=FAULT_SECONDS)
     return found
 
 
-def _of_drill(drill: Drill, source: Source, stack: Stack) -> Offer:
+def _drill_offer(drill: Drill, source: Source, stack: Stack) -> Offer:
     board, panel = drill.symptom.shown()
-    cannot = _cannot(drill, stack)
+    cannot = _unsupported_reason(drill, stack)
     threshold = THRESHOLD.fullmatch(drill.symptom.query)
     return Offer(
         name=drill.name,
@@ -105,10 +105,10 @@ def _of_drill(drill: Drill, source: Source, stack: Stack) -> Offer:
         cannot="it needs a cluster: quicksand lab up, or quicksand swarm up"
         if cannot and drill.name.startswith("machine-")
         else cannot,
-        parts=[_part(name) for name in drill.fault.components],
+        parts=[_map_name(name) for name in drill.fault.components],
         lasts=drill.fault.lasts,
         button=drill.button,
-        cuts=[(_part(one), _part(other)) for one, other in drill.fault.cuts],
+        cuts=[(_map_name(one), _map_name(other)) for one, other in drill.fault.cuts],
         alerts=sorted(drill.alert_names),
         measured=drill.measured,
         pattern=drill.pattern,
@@ -119,7 +119,7 @@ def _of_drill(drill: Drill, source: Source, stack: Stack) -> Offer:
     )
 
 
-def _cannot(wanted: Drill | Fault, stack: Stack) -> str:
+def _unsupported_reason(wanted: Drill | Fault, stack: Stack) -> str:
     try:
         wanted.check(stack)
     except StackError as error:
@@ -127,5 +127,5 @@ def _cannot(wanted: Drill | Fault, stack: Stack) -> str:
     return ""
 
 
-def _part(target: str) -> str:
-    return ON_THE_MAP.get(target, target.removesuffix("*"))
+def _map_name(target: str) -> str:
+    return MAP_NAMES.get(target, target.removesuffix("*"))

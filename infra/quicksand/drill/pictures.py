@@ -19,13 +19,13 @@ from quicksand.observe.preview.sheet import card, save
 DIRECTORY = CHECKOUT / "docs" / "drills"
 WIDTH, HEIGHT = 760, 290  # pixels
 SVG = f'<svg xmlns="http://www.w3.org/2000/svg" class="board" viewBox="0 0 {WIDTH} {HEIGHT}">{{}}</svg>'
-BEFORE_SECONDS, MOST_SECONDS = 3.0, 300.0  # shown around a fault's start; more would show the previous drill
+BEFORE_SECONDS, MAX_SECONDS = 3.0, 300.0  # shown around a fault's start; more would show the previous drill
 
 
 def draw_all(run: Path) -> int:
     """Draw each drill of a run, and return the number of pictures. Raises `StackError` if the run has no drills."""
     try:
-        seen: dict[str, series.Lines] = json.loads((run / "series.json").read_bytes())
+        recorded: dict[str, series.Lines] = json.loads((run / "series.json").read_bytes())
         started = float((run / "started").read_text())
         faults = [
             fault for line in (run / TOLD).read_text().splitlines() if (fault := json.loads(line))["kind"] == "fault"
@@ -35,30 +35,30 @@ def draw_all(run: Path) -> int:
     if unknown := [fault["name"] for fault in faults if fault["name"] not in drills()]:
         raise StackError(f"{run} has no drills to draw: '{unknown[0]}' is none; name a run of quicksand drill")
     panels = {panel["title"]: panel for board in boards() for panel in grafana.panels(board)}
-    times = [[at for at, _ in line] for lines in seen.values() for line in lines.values()]
+    times = [[at for at, _ in line] for lines in recorded.values() for line in lines.values()]
     step = min(after - at for line in times for at, after in pairwise(line))
     first, last = min(line[0] for line in times if line), max(line[-1] for line in times if line)
     DIRECTORY.mkdir(parents=True, exist_ok=True)
     drawn = 0
     for fault, following in pairwise([*faults, {"at": inf}]):
         drill, begun = drills()[fault["name"]], fault["at"] - started
-        next_ = following["at"] - fault["at"]
-        end = min(next_, MOST_SECONDS, last - begun)
+        until_next = following["at"] - fault["at"]
+        end = min(until_next, MAX_SECONDS, last - begun)
         # Until its next scrape, Prometheus still shows the previous drill's fault.
-        own = _lines(seen[series.FAULTS], begun, Window(SCRAPE_SECONDS, end, step))
+        fault_lines = _clip(recorded[series.FAULTS], begun, Window(SCRAPE_SECONDS, end, step))
         window = Window(max(-BEFORE_SECONDS, first - begun), end, step)
         title = drill.symptom.shown()[1].title
-        if title not in seen:
+        if title not in recorded:
             print(f"{drill.name} is not drawn: the run has not recorded its panel '{title}'")
             continue
         drawn += 1
-        frame = Frame(panels[title], WIDTH, HEIGHT, window, own)
-        panel = card(frame, draw(frame, _lines(seen[title], begun, window)), 0, 0)
+        frame = Frame(panels[title], WIDTH, HEIGHT, window, fault_lines)
+        panel = card(frame, draw(frame, _clip(recorded[title], begun, window)), 0, 0)
         save(SVG.format(panel), DIRECTORY / f"{drill.name}.png")
     return drawn
 
 
-def _lines(lines: series.Lines, begun: float, window: Window) -> Lines:
+def _clip(lines: series.Lines, begun: float, window: Window) -> Lines:
     """Clip the series to the window, with times relative to the fault's start. Gaps become NaN."""
     first, last = (round((begun + at) / window.step) for at in (window.start, window.end))
     found: Lines = []

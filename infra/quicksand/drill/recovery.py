@@ -22,7 +22,7 @@ from quicksand.load.target import Target
 USUAL_SECONDS = 5.0  # at a third of the capacity, a saga takes a fraction of a second
 IN_A_ROW = 3
 POLL_SECONDS = 0.25
-PATIENCE_SECONDS = 180.0  # far above the drills' limits, so that a failure reports the real recovery time
+RECOVERY_TIMEOUT_SECONDS = 180.0  # far above the drills' limits, so that a failure reports the real recovery time
 
 
 class Sample(NamedTuple):
@@ -45,7 +45,7 @@ class Recovery:
         self.accepted: list[float] = []  # the UNIX time at which each saga was accepted
         self._told = told
         self._probe = Probe(target, told, plan)
-        self._read = 0  # bytes of the client history that were read
+        self._offset = 0  # bytes of the client history that were read
         self._watching: asyncio.Task[None] | None = None
         self._samples: list[Sample] = []
 
@@ -70,7 +70,7 @@ class Recovery:
 
     @asynccontextmanager
     async def watching(self) -> AsyncIterator[None]:
-        await self._look()  # before any fault: a first probe may have to run the script's set-up
+        await self._poll()  # before any fault: a first probe may have to run the script's set-up
         task = self._watching = asyncio.create_task(self._watch())
         try:
             yield
@@ -95,7 +95,7 @@ class Recovery:
             if self._watching and self._watching.done():
                 self._watching.result()  # raise the sampler's error, or the system would seem never to recover
             seconds = self._recovered(moment, injected)
-            if seconds < inf or time.time() > max(moment, injected) + PATIENCE_SECONDS:
+            if seconds < inf or time.time() > max(moment, injected) + RECOVERY_TIMEOUT_SECONDS:
                 return seconds
             await asyncio.sleep(POLL_SECONDS)
 
@@ -107,37 +107,37 @@ class Recovery:
                 after = after[position:]
                 break
         for good, samples in groupby(after, key=attrgetter("good")):
-            row = list(samples)
-            if good and len(row) >= IN_A_ROW and row[-1].began >= injected:
-                return row[0].began - moment
+            streak = list(samples)
+            if good and len(streak) >= IN_A_ROW and streak[-1].began >= injected:
+                return streak[0].began - moment
         return inf
 
     async def _watch(self) -> None:
         while True:
             await asyncio.sleep(self.pause_seconds)
-            await self._look()
+            await self._poll()
 
-    async def _look(self) -> None:
-        newest = self._newest()
+    async def _poll(self) -> None:
+        newest = self._new_starts()
         self.accepted += [request.at for request in newest]
         if newest and (sample := await self.sample(newest)):
             self._samples.append(sample)
 
-    def _newest(self) -> list[Request]:
+    def _new_starts(self) -> list[Request]:
         """Return the saga starts since the last call. A partly written line is left for the next call."""
         with self._told.open("rb") as file:
-            file.seek(self._read)
+            file.seek(self._offset)
             lines = [line for line in file if line.endswith(b"\n")]
-        self._read += sum(map(len, lines))
+        self._offset += sum(map(len, lines))
         return [line for line in map(parse, lines) if isinstance(line, Request) and self.starts(line)]
 
 
-def requests_since(told: Path, moment: float, offset: int = 0) -> list[Request]:
+def requests_since(history: Path, moment: float, offset: int = 0) -> list[Request]:
     """Return the requests in a growing client history that were sent at this UNIX time or later.
 
     `offset` is a size that the file had before that time; what precedes it is not read.
     """
-    with told.open("rb") as file:
+    with history.open("rb") as file:
         if offset:
             file.seek(offset - 1)
             file.readline()  # to the beginning of a line

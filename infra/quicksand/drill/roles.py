@@ -37,7 +37,7 @@ class Roles(Declared):
 
     @field_validator("entry", "subscriber")
     @classmethod
-    def _refuse_unknown(cls, service: str | None) -> str | None:
+    def _validate_service(cls, service: str | None) -> str | None:
         if service in SIDECARS:
             raise ValueError(f"{service} is a sidecar, and no drill changes an application's database: choose another")
         if service is not None and service not in SERVICES:
@@ -56,17 +56,17 @@ class Roles(Declared):
         if (entry := SERVICES.get(self.entry or _entry())) is None:
             return found
         found |= {"$ENTRY": entry.name, "$ENTRY_DATABASE": entry.database, "$ENTRY_VHOST": entry.vhost}
-        fitting = [
+        matching = [
             one
             for one in subscriptions()
             if one.vhost == entry.vhost
             and self.event in {None, one.event}
             and self.subscriber in {None, one.subscriber}
         ]
-        for _, event, subscriber in fitting[:1]:
+        for _, event, subscriber in matching[:1]:
             database = SERVICES[subscriber].database
             found |= {"$EVENT": event, "$SUBSCRIBER": subscriber, "$SUBSCRIBER_DATABASE": database}
-        for _, event, subscriber in [one for one in fitting if _is_returned_if_unbound(entry.name, one)][:1]:
+        for _, event, subscriber in [one for one in matching if _is_returned_if_unbound(entry.name, one)][:1]:
             found |= {"$SOLE_EVENT": event, "$SOLE_SUBSCRIBER": subscriber}
         return found
 

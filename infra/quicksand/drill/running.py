@@ -11,7 +11,7 @@ from quicksand.drill.safety import confirm_production, run_to_undo
 from quicksand.load.arrivals import Phase
 from quicksand.load.profiles import PROFILES, Gates, Profile
 from quicksand.load.report import page
-from quicksand.load.run import Act, Wish, run
+from quicksand.load.run import Act, RunOptions, run
 from quicksand.load.runs import alone, new_directory
 from quicksand.load.target import Target
 from quicksand.load.verdict import EXIT, Verdict
@@ -65,8 +65,10 @@ def loaded(
     directory = new_directory(arguments.id, name)
     window = getattr(arguments, "verify_window", False)  # a caller may have a parser of its own
     with alone(target.stack.name):
-        wish = Wish(profile, directory, arguments.rate or rate, seconds=None, seed=arguments.seed, verify_window=window)
-        verdict = run_to_undo(run(target, wish, act, panels))
+        wanted = RunOptions(
+            profile, directory, arguments.rate or rate, seconds=None, seed=arguments.seed, verify_window=window
+        )
+        verdict = run_to_undo(run(target, wanted, act, panels))
     report = page.write(directory)  # first: Ctrl-C also ends a `tee` that reads the output
     failed = [check for check in verdict.checks if not check.ok]
     for line in (*verdict.notes, *failed, *verdict.broken, *verdict.doubts):

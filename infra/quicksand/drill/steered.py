@@ -36,7 +36,7 @@ from quicksand.load.target import Target
 from quicksand.runtimes.remote.agent.stack import with_hands
 from quicksand.stack import Stack, StackError
 
-WHOLE_SECONDS = 120.0
+READY_SECONDS = 120.0
 
 
 def main() -> None:
@@ -71,7 +71,7 @@ async def run_drill(target: Target, drill: Drill, history: Path, journal: Journa
     """Run a drill until its alerts resolve. Raises `StackError` if it is unsupported, or would prove nothing."""
     drill.check(target.stack)
     campaign = Campaign(target, [drill], print_json, interactive=True, inject=journal.at_work)
-    _listen(campaign.repaired)
+    _watch_stdin(campaign.repaired)
     await campaign.run(history, "the control room's traffic")
 
 
@@ -79,26 +79,26 @@ async def run_component_fault(target: Target, name: str, fault: Broken, history:
     """Inject a simple fault for its duration, and wait for the recovery. No symptom or alert is checked."""
     fault.check(target.stack)
     repaired, recovery = asyncio.Event(), extension().recovery(history, target)
-    _listen(repaired)
-    await _until_whole(target.stack, name)
+    _watch_stdin(repaired)
+    await _wait_until_ready(target.stack, name)
     async with recovery.watching():
         record_fault(history, name)
-        over = time.time()
+        ended = time.time()
         print_json(Step(name, "fault in", f"{INJECTING}: {fault}"))
         async with journal.at_work(name, fault):
             injected = time.time()
             if fault.lasts:
                 with suppress(TimeoutError):
                     await asyncio.wait_for(repaired.wait(), fault.seconds)
-                over = time.time()
+                ended = time.time()
         print_json(Step(name, "fault out", ENDED))
-        seconds = await recovery.since(over, injected)
+        seconds = await recovery.since(ended, injected)
         print_json(Step(name, "recovered", f"recovered {after(seconds)}", None if seconds == inf else seconds))
 
 
-async def _until_whole(stack: Stack, name: str) -> None:
+async def _wait_until_ready(stack: Stack, name: str) -> None:
     """Wait until every component is ready, since a second fault could be fatal. Raises `StackError` on timeout."""
-    deadline = time.monotonic() + WHOLE_SECONDS
+    deadline = time.monotonic() + READY_SECONDS
     if await asyncio.to_thread(whole, stack):
         return
     print_json(Step(name, "waiting", "waits until every component is ready"))
@@ -108,7 +108,7 @@ async def _until_whole(stack: Stack, name: str) -> None:
         await asyncio.sleep(POLL_SECONDS)
 
 
-def _listen(repaired: asyncio.Event) -> None:
+def _watch_stdin(repaired: asyncio.Event) -> None:
     """Watch standard input in a thread: any input sets `repaired`, and its end interrupts this process."""
     loop = asyncio.get_running_loop()
 

@@ -42,7 +42,7 @@ def main() -> None:
             return
         _status("starting the services")
         with _postgres() as address:
-            count = arguments.workers or asyncio.run(workers.affordable(address))
+            count = arguments.workers or asyncio.run(workers.worker_count(address))
             with workers.forked(count, address, workload) if count > 1 else nullcontext() as pool:
                 asyncio.run(_run(search, workload, address, pool.play if pool else None))
     except KeyboardInterrupt:
@@ -92,9 +92,9 @@ def _status(line: str) -> None:
         print(f"\r\033[K{line}", end="", file=sys.stderr, flush=True)
 
 
-def _whole(least: int, text: str) -> int:
-    if not text.isdecimal() or int(text) < least:
-        raise argparse.ArgumentTypeError(f"'{text}' is not a whole number from {least} on")
+def _count(minimum: int, text: str) -> int:
+    if not text.isdecimal() or int(text) < minimum:
+        raise argparse.ArgumentTypeError(f"'{text}' is not a whole number from {minimum} on")
     return int(text)
 
 
@@ -106,12 +106,12 @@ def _parser() -> Parser:
         type=durations.positive_seconds,
         help=f"how long to search ({SECONDS}, unless --histories or --further is given)",
     )
-    parser.add_argument("--histories", type=partial(_whole, 1), metavar="N", help="stop after so many histories")
+    parser.add_argument("--histories", type=partial(_count, 1), metavar="N", help="stop after so many histories")
     parser.add_argument(
-        "--further", type=partial(_whole, 0), metavar="N", help="stop after all single faults and N more histories"
+        "--further", type=partial(_count, 0), metavar="N", help="stop after all single faults and N more histories"
     )
-    parser.add_argument("--seed", type=partial(_whole, 0), metavar="N", help="of the further histories (random)")
-    parser.add_argument("--workers", type=partial(_whole, 1), metavar="N", help="processes (one for each CPU)")
+    parser.add_argument("--seed", type=partial(_count, 0), metavar="N", help="of the further histories (random)")
+    parser.add_argument("--workers", type=partial(_count, 1), metavar="N", help="processes (one for each CPU)")
     return parser
 
 

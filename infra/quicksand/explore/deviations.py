@@ -43,12 +43,12 @@ class Deviation:
 
         A call's fault and a delayed step keep their whole prefix, because their result depends on values and fakes.
         """
-        own = self.plan.deviation
-        if not own or (isinstance(own[0], Call) and own[0].fault):
-            return self.plan.prefix, own
-        delays = (step.at - math.ceil(self.point.seconds) for step in own if isinstance(step, Run) and step.at)
-        is_repeated = isinstance(own[0], Act) and own[0] in self.plan.prefix
-        return self.kind, self.point.situation, is_repeated, next(delays, own)
+        own_steps = self.plan.deviation
+        if not own_steps or (isinstance(own_steps[0], Call) and own_steps[0].fault):
+            return self.plan.prefix, own_steps
+        delays = (step.at - math.ceil(self.point.seconds) for step in own_steps if isinstance(step, Run) and step.at)
+        is_repeated = isinstance(own_steps[0], Act) and own_steps[0] in self.plan.prefix
+        return self.kind, self.point.situation, is_repeated, next(delays, own_steps)
 
 
 def of(history: History, paths: Paths, start: int = 0) -> Iterator[Deviation]:
@@ -135,21 +135,21 @@ def _actions(point: Point, base: Plan, paths: Paths) -> Iterator[Plan]:
     begun = {step.action for step in base.prefix if isinstance(step, Act) and not paths.workload.is_helper(step.action)}
     for name, saga in point.actions:
         if paths.workload.actions[name].after:
-            for act in (act for act in paths.telling(name, saga) if act != point.step):
+            for act in (act for act in paths.relevant_variants(name, saga) if act != point.step):
                 yield replace(base, deviation=(act,))
         elif name not in begun and (not point.due or point.parties & paths.parties.get(name, point.parties)):
-            yield from (replace(base, deviation=(act,)) for act in paths.telling(name, _new_saga(base)))
+            yield from (replace(base, deviation=(act,)) for act in paths.relevant_variants(name, _new_saga(base)))
 
 
 def _second_saga(base: Plan, done: list[Act], paths: Paths) -> Iterator[Plan]:
     """Yield a plan with a second saga that competes with the first: it has the same values and follow-ups."""
-    own = [act for act in done if act.saga == "#1"]
-    if own and not paths.workload.is_helper(own[0].action):
+    own_steps = [act for act in done if act.saga == "#1"]
+    if own_steps and not paths.workload.is_helper(own_steps[0].action):
         saga = _new_saga(base)
-        later: list[AnyStep] = [rival(act, saga) for act in own[1:]]
+        later: list[AnyStep] = [rival(act, saga) for act in own_steps[1:]]
         for step in base.later:
             later += [step, rival(step, saga)] if isinstance(step, Act) and step.saga == "#1" else [step]
-        yield Plan(base.prefix, (rival(own[0], saga),), tuple(later))
+        yield Plan(base.prefix, (rival(own_steps[0], saga),), tuple(later))
 
 
 def _new_saga(plan: Plan) -> str:

@@ -39,7 +39,7 @@ class Frontier:
         self._ranks: Counter[tuple[str, bool]] = Counter()  # groups, by kind and `is_in_copy`
         self._families: set[Hashable] = set()  # families of which a group was taken
         self._tried: Counter[Hashable] = Counter()  # situations
-        self._seen: Counter[Hashable] = Counter()  # behaviours
+        self._behaviours: Counter[Hashable] = Counter()
         self._origins: dict[Hashable, tuple[History, int]] = {}  # the history and position of each new behaviour
         self._bases: list[History] = []  # with one fault, and not yet expanded
         self._kept = 0
@@ -83,12 +83,12 @@ class Frontier:
     def learn(self, history: History, *, is_single: bool) -> None:
         """Keep a history as a base for further ones if one of its steps has behaved in a new way."""
         behaviours = {(general(point.step), point.facts): at for at, point in enumerate(history.points, 1)}
-        new = {behaviour: (history, at) for behaviour, at in behaviours.items() if behaviour not in self._seen}
+        new = {behaviour: (history, at) for behaviour, at in behaviours.items() if behaviour not in self._behaviours}
         if new and self._kept < MAX_BASES:
             self._kept += 1
             self._origins.update(new.items())
             self._bases += [history] if is_single else []
-        self._seen.update(behaviours.keys())
+        self._behaviours.update(behaviours.keys())
 
     def pairs(self) -> Iterator[Plan]:
         while self._bases:
@@ -96,9 +96,9 @@ class Frontier:
             for each in deviations.of(base, self._paths, base.deviated_at):
                 self._add_pair(each)
         while self._pairs:
-            rank, luck, each = heappop(self._pairs)
-            if rank < (current := luck * self._familiarity(each)):
-                heappush(self._pairs, (current, luck, each))
+            rank, weight, each = heappop(self._pairs)
+            if rank < (current := weight * self._familiarity(each)):
+                heappush(self._pairs, (current, weight, each))
             else:
                 self._count(each)
                 yield each.plan
@@ -108,14 +108,14 @@ class Frontier:
         seed = self._random.getrandbits(32)
         if not self._origins or self._random.random() > GUIDED_RATE:
             return Plan(seed=seed)
-        weights = [1 / self._seen[behaviour] for behaviour in self._origins]
+        weights = [1 / self._behaviours[behaviour] for behaviour in self._origins]
         [(history, at)] = self._random.choices([*self._origins.values()], weights)
         return Plan(steps(history.points[:at]), later=clients_part(history.points[at:]), seed=seed)
 
     def _add_pair(self, deviation: Deviation) -> None:
         if deviation.kind != REPETITION:
-            luck = self._random.random()
-            heappush(self._pairs, (luck * self._familiarity(deviation), luck, deviation))
+            weight = self._random.random()
+            heappush(self._pairs, (weight * self._familiarity(deviation), weight, deviation))
 
     def _count(self, deviation: Deviation) -> None:
         self._tried.update([*_situations(deviation), *_entries(deviation)])

@@ -43,7 +43,7 @@ class Paths:
         firsts = (each for each in self.workload.actions.values() if not each.after)
         groups = [[Plan(later=(act,))] for action in firsts for act in variants(action, "#1")]
         for path in self.found:
-            groups.append([*self._followed(path)])
+            groups.append([*self._follow_ups(path)])
             groups += [[plan] for plan in self._combined(path)] if combined else []
             groups += [[plan] for plan in self._after_all_others(path)] if combined else []
         new = []
@@ -63,13 +63,13 @@ class Paths:
 
         return sorted(self.found, key=rank)
 
-    def telling(self, name: str, saga: str) -> list[Act]:
+    def relevant_variants(self, name: str, saga: str) -> list[Act]:
         """Return the variants of an action that matter: the simplest, and those that a path has."""
         simplest, *others = variants(self.workload.actions[name], saga)
         used = [act.values for path in self.found for act in acts(path.points) if act.action == name]
         return [simplest, *(act for act in others if act.values in used)]
 
-    def _followed(self, path: History) -> Iterator[Plan]:
+    def _follow_ups(self, path: History) -> Iterator[Plan]:
         """Yield plans that extend the path by one follow-up or conditional action, wherever the system is idle."""
         seen = set()
         for position, point in distinct(path):

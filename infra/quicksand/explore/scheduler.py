@@ -62,7 +62,7 @@ class Scheduler:
         self._call_fault_rate = random.choice((0, 0.3, 0.6))
         self._batch_rate = random.choice((0, 0.5, 0.9))
         self._duplicates = random.choice((0, 0, 0.1))
-        self._impatience = random.choice((0.03, 0.2, 0.6))  # the weight of letting a deadline pass
+        self._expiry_rate = random.choice((0.03, 0.2, 0.6))  # the weight of letting a deadline pass
         self._speeds: dict[tuple[str, ...], float] = {}
 
     def __iter__(self) -> Iterator[AnyStep]:
@@ -73,7 +73,7 @@ class Scheduler:
         for _ in range(STEPS_PER_SAGA * self._sagas):
             if self._random.random() < CHANGE_RATE:
                 self._speeds.clear()
-            options = [*self._of_clients(), *self._deliveries(), *self._calls(), *self._of_time()]
+            options = [*self._client_steps(), *self._deliveries(), *self._calls(), *self._time_steps()]
             weights = [option.weight * self._speed(option.actor) for option in options]
             [chosen] = self._random.choices([*options, None], [*weights, STOP_WEIGHT])
             if chosen is None:
@@ -85,7 +85,7 @@ class Scheduler:
             self._speeds[actor] = self._random.choice(SPEEDS)
         return self._speeds[actor]
 
-    def _of_clients(self) -> Iterator[Option]:
+    def _client_steps(self) -> Iterator[Option]:
         clients = self._clients
         is_helper = clients.workload.is_helper
         begun = Counter(is_helper(name) for name, _ in clients.tries if not clients.actions[name].after)
@@ -132,12 +132,12 @@ class Scheduler:
                 nth = self._random.choice(FAULTY_CALLS) if fault in get_args(NetworkFault) else 1
                 yield Option((name, effect.kind), weight, Call(name, label, fault, nth))
                 if effect.give_up_at:
-                    weight = 0.7 if effect.due_at > world.clock.now else self._impatience / 2  # likelier after a fault
+                    weight = 0.7 if effect.due_at > world.clock.now else self._expiry_rate / 2  # likelier after a fault
                     yield Option((name, effect.kind, "deadline"), weight, GiveUp(name, label))
         yield from (Option(("response", *key), 0.5, LateResponse(*key)) for key in world.responses)
         yield from (Option(("request", *key), 0.3, LateRequest(*key)) for key in world.delayed)
 
-    def _of_time(self) -> Iterator[Option]:
+    def _time_steps(self) -> Iterator[Option]:
         world, end = self._world, self._world.clock.now + HORIZON
         deadlines = sorted(at for at in settling.deadlines(world) if at < end)
         for name, state in world.states.items():
@@ -146,14 +146,14 @@ class Scheduler:
                     name, world.names.label(timer.kind, timer.aggregate_id), self._fault(Crash, self._crash_rate)
                 )
                 yield Option(
-                    (name, timer.kind), 1 if timer.due_at <= world.clock.now else max(0.2, self._impatience), step
+                    (name, timer.kind), 1 if timer.due_at <= world.clock.now else max(0.2, self._expiry_rate), step
                 )
             for job in world.instances[name].jobs:
                 since = world.ran_at[name, job] + timedelta(seconds=1)
                 awaited = [at for at in world.row_times[name] if since < at < end]
                 run = Run(name, job, self._moment(awaited), self._fault(Crash, self._crash_rate))
-                yield Option((name, job), self._impatience / (2 if awaited else 20), run)
-        yield Option(("wait",), self._impatience / (5 if deadlines else 30), Wait(self._moment(deadlines)))
+                yield Option((name, job), self._expiry_rate / (2 if awaited else 20), run)
+        yield Option(("wait",), self._expiry_rate / (5 if deadlines else 30), Wait(self._moment(deadlines)))
 
     def _moment(self, deadlines: list[datetime]) -> int:
         """Choose seconds since the start: mostly just after a deadline, else just before one, or within an hour."""

@@ -74,7 +74,7 @@ class Search:
 
         Raises `StackError` if every action was rejected, because then a pass would prove nothing.
         """
-        self._began, self._player, self._play = time.monotonic(), player, play or partial(_in_turn, player)
+        self._began, self._player, self._play = time.monotonic(), player, play or partial(_play_in_process, player)
         self._paths = Paths(player.workload)
         self._frontier = Frontier(self._paths, self.seed)
         self.strict = player.workload.strict
@@ -109,13 +109,13 @@ class Search:
 
     async def _further(self) -> None:
         self.max_histories = min(self.max_histories, self.histories + self.max_further)
-        while self._may_go_on:
+        while self._may_continue:
             pairs = [[plan] for plan in islice(self._frontier.pairs(), PAIRS_PER_ROUND)]
             await self._try("pairs", pairs)
             await self._try("random histories", [[self._frontier.random()] for _ in range(ROUND - len(pairs))])
 
     @property
-    def _may_go_on(self) -> bool:
+    def _may_continue(self) -> bool:
         has_budget = self.histories < self.max_histories and self.seconds < self.max_seconds
         return self.ok and has_budget and not self.interrupted
 
@@ -123,7 +123,7 @@ class Search:
         """Play these plans while the budget lasts. Returns whether all were tried."""
         goal = self.tried[phase] + sum(map(len, groups))
         async with aclosing(self._play(groups)) as histories:
-            while self._may_go_on and (history := await anext(histories, None)):
+            while self._may_continue and (history := await anext(histories, None)):
                 self.phase = phase
                 self._count(history)
                 if history.violation or self.histories <= REPLAYED_FIRST or self.histories % REPLAYED_EVERY == 0:
@@ -151,7 +151,7 @@ class Search:
         return not self.interrupted
 
 
-async def _in_turn(player: Player, groups: Groups) -> AsyncGenerator[History]:
+async def _play_in_process(player: Player, groups: Groups) -> AsyncGenerator[History]:
     for plans in groups:
         async with aclosing(player.play(plans)) as histories:
             async for history in histories:

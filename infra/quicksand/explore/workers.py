@@ -33,7 +33,7 @@ FREE_CONNECTIONS = "SELECT CAST(current_setting('max_connections') AS int) - cou
 Results = deque[History | StackError | None]  # of a group, which `None` ends
 
 
-async def affordable(address: str) -> int:
+async def worker_count(address: str) -> int:
     """Return the number of workers: one per CPU, as far as the memory and Postgres' connections allow."""
     limits = [*_host_limits()]
     with suppress(OSError, ValueError, asyncpg.PostgresError):  # the start of the services reports it

@@ -18,7 +18,7 @@ from quicksand.load.interruption import run_cancelling_once
 from quicksand.load.plan import Plan
 from quicksand.load.profiles import PROFILES
 from quicksand.load.report import page
-from quicksand.load.run import Wish, conclude, run
+from quicksand.load.run import RunOptions, conclude, run
 from quicksand.load.runs import RUNS, alone, new_directory
 from quicksand.load.target import Target
 from quicksand.load.verdict import EXIT, Verdict
@@ -34,7 +34,7 @@ def main() -> None:
 
 def _run(arguments: argparse.Namespace) -> int:
     profile = PROFILES[arguments.profile]
-    wish = Wish(
+    options = RunOptions(
         profile=profile,
         directory=new_directory(arguments.id, profile.name),
         rate=arguments.rate,
@@ -44,17 +44,17 @@ def _run(arguments: argparse.Namespace) -> int:
     )
     target = Target.of(starting.with_new_services(arguments.stack))
     with alone(target.stack.name):
-        return _told(run_cancelling_once(run(target, wish)), wish.directory.name)
+        return _report_verdict(run_cancelling_once(run(target, options)), options.directory.name)
 
 
 def _verdict(arguments: argparse.Namespace) -> int:
-    directory = _existing(arguments.run)
+    directory = _run_directory(arguments.run)
     target = Target.find(arguments.stack or Plan.read(directory / "plan.json").stack)
     found = results.read(directory) | results.figures(directory)
-    return _told(asyncio.run(conclude(target, directory, found)), arguments.run)
+    return _report_verdict(asyncio.run(conclude(target, directory, found)), arguments.run)
 
 
-def _told(verdict: Verdict, name: str) -> int:
+def _report_verdict(verdict: Verdict, name: str) -> int:
     report = page.write(RUNS / name)  # first: Ctrl-C also ends a `tee` that reads the output
     *details, summary = verdict.lines
     print("\n".join(details))
@@ -64,13 +64,13 @@ def _told(verdict: Verdict, name: str) -> int:
     return EXIT[verdict.outcome]
 
 
-def _finished() -> list[Path]:
+def _finished_runs() -> list[Path]:
     """Return the directories of the finished runs, the latest last."""
     return sorted((file.parent for file in RUNS.glob(f"*/{results.FILE}")), key=lambda run: run.stat().st_mtime)
 
 
-def _existing(name: str) -> Path:
-    finished = _finished()
+def _run_directory(name: str) -> Path:
+    finished = _finished_runs()
     if RUNS / name not in finished:
         known = ", ".join(run.name for run in finished[-5:]) or "none yet"
         raise StackError(f"there is no finished run '{name}' in {RUNS}; the latest are: {known}")
@@ -78,12 +78,12 @@ def _existing(name: str) -> Path:
 
 
 def _report(arguments: argparse.Namespace) -> int:
-    print(f"report: {page.write(_existing(arguments.run))}")
+    print(f"report: {page.write(_run_directory(arguments.run))}")
     return 0
 
 
 def _compare(arguments: argparse.Namespace) -> int:
-    a, b = (Side(names, tuple(map(_existing, names.split(",")))) for names in (arguments.a, arguments.b))
+    a, b = (Side(names, tuple(map(_run_directory, names.split(",")))) for names in (arguments.a, arguments.b))
     rows = compare.compare(a, b)
     print("\n".join(compare.lines(rows, a, b)))
     file = RUNS / f"compare-{a.directories[0].name}-{b.directories[0].name}.html"
@@ -93,7 +93,7 @@ def _compare(arguments: argparse.Namespace) -> int:
 
 
 def _capacity(arguments: argparse.Namespace) -> int:
-    directory = _existing(arguments.run) if arguments.run else _latest("steady", "smoke")
+    directory = _run_directory(arguments.run) if arguments.run else _latest("steady", "smoke")
     print("\n".join(capacity.lines(directory, arguments.per_day, arguments.peak_factor)))
     return 0
 
@@ -101,7 +101,7 @@ def _capacity(arguments: argparse.Namespace) -> int:
 def _latest(*profiles: str) -> Path:
     """Return the newest complete run of the first of these profiles that has one."""
     for profile in profiles:
-        for directory in reversed(_finished()):
+        for directory in reversed(_finished_runs()):
             plan = Plan.read(directory / "plan.json")
             if plan.profile.name == profile and not plan.interrupted:
                 return directory

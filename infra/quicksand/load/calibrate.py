@@ -17,7 +17,7 @@ from typing import NamedTuple
 from quicksand.base.errors import StackError
 from quicksand.base.project import PROJECT
 from quicksand.load import objectives, sagas
-from quicksand.load.direct import Direct, complaint, hurried, set_up
+from quicksand.load.direct import Direct, error_message, set_up, visit_without_think_time
 from quicksand.load.plan import Plan
 from quicksand.load.script import FILE, script
 from quicksand.load.session import Response
@@ -28,15 +28,15 @@ from quicksand.load.words import SUBJECT, SUBJECTS
 SLICE, SLICES = 50, 6  # sagas per slice, and the number of slices that are measured
 BURST_SECONDS = 10.0  # on a slow machine fewer slices are enough
 DRAIN_SECONDS = 60.0
-FEWEST, MOST = 1, 32  # the range of concurrent requests
+MIN_CONCURRENCY, MAX_CONCURRENCY = 1, 32  # the range of concurrent requests
 USUAL_SECONDS = 0.3  # in place of a latency SLO, if the project has none
 # The share of a burst's rate that can be sustained: full batches make a saga cheap, and a burst is over before late
 # work is due. Ramps of minutes had their knee at 0.52 to 0.65 of the burst before them.
-SUSTAINED = 0.6
+SUSTAINED_SHARE = 0.6
 
 
 @cache
-def comfort_seconds() -> float:
+def p95_limit_seconds() -> float:
     """Return the limit for a slice's p95: half the SLO, because the slowest requests take longer."""
     return min((slo.seconds for slo, _ in objectives.of_requests(script().starts)), default=USUAL_SECONDS) / 2
 
@@ -54,10 +54,10 @@ class Slice(NamedTuple):
     @property
     def comfortable(self) -> bool:
         """Whether the latency allows a higher concurrency."""
-        return self.p95 <= comfort_seconds()
+        return self.p95 <= p95_limit_seconds()
 
 
-Place = Callable[[int], Awaitable[Slice]]  # sends a slice with the given concurrency
+SendSlice = Callable[[int], Awaitable[Slice]]  # sends a slice with the given concurrency
 
 
 async def capacity(target: Target, plan: Plan) -> float:
@@ -66,19 +66,19 @@ async def capacity(target: Target, plan: Plan) -> float:
     The project's module `measuring` may have a `burst_rate` of its own.
     """
     measure: Callable[[Target, Plan], Awaitable[float]] = getattr(PROJECT.module("measuring"), "burst_rate", burst_rate)
-    return SUSTAINED * await measure(target, plan)
+    return SUSTAINED_SHARE * await measure(target, plan)
 
 
 async def burst_rate(target: Target, plan: Plan) -> float:
     """Measure sagas per second without think time, from the first request until the last saga has settled."""
     plan, _ = await asyncio.to_thread(set_up, target.edge, target.tokens, plan)
     warm_up, measured = _Visits(target, plan.aside("warm-up")), _Visits(target, plan.aside("calibration"))
-    at_a_time, _ = await climb(warm_up.place)
+    concurrency, _ = await climb(warm_up.send_slice)
     await warm_up.drained()
     started = time.time()
-    accepted = await burst(measured.place, at_a_time)
-    answered = time.time()
-    return accepted / (max(answered, await measured.drained()) - started)
+    accepted = await burst(measured.send_slice, concurrency)
+    responded = time.time()
+    return accepted / (max(responded, await measured.drained()) - started)
 
 
 class _Visits:
@@ -86,24 +86,24 @@ class _Visits:
         self._target = target
         self._plan = plan
         self._sagas = sagas.Sagas(target.stack, plan)
-        self._firsts = count(step=ceil(SLICE * plan.visits_per_saga))
+        self._first_numbers = count(step=ceil(SLICE * plan.visits_per_saga))
         self._failure = ""
 
-    async def place(self, at_a_time: int) -> Slice:
-        first, starts = next(self._firsts), " or ".join(self._plan.starts)
+    async def send_slice(self, concurrency: int) -> Slice:
+        first, starts = next(self._first_numbers), " or ".join(self._plan.starts)
         numbers = iter(range(first, first + ceil(SLICE * self._plan.visits_per_saga)))
-        with ThreadPoolExecutor(at_a_time) as threads:
-            clients = (asyncio.wrap_future(threads.submit(self._client, numbers)) for _ in range(at_a_time))
+        with ThreadPoolExecutor(concurrency) as threads:
+            clients = (asyncio.wrap_future(threads.submit(self._client, numbers)) for _ in range(concurrency))
             responses = [response for found in await asyncio.gather(*clients) for response in found]
         if not responses:
             raise StackError(f"no visit of {FILE} sent {starts}: set START to the request that starts a saga")
         if not (accepted := sum(response.ok for response in responses)):
-            raise StackError(complaint(starts, responses[-1], self._failure))
+            raise StackError(error_message(starts, responses[-1], self._failure))
         return Slice(accepted, [response.seconds for response in responses])
 
     def _client(self, numbers: Iterator[int]) -> list[Response]:
         with closing(Direct(self._target.edge, self._target.tokens)) as transport:
-            responses = [hurried(transport, self._plan, number) for number in numbers]
+            responses = [visit_without_think_time(transport, self._plan, number) for number in numbers]
         self._failure = transport.failure or self._failure
         return [response for response in responses if response is not None]
 
@@ -120,30 +120,30 @@ class _Visits:
         )
 
 
-async def climb(place: Place) -> tuple[int, int]:
+async def climb(send_slice: SendSlice) -> tuple[int, int]:
     """Double the concurrency while the latency allows. Returns the highest good one, and the requests accepted."""
-    at_a_time, accepted = FEWEST, 0
+    concurrency, accepted = MIN_CONCURRENCY, 0
     while True:
-        found = await place(at_a_time)
+        found = await send_slice(concurrency)
         accepted += found.accepted
         if not found.comfortable:
-            if at_a_time == FEWEST:
+            if concurrency == MIN_CONCURRENCY:
                 slow = f"even one {SUBJECT} at a time takes {found.p95:.2f} s (p95)"
                 print(f"{slow}: is something else using this host?")
-            return max(FEWEST, at_a_time // 2), accepted
-        if at_a_time == MOST:
-            return MOST, accepted
-        at_a_time *= 2
+            return max(MIN_CONCURRENCY, concurrency // 2), accepted
+        if concurrency == MAX_CONCURRENCY:
+            return MAX_CONCURRENCY, accepted
+        concurrency *= 2
 
 
-async def burst(place: Place, at_a_time: int, seconds: float = BURST_SECONDS) -> int:
+async def burst(send_slice: SendSlice, concurrency: int, seconds: float = BURST_SECONDS) -> int:
     """Send the measured slices, halving the concurrency after a slow one. Returns the number of accepted requests."""
     deadline, accepted = time.monotonic() + seconds, 0
     for _ in range(SLICES):
-        found = await place(at_a_time)
+        found = await send_slice(concurrency)
         accepted += found.accepted
         if not found.comfortable:
-            at_a_time = max(FEWEST, at_a_time // 2)
+            concurrency = max(MIN_CONCURRENCY, concurrency // 2)
         if time.monotonic() > deadline:
             break
     return accepted

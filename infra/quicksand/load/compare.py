@@ -16,15 +16,15 @@ from quicksand.load.report.page import environment
 from quicksand.load.tables import of_runs
 from quicksand.load.words import ONE, SUBJECTS
 
-MOST_RATES_APART = 1.05
-LEAST_REPEATS = 3
+MAX_RATE_RATIO = 1.05
+MIN_REPEATS = 3
 # Two-sided 1 % points of Student's t, by degrees of freedom; between two, the larger value is used.
 CRITICAL = {
     1: 63.66, 2: 9.925, 3: 5.841, 4: 4.604, 5: 4.032, 6: 3.707, 7: 3.499, 8: 3.355, 9: 3.250, 10: 3.169, 12: 3.055,
     15: 2.947, 20: 2.845, 30: 2.750, 60: 2.660, 120: 2.617,
 }  # fmt: skip
 
-Call = Literal["higher", "lower", "inside the noise", "too few repeats"]
+Significance = Literal["higher", "lower", "inside the noise", "too few repeats"]
 
 
 @dataclass(frozen=True)
@@ -35,7 +35,7 @@ class Difference:
     b: float
     spread_a: float
     spread_b: float
-    call: Call
+    call: Significance
 
     @property
     def change(self) -> float | None:
@@ -74,7 +74,7 @@ def compare(a: Side, b: Side) -> list[Row]:
             f"these runs are of different profiles ({', '.join(sorted(profiles))}): compare like with like"
         )
     rates = sorted(next(phase.per_second for phase in plan.profile.phases if phase.per_second) for plan in plans)
-    if rates[-1] > MOST_RATES_APART * rates[0]:
+    if rates[-1] > MAX_RATE_RATIO * rates[0]:
         raise StackError(
             f"these runs begin with {rates[0]:.1f} to {rates[-1]:.1f} {SUBJECTS} a second, and latency depends on"
             " the rate: measure both sides with the same RATE="
@@ -98,7 +98,7 @@ def lines(rows: Sequence[Row], a: Side, b: Side) -> Iterator[str]:
             f" {row.unit:4}{change:>9}  {found.call}"
         )
     if any(row.found.call == "too few repeats" for row in rows):
-        yield f"no difference is significant: that takes {LEAST_REPEATS} runs or more on each side"
+        yield f"no difference is significant: that takes {MIN_REPEATS} runs or more on each side"
 
 
 def page(rows: Sequence[Row], a: Side, b: Side) -> str:
@@ -140,11 +140,13 @@ def difference(a: Sequence[float], b: Sequence[float]) -> Difference:
     """
     mean_a, mean_b = fmean(a), fmean(b)
     var_a, var_b = (variance(values) if len(values) > 1 else 0.0 for values in (a, b))
-    return Difference(mean_a, mean_b, math.sqrt(var_a), math.sqrt(var_b), _call(a, b, mean_b - mean_a, (var_a, var_b)))
+    return Difference(
+        mean_a, mean_b, math.sqrt(var_a), math.sqrt(var_b), _t_test(a, b, mean_b - mean_a, (var_a, var_b))
+    )
 
 
-def _call(a: Sequence[float], b: Sequence[float], shift: float, variances: tuple[float, float]) -> Call:
-    if min(len(a), len(b)) < LEAST_REPEATS:
+def _t_test(a: Sequence[float], b: Sequence[float], shift: float, variances: tuple[float, float]) -> Significance:
+    if min(len(a), len(b)) < MIN_REPEATS:
         return "too few repeats"
     of_a, of_b = variances[0] / len(a), variances[1] / len(b)
     error = math.sqrt(of_a + of_b)

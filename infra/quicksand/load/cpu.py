@@ -14,23 +14,23 @@ PROC = Path("/proc")
 GENERATOR, ELSEWHERE = "generator", "others on the machine"
 OUTSIDE = (*SIMULATORS, "edge", GENERATOR)  # their cost does not depend on the services' code
 SHOWN = (*SERVICES, "postgres", "rabbitmq", *OUTSIDE)
-ALSO_CALLED = {one.container: name for name, one in SIMULATORS.items()}
+SIMULATOR_NAMES = {one.container: name for name, one in SIMULATORS.items()}
 REST = "the rest of the stack"  # prometheus, redis, epmd, etcd: mostly idle
 
 
 def by_component(figures: Mapping[str, float]) -> dict[str, float]:
     """Sum the values of a service's instances, and those of the Postgres nodes."""
-    together: defaultdict[str, float] = defaultdict(float)
+    totals: defaultdict[str, float] = defaultdict(float)
     for name, figure in figures.items():
-        together[re.sub(r"-(\d+|primary|replica)$", "", name)] += figure
-    return dict(together)
+        totals[re.sub(r"-(\d+|primary|replica)$", "", name)] += figure
+    return dict(totals)
 
 
 def as_shown(components: Mapping[str, float]) -> defaultdict[str, float]:
     """Sum a stack's `cpu_seconds` into the rows of a report."""
     used: defaultdict[str, float] = defaultdict(float)
     for name, seconds in by_component(components).items():
-        component = ALSO_CALLED.get(name, name)
+        component = SIMULATOR_NAMES.get(name, name)
         used[component if component in SHOWN else REST] += seconds
     return used
 

@@ -18,16 +18,16 @@ from quicksand.load.plan import Plan
 from quicksand.load.script import FILE, running, script
 from quicksand.load.session import TIMEOUT_SECONDS, Call, Response, Session, parsed
 
-SET_UP = -1  # the number of the set-up's session, which no virtual user has
+SET_UP_SESSION = -1  # the number of the set-up's session, which no virtual user has
 SKIPPED_SECONDS = 0.01  # in place of think time, so that a script that polls does not spin
 
 
-class Leave(BaseException):
+class EndVisit(BaseException):
     """Ends a virtual user's visit early. It is a `BaseException`, so that the script does not catch it."""
 
 
 class Direct:
-    """A blocking HTTP transport for one thread. After `deadline` (monotonic), sending and sleeping raise `Leave`."""
+    """A blocking HTTP transport for one thread. After `deadline` (monotonic), sending and sleeping raise `EndVisit`."""
 
     def __init__(self, edge: str, tokens: Tokens, deadline: float = inf) -> None:
         self.edge = edge
@@ -35,20 +35,20 @@ class Direct:
         self.exchanges: list[Exchange] = []
         self.failure = ""  # why the last request had no response
         self._deadline = deadline
-        place = urlsplit(edge)
-        self._prefix = place.path.rstrip("/")
-        self._connection = (HTTPSConnection if place.scheme == "https" else HTTPConnection)(place.netloc)
+        url = urlsplit(edge)
+        self._prefix = url.path.rstrip("/")
+        self._connection = (HTTPSConnection if url.scheme == "https" else HTTPConnection)(url.netloc)
 
     def now(self) -> float:
         return time.monotonic()
 
     def sleep(self, seconds: float) -> None:
         self.close()  # the edge may close an idle connection
-        time.sleep(min(seconds, self._left()))
+        time.sleep(min(seconds, self._remaining_seconds()))
 
     def send(self, call: Call) -> Response:
         connection = self._connection
-        connection.timeout = min(TIMEOUT_SECONDS, self._left())
+        connection.timeout = min(TIMEOUT_SECONDS, self._remaining_seconds())
         if connection.sock:
             connection.sock.settimeout(connection.timeout)
         try:
@@ -68,13 +68,13 @@ class Direct:
     def close(self) -> None:
         self._connection.close()
 
-    def _left(self) -> float:
-        if (left := self._deadline - self.now()) <= 0:
-            raise Leave
-        return left
+    def _remaining_seconds(self) -> float:
+        if (remaining := self._deadline - self.now()) <= 0:
+            raise EndVisit
+        return remaining
 
 
-class Strict(Direct):
+class StrictDirect(Direct):
     """A transport that raises `StackError` for a failed request. A shed one is retried first, with the same key."""
 
     def send(self, call: Call) -> Response:
@@ -86,11 +86,11 @@ class Strict(Direct):
                 break
             self.sleep(seconds)
         if not 0 < response.status < 400:
-            raise StackError(complaint(f"{self.edge}{call.path}", response, self.failure))
+            raise StackError(error_message(f"{self.edge}{call.path}", response, self.failure))
         return response
 
 
-def complaint(what: str, response: Response, failure: str) -> str:
+def error_message(what: str, response: Response, failure: str) -> str:
     if not response.status:
         return f"nothing responds at {what} ({failure}): see quicksand status"
     if response.status in (401, 403):
@@ -100,8 +100,8 @@ def complaint(what: str, response: Response, failure: str) -> str:
 
 def as_admin(edge: str, tokens: Tokens, plan: Plan, work: Callable[[Session], Any]) -> tuple[Any, list[Exchange]]:
     """Run `work` as the administrator. Returns its result and its requests. Raises `StackError` on any failure."""
-    with closing(Strict(edge, tokens)) as transport, running():
-        admin = Session(transport, plan, SET_UP)
+    with closing(StrictDirect(edge, tokens)) as transport, running():
+        admin = Session(transport, plan, SET_UP_SESSION)
         admin.name = ADMIN
         return json.loads(json.dumps(work(admin))), transport.exchanges
 
@@ -112,19 +112,19 @@ def set_up(edge: str, tokens: Tokens, plan: Plan) -> tuple[Plan, list[Exchange]]
     return plan.model_copy(update={"data": data}), exchanges
 
 
-class _Hurried(Session):
+class _SessionWithoutThinkTime(Session):
     def wait(self, seconds: float) -> None:
         if self.started is not None:
-            raise Leave
+            raise EndVisit
         super().wait(min(seconds, SKIPPED_SECONDS))
 
 
-def hurried(transport: Direct, plan: Plan, number: int) -> Response | None:
+def visit_without_think_time(transport: Direct, plan: Plan, number: int) -> Response | None:
     """Run one visit without think time, up to its first wait after it has started a saga.
 
     Returns the response to the request that started it, if any. Raises `StackError` if the script raises.
     """
-    user = _Hurried(transport, plan, number)
-    with running(), suppress(Leave):
+    user = _SessionWithoutThinkTime(transport, plan, number)
+    with running(), suppress(EndVisit):
         script().visit(user)
     return user.started

@@ -39,7 +39,7 @@ class Dispatcher:
         self._plan = plan
         self._started = started
         self._failed = failed
-        self._inside = Pool(plan.most_in_flight)
+        self._active = Pool(plan.most_in_flight)
 
     def now(self) -> float:
         return time.perf_counter() - self._started
@@ -50,17 +50,17 @@ class Dispatcher:
 
     def admit(self, number: int, due: float) -> bool:
         """Start this virtual user, or drop it at the concurrency limit. Returns whether it was started."""
-        if self._inside.full():
+        if self._active.full():
             self.ledger.drop()
             return False
         self.ledger.arrived(self.now() - due)
-        self._inside.spawn(self._visit, number, due)
+        self._active.spawn(self._visit, number, due)
         return True
 
-    def close(self, patience_seconds: float) -> None:
+    def close(self, timeout_seconds: float) -> None:
         """Wait for the active virtual users to finish, and kill those that remain after the timeout."""
-        self._inside.join(timeout=patience_seconds)
-        self._inside.kill()
+        self._active.join(timeout=timeout_seconds)
+        self._active.kill()
 
     def sleep(self, seconds: float) -> None:
         gevent.sleep(seconds)
@@ -80,7 +80,7 @@ class Dispatcher:
                 response.success()
             else:
                 response.failure(f"{result} {status or ''}".strip())
-        self.ledger.answered(
+        self.ledger.responded(
             Request(call.due, call.name, status, seconds, seconds + call.due - sent, call.visit), result
         )
         return Response(status, parsed(response.content), response.headers or {}, seconds)

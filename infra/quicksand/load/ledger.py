@@ -17,7 +17,7 @@ from quicksand.load.statistics import percentile
 from quicksand.metrics.load import PLACE, LoadMeter, Result
 
 SHOWN_SECONDS = 5.0
-KEPT_SHARE = 0.7  # a ramp goes on while this share of a step's virtual users is served
+MIN_SERVED_SHARE = 0.7  # a ramp goes on while this share of a step's virtual users is served
 
 GAUGES = {  # in the order in which `tick` sets them
     "loadtest_target_arrivals_per_second": "Target arrival rate of virtual users, per second.",
@@ -32,14 +32,14 @@ class Ledger:
     def __init__(self, directory: Path, starts: Collection[str] = (PLACE,)) -> None:
         self.recorder = Recorder(directory / TOLD)
         self.meter = LoadMeter(starts)
-        self.answers: Counter[Result] = Counter()
+        self.responses: Counter[Result] = Counter()
         self.due = self.dropped = self.in_flight = 0
         self._requests = Lines(directory / REQUESTS, Request)
         self._seconds = Lines(directory / SECONDS, Second)
         self._lag = 0.0
         self._last = (0, 0, time.perf_counter(), sum(os.times()[:2]))
         self._recent: deque[tuple[float, float]] = deque()
-        self._gauges = [Gauge(name, words, registry=self.meter.registry) for name, words in GAUGES.items()]
+        self._gauges = [Gauge(name, description, registry=self.meter.registry) for name, description in GAUGES.items()]
 
     def arrived(self, lag: float) -> None:
         """Count a virtual user that has started `lag` seconds after it was due."""
@@ -55,9 +55,9 @@ class Ledger:
     def left(self) -> None:
         self.in_flight -= 1
 
-    def answered(self, request: Request, result: Result) -> None:
+    def responded(self, request: Request, result: Result) -> None:
         self._requests.add(request)
-        self.answers[result] += 1
+        self.responses[result] += 1
         self._recent.append((time.perf_counter(), request.seconds))
         self.meter.done(request.name, result, request.seconds)
 
@@ -82,10 +82,10 @@ class Ledger:
             self._recent.popleft()
         recent = [seconds for _, seconds in self._recent]
         shown = ", ".join(f"p{q} {1000 * percentile(recent, q):.0f}" for q in (50, 95, 99)) if recent else "none"
-        answers = ", ".join(f"{count} {result}" for result, count in self.answers.items())
+        results = ", ".join(f"{count} {result}" for result, count in self.responses.items())
         return (
             f"{second.at:5.0f} s  {second.due:4} users/s  {len(recent) / SHOWN_SECONDS:5.0f} responses/s"
-            f"  ms {shown}  in flight {second.in_flight}  dropped {self.dropped}  cpu {second.cpu:.0%}  ({answers})"
+            f"  ms {shown}  in flight {second.in_flight}  dropped {self.dropped}  cpu {second.cpu:.0%}  ({results})"
         )
 
     def __enter__(self) -> Self:
@@ -104,15 +104,15 @@ class GoodputFallen:
         self._ends = list(accumulate(phase.seconds for phase in plan.profile.phases))
         self._ledger = ledger
         self._step = 0
-        self._due = self._bad = self._under_way = 0
+        self._due = self._bad = self._in_flight = 0
 
     def reached(self, now: float) -> bool:
         """Whether a step has just ended in which too many virtual users were dropped, failed or are still waiting."""
         if not self._stops or now < self._ends[self._step]:
             return False
         ledger = self._ledger
-        bad = ledger.dropped + sum(ledger.answers[result] for result in ("refused", "failed", "timeout"))
-        lost = bad - self._bad + max(0, ledger.in_flight - self._under_way)
+        bad = ledger.dropped + sum(ledger.responses[result] for result in ("refused", "failed", "timeout"))
+        lost = bad - self._bad + max(0, ledger.in_flight - self._in_flight)
         due = ledger.due - self._due
-        self._step, self._due, self._bad, self._under_way = self._step + 1, ledger.due, bad, ledger.in_flight
-        return lost > (1 - KEPT_SHARE) * due
+        self._step, self._due, self._bad, self._in_flight = self._step + 1, ledger.due, bad, ledger.in_flight
+        return lost > (1 - MIN_SERVED_SHARE) * due

@@ -25,9 +25,9 @@ from quicksand.load.script import failure
 from quicksand.load.session import TIMEOUT_SECONDS
 
 FIRST_ARRIVAL_SECONDS = 0.5  # after everything is ready
-PATIENCE_SECONDS = 90.0  # for the users who are still active after the last arrival
+FINISH_SECONDS = 90.0  # for the users who are still active after the last arrival
 STOP_POLL_SECONDS = 1.0
-FIRST = -10  # a nice value; the generator uses only about a tenth of a core
+PRIORITY = -10  # a nice value; the generator uses only about a tenth of a core
 METRICS_HOST = os.environ.get("LOAD_METRICS_HOST", "127.0.0.1")
 LINE_SECONDS = 5 if not sys.stdout.isatty() else 1
 _log = logging.getLogger(__name__)
@@ -42,18 +42,18 @@ class Arrivals(FastHttpUser):
     def once(self) -> None:
         """Run the whole test once, and quit Locust, which would otherwise repeat the task."""
         try:
-            self._all_of_it()
+            self._set_up_and_run()
         except Exception:  # noqa: BLE001  any error ends the run, and is logged
             _log.exception("the generator failed")
             self.environment.process_exit_code = 1
         gevent.spawn(self.environment.runner.quit)
         raise StopUser
 
-    def _all_of_it(self) -> None:
+    def _set_up_and_run(self) -> None:
         for number in (signal.SIGINT, signal.SIGHUP):  # the parent gets them too, and lets the active users finish
             signal.signal(number, signal.SIG_IGN)
         with suppress(PermissionError):  # needs privileges; it keeps arrivals punctual on a busy host
-            os.setpriority(os.PRIO_PROCESS, 0, FIRST)
+            os.setpriority(os.PRIO_PROCESS, 0, PRIORITY)
         tokens = Tokens.load(PLAN.stack or None)
         for customer in range(PLAN.customers):  # sign the tokens in advance, outside the measurement
             tokens.of(f"load-{customer}")
@@ -63,19 +63,19 @@ class Arrivals(FastHttpUser):
                 stack.enter_context(ledger.meter.serve(PLAN.metrics_port, METRICS_HOST))
             (PLAN.directory / "started").write_text(str(time.time() + FIRST_ARRIVAL_SECONDS))
             started = time.perf_counter() + FIRST_ARRIVAL_SECONDS
-            self._run(Dispatcher(PLAN, self.client, tokens, ledger, started=started, failed=_note))
+            self._run(Dispatcher(PLAN, self.client, tokens, ledger, started=started, failed=_record_script_error))
 
     def _run(self, dispatcher: Dispatcher) -> None:
-        clock, steps = gevent.spawn(_clock, dispatcher), GoodputFallen(PLAN, dispatcher.ledger)
+        clock, stop_condition = gevent.spawn(_tick_each_second, dispatcher), GoodputFallen(PLAN, dispatcher.ledger)
         for number, due in enumerate(arrivals(PLAN.visits, PLAN.seed)):
             _wait(dispatcher, due)
-            if steps.reached(due) or PLAN.stop_file.exists():
+            if stop_condition.reached(due) or PLAN.stop_file.exists():
                 break
             dispatcher.admit(number, due)
         else:
             _wait(dispatcher, sum(phase.seconds for phase in PLAN.visits))
         (PLAN.directory / "ended").touch()
-        dispatcher.close(PATIENCE_SECONDS)
+        dispatcher.close(FINISH_SECONDS)
         clock.kill()
 
 
@@ -88,14 +88,14 @@ def _wait(dispatcher: Dispatcher, due: float) -> None:
     dispatcher.wait(due)
 
 
-def _note(error: Exception) -> None:
+def _record_script_error(error: Exception) -> None:
     """Record the script's first exception, which makes the run invalid."""
     if not (file := PLAN.directory / SCRIPT_ERROR).exists():
         file.write_text(failure(error))
         _log.error("the load script failed", exc_info=error)
 
 
-def _clock(dispatcher: Dispatcher) -> None:
+def _tick_each_second(dispatcher: Dispatcher) -> None:
     while True:
         gevent.sleep(1 - dispatcher.now() % 1)
         at = dispatcher.now()

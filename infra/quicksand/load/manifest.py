@@ -36,7 +36,7 @@ def manifest(plan: Plan, stack: Stack, capacity: float | None) -> dict[str, Any]
             "cores": os.cpu_count(),
             "memory_bytes": psutil.virtual_memory().total,
             "system": f"{platform.system()} {platform.release()}",
-            "processor": _processor(),
+            "processor": _cpu_model(),
             "load_average": psutil.getloadavg(),
         },
         "stack": {
@@ -48,15 +48,15 @@ def manifest(plan: Plan, stack: Stack, capacity: float | None) -> dict[str, Any]
     }
 
 
-def _git(*words: str) -> str:
+def _git(*arguments: str) -> str:
     try:
-        said = subprocess.run(["git", *words], cwd=CHECKOUT, capture_output=True, text=True, check=False)  # noqa: S603, S607  fixed arguments
+        result = subprocess.run(["git", *arguments], cwd=CHECKOUT, capture_output=True, text=True, check=False)  # noqa: S603, S607  fixed arguments
     except OSError:
         return ""
-    return said.stdout.strip()
+    return result.stdout.strip()
 
 
-def _processor() -> str:
+def _cpu_model() -> str:
     try:
         lines = Path("/proc/cpuinfo").read_text().splitlines()
     except OSError:

@@ -8,7 +8,7 @@ from itertools import count
 from pathlib import Path
 
 from quicksand.clients.history import Exchange, Recorder
-from quicksand.load.direct import Direct, Leave, hurried, set_up
+from quicksand.load.direct import Direct, EndVisit, set_up, visit_without_think_time
 from quicksand.load.plan import Plan
 from quicksand.load.profiles import PROFILES
 from quicksand.load.sagas import OUTAGES, POLL_SECONDS, Sagas
@@ -47,7 +47,7 @@ class Probe:
             except OUTAGES:  # a timeout is an OSError
                 return False
             deadline = time.monotonic() + seconds
-            return await asyncio.to_thread(self._request, plan, deadline) and await _ends(sagas, deadline)
+            return await asyncio.to_thread(self._request, plan, deadline) and await _ends_in_time(sagas, deadline)
 
     def _set_up(self) -> Plan:
         target = self._target
@@ -59,10 +59,10 @@ class Probe:
         with closing(Direct(self._target.edge, self._target.tokens, deadline)) as transport:
             try:
                 if probe := script().probe:
-                    with running(), suppress(Leave):
+                    with running(), suppress(EndVisit):
                         return bool(probe(Session(transport, plan, next(self._numbers))))
                 while not probe and transport.now() < deadline:
-                    if (response := hurried(transport, plan, next(self._numbers))) is not None:
+                    if (response := visit_without_think_time(transport, plan, next(self._numbers))) is not None:
                         return response.ok
                 return False
             finally:
@@ -75,7 +75,7 @@ class Probe:
                     recorder.add(exchange.line)
 
 
-async def _ends(sagas: Sagas, deadline: float) -> bool:
+async def _ends_in_time(sagas: Sagas, deadline: float) -> bool:
     with suppress(*OUTAGES):
         async with asyncio.timeout(deadline - time.monotonic()):
             while not [saga async for saga in sagas.rows(0.0) if saga.seconds is not None]:  # noqa: ASYNC110  polls a server

@@ -52,16 +52,16 @@ class Profile:
 
     @model_validator(mode="before")
     @classmethod
-    def _gather_options(cls, given: Any) -> Any:
-        if not isinstance(given, dict) or not isinstance(options := given.get("options", {}), dict):
-            return given
+    def _gather_options(cls, values: Any) -> Any:
+        if not isinstance(values, dict) or not isinstance(options := values.get("options", {}), dict):
+            return values
         own = {one.name for one in fields(cls)}
-        others = {name: value for name, value in given.items() if name not in own}
-        return {name: given[name] for name in own & given.keys()} | {"options": options | others}
+        others = {name: value for name, value in values.items() if name not in own}
+        return {name: values[name] for name in own & values.keys()} | {"options": options | others}
 
     @field_validator("phases")
     @classmethod
-    def _refuse_empty(cls, phases: tuple[Phase, ...]) -> tuple[Phase, ...]:
+    def _validate_phases(cls, phases: tuple[Phase, ...]) -> tuple[Phase, ...]:
         if not any(phase.per_second for phase in phases) or any(
             one.per_second < 0 or one.seconds <= 0 for one in phases
         ):

@@ -93,16 +93,16 @@ def seconds(directory: Path) -> list[Second]:
 
 
 def sagas(directory: Path) -> Iterator[Saga]:
-    for placed, took, status, reason in _texts(directory / SAGAS):
+    for placed, took, status, reason in _csv_rows(directory / SAGAS):
         yield Saga(float(placed), float(took) if took else None, status, reason)
 
 
 def _rows(file: Path, kind: type[RowT]) -> Iterator[RowT]:
     types = tuple(kind.__annotations__.values())
-    return (kind(*(make(cell) for make, cell in zip(types, row, strict=True))) for row in _texts(file))
+    return (kind(*(make(cell) for make, cell in zip(types, row, strict=True))) for row in _csv_rows(file))
 
 
-def _texts(file: Path) -> Iterator[list[str]]:
+def _csv_rows(file: Path) -> Iterator[list[str]]:
     rows = csv.reader(line for _, line in text.lines(file))
     next(rows, None)  # the columns' names
     yield from rows

@@ -24,7 +24,7 @@ FILE = "results.json"
 PLACE = metrics.load.PLACE
 OFFERED, ACCEPTED, FINISHED = (f"{what}_{SUBJECTS}_per_second" for what in ("offered", "accepted", "finished"))
 SATURATED_CPU, SATURATED_LAG_SECONDS = 0.85, 0.5
-STEP_KEPT = 0.9  # a step is sustained if this share of its offered sagas is accepted, and as many end
+SUSTAINED_SHARE = 0.9  # a step is sustained if this share of its offered sagas is accepted, and as many end
 
 
 def figures(directory: Path) -> dict[str, Any]:
@@ -34,10 +34,10 @@ def figures(directory: Path) -> dict[str, Any]:
     length = max(1.0, sum(phase.seconds for phase in phases))
     with of_runs(directory) as run:
         if (plan.profile.stops or plan.stop_file.exists()) and seconds:
-            length = min(length, run.most("due", "requests") or length)
+            length = min(length, run.maximum("due", "requests") or length)
         steps = phases if len(phases) > 1 else ()
         if plan.interrupted:  # the rates of an unfinished step would be too low
-            length = max(1.0, run.most("due", "requests") or 0.0)
+            length = max(1.0, run.maximum("due", "requests") or 0.0)
             steps = steps[: bisect_right([*accumulate(phase.seconds for phase in steps)], length)]
         return {
             "seconds": length,
@@ -50,13 +50,13 @@ def figures(directory: Path) -> dict[str, Any]:
             "refused": _share(run, "requests", "refused"),
             "rejected": _share(run, "placing", "rejected"),
             "lost_reads": _lost_reads(run, plan.starts),
-            "by_name": {name: _of_name(run, name) for name in run.counts("name", "requests")},
+            "by_name": {name: _request_summary(run, name) for name in run.counts("name", "requests")},
             "late": {
                 **{
-                    slo.name: _late(run, slo, "accepted WHERE name = ?", name)
+                    slo.name: _late_share(run, slo, "accepted WHERE name = ?", name)
                     for slo, name in objectives.of_requests(plan.starts)
                 },
-                **{slo.name: _late(run, slo, "sagas") for slo in objectives.of_sagas()},
+                **{slo.name: _late_share(run, slo, "sagas") for slo in objectives.of_sagas()},
             },
             "place": run.percentiles("seconds", "placing"),
             "complete": run.percentiles("seconds", "ended"),
@@ -95,7 +95,7 @@ def _lost_reads(run: Tables, starts: Sequence[str]) -> int:
     )
 
 
-def _late(run: Tables, objective: Objective, rows: str, *arguments: object) -> float:
+def _late_share(run: Tables, objective: Objective, rows: str, *arguments: object) -> float:
     """Return the share of these rows that exceeded the SLO's latency, or have not ended."""
     counts = run.counts("seconds IS NULL OR seconds > ?", rows, objective.seconds, *arguments)
     return counts.get(1, 0) / max(1, sum(counts.values()))
@@ -104,14 +104,14 @@ def _late(run: Tables, objective: Objective, rows: str, *arguments: object) -> f
 def _generator(seconds: list[Second]) -> dict[str, float | int]:
     """Summarize the generator's load. Lag is weighted by virtual users, because a long stall leaves only one row."""
     by_lag = sorted((second for second in seconds if second.due), key=lambda second: second.lag)
-    visitors = list(accumulate(second.due for second in by_lag))
+    users = list(accumulate(second.due for second in by_lag))
     busy = [second.cpu for second in seconds if second.due]
     return {
         "due": sum(second.due for second in seconds),
         "dropped": sum(second.dropped for second in seconds),
         "cpu": sum(busy) / max(1, len(busy)),
         "cpu_p95": percentile(busy, 95) if busy else 0.0,
-        "lag_p95": by_lag[bisect_right(visitors, rank(visitors[-1], 95))].lag if by_lag else 0.0,
+        "lag_p95": by_lag[bisect_right(users, rank(users[-1], 95))].lag if by_lag else 0.0,
         "lag_worst": by_lag[-1].lag if by_lag else 0.0,
         "most_in_flight": max((second.in_flight for second in seconds), default=0),
     }
@@ -128,12 +128,12 @@ def saturated(generator: dict[str, float]) -> str:
     return ""
 
 
-def _of_name(run: Tables, name: str) -> dict[str, Any]:
+def _request_summary(run: Tables, name: str) -> dict[str, Any]:
     rows = "requests WHERE name = ?"
-    answers = run.counts("status", rows, name)
+    statuses = run.counts("status", rows, name)
     return {
-        "count": sum(answers.values()),
-        "answers": {str(status or "none"): count for status, count in answers.items()},
+        "count": sum(statuses.values()),
+        "answers": {str(status or "none"): count for status, count in statuses.items()},
         **run.percentiles("seconds", rows, name),
         "service_p50": run.percentiles("service", rows, name)["p50"],
     }
@@ -147,20 +147,20 @@ def _steps(phases: Sequence[Phase], run: Tables, seconds: list[Second]) -> list[
     """
     ends = list(accumulate(phase.seconds for phase in phases))
     rows: list[dict[str, Any]] = []
-    usual: float | None = None
+    previous_median: float | None = None
     for phase, end in zip(phases, ends, strict=True):
         if not phase.per_second:
             continue
         start = end - phase.seconds
-        mine = "placing WHERE due >= ? AND due < ?"
-        if not (statuses := run.counts("status", mine, start, end)):
+        in_step = "placing WHERE due >= ? AND due < ?"
+        if not (statuses := run.counts("status", in_step, start, end)):
             break
         accepted = run.count("accepted WHERE due >= ? AND due < ?", start, end) / phase.seconds
         median = run.percentiles("seconds", "ended WHERE placed >= ? AND placed < ?", start, end).get("p50", 0.0)
-        later = median if usual is None else usual
+        shift = median if previous_median is None else previous_median
         ending = "ended WHERE placed + seconds >= ? AND placed + seconds < ?"
-        finished = run.count(ending, start + later, end + later) / phase.seconds
-        usual = median
+        finished = run.count(ending, start + shift, end + shift) / phase.seconds
+        previous_median = median
         offered = sum(statuses.values()) / phase.seconds
         dropped = sum(second.dropped for second in seconds if start < second.at - 0.5 <= end)  # `at`: the second's end
         rows.append(
@@ -169,8 +169,8 @@ def _steps(phases: Sequence[Phase], run: Tables, seconds: list[Second]) -> list[
                 "offered": offered,
                 "accepted": accepted,
                 "finished": finished,
-                "place": run.percentiles("seconds", mine, start, end),
-                "carried": not dropped and min(accepted, finished) >= STEP_KEPT * offered,
+                "place": run.percentiles("seconds", in_step, start, end),
+                "carried": not dropped and min(accepted, finished) >= SUSTAINED_SHARE * offered,
             }
         )
     return rows

@@ -39,11 +39,11 @@ DRAIN_SECONDS = 60.0  # the wait for the backlog is the next multiple of this ab
 ELECTION_SECONDS = 60
 FINISHING = "interrupted: waiting for the backlog and verify, then writing the report; Ctrl-\\ ends at once"
 LONG_HISTORY = "this stack has a long history, so verify may take minutes: --verify-window leaves that out"
-CLOSED = 512  # file descriptors in addition to one per virtual user
+SPARE_FILES = 512  # file descriptors in addition to one per virtual user
 
 
 @dataclass(frozen=True)
-class Wish:
+class RunOptions:
     """The user's options for one run."""
 
     profile: Profile
@@ -59,29 +59,29 @@ class Wish:
 Act = Callable[[Plan], Coroutine[None, None, list[Check]]]
 
 
-async def run(target: Target, wish: Wish, act: Act | None = None, panels: Sequence[Panel] = ()) -> Verdict:
+async def run(target: Target, options: RunOptions, act: Act | None = None, panels: Sequence[Panel] = ()) -> Verdict:
     """Generate the load, wait for quiescence, verify and judge. Raises `StackError` before any file is written.
 
     `panels` of the dashboards are shown in the report. Once the load has begun, a cancellation ends only the load and
     the experiment `act`: the run is still evaluated, and its verdict is marked as interrupted.
     """
-    directory = wish.directory
+    directory = options.directory
     await target.check()
-    if not wish.verify_window and await live.is_history_large(Addresses.load(target.stack.name)):
+    if not options.verify_window and await live.is_history_large(Addresses.load(target.stack.name)):
         print(LONG_HISTORY, file=sys.stderr)
-    capacity = capacity_for(wish.profile, wish.rate) if wish.rate else await _capacity(target, wish)
-    plan = target.plan(fitted(wish.profile, capacity, wish.seconds), directory, wish.seed)
-    if wish.verify_window:
+    capacity = capacity_for(options.profile, options.rate) if options.rate else await _capacity(target, options)
+    plan = target.plan(fitted(options.profile, capacity, options.seconds), directory, options.seed)
+    if options.verify_window:
         since = datetime.now(UTC) - timedelta(seconds=sagas.CLOCKS_SECONDS)
         plan = plan.model_copy(update={"verify_since": since})
     plan, exchanges = await asyncio.to_thread(set_up, target.edge, target.tokens, plan)
-    async with System(target.stack) as looks:
-        before = await looks.sample()
+    async with System(target.stack) as system:
+        before = await system.sample()
     directory.mkdir(parents=True)
     with Recorder(directory / TOLD) as recorder:
         for exchange in exchanges:
             recorder.add(exchange.line)
-    _write(directory, "manifest.json", manifest(plan, target.stack, None if wish.rate else capacity))
+    _write(directory, "manifest.json", manifest(plan, target.stack, None if options.rate else capacity))
     interrupted = asyncio.Event()
     load = _generate(plan, target, act, interrupted)
     measuring = asyncio.create_task(_measure(target, plan, load, before, panels, with_idle=act is None))
@@ -106,8 +106,8 @@ async def _measure(
     """Sample the stack during the load, and evaluate the run."""
     directory = plan.directory
     samples: list[Sample] = []
-    watch, since = sagas.of_project(target.stack, plan), datetime.now(UTC)
-    sampling = asyncio.create_task(_keep_looking(target.stack, samples))
+    tracker, since = sagas.of_project(target.stack, plan), datetime.now(UTC)
+    sampling = asyncio.create_task(_sample_forever(target.stack, samples))
     try:
         checks = await load
     finally:
@@ -115,12 +115,12 @@ async def _measure(
         await asyncio.gather(sampling, return_exceptions=True)  # it has connections to close
     if plan.interrupted:
         await _wait_for_primary(target.stack)
-    async with System(target.stack) as looks, watch:  # reconnect: another node may be the primary by now
+    async with System(target.stack) as system, tracker:  # reconnect: another node may be the primary by now
         started = float((directory / "started").read_text())
-        backlog = await _backlog(watch, plan)
-        after = await looks.sample()
-        await record.write_sagas(directory, watch.rows(started))
-        events, content = await looks.events(since)
+        backlog = await _backlog(tracker, plan)
+        after = await system.sample()
+        await record.write_sagas(directory, tracker.rows(started))
+        events, content = await system.events(since)
     found = results.figures(directory)
     found |= {"backlog_seconds": backlog, "started": started, "events": events, "event_bytes": content}
     found["system"] = resources.consumption([before, *samples, after])
@@ -128,7 +128,7 @@ async def _measure(
         found["system"]["idle_cores"] = await resources.idle_cores(target.stack)
     found["beside"] = [vars(check) for check in checks]
     seconds = found["seconds"] + (backlog or 0)
-    lines = await asyncio.to_thread(_keep_series, target, directory, started, seconds, panels)
+    lines = await asyncio.to_thread(_save_series, target, directory, started, seconds, panels)
     found["faults"] = sorted(lines[series.FAULTS])
     found["alerts"] = await asyncio.to_thread(series.fired, target.prometheus, started, time.time())
     return await conclude(target, directory, found)
@@ -144,8 +144,8 @@ async def conclude(target: Target, directory: Path, found: dict[str, Any]) -> Ve
     return verdict
 
 
-async def _capacity(target: Target, wish: Wish) -> float:
-    plan = target.plan(wish.profile, wish.directory, wish.seed)
+async def _capacity(target: Target, options: RunOptions) -> float:
+    plan = target.plan(options.profile, options.directory, options.seed)
     print("measuring the stack's capacity (skipped if a rate is given)", flush=True)
     capacity = await calibrate.capacity(target, plan)
     print(f"{capacity:.1f} {SUBJECTS} a second are completed, including their reads", flush=True)
@@ -161,17 +161,17 @@ async def _generate(plan: Plan, target: Target, act: Act | None, interrupted: as
     command = [sys.executable, "-m", "locust", "-f", str(LOCUSTFILE), "--host", target.edge, "--headless", "-u", "1"]
     command += ["--only-summary", "--exit-code-on-error", "0", "--stop-timeout", "1", "--loglevel", "WARNING"]
     command += ["--html", str(plan.directory / "locust.html"), "--csv", str(plan.directory / "locust")]
-    _allow_files(plan.most_in_flight + CLOSED)
-    with log.open("w") as words:
+    _raise_file_limit(plan.most_in_flight + SPARE_FILES)
+    with log.open("w") as log_file:
         process = await asyncio.create_subprocess_exec(
             *command,
             env={**os.environ, VARIABLE: str(plan.write())},
             stdin=DEVNULL,  # Locust changes a terminal's mode to read keys, which suspends a background job
-            stdout=words if act else None,
-            stderr=words,
+            stdout=log_file if act else None,
+            stderr=log_file,
         )
         try:
-            checks = await _beside(act, plan, process, interrupted) if act else []
+            checks = await _run_experiment(act, plan, process, interrupted) if act else []
             code = await process.wait()
         finally:
             if process.returncode is None:
@@ -190,27 +190,27 @@ async def _generate(plan: Plan, target: Target, act: Act | None, interrupted: as
     return checks
 
 
-async def _beside(act: Act, plan: Plan, process: Process, interrupted: asyncio.Event) -> list[Check]:
+async def _run_experiment(act: Act, plan: Plan, process: Process, interrupted: asyncio.Event) -> list[Check]:
     """Run the experiment, then stop the arrivals. If the generator ends first, the experiment is cancelled and fails.
 
     Raises `StackError` if a cancelled experiment fails to undo its fault.
     """
-    acting = asyncio.create_task(act(plan))
+    experiment = asyncio.create_task(act(plan))
     endings = asyncio.create_task(process.wait()), asyncio.create_task(interrupted.wait())
     try:
-        await asyncio.wait({acting, *endings}, return_when=asyncio.FIRST_COMPLETED)
-        if acting.done():
-            return acting.result()
+        await asyncio.wait({experiment, *endings}, return_when=asyncio.FIRST_COMPLETED)
+        if experiment.done():
+            return experiment.result()
     finally:
-        cancelled = acting.cancel()
+        cancelled = experiment.cancel()
         for ending in endings:
             ending.cancel()
-        outcome, *_ = await asyncio.gather(acting, *endings, return_exceptions=True)
+        outcome, *_ = await asyncio.gather(experiment, *endings, return_exceptions=True)
         plan.stop_file.touch()
         if cancelled and isinstance(outcome, Exception):
             raise StackError(f"a fault may still be active ({outcome}): see quicksand status") from outcome
     if interrupted.is_set():
-        return [] if acting.cancelled() else acting.result()
+        return [] if experiment.cancelled() else experiment.result()
     limit = f"{sum(phase.seconds for phase in plan.profile.phases):.0f} s"
     return [Check("the experiment's duration", f"at most {limit}", "the load ended first", ok=False)]
 
@@ -225,7 +225,7 @@ async def _wait_for_primary(stack: Stack) -> None:
         await asyncio.sleep(1)
 
 
-def _allow_files(number: int) -> None:
+def _raise_file_limit(number: int) -> None:
     if sys.platform != "win32":  # which has no such limit
         import resource  # noqa: PLC0415  and no such module
 
@@ -234,34 +234,34 @@ def _allow_files(number: int) -> None:
             resource.setrlimit(resource.RLIMIT_NOFILE, (number, hard))
 
 
-async def _keep_looking(stack: Stack, samples: list[Sample]) -> None:
+async def _sample_forever(stack: Stack, samples: list[Sample]) -> None:
     """Sample the resource usage for ever. Each sample reconnects, because of outages and failovers."""
     failures = Failures()
     while True:
         await asyncio.sleep(SAMPLE_SECONDS)
         with failures.attempt("Sampling the resource usage", *sagas.OUTAGES):
-            async with System(stack) as looks:
-                samples.append(await looks.sample())
+            async with System(stack) as system:
+                samples.append(await system.sample())
 
 
-async def _backlog(watch: sagas.Sagas, plan: Plan) -> float | None:
+async def _backlog(tracker: sagas.Sagas, plan: Plan) -> float | None:
     """Return the seconds from the last arrival until all sagas had settled; `None` after a timeout."""
     ended = (plan.directory / "ended").stat().st_mtime
     if not plan.interrupted:
         print("waiting until the backlog is gone", flush=True)
-    latest = await watch.drained(DRAIN_SECONDS * (1 + plan.profile.gates.backlog // DRAIN_SECONDS))
+    latest = await tracker.drained(DRAIN_SECONDS * (1 + plan.profile.gates.backlog // DRAIN_SECONDS))
     return None if latest is None else max(0.0, latest - ended)
 
 
 async def _verify(target: Target, directory: Path, plan: Plan) -> dict[str, Any] | None:
     """Run `verify` with the run's client history, and return its report; `None` if it could not check."""
-    addresses, gates, told = Addresses.load(target.stack.name), plan.profile.gates, stream(directory / TOLD)
+    addresses, gates, history = Addresses.load(target.stack.name), plan.profile.gates, stream(directory / TOLD)
     bounds = Bounds(gates.unasked, gates.gap)
     try:
         if plan.verify_since:
-            report = await live.run(addresses, told, since=plan.verify_since, wait_seconds=None, bounds=bounds)
+            report = await live.run(addresses, history, since=plan.verify_since, wait_seconds=None, bounds=bounds)
         else:
-            report = await checks.run(addresses, told, bounds=bounds)
+            report = await checks.run(addresses, history, bounds=bounds)
     except sagas.OUTAGES as error:
         print(error, file=sys.stderr)
         return None
@@ -269,7 +269,7 @@ async def _verify(target: Target, directory: Path, plan: Plan) -> dict[str, Any]
     return report.document
 
 
-def _keep_series(
+def _save_series(
     target: Target, directory: Path, started: float, seconds: float, panels: Sequence[Panel]
 ) -> dict[str, series.Lines]:
     own = [Panel(title, normal="", unit="", queries=query) for title, query in series.PANELS.items()]

@@ -28,7 +28,7 @@ DATABASES = tuple(service.database for service in HOSTED.values())
 OUTAGES = (StackError, OSError, asyncpg.PostgresError, asyncpg.InterfaceError, asyncpg.InternalClientError)
 POLL_SECONDS = 0.25
 CLOCKS_SECONDS = 5.0  # how far the database's clock may be behind ours
-AT_A_TIME = 2_000
+BATCH_SIZE = 2_000
 NO_EVENT = "no event"
 NO_EVENTS = "no accepted request emitted an event with its CommandId as the subject, so no saga was measured"
 NONE_FOUND = f"the accepted requests left no idempotency key: START in {FILE} must name an @idempotent route"
@@ -132,8 +132,8 @@ class Sagas(Reading):
         """Yield batches of the run's subjects, each with its start time."""
         for connection in self._connections.values():
             rows = await connection.fetch(STARTED, self._plan.run, self._since)
-            for first in range(0, len(rows), AT_A_TIME):
-                yield {row[0]: row[1] for row in rows[first : first + AT_A_TIME]}
+            for first in range(0, len(rows), BATCH_SIZE):
+                yield {row[0]: row[1] for row in rows[first : first + BATCH_SIZE]}
 
     async def _progress(self, began: Mapping[UUID, float]) -> dict[UUID, Progress]:
         """Read each saga's progress: first the inboxes, then effects and parked work, then the outboxes.
@@ -141,22 +141,22 @@ class Sagas(Reading):
         A step commits together with what follows from it, so the successors of a delivery that is seen as done are
         seen, too. Effects cause effects in one database only.
         """
-        handled = {(service, id_): at for service, (id_, at) in await self._ask(HANDLED, began)}
+        handled = {(service, id_): at for service, (id_, at) in await self._query_all(HANDLED, began)}
         events: defaultdict[UUID, list[tuple[float, str]]] = defaultdict(list)
         steps: defaultdict[UUID, list[float | None]] = defaultdict(list)
         parked: dict[UUID, Progress] = {}
-        for service, (subject, at, dead) in await self._ask(WORK, began):
+        for service, (subject, at, dead) in await self._query_all(WORK, began):
             steps[subject].append(at)
             if dead:
                 parked[subject] = Progress(began[subject], None, None, f"{unversioned(dead)} parked in {service}")
         subscribers = declared()
-        for service, (subject, id_, type_, at, published) in await self._ask(EVENTS, began):
+        for service, (subject, id_, type_, at, published) in await self._query_all(EVENTS, began):
             events[subject].append((at, type_))
             listeners = (name for name in subscribers[service].get(type_, ()) if name in HOSTED)
             steps[subject] += [at if published else None, *(handled.get((name, id_)) for name in listeners)]
         return {id_: progress(at, events[id_], steps[id_], script().ends) for id_, at in began.items()} | parked
 
-    async def _ask(self, query: str, subjects: Collection[UUID]) -> list[tuple[str, asyncpg.Record]]:
+    async def _query_all(self, query: str, subjects: Collection[UUID]) -> list[tuple[str, asyncpg.Record]]:
         """Query every service's database. Returns pairs of a service and a row."""
         return [
             (name, row)

@@ -68,9 +68,9 @@ def of_module(module: ModuleType) -> Script:
             raise StackError(f"{FILE}: {names[field]} must be a {kind}")
         if iscoroutinefunction(part):
             raise StackError(f"{FILE}: {field} is async: write a plain def, because a Session's calls block")
-    starts = _texts(module, "START", REQUEST, '"POST /bookings"') or (PLACE,)
-    ends = _texts(module, "ENDS", EVENT, '("booking.confirmed", "booking.cancelled")')
-    successful = _texts(module, "SUCCESSFUL_END", EVENT, '"booking.confirmed"')
+    starts = _strings(module, "START", REQUEST, '"POST /bookings"') or (PLACE,)
+    ends = _strings(module, "ENDS", EVENT, '("booking.confirmed", "booking.cancelled")')
+    successful = _strings(module, "SUCCESSFUL_END", EVENT, '"booking.confirmed"')
     for event in successful:
         if unversioned(event) not in map(unversioned, ends):
             raise StackError(f"{FILE}: the SUCCESSFUL_END {event} is none of the ENDS: correct it, or add it there")
@@ -86,19 +86,19 @@ def is_outcome(status: str, events: Collection[str]) -> bool:
     return any(unversioned(status) in (name, name.partition(".")[2]) for name in map(unversioned, events))
 
 
-def _texts(module: ModuleType, name: str, pattern: str, example: str) -> tuple[str, ...]:
+def _strings(module: ModuleType, name: str, pattern: str, example: str) -> tuple[str, ...]:
     """Read a module's constant that is one string or several, each of which must match the pattern."""
     value = getattr(module, name, ())
-    texts = tuple(value) if isinstance(value, tuple | list | set | frozenset) else (value,)
-    if not all(isinstance(text, str) and re.fullmatch(pattern, text) for text in texts):
+    strings = tuple(value) if isinstance(value, tuple | list | set | frozenset) else (value,)
+    if not all(isinstance(text, str) and re.fullmatch(pattern, text) for text in strings):
         raise StackError(f"{FILE}: {name} cannot be {value!r}: write it as {name} = {example}")
-    return texts
+    return strings
 
 
 def of_openapi(file: Path) -> Script:
     """Build a script that posts `{}` to a random idempotent route that accepts it. Raises `StackError` if none does."""
     document = json.loads(file.read_bytes()) if file.exists() else {}
-    routes = [path for path, item in document.get("paths", {}).items() if _needs_nothing(item.get("post"), document)]
+    routes = [path for path, item in document.get("paths", {}).items() if _takes_no_input(item.get("post"), document)]
     if not routes:
         raise StackError(
             f"there is no load script, and no idempotent route that accepts {{}}: write {FILE}.py with"
@@ -107,7 +107,7 @@ def of_openapi(file: Path) -> Script:
     return Script(lambda user: user.command(user.random.choice(routes), {}), tuple(f"POST {path}" for path in routes))
 
 
-def _needs_nothing(operation: dict[str, Any] | None, document: dict[str, Any]) -> bool:
+def _takes_no_input(operation: dict[str, Any] | None, document: dict[str, Any]) -> bool:
     """Whether the operation requires an idempotency key, no other parameter, and no field in its body."""
     if not operation or [p["name"] for p in operation.get("parameters", ()) if p.get("required")] != [
         "Idempotency-Key"
@@ -123,12 +123,12 @@ def _needs_nothing(operation: dict[str, Any] | None, document: dict[str, Any]) -
 
 def failure(error: Exception, what: str = "the load script") -> str:
     """Return the error message for an exception of the script, with its last line in the project's code."""
-    own = [frame for frame in traceback.extract_tb(error.__traceback__) if _is_own(Path(frame.filename))]
+    own = [frame for frame in traceback.extract_tb(error.__traceback__) if _is_project_code(Path(frame.filename))]
     place = f"{Path(own[-1].filename).relative_to(CHECKOUT)}, line {own[-1].lineno}" if own else FILE
     return f"{what} raised {type(error).__name__}: {' '.join(str(error).split())} ({place})"
 
 
-def _is_own(file: Path) -> bool:
+def _is_project_code(file: Path) -> bool:
     return file.is_relative_to(CHECKOUT / "loadtest")
 
 

@@ -11,8 +11,8 @@ from quicksand.observe.preview.words import legend
 from quicksand.stack import StackError
 
 FIRING = 'max by (alertname, severity, set) (ALERTS{alertstate="firing"})'
-LOOK_SECONDS = 10.0  # two evaluations of the rules; alerts are read from this long before the run
-MOST_POINTS = 600
+LOOKBACK_SECONDS = 10.0  # two evaluations of the rules; alerts are read from this long before the run
+MAX_POINTS = 600
 GAP_SECONDS = 10.0  # a longer gap separates two faults of the same name; Prometheus scrapes every 5 s
 FAULTS = "Faults"
 QUEUES = '{__name__=~"rabbitmq_(detailed_)?queue_messages_(ready|unacked)",queue!~".+[.]marker"}'
@@ -31,7 +31,7 @@ Lines = dict[str, list[tuple[float, float]]]
 
 def of(prometheus: str, panel: Panel, start: float, seconds: float) -> Lines:
     """Return a panel's series by legend, in seconds since the UNIX time `start`; empty if Prometheus is down."""
-    window = Window(start, start + seconds, max(1.0, round(seconds / MOST_POINTS)))
+    window = Window(start, start + seconds, max(1.0, round(seconds / MAX_POINTS)))
     try:
         return {
             legend(template, line.labels): _points(line, start)
@@ -73,7 +73,7 @@ class Alert(NamedTuple):
 def fired(prometheus: str, start: float, end: float) -> list[Alert] | None:
     """Return the alerts that fired between two UNIX times, by name; `None` if Prometheus does not respond."""
     try:
-        return alerts(Prometheus(prometheus).rows(FIRING, Window(start - LOOK_SECONDS, end)), start)
+        return alerts(Prometheus(prometheus).rows(FIRING, Window(start - LOOKBACK_SECONDS, end)), start)
     except StackError:
         return None
 

@@ -141,9 +141,9 @@ class Session:
         deadline, backoff = self._transport.now() + POLLING_SECONDS, FIRST_POLL_SECONDS
         while True:
             self.wait(backoff)
-            seen = self.get(route, **parameters)
-            if seen.status == 404 or (seen.ok and until(seen.json)) or self._transport.now() >= deadline:
-                return seen
+            response = self.get(route, **parameters)
+            if response.status == 404 or (response.ok and until(response.json)) or self._transport.now() >= deadline:
+                return response
             backoff = min(1.5 * backoff, LONGEST_BACKOFF_SECONDS)
 
     def _send(
@@ -161,7 +161,7 @@ class Session:
             headers = with_headers(headers, self.headers)
         due, self._due, sent = transport.now() if self._due is None else self._due, None, time.time()
         response = transport.send(Call(name, method, path, headers, content, due, self.number))
-        asked: dict[str, Any] = {
+        details: dict[str, Any] = {
             "body": body,
             "customer": self.name,
             "key": headers.get(KEY),
@@ -169,7 +169,7 @@ class Session:
         }
         status: Status = response.status or "timeout"
         transport.record(
-            Exchange(method, path, sent, time.time(), status, response.json, headers=response.headers, **asked)
+            Exchange(method, path, sent, time.time(), status, response.json, headers=response.headers, **details)
         )
         if token := response.headers.get(TOKEN):
             self._consistency = {TOKEN: token}

@@ -41,7 +41,7 @@ class Tables:
         """Count the rows for each value, in ascending order of the values."""
         return dict(self._database.execute(f"SELECT {value}, count(*) FROM {rows} GROUP BY 1 ORDER BY 1", arguments))
 
-    def most(self, value: str, rows: str) -> float | None:
+    def maximum(self, value: str, rows: str) -> float | None:
         found: float | None = self._database.execute(f"SELECT max({value}) FROM {rows}").fetchone()[0]
         return found
 
@@ -57,21 +57,21 @@ class Tables:
         """Return a percentile of `seconds` for each interval of `every` seconds. Empty intervals are left out."""
         found = self._database.execute(f"SELECT {at}, seconds FROM {rows} ORDER BY 1")
         return [
-            ((number + 0.5) * every, percentile([seconds for _, seconds in stretch], percent))
-            for number, stretch in groupby(found, lambda row: row[0] // every)
+            ((number + 0.5) * every, percentile([seconds for _, seconds in group], percent))
+            for number, group in groupby(found, lambda row: row[0] // every)
         ]
 
-    def per_stretch(self, at: str, rows: str, every: float, stretches: int) -> list[int]:
+    def per_interval(self, at: str, rows: str, every: float, intervals: int) -> list[int]:
         """Count the rows in each interval of `every` seconds from the run's start."""
         counts = self.counts("CAST(at / ? AS INTEGER)", f"(SELECT {at} AS at FROM {rows}) WHERE at >= 0", every)
-        return [counts.get(number, 0) for number in range(stretches)]
+        return [counts.get(number, 0) for number in range(intervals)]
 
 
 @contextmanager
 def tables(requests: Iterable[Request], sagas: Iterable[Saga], starts: Iterable[str] = (PLACE,)) -> Iterator[Tables]:
     with scratch(SCHEMA) as database:
-        asked = ((row.due, row.name, row.status, row.result, row.seconds, row.service) for row in requests)
-        database.executemany("INSERT INTO requests VALUES (?, ?, ?, ?, ?, ?)", asked)
+        request_rows = ((row.due, row.name, row.status, row.result, row.seconds, row.service) for row in requests)
+        database.executemany("INSERT INTO requests VALUES (?, ?, ?, ?, ?, ?)", request_rows)
         database.executemany("INSERT INTO sagas VALUES (?, ?, ?)", ((s.placed, s.seconds, s.outcome) for s in sagas))
         database.executemany("INSERT INTO starts VALUES (?)", ((name,) for name in starts))
         yield Tables(database)

@@ -35,13 +35,13 @@ class Target:
     @classmethod
     def of(cls, stack: Stack) -> "Target":
         """Return this stack as a target. The variables EDGE_URL and PROMETHEUS_URL override its addresses."""
-        own = {key: os.environ[key] for key in ("EDGE_URL", "PROMETHEUS_URL") if os.environ.get(key)}
-        its = stack.addresses
-        addresses = its | own
-        if addresses["EDGE_URL"] != its.get("EDGE_URL", addresses["EDGE_URL"]):
+        overrides = {key: os.environ[key] for key in ("EDGE_URL", "PROMETHEUS_URL") if os.environ.get(key)}
+        defaults = stack.addresses
+        addresses = defaults | overrides
+        if addresses["EDGE_URL"] != defaults.get("EDGE_URL", addresses["EDGE_URL"]):
             print(
-                f"warning: EDGE_URL sends the requests to {own['EDGE_URL']}, not to the edge of '{stack.name}',"
-                f" {its['EDGE_URL']}: unset it unless that is a proxy for this stack",
+                f"warning: EDGE_URL sends the requests to {overrides['EDGE_URL']}, not to the edge of '{stack.name}',"
+                f" {defaults['EDGE_URL']}: unset it unless that is a proxy for this stack",
                 file=sys.stderr,
             )
         if "PROMETHEUS_URL" not in addresses:

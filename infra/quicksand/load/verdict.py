@@ -59,14 +59,14 @@ class Verdict:
     def summary(self) -> str:
         """One line: the outcome, its first reason, and the injected faults."""
         reasons = self.broken or self.doubts or [str(check) for check in self.checks if not check.ok]
-        parts = [_first(reasons, 1) or "every criterion is met"]
+        parts = [_abbreviated(reasons, 1) or "every criterion is met"]
         if not (self.broken or self.doubts):
             parts.append("every invariant holds")
         if self.broken and self.interrupted:
             parts.append("the run was interrupted")
         if self.faults:
             targets = [f"{target} ({fault})" for fault, _, target in (one.partition(" ") for one in self.faults)]
-            parts.append(f"faults were injected into {_first(targets)}")
+            parts.append(f"faults were injected into {_abbreviated(targets)}")
         if reasons and not self.broken and self.noise > NOISY_SHARE:
             parts.append(f"other processes used {self.noise:.0%} of the host's CPU time")
         return f"{self.outcome}: {'; '.join(parts)}"
@@ -77,7 +77,7 @@ class Verdict:
         yield from self.notes
         for check in self.checks:
             yield f"{'ok  ' if check.ok else 'RED '}  {check.name:42}{check.found:>12}   wanted: {check.wanted}"
-        yield from (f"RED   {words}" for words in self.broken)
+        yield from (f"RED   {message}" for message in self.broken)
         yield from (f"invalid: {doubt}" for doubt in self.doubts)
         if not self.broken and not self.doubts:
             yield "ok    every invariant holds"
@@ -96,8 +96,8 @@ def judge(gates: Gates, results: dict[str, Any], verified: dict[str, Any] | None
     generator = results["generator"]
     if generator["dropped"] and not gates.drops:
         doubts.append(f"{generator['dropped']} virtual users were dropped: the generator could not keep up")
-    if not gates.drops and (words := saturated(generator)):
-        doubts.append(words)
+    if not gates.drops and (message := saturated(generator)):
+        doubts.append(message)
     if not results["requests"]:
         doubts.append("no request was sent")
     elif not results[OFFERED]:
@@ -114,7 +114,7 @@ def judge(gates: Gates, results: dict[str, Any], verified: dict[str, Any] | None
         doubts.append("verify could not check the invariants")
     used = results["system"]
     noise = used["cpu"].get(ELSEWHERE, 0.0) / used["seconds"] / (used["cores"] or 1)
-    checks, broken = list(_checks(gates, results)), list(_broken(verified))
+    checks, broken = list(_checks(gates, results)), list(_violations(verified))
     notes = [*_notes(results), *(verified or {}).get("unseen", ())]
     return Verdict(checks, doubts, broken, results["faults"], noise, interrupted, notes)
 
@@ -134,24 +134,24 @@ def _checks(gates: Gates, results: dict[str, Any]) -> Iterator[Check]:
         shown = f"{found} of {sum(results['outcomes'].values())}"
         name = f"{SUBJECTS} that end with {' or '.join(ends)}"
         yield Check(name, "any" if excused else "at least 1", shown, excused or found > 0)
-    yield _share("requests with 5xx or without a response", gates.errors, results["errors"])
+    yield _share_check("requests with 5xx or without a response", gates.errors, results["errors"])
     if gates.refused is not None:
-        yield _share("requests shed (429, 503)", gates.refused, results["refused"])
+        yield _share_check("requests shed (429, 503)", gates.refused, results["refused"])
     if gates.rejected is not None:
-        yield _share(f"{SUBJECTS} rejected (4xx but 429)", gates.rejected, results["rejected"])
-    for name, what, key, most in (
+        yield _share_check(f"{SUBJECTS} rejected (4xx but 429)", gates.rejected, results["rejected"])
+    for name, what, key, limit in (
         (f"placing {ONE}, p95", "place", "p95", gates.place_p95),
         (f"placing {ONE}, p99", "place", "p99", gates.place_p99),
         (f"completing {ONE}, p95", "complete", "p95", gates.complete_p95),
     ):
-        if most is not None:
-            yield _seconds(name, most, results[what].get(key))
-    yield _seconds("until the backlog is gone", gates.backlog, results["backlog_seconds"])
+        if limit is not None:
+            yield _duration_check(name, limit, results[what].get(key))
+    yield _duration_check("until the backlog is gone", gates.backlog, results["backlog_seconds"])
     lost = results["lost_reads"]
     yield Check(f"own {SUBJECTS} not found after 202", "0", str(lost), lost == 0)
     for slo in OBJECTIVES if gates.objectives else ():
         if slo.name in results["late"]:
-            yield _share(f"{slo.name}: not within {slo.seconds:g} s", 1 - slo.target, results["late"][slo.name])
+            yield _share_check(f"{slo.name}: not within {slo.seconds:g} s", 1 - slo.target, results["late"][slo.name])
     yield from _alerts(gates, results)
     yield from (Check(**row) for row in results.get("beside", ()))
 
@@ -166,20 +166,20 @@ def _alerts(gates: Gates, results: dict[str, Any]) -> Iterator[Check]:
         yield Check("alerts that fired before, too", "any", old, ok=True)
 
 
-def _share(name: str, most: float, found: float) -> Check:
-    return Check(name, f"at most {most:.1%}", f"{found:.2%}", found <= most)
+def _share_check(name: str, limit: float, found: float) -> Check:
+    return Check(name, f"at most {limit:.1%}", f"{found:.2%}", found <= limit)
 
 
-def _seconds(name: str, most: float, found: float | None) -> Check:
+def _duration_check(name: str, limit: float, found: float | None) -> Check:
     shown = "never" if found is None else f"{found:.3f} s"
-    return Check(name, f"at most {most:g} s", shown, found is not None and found <= most)
+    return Check(name, f"at most {limit:g} s", shown, found is not None and found <= limit)
 
 
-def _broken(verified: dict[str, Any] | None) -> Iterator[str]:
+def _violations(verified: dict[str, Any] | None) -> Iterator[str]:
     for row in verified["invariants"] if verified else ():
         for finding in row["findings"]:
-            yield f"invariant {row['number']} ({row['name']}): {finding['words']}: {_first(finding['names'])}"
+            yield f"invariant {row['number']} ({row['name']}): {finding['words']}: {_abbreviated(finding['names'])}"
 
 
-def _first(items: Sequence[str], count: int = MAX_NAMED) -> str:
+def _abbreviated(items: Sequence[str], count: int = MAX_NAMED) -> str:
     return ", ".join(items[:count]) + (f" (and {len(items) - count} more)" if len(items) > count else "")

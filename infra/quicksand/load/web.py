@@ -37,8 +37,8 @@ from quicksand.load.words import SUBJECTS
 
 KINDS = ("steady", *(name for name in PROFILES if name != "steady" and PROFILES[name].options))  # others differ in rate
 FOREVER_SECONDS = 1e9
-MOST_INSIDE = 60  # concurrent virtual users of one Locust user
-EXPECTED = 1000  # sagas, for a set-up that depends on their number
+MAX_IN_FLIGHT = 60  # concurrent virtual users of one Locust user
+EXPECTED_SAGAS = 1000  # sagas, for a set-up that depends on their number
 METRICS_PORT = int(os.environ.get("LOAD_METRICS_PORT", "9646"))
 DIRECTORY = Path(os.environ.get("LOADTEST_DIRECTORY", "/data"))
 
@@ -46,7 +46,7 @@ DIRECTORY = Path(os.environ.get("LOADTEST_DIRECTORY", "/data"))
 class SagaASecond(FastHttpUser):
     """A source of one saga per second, plus the script's share of virtual users that start none."""
 
-    concurrency = MOST_INSIDE
+    concurrency = MAX_IN_FLIGHT
     network_timeout = connection_timeout = TIMEOUT_SECONDS
     ledger: ClassVar[Ledger]
     tokens: ClassVar[Tokens]
@@ -54,7 +54,7 @@ class SagaASecond(FastHttpUser):
     numbers: ClassVar[Iterator[int]]
 
     @task
-    def come(self) -> None:
+    def generate(self) -> None:
         """Start virtual users until the UI stops this Locust user. The active ones still finish."""
         if self.plan is None:
             raise StopUser
@@ -66,19 +66,19 @@ class SagaASecond(FastHttpUser):
         for number, due in enumerate(arrivals(plan.visits, plan.seed)):
             dispatcher.wait(due)
             if not dispatcher.admit(number, due):
-                _tell(self.environment, f"virtual users were dropped: more workers, or fewer {SUBJECTS} a second")
+                _report(self.environment, f"virtual users were dropped: more workers, or fewer {SUBJECTS} a second")
 
     def _failed(self, error: Exception) -> None:
-        _tell(self.environment, failure(error))
+        _report(self.environment, failure(error))
 
 
-def _arguments(parser: LocustArgumentParser) -> None:
+def _add_arguments(parser: LocustArgumentParser) -> None:
     parser.add_argument("--load-profile", choices=KINDS, default="steady", env_var="LOADTEST_PROFILE", help="Profile")
     parser.add_argument("--seed", default="1", help="Random seed of the virtual users")
     parser.add_argument("--run", default="", include_in_web_ui=False, help="Common part of one test's keys")
 
 
-def _open(environment: Environment, **_: Any) -> None:
+def _on_init(environment: Environment, **_: Any) -> None:
     if isinstance(environment.runner, MasterRunner):
         return
     try:
@@ -91,7 +91,7 @@ def _open(environment: Environment, **_: Any) -> None:
     serving = SagaASecond.ledger.meter.serve(METRICS_PORT, "0.0.0.0")  # noqa: S104  Prometheus is on another host
     serving.__enter__()
     started = time.perf_counter()
-    clock = gevent.spawn(_clock, environment, started)
+    clock = gevent.spawn(_tick_each_second, environment, started)
 
     def close(**_: Any) -> None:
         clock.kill()
@@ -101,7 +101,7 @@ def _open(environment: Environment, **_: Any) -> None:
     _listen(environment.events.quitting, close)
 
 
-def _begin(environment: Environment, **_: Any) -> None:
+def _on_test_start(environment: Environment, **_: Any) -> None:
     options = environment.parsed_options
     assert options is not None
     if isinstance(environment.runner, MasterRunner):
@@ -111,7 +111,7 @@ def _begin(environment: Environment, **_: Any) -> None:
     try:
         plan, exchanges = set_up(str(environment.host), SagaASecond.tokens, _plan(options))
     except StackError as error:
-        _tell(environment, f"the set-up failed: {error}")
+        _report(environment, f"the set-up failed: {error}")
         return
     for exchange in exchanges:
         SagaASecond.ledger.recorder.add(exchange.line)
@@ -121,23 +121,23 @@ def _begin(environment: Environment, **_: Any) -> None:
 def _plan(options: Namespace) -> Plan:
     return Plan(
         run=options.run or f"web-{time.time_ns():x}",
-        profile=replace(PROFILES[options.load_profile], phases=(Phase(1.0, EXPECTED),)),
+        profile=replace(PROFILES[options.load_profile], phases=(Phase(1.0, EXPECTED_SAGAS),)),
         directory=DIRECTORY,
         stack="",
         seed=options.seed,
         starts=script().starts,
         simulators=simulators.urls(os.environ),
-        most_in_flight=MOST_INSIDE,
+        most_in_flight=MAX_IN_FLIGHT,
     )
 
 
-def _tell(environment: Environment, message: str) -> None:
+def _report(environment: Environment, message: str) -> None:
     """Add the message to the UI's list of exceptions, which counts its occurrences."""
     hook = environment.events.user_error
     hook.fire(user_instance=None, exception=RuntimeError(message), tb=None)  # type: ignore[no-untyped-call]  # the library's own
 
 
-def _clock(environment: Environment, started: float) -> None:
+def _tick_each_second(environment: Environment, started: float) -> None:
     for seconds in count(1):
         gevent.sleep(1)
         ledger, runner = SagaASecond.ledger, environment.runner
@@ -152,6 +152,6 @@ def _listen(hook: EventHook, listener: Callable[..., None]) -> None:
     hook.add_listener(listener)  # type: ignore[no-untyped-call]  # the library's own
 
 
-_listen(events.init_command_line_parser, _arguments)
-_listen(events.init, _open)
-_listen(events.test_start, _begin)
+_listen(events.init_command_line_parser, _add_arguments)
+_listen(events.init, _on_init)
+_listen(events.test_start, _on_test_start)

@@ -91,10 +91,10 @@ class Fakes:
         except Exception:  # noqa: BLE001  a fake may hold anything, and then counts as changed
             return object()
 
-    def refuse_connection(self, service: str | None, address: str) -> None:
+    def note_connection(self, service: str | None, address: str) -> None:
         self.missing = (
             f"{service or 'a test or a thread'} has tried to connect to {address}, and nothing was sent:"
-            f" make the call in a client of `Clients(..)`, and fake that in {_place(service or 'NAME')}"
+            f" make the call in a client of `Clients(..)`, and fake that in {_fakes_file(service or 'NAME')}"
         )
 
     def _attribute(self, service: str, client: object, kind: type, name: str) -> Any:
@@ -118,7 +118,7 @@ class Fakes:
         if (fake := self.find(kind)) is None:
             self.missing = (
                 f"{service} has called {kind.__name__}.{name}, which has no fake, and nothing was sent:"
-                f" write a subclass of {kind.__name__} in {_place(service)}, or give one to `system.use`"
+                f" write a subclass of {kind.__name__} in {_fakes_file(service)}, or give one to `system.use`"
             )
             raise StackError(self.missing)
         return getattr(fake, name)(*arguments, **options)
@@ -128,7 +128,7 @@ class Fakes:
         if (fault := self._next_fault()) is None:
             return await call()
         if fault == "response lost":
-            await unheard(call)
+            await call_and_discard(call)
         elif fault == "request delayed":
             self.delayed = call
         raise RetryableError("timeout")
@@ -153,7 +153,7 @@ class Fakes:
         return fault
 
 
-async def unheard(call: Callable[[], Awaitable[Any]]) -> None:
+async def call_and_discard(call: Callable[[], Awaitable[Any]]) -> None:
     """Make a call, and discard its result or exception, as if the response was lost."""
     with suppress(Exception):  # a rejection is a response, too
         await call()
@@ -168,5 +168,5 @@ def _declared() -> Iterator[type]:
         )
 
 
-def _place(service: str) -> str:
+def _fakes_file(service: str) -> str:
     return f"services/{service}/{service}/fakes.py"

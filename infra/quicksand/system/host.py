@@ -25,7 +25,7 @@ class Host:
 
     def offline(self, service: str | None = None) -> AbstractContextManager[None]:
         """Block all connections but those to Postgres in the block. An attempt is noted in `fakes.missing`."""
-        return network.closed(self._postgres, partial(self.fakes.refuse_connection, service))
+        return network.closed(self._postgres, partial(self.fakes.note_connection, service))
 
     def owner(self, path: str) -> str:
         """Return the service to which the edge routes this path. Raises `StackError`."""

@@ -55,9 +55,9 @@ class Instance:
         self.clients = [each for part in self._all(Clients) for each in part.clients if not isinstance(each, Peer)]
         self.performers = {each.kind: each for part in self._all(Effects) for each in part.performers}
         # Only schedulers and the service's own parts are opened. The chassis' others need a server, or only observe.
-        self._own = [part for part in service.parts if part.stage is Stage.SCHEDULE or not _of_chassis(part)]
+        self._own = [part for part in service.parts if part.stage is Stage.SCHEDULE or not _is_chassis_part(part)]
         # Importing `Timers` would declare its table for services that have none.
-        self._firings = [_patient(part.firing) for part in self._own if hasattr(part, "firing")]
+        self._firings = [_with_long_timeout(part.firing) for part in self._own if hasattr(part, "firing")]
         self.timer_kinds = [kind for firing in self._firings for kind in getattr(firing, "_handlers", ())]
         looping = (part for part in self._own if isinstance(part, Looping) and not hasattr(part, "firing"))
         self.jobs: dict[str, Loop] = {}
@@ -82,11 +82,11 @@ class Instance:
             self.api = await stack.enter_async_context(http.application())
 
     async def handle(self, batch: Sequence[Envelope]) -> None:
-        await Processor(_patient(self.shared.get(Consumer)), self.database).process(batch)
+        await Processor(_with_long_timeout(self.shared.get(Consumer)), self.database).process(batch)
 
     async def read(self) -> State:
         """Read the database's state. A sidecar first moves its application's events into the outbox."""
-        for intake in (part for part in self._parts if hasattr(part, "move") and _of_chassis(part)):
+        for intake in (part for part in self._parts if hasattr(part, "move") and _is_chassis_part(part)):
             await _drain(intake.move)  # importing `Intake` would declare its table for all services
         state = await self.storage.read()
         if MayBeInvalid in self.database.shared and (reasons := hold_back(state.published)[1]):
@@ -94,7 +94,7 @@ class Instance:
         return state
 
     async def retry_events(self) -> None:
-        await Retries(_patient(self.shared.get(Consumer)), self.database).step()
+        await Retries(_with_long_timeout(self.shared.get(Consumer)), self.database).step()
 
     async def fire_timers(self) -> set[tuple[UUID, str]]:
         """Fire the due timers. Returns (row id, kind) of each one that was dropped without a call of its handler."""
@@ -161,13 +161,13 @@ def _bug(error: BaseException) -> BaseException | None:
     return None if any(isinstance(each, RetryableError) or is_transient(each) for each in causes) else error
 
 
-def _of_chassis(part: Part) -> bool:
+def _is_chassis_part(part: Part) -> bool:
     """Whether the part is one of the chassis', or derived from one."""
     return any(each.__module__.startswith("chassis.") for each in type(part).__mro__ if each not in (Part, Looping))
 
 
-def _patient(handlers: Any) -> Any:
+def _with_long_timeout(handlers: Any) -> Any:
     """Return a copy of the handlers with a long timeout. The original is a module's global, which other tests use."""
-    patient = copy(handlers)
-    patient.timeout_seconds = HANDLER_SECONDS
-    return patient
+    copied = copy(handlers)
+    copied.timeout_seconds = HANDLER_SECONDS
+    return copied

@@ -57,7 +57,7 @@ def summarized(entries: Iterable[Entry], since: datetime) -> list[Entry]:
     kept: list[Entry] = []
     firsts: dict[frozenset[str], Entry] = {}
     for entry in (replace(each) for each in entries):
-        if kept and _is_unheeded(entry, kept[-1]):
+        if kept and _is_ignored_event(entry, kept[-1]):
             kept[-1].notes = [
                 *kept[-1].notes,
                 *(Note(f"then {entry.service} {fact}", detail) for fact, detail in entry.notes),
@@ -70,7 +70,7 @@ def summarized(entries: Iterable[Entry], since: datetime) -> list[Entry]:
     return kept
 
 
-def _is_unheeded(entry: Entry, before: Entry) -> bool:
+def _is_ignored_event(entry: Entry, before: Entry) -> bool:
     """Whether the entry only ignores or postpones an event that the previous entry has emitted."""
     emitted = Note(entry.text.partition(" (")[0].replace("receives", "emits", 1))
     verbs = {note.fact.partition(" ")[0] for note in entry.notes}

@@ -50,7 +50,7 @@ async def send(world: World, request: Request, *, again: bool = False) -> Any:
     return document
 
 
-async def ask_peer(world: World, name: str, path: str, headers: Mapping[str, str]) -> Any:
+async def query_peer(world: World, name: str, path: str, headers: Mapping[str, str]) -> Any:
     """Send one service's query to another, within the caller's step."""
     if (service := world.host.owner(path)) in world.paused:
         raise TimeoutError

@@ -16,7 +16,7 @@ from chassis.effects.results import Result
 from chassis.runtime.crash_points import SimulatedCrash, crashing_before_commit
 from quicksand.system.broker import Message
 from quicksand.system.clock import EPOCH, TICK
-from quicksand.system.fakes import NetworkFault, unheard
+from quicksand.system.fakes import NetworkFault, call_and_discard
 from quicksand.system.journal import OUTSIDE, Entry, Note
 from quicksand.system.logs import described
 from quicksand.system.names import SAGA
@@ -202,7 +202,7 @@ class LateRequest(Step):
         async with world.step(self.service, f"receives the delayed request of {self.effect}") as entry:
             entry.service = OUTSIDE
             entry.arrows.append((self.service, OUTSIDE, f"{self.effect} arrives late"))
-            await unheard(call)
+            await call_and_discard(call)
         return True
 
 

@@ -107,9 +107,9 @@ class Storage:
             elif table.name not in CHASSIS_TABLES:
                 self.watches_all = False
         names = [table.name for table in tables]
-        self._delete = _at_once([f"DELETE FROM {name}" for name in names])  # noqa: S608  quoted
+        self._delete = _combined([f"DELETE FROM {name}" for name in names])  # noqa: S608  quoted
         self._truncate = f"TRUNCATE {', '.join(names)}"
-        self._refill = ";".join([_at_once(inserts), *(row[0] for row in await self.connection.fetch(SEQUENCES))])
+        self._refill = ";".join([_combined(inserts), *(row[0] for row in await self.connection.fetch(SEQUENCES))])
         self._read = state.statement(self.watched, has_timers="timers" in names)
 
     async def reset(self) -> None:
@@ -158,6 +158,6 @@ async def created(address: str, service: str) -> AsyncIterator[Storage]:
         await drop(settings)
 
 
-def _at_once(statements: list[str]) -> str:
+def _combined(statements: list[str]) -> str:
     """Combine the statements into one, so that foreign keys are checked after all of them."""
     return f"WITH {', '.join(f'_{number} AS ({each})' for number, each in enumerate(statements))} SELECT"

@@ -204,7 +204,7 @@ async def started(host: Host) -> AsyncIterator[System]:
     world, before = World(host), Peer.transport
     with world.clock.installed(), logs.captured(world.note_error), transitions.recorded(world.note_transition):
         await world.reset()
-        Peer.transport = partial(requests.ask_peer, world)
+        Peer.transport = partial(requests.query_peer, world)
         try:
             with host.offline():
                 yield System(world)

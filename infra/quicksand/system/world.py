@@ -55,7 +55,7 @@ class World:
         self.subjects: list[tuple[str, set[UUID]]] = []  # each request's method and path, and its events' subjects
         self._sees_all_rows = False
         self._entry: Entry | None = None
-        self._turn = asyncio.Lock()
+        self._lock = asyncio.Lock()
 
     async def reset(self) -> None:
         self.host.fakes.reset()
@@ -65,7 +65,7 @@ class World:
 
     async def read(self, service: str) -> None:
         """Read the service's state again, after a change to its database outside any step."""
-        self._take(service, await self.instances[service].read())
+        self._update_state(service, await self.instances[service].read())
 
     async def databases(self) -> Node:
         """Return a connection to each service's database, at the virtual time. It sees the rows of all tenants."""
@@ -83,7 +83,7 @@ class World:
 
         Raises `StackError` if the code has needed a missing fake, and `ViolationError` if it does not end.
         """
-        async with self._turn:
+        async with self._lock:
             storage, outer = self.instances[service].storage, self.names.saga
             self.clock.move_to(self.clock.now + TICK)
             await storage.set_time(self.clock.now)
@@ -97,7 +97,7 @@ class World:
                 entry.notes += differences(before, after, storage.watched, self.names)
                 entry.notes = [Note(note.fact, self.names.within(note.detail)) for note in entry.notes]
                 entry.written = written(before, after)
-                self._take(service, after)
+                self._update_state(service, after)
             finally:
                 self._entry, self.names.saga = None, outer
 
@@ -123,7 +123,7 @@ class World:
             raise ViolationError(f"A step of {entry.service} does not end", [entry.text]) from None
         self.host.fakes.check()
 
-    def _take(self, service: str, state: State) -> None:
+    def _update_state(self, service: str, state: State) -> None:
         instance, self.states[service] = self.instances[service], state
         has_jobs = instance.jobs or any(timer.is_cron for timer in state.timers)
         self.row_times[service] = sorted(state.times(instance.storage.watched)) if has_jobs else []

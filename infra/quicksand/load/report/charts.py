@@ -18,8 +18,8 @@ from quicksand.observe.preview.words import value
 WIDTH, HEIGHT = 960, 150
 LEFT, RIGHT, TOP, BOTTOM = 56, 18, 6, 18
 LABEL_PIXELS = 70
-MOST_POINTS = 240
-LEAST_SECONDS = 2.0  # the shortest interval over which a percentile is computed
+MAX_POINTS = 240
+MIN_INTERVAL_SECONDS = 2.0  # the shortest interval over which a percentile is computed
 
 
 @dataclass(frozen=True)
@@ -61,9 +61,9 @@ class Chart:
 
 def ticks(seconds: float) -> list[float]:
     """Return round times for the axis' labels, far enough apart to be legible."""
-    most = (WIDTH - LEFT - RIGHT) / LABEL_PIXELS
+    max_labels = (WIDTH - LEFT - RIGHT) / LABEL_PIXELS
     steps = (1, 2, 5, 10, 15, 30, 60, 120, 300, 600, 900, 1800, 3600, 7200, 14400, 43200, 86400)
-    step = next((step for step in steps if seconds / step <= most), steps[-1])
+    step = next((step for step in steps if seconds / step <= max_labels), steps[-1])
     return [float(at) for at in range(0, int(seconds) + 1, step)]
 
 
@@ -80,12 +80,12 @@ class Charts:
     def __init__(self, directory: Path, results: dict[str, Any], run: Tables) -> None:
         self._run = run
         self._generator = record.seconds(directory)
-        ended = run.most("placed + coalesce(seconds, 0)", "sagas") or 0.0
+        ended = run.maximum("placed + coalesce(seconds, 0)", "sagas") or 0.0
         self.seconds = max(results["seconds"], ended, 1.0)
-        self._every = max(1.0, round(self.seconds / MOST_POINTS))
+        self._interval = max(1.0, round(self.seconds / MAX_POINTS))
         file = directory / "series.json"
-        self._seen: dict[str, series.Lines] = json.loads(file.read_bytes()) if file.exists() else {}
-        bands = series.bands(self._seen.get(series.FAULTS, {}))
+        self._series: dict[str, series.Lines] = json.loads(file.read_bytes()) if file.exists() else {}
+        bands = series.bands(self._series.get(series.FAULTS, {}))
         self._chart = partial(Chart, seconds=self.seconds, bands=bands)
 
     @property
@@ -97,9 +97,9 @@ class Charts:
         }
         return [
             self._chart(SUBJECTS.capitalize(), "a second", sagas),
-            self._chart(f"Placing {ONE}", "seconds, from the scheduled time", self._percents("due", "placing")),
-            self._chart("End-to-end latency", "seconds", self._percents("placed", "ended")),
-            self._chart("All requests, by result", "a second", self._answers()),
+            self._chart(f"Placing {ONE}", "seconds, from the scheduled time", self._percentiles("due", "placing")),
+            self._chart("End-to-end latency", "seconds", self._percentiles("placed", "ended")),
+            self._chart("All requests, by result", "a second", self._by_result()),
         ]
 
     @property
@@ -118,18 +118,18 @@ class Charts:
     def server(self) -> list[Chart]:
         """The charts of the series that were recorded from Prometheus, except empty ones."""
         return [
-            self._chart(title, "", lines) for title, lines in self._seen.items() if lines and title != series.FAULTS
+            self._chart(title, "", lines) for title, lines in self._series.items() if lines and title != series.FAULTS
         ]
 
-    def _percents(self, at: str, rows: str) -> dict[str, list[Point]]:
-        every = max(LEAST_SECONDS, self._every)
-        return {f"p{percent}": self._run.over_time(at, rows, percent, every) for percent in PERCENTS}
+    def _percentiles(self, at: str, rows: str) -> dict[str, list[Point]]:
+        interval = max(MIN_INTERVAL_SECONDS, self._interval)
+        return {f"p{percent}": self._run.over_time(at, rows, percent, interval) for percent in PERCENTS}
 
-    def _answers(self) -> dict[str, list[Point]]:
+    def _by_result(self) -> dict[str, list[Point]]:
         results = self._run.counts("result", "requests")
         return {result: self._rate("due + seconds", f"requests WHERE result = '{result}'") for result in results}
 
     def _rate(self, at: str, rows: str) -> list[Point]:
-        every = self._every
-        counts = self._run.per_stretch(at, rows, every, int(self.seconds / every) + 1)
-        return [((index + 0.5) * every, count / every) for index, count in enumerate(counts)]
+        interval = self._interval
+        counts = self._run.per_interval(at, rows, interval, int(self.seconds / interval) + 1)
+        return [((index + 0.5) * interval, count / interval) for index, count in enumerate(counts)]
