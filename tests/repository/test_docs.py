@@ -50,22 +50,20 @@ SUBCOMMAND = re.compile(r"(?:^|&& |\$\(|bin/|--rm )(?:quicksand|tools) ([a-z][^`
 NAME = re.compile(r"\bchassis(?:\.\w+)+")
 SETTING = re.compile(r"\bQS_[A-Z_]+[A-Z]\b")
 
-# Made when something runs, or the reader's own.
+# Prefixes of files that the pages name, and that this repository does not have.
 ELSEWHERE = (
-    "infra/packages",
-    *("services/library/", "loans/"),  # of the sidecar's tutorial
-    *("grafana/preview", "loadtest/runs", "services/shipping", "shipping/", "tests/test_shipping"),
-    *("docker-compose.override.yml", "edge.cfg", "panels.yml", "pip.conf", "test_notification_placed.py"),
-    *(
-        ".quicksand/",
-        "config/",
-        "grafana/boards/NAME",
-        "loadtest/drills/NAME",
-        "loadtest/PACKAGE",
-        "loadtest/scenarios",
-    ),
-    *("infra/generated.txt", "services/carrier", "services/NAME", "services/pager", "invariants.py", "faults.py"),
-    *("services/billing", "services/mail/", "services/club", "tests/test_subscription.py", "origin.toml"),
+    # written by a run
+    *("grafana/preview", "loadtest/runs"),
+    # in a project that `quicksand init` has made
+    *(".quicksand/", "config/", "infra/generated.txt", "infra/packages", "loadtest/scenarios", "origin.toml"),
+    # written by the reader
+    *("docker-compose.override.yml", "edge.cfg", "loadtest/drills/email-outage", "pip.conf"),
+    # placeholders
+    *("grafana/boards/NAME", "loadtest/drills/NAME", "loadtest/PACKAGE", "services/NAME"),
+    # the examples of the tutorials and guides
+    *("services/shipping", "shipping/", "tests/test_shipping", "test_notification_placed.py", "services/carrier"),
+    *("services/library/", "loans/", "services/pager"),
+    *("services/billing", "services/mail/", "services/club", "tests/test_subscription.py"),
 )
 MOVED = {page for page in PAGES if "\n\nThis page is now [" in page.read_text()}  # they keep old links working
 TUTORIAL = {"shipping"}  # the service that its reader makes
@@ -166,13 +164,21 @@ def paths() -> list[str]:
     return [f"/{path.relative_to(CHECKOUT)}" for path in FILES]
 
 
-def test_files_exist(page: Path, paths: list[str]) -> None:
-    """A file may be named by the end of its path."""
+def missing_files(page: Path, paths: list[str]) -> set[str]:
+    """The files that the page names and the repository lacks. A file may be named by the end of its path."""
     pieces = code(page)
     named = {piece for piece in pieces if FILE.fullmatch(piece)}
     named |= {path for piece in pieces for path in PATH.findall(piece)}
-    missing = {name for name in named if not any(path.endswith(f"/{name}") for path in paths)}
-    assert [name for name in missing if not name.startswith(ELSEWHERE)] == []
+    return {name for name in named if not any(path.endswith(f"/{name}") for path in paths)}
+
+
+def test_files_exist(page: Path, paths: list[str]) -> None:
+    assert [name for name in missing_files(page, paths) if not name.startswith(ELSEWHERE)] == []
+
+
+def test_every_exception_for_a_missing_file_is_needed(paths: list[str]) -> None:
+    missing = {name for page in PAGES for name in missing_files(page, paths)}
+    assert [prefix for prefix in ELSEWHERE if not any(name.startswith(prefix) for name in missing)] == []
 
 
 def test_make_has_the_targets(page: Path) -> None:
