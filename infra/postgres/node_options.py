@@ -34,7 +34,7 @@ def address(entry: str) -> str:
     )
 
 
-def admitting(hba: str, addresses: list[str]) -> str:
+def with_networks(hba: str, addresses: list[str]) -> str:
     """Return the text of a pg_hba.conf, with a copy of each `samenet` line for each address."""
     return SAMENET.sub(lambda line: "\n".join(f"{line[1]}{each}{line[2]}" for each in ("samenet", *addresses)), hba)
 
@@ -44,7 +44,7 @@ def main(file: Path) -> None:
     if clients := os.environ.get("POSTGRES_CLIENTS"):
         addresses = [address(entry.strip()) for entry in clients.split(",")]
         hba = file.with_name("pg_hba.conf")
-        hba.write_text(admitting((HERE / "pg_hba.conf").read_text(), addresses))
+        hba.write_text(with_networks((HERE / "pg_hba.conf").read_text(), addresses))
         postgresql["parameters"] = {"hba_file": str(hba)}
     if (on_promote := os.environ.get("POSTGRES_BOOTSTRAP_ON_PROMOTE")) == "1":
         callback = shlex.join(["/bin/sh", str(HERE / "on-promote.sh")])

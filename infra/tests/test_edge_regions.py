@@ -76,7 +76,7 @@ def test_the_edge_starts_with_any_number_of_paths_and_operations(tmp_path, size,
         try:
             assert until(lambda: process.poll() is not None or probes.http_ok(port, "/front/health"), 60)
             assert {probes.http_status(port, path) for path in paths} == {204}
-            found, body = probes.http_answer(port, "/openapi.json")
+            found, body = probes.http_get(port, "/openapi.json")
             assert (found, json.loads(body).get("status", 200)) == (status, status)  # no control room runs
         finally:
             process.kill()

@@ -68,8 +68,8 @@ def test_a_release_leaves_production_only_if_the_shell_or_the_values_say_so(monk
     monkeypatch.setattr(install, "_deployed_values", lambda *_: {"environment": "production", "existingSecret": "x"})
     values = {"environment": "development", "existingSecret": "x"}
     with pytest.raises(StackError, match="is in production, and this shell is not"):
-        install._refuse_forgotten_variables(None, NAME, values, {})
-    install._refuse_forgotten_variables(None, NAME, values | {"environment": "production"}, {})
-    install._refuse_forgotten_variables(None, NAME, values, {"environment": "development"})
+        install._check_shell_matches_release(None, NAME, values, {})
+    install._check_shell_matches_release(None, NAME, values | {"environment": "production"}, {})
+    install._check_shell_matches_release(None, NAME, values, {"environment": "development"})
     monkeypatch.setenv("ENVIRONMENT", "development")
-    install._refuse_forgotten_variables(None, NAME, values, {})
+    install._check_shell_matches_release(None, NAME, values, {})

@@ -68,7 +68,7 @@ def test_a_swarm_gets_them():
         "unit",
         secrets=INFRA / "compose" / "secrets",
         ports={},
-        images={image: image for image in deploy.images_of()},
+        images={image: image for image in deploy.image_references()},
         variables={},
         docker=lambda *_, stdin, **__: sent.update(yaml.safe_load(stdin)["services"]),
     )

@@ -62,4 +62,4 @@ def test_a_file_that_is_missing_is_named(monkeypatch: pytest.MonkeyPatch) -> Non
     monkeypatch.setenv("BUILD_PIP_CONF", "/nowhere/pip.conf")
     assert secret("pip") == Path("/nowhere/pip.conf")  # `down` and `logs` need none
     with pytest.raises(building.StackError, match=r"^BUILD_PIP_CONF=/nowhere/pip.conf cannot be read"):
-        building.refuse_unreadable()
+        building.check_secrets()

@@ -90,11 +90,11 @@ def test_only_developments_data_is_deleted_without_confirmation(dot_env, monkeyp
     if shell:
         monkeypatch.setenv("ENVIRONMENT", shell)
     dot_env.write_text('ENVIRONMENT="development" # note\n')
-    preflight.refuse_to_delete("shop", "")
+    preflight.confirm_deletion("shop", "")
     dot_env.write_text(f"{line}\n")
     with pytest.raises(StackError, match="--confirm shop"):
-        preflight.refuse_to_delete("shop", "")
-    preflight.refuse_to_delete("shop", "shop")
+        preflight.confirm_deletion("shop", "")
+    preflight.confirm_deletion("shop", "shop")
 
 
 @pytest.mark.parametrize("value", ["~/s", "~other/s", "$HOME/s", '"/a b/s" # note'])

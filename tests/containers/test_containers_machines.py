@@ -75,12 +75,12 @@ def test_make_up_refuses_a_checkout_that_is_closed_to_containers(closed: Path) -
     with pytest.raises(
         StackError, match=r"haproxy.cfg is not readable by the containers' users: chmod -R go\+rX /.*edge, and"
     ):
-        preflight.refuse_closed([file.parent])
+        preflight.require_readable([file.parent])
     file.chmod(0o644)
-    preflight.refuse_closed([file.parent])
+    preflight.require_readable([file.parent])
     file.parent.chmod(0o750)
     with pytest.raises(StackError, match=r"infra/edge is not readable"):
-        preflight.refuse_closed([file.parent])
+        preflight.require_readable([file.parent])
 
 
 def test_a_socket_a_dangling_link_and_a_missing_source_need_no_permissions(tmp_path):
@@ -88,7 +88,7 @@ def test_a_socket_a_dangling_link_and_a_missing_source_need_no_permissions(tmp_p
     (tmp_path / "pages" / "index.html").touch(mode=0o644)
     (tmp_path / "pages" / ".#index.html").symlink_to("user@host.1")
     os.mknod(tmp_path / "docker.sock", stat.S_IFSOCK | 0o660)
-    preflight.refuse_closed(tmp_path / name for name in ("pages", "docker.sock", "missing"))
+    preflight.require_readable(tmp_path / name for name in ("pages", "docker.sock", "missing"))
     assert mounted.last_change([tmp_path]) >= (tmp_path / "pages" / "index.html").stat().st_mtime
 
 
@@ -119,7 +119,7 @@ def test_an_environment_that_the_services_do_not_know_is_refused(monkeypatch: py
     sentence = rf"ENVIRONMENT={value} is invalid: choose development or production, or unset it"
     monkeypatch.setenv("ENVIRONMENT", value)
     with pytest.raises(StackError, match=sentence):
-        preflight.refuse_environment()
+        preflight.check_environment()
     with pytest.raises(SystemExit, match=sentence):
         prepare.check_environment()
 
@@ -127,7 +127,7 @@ def test_an_environment_that_the_services_do_not_know_is_refused(monkeypatch: py
 @pytest.mark.parametrize("value", ["development", "production"])
 def test_both_environments_are_taken(monkeypatch: pytest.MonkeyPatch, value: str) -> None:
     monkeypatch.setenv("ENVIRONMENT", value)
-    preflight.refuse_environment()
+    preflight.check_environment()
     prepare.check_environment()
 
 
@@ -137,10 +137,10 @@ def test_productions_data_goes_only_where_its_stack_is_named(monkeypatch: pytest
     monkeypatch.setattr(docker, "run", lambda *words, **_: row if words[0] == "inspect" else "1\n")
     if made_with == "production":
         with pytest.raises(StackError, match=r"'shop' is in production: .* --confirm shop --stack shop"):
-            preflight.refuse_to_delete("shop", "1")
+            preflight.confirm_deletion("shop", "1")
     else:
-        preflight.refuse_to_delete("shop", "")
-    preflight.refuse_to_delete("shop", "shop")
+        preflight.confirm_deletion("shop", "")
+    preflight.confirm_deletion("shop", "shop")
 
 
 def test_a_checkout_with_windows_line_ends_has_none(tmp_path: Path) -> None:

@@ -45,7 +45,7 @@ def files(directory: Path) -> dict[str, str]:
 @pytest.mark.usefixtures("production")
 def test_what_is_made_is_complete_and_fit_for_production(made: Path) -> None:
     assert files(made).keys() == {*files(COMMITTED), preflight.COOKIE, *(shared.place for shared in SHARED_SECRETS)}
-    preflight.refuse_secrets(made, ALL)
+    preflight.check_secrets(made, ALL)
     for place in preflight.PASSWORDS:
         read_secret(made / place)
     assert len(set(files(made).values())) == len(files(made))
@@ -54,22 +54,22 @@ def test_what_is_made_is_complete_and_fit_for_production(made: Path) -> None:
 @pytest.mark.parametrize("place", ALL)
 def test_no_secret_of_development_gets_into_production(place: str, made: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     (made / place).write_bytes((COMMITTED / place).read_bytes())
-    preflight.refuse_secrets(made, ALL)
+    preflight.check_secrets(made, ALL)
     monkeypatch.setenv("ENVIRONMENT", "production")
     with pytest.raises(StackError, match=rf"secret {place} is a development secret, and ENVIRONMENT=production"):
-        preflight.refuse_secrets(made, ALL)
+        preflight.check_secrets(made, ALL)
 
 
 def test_secrets_from_before_there_was_a_swarm_are_enough_for_one_machine(made: Path) -> None:
     for place in preflight.ETCD:
         (made / place).unlink()
-    preflight.refuse_secrets(made)
+    preflight.check_secrets(made)
     with pytest.raises(
         StackError, match=rf"there is no password .*{preflight.ETCD_KEY}: .*quicksand secrets {made} makes"
     ):
-        preflight.refuse_secrets(made, ALL)
+        preflight.check_secrets(made, ALL)
     assert make_secrets(made) == len(preflight.ETCD)
-    preflight.refuse_secrets(made, ALL)
+    preflight.check_secrets(made, ALL)
 
 
 @pytest.mark.usefixtures("production")
@@ -86,7 +86,7 @@ def test_a_shared_secret_is_optional_and_checked_if_named(made: Path, monkeypatc
         preflight.shared_file(shared)
 
     monkeypatch.delenv(shared.variable)
-    preflight.refuse_secrets(made, ALL)
+    preflight.check_secrets(made, ALL)
     assert preflight.shared_file(shared).read_bytes() == b"\n"  # Swarm has no empty secrets
 
 

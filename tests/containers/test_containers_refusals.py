@@ -74,19 +74,19 @@ def listed(image: str) -> str:
 
 
 def test_a_good_engine_is_named(docker: Path) -> None:
-    assert engine.refuse_unfit() == "Docker engine 28.0 and Compose 2.30.0"
+    assert engine.check_requirements() == "Docker engine 28.0 and Compose 2.30.0"
 
 
 def test_no_docker_command(docker: Path) -> None:
     (docker / "docker").unlink()
     with pytest.raises(StackError, match=r"no docker command here: install Docker .* or use RUNTIME=native"):
-        engine.refuse_unfit()
+        engine.check_requirements()
 
 
 def test_no_engine(docker: Path) -> None:
     (docker / "info").unlink()
     with pytest.raises(StackError, match=r"no Docker engine responds .*Cannot connect.*: start it"):
-        engine.refuse_unfit()
+        engine.check_requirements()
 
 
 @pytest.mark.parametrize(
@@ -105,7 +105,7 @@ def test_an_engine_that_lets_neighbours_in_is_warned_of(
     warned: bool,  # noqa: FBT001  a table's column
 ) -> None:
     answers(docker, version=version + "\n")
-    assert engine.exposed().startswith("warning: before Docker 28, other hosts") is warned
+    assert engine.exposure_warning().startswith("warning: before Docker 28, other hosts") is warned
 
 
 def test_in_production_no_native_stack_takes_the_containers_place(
@@ -122,7 +122,7 @@ def test_what_a_health_check_says_is_shown(docker: Path) -> None:
     health = {"Status": "unhealthy", "Log": [{"Output": "fine\n"}, {"Output": "answered 503: disk space\n"}]}
     row = {"Id": "1", "Config": {"Labels": labels}, "State": {"Status": "running", "ExitCode": 0, "Health": health}}
     answers(docker, ps="1\n", inspect=json.dumps([row]), logs="booted\n")
-    said = containers.culprit("x").splitlines()
+    said = containers.describe_failure("x").splitlines()
     assert said[1:] == ["    booted", "    answered 503: disk space"]
 
 
@@ -131,13 +131,13 @@ def test_a_start_that_times_out_does_not_blame_the_containers_that_wait(docker):
     names = ("edge", "postgres-exporter-1", "postgres-1")
     rows = [{"Id": name, "Config": {"Labels": {"com.docker.compose.service": name}}, "State": state} for name in names]
     answers(docker, ps="\n".join(names), inspect=json.dumps(rows), logs="booted\n")
-    assert containers.culprit("x").startswith("postgres-1, starting")
+    assert containers.describe_failure("x").startswith("postgres-1, starting")
 
 
 def test_too_little_memory(docker: Path) -> None:
     answers(docker, info=f"28.0\t{2 * GIB}\n")
     with pytest.raises(StackError, match=r"has 2\.0 GiB of memory, the stack needs 3 GiB: give it more"):
-        engine.refuse_unfit()
+        engine.check_requirements()
 
 
 @pytest.mark.parametrize(("version", "words"), [("2.24.7", "Compose 2.24.7 is too old"), (None, "no Compose plugin")])
@@ -146,7 +146,7 @@ def test_an_old_or_missing_compose(docker: Path, version: str | None, words: str
     if version:
         answers(docker, **{"compose-version": version})
     with pytest.raises(StackError, match=f"{words}.*install .*"):
-        engine.refuse_unfit()
+        engine.check_requirements()
 
 
 def test_no_image_and_no_registry(docker: Path) -> None:
@@ -380,11 +380,11 @@ def test_an_interrupted_deletion_can_be_repeated():
 def test_a_new_shell_neither_starts_nor_deletes_productions_data(docker, monkeypatch, volumes, rejected):
     monkeypatch.delenv("ENVIRONMENT", raising=False)
     answers(docker, volume=volumes)
-    for guard in (preflight.refuse_forgotten_production, lambda name: preflight.refuse_to_delete(name, "")):
+    for guard in (preflight.check_production_shell, lambda name: preflight.confirm_deletion(name, "")):
         with pytest.raises(StackError, match="'shop' is in production") if rejected else nullcontext():
             guard("shop")
     monkeypatch.setenv("ENVIRONMENT", "development")
-    preflight.refuse_forgotten_production("shop")
+    preflight.check_production_shell("shop")
 
 
 @pytest.mark.usefixtures("remembering")
@@ -425,15 +425,15 @@ def test_a_taken_port_is_named_with_its_variable(docker: Path) -> None:
         somebody.listen()
         port = somebody.getsockname()[1]
         with pytest.raises(StackError, match=rf"port {port}, wanted by edge \(EDGE_PORT\), is taken"):
-            preflight.refuse_ports("x", {"EDGE_PORT": str(port)}, Images((images.OFFICIAL,), ""))
+            preflight.check_ports("x", {"EDGE_PORT": str(port)}, Images((images.OFFICIAL,), ""))
 
 
 def test_etcd_without_its_databases_is_half_a_cluster(docker: Path) -> None:
     answers(docker, volume="etcd-data\nmail-data\n")
     with pytest.raises(StackError, match=r"both Postgres nodes are gone, but etcd-data is there: .*down --volumes"):
-        preflight.refuse_half_a_cluster("x")
+        preflight.check_volumes("x")
     answers(docker, volume="etcd-data\npostgres-2-data\n")
-    preflight.refuse_half_a_cluster("x")  # the other node is made anew from this one
+    preflight.check_volumes("x")  # the other node is made anew from this one
 
 
 @pytest.fixture
@@ -443,22 +443,22 @@ def secrets(tmp_path: Path) -> Path:
 
 
 def test_a_missing_secret(secrets: Path) -> None:
-    preflight.refuse_secrets(secrets)
+    preflight.check_secrets(secrets)
     (secrets / "redis" / "default").unlink()
     with pytest.raises(StackError, match=r"there is no password .*redis/default: put one there"):
-        preflight.refuse_secrets(secrets)
+        preflight.check_secrets(secrets)
 
 
 def test_a_secret_that_containers_cannot_read(secrets: Path) -> None:
     (secrets / "rabbitmq" / "order").chmod(0o600)
     with pytest.raises(StackError, match=r"rabbitmq/order is not readable by the containers' users: chmod 644"):
-        preflight.refuse_secrets(secrets)
+        preflight.check_secrets(secrets)
 
 
 def test_a_directory_that_containers_cannot_enter(secrets: Path) -> None:
     (secrets / "token-keys").chmod(0o700)
     with pytest.raises(StackError, match=r"token-keys is not readable by the containers' users, .*: chmod 755"):
-        preflight.refuse_secrets(secrets)
+        preflight.check_secrets(secrets)
 
 
 @pytest.mark.parametrize(

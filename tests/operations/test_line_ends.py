@@ -98,7 +98,7 @@ def test_a_password_that_scripts_and_services_would_read_differently_stops_the_s
     make_secrets(tmp_path)
     (file := tmp_path / "postgres" / "order_app").write_bytes(content)
     with pytest.raises(StackError, match=r"secret postgres/order_app (has|is not) .*: save "):
-        preflight.refuse_secrets(tmp_path)
+        preflight.check_secrets(tmp_path)
     with pytest.raises(SystemExit, match=r"secret order_app (has|is not) .*: save "):
         read_secret(file)
     with pytest.raises(StackError, match=r"secret postgres/order_app (has|is not) .*: save "):
@@ -118,7 +118,7 @@ def test_keys_are_read_in_any_unicode_encoding(tmp_path, encoding):
     private, public = tmp_path / preflight.SIGNING_KEY, tmp_path / preflight.TOKEN_KEYS
     for file in (private, public):
         file.write_text(f"\n{file.read_text()}", encoding=encoding)
-    preflight.refuse_secrets(tmp_path)
+    preflight.check_secrets(tmp_path)
     kid = jwt.get_unverified_header(Tokens(private).of("me"))["kid"]
     assert KeyFile(public, production=True).find(kid)
 

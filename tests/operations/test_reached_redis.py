@@ -25,7 +25,7 @@ def test_commands_a_freeze_and_a_kill(monkeypatch):
         with pytest.raises(StackError, match="unknown command"):
             stack.control("redis", "NONSENSE")
         stack.freeze("redis")
-        assert until(lambda: not probes.says(port, b"AUTH right\r\n", b"+OK"), 30)
+        assert until(lambda: not probes.replies(port, b"AUTH right\r\n", b"+OK"), 30)
         stack.resume("redis")
         assert stack.control("redis", "PING") == "PONG"
         with stack._redis() as client:  # a retried SHUTDOWN would also kill the restarted server

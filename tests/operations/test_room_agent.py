@@ -40,9 +40,9 @@ async def agent() -> AsyncIterator[Agent]:
 async def test_only_a_fault_that_nobody_has_undone_ends_at_its_deadline(agent: Agent) -> None:
     engine, posted = agent
     engine.deadline_seconds = 1.0
-    await engine.tell("redis", "stop")
-    await engine.tell("redis", "start")
-    await engine.tell("payment", "pause")
+    await engine.apply("redis", "stop")
+    await engine.apply("redis", "start")
+    await engine.apply("payment", "pause")
     await engine.cut("payment", "redis")
     assert sorted([await posted.get() for _ in range(6)]) == [
         "/containers/payment/pause",

@@ -132,7 +132,7 @@ def start(mistake: Mistake, variables: dict[str, str]) -> Ended:
     with subprocess.Popen(command, env=environment, cwd=Path("/"), stdout=pipe, stderr=pipe, text=True) as process:
         try:
             if mistake.waits:
-                until(lambda: probes.waiting_at(int(variables["QS_INTERNAL_PORT"])).seconds >= 1, LIMIT_SECONDS)
+                until(lambda: probes.fetch_waiting(int(variables["QS_INTERNAL_PORT"])).seconds >= 1, LIMIT_SECONDS)
                 process.terminate()
             out, err = process.communicate(timeout=LIMIT_SECONDS)
         finally:

@@ -51,7 +51,7 @@ def quorum_queues(stack: Stack) -> list[dict[str, Any]]:
 def swarm(request: pytest.FixtureRequest) -> Iterator[Stack]:
     """Three machines and everything on them, up."""
     try:
-        lab.refuse_unfit()
+        lab.check_requirements()
     except StackError as error:
         pytest.fail(str(error), pytrace=False)
     have_images()

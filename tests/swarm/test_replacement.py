@@ -23,7 +23,7 @@ async def test_an_empty_machine_takes_the_place_of_a_lost_one(
     def replace() -> None:
         """What docs/how-to/docker-swarm.md says."""
         with pytest.raises(StackError, match=r"node 2 is \S+, which is up"):
-            replacement.refuse_ready(2, lab.manager().docker)
+            replacement.require_node_down(2, lab.manager().docker)
         replacement.expect(swarm.name, machine.number, lab.manager().docker)
         lab.replace(machine)
         images.copy(services.images(swarm.name).values(), [machine])

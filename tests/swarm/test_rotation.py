@@ -14,7 +14,7 @@ from outside.waiting import eventually
 from quicksand.clients.tokens import Tokens
 from quicksand.runtimes.docker.production import make_secrets
 from quicksand.runtimes.swarm import Stack, lab
-from quicksand.runtimes.swarm.__main__ import edge_port, refuse_other_passwords
+from quicksand.runtimes.swarm.__main__ import check_passwords, edge_port
 from quicksand.stack import StackError
 from quicksand.stack.rotation import rotate
 from swarm.conftest import EveryEdge
@@ -64,7 +64,7 @@ async def test_secrets_are_replaced_while_orders_flow(
 
 
 def test_the_next_deploy_replaces_nothing(swarm: Stack) -> None:
-    refuse_other_passwords(swarm.name, lab.manager().docker, swarm.secrets)
+    check_passwords(swarm.name, lab.manager().docker, swarm.secrets)
     assert edge_port(swarm.name, lab.manager().docker) == str(swarm.published["edge"])
     before = instances(swarm)
     swarm.up()
@@ -77,7 +77,7 @@ async def test_a_stack_that_was_removed_goes_on_with_other_secrets(swarm: Stack,
     shutil.rmtree(swarm.secrets)
     make_secrets(swarm.secrets)
     with pytest.raises(StackError, match="runs with a different postgres/"):
-        refuse_other_passwords(swarm.name, lab.manager().docker, swarm.secrets)
+        check_passwords(swarm.name, lab.manager().docker, swarm.secrets)
 
     def given() -> bool:
         with suppress(StackError):

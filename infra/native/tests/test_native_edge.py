@@ -72,7 +72,7 @@ def test_every_request_is_answered_while_it_reads_its_files_again(layout: Layout
     layout.configure(
         "backends.cfg", text.replace("backend order ", "backend order-of-before from service\n\nbackend order ")
     )
-    assert not launching.has_read(layout, program)
+    assert not launching.is_up_to_date(layout, program)
     launching.start(layout, program, GOES_ON)
     over.set()
     for client in clients:
@@ -81,7 +81,7 @@ def test_every_request_is_answered_while_it_reads_its_files_again(layout: Layout
         assert answered
         assert set(answered) == {200}
     assert Supervisor(layout).pids()["edge"] == before
-    told = probes.http_answer(plan.ports["edge-metrics"], "/metrics")
+    told = probes.http_get(plan.ports["edge-metrics"], "/metrics")
     assert told is not None
     assert b'"order-of-before"' in told[1]
 

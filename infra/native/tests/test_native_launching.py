@@ -84,7 +84,7 @@ def test_it_goes_on_where_its_next_version_does_not_start(layout: Layout, progra
 def test_it_goes_on_where_its_next_version_waits_for_a_dependency(
     layout: Layout, programs: list[Program], monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr(launching, "TROUBLE_SECONDS", 0)
+    monkeypatch.setattr(launching, "DIAGNOSE_AFTER_SECONDS", 0)
     before, waited = Supervisor(layout).pids()["one"], iter((0, WAITING_SECONDS - 1, WAITING_SECONDS))
     other = replace(programs[1], ready=bool, waiting=lambda: probes.Waiting("no such queue", next(waited)))
     with pytest.raises(StackError, match="other cannot start: no such queue"):
@@ -114,9 +114,9 @@ def test_files_that_it_can_read_again_do_not_restart_it(
     launching.start(layout, one, GOES_ON)
     told.clear()
     launching.start(layout, one, GOES_ON)
-    assert (told, launching.has_read(layout, one)) == ([], True)
+    assert (told, launching.is_up_to_date(layout, one)) == ([], True)
     file.write_text("2")
     assert render(layout, [one]) == render(layout, [programs[0]]).replace(programs[0].fingerprint(), "")
-    assert not launching.has_read(layout, one)
+    assert not launching.is_up_to_date(layout, one)
     launching.start(layout, one, GOES_ON)
     assert told == [Supervisor(layout).pids()["one"]]

@@ -67,7 +67,7 @@ def test_databases_of_the_other_kind_are_refused_in_one_sentence(layout: Layout,
     postgres.cluster(layout, other).mkdir(parents=True)
     layout.root.parent.chmod(0o755)
     with pytest.raises(StackError, match=f"were made .*{other} and .*quicksand down --volumes --stack unit"):
-        components._refuse_other_nodes(layout, wanted)
+        components._check_postgres_mode(layout, wanted)
 
 
 def test_etcd_forgets_a_cluster_whose_databases_are_gone_and_no_other(layout: Layout) -> None:
@@ -76,15 +76,15 @@ def test_etcd_forgets_a_cluster_whose_databases_are_gone_and_no_other(layout: La
     data = postgres.cluster(layout, "postgres-2")
     data.mkdir(parents=True)
     (data / "PG_VERSION").touch()
-    patroni.forget(layout)
+    patroni.clear_stale_etcd(layout)
     assert remembered.exists()
     (data / "PG_VERSION").unlink()
-    patroni.forget(layout)
+    patroni.clear_stale_etcd(layout)
     assert not remembered.exists()
 
 
 def test_the_leader_stops_after_its_standby_and_etcd_last(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(postgres, "_leads", lambda _, node: node == "postgres-2")
+    monkeypatch.setattr(postgres, "_is_primary", lambda _, node: node == "postgres-2")
     known = ["edge", "order", "room", "rabbitmq", "etcd", "postgres-1", "postgres-2"]
     gone: set[str] = set()
     stopped = []
@@ -96,7 +96,7 @@ def test_the_leader_stops_after_its_standby_and_etcd_last(monkeypatch: pytest.Mo
 
 
 def test_an_unknown_leader_is_said(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(postgres, "_leads", lambda *_: False)
+    monkeypatch.setattr(postgres, "_is_primary", lambda *_: False)
     assert postgres.primary_first(Plan()) == postgres.NODES
     assert postgres.primary(Plan(patroni=False)) == postgres.PRIMARY
     with pytest.raises(StackError, match="no Postgres node is the primary"):

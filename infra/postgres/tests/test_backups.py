@@ -6,7 +6,7 @@ from pathlib import Path
 import pytest
 
 from quicksand.archive.keeper import is_due
-from quicksand.archive.node import Leading
+from quicksand.archive.node import Primary
 from quicksand.archive.pgbackrest import option_in
 from quicksand.archive.store import DAY_SECONDS, Backup
 from quicksand.base import backup_settings
@@ -28,10 +28,10 @@ def at(seconds: int) -> datetime:
 
 def test_a_backup_is_due_at_first_after_a_day_and_on_a_new_timeline() -> None:
     last = [Backup("shop-1", "label", "full", ended=100, timeline=2, lsn="0/1", database_bytes=1, stored_bytes=1)]
-    assert is_due([], Leading(1, 2), 100)
-    assert not is_due(last, Leading(1, 2), 100 + DAY_SECONDS)
-    assert is_due(last, Leading(1, 2), 101 + DAY_SECONDS)
-    assert is_due(last, Leading(1, 3), 101)
+    assert is_due([], Primary(1, 2), 100)
+    assert not is_due(last, Primary(1, 2), 100 + DAY_SECONDS)
+    assert is_due(last, Primary(1, 2), 101 + DAY_SECONDS)
+    assert is_due(last, Primary(1, 3), 101)
 
 
 def test_the_last_backup_before_the_moment_is_restored_along_the_timeline_that_followed_it() -> None:

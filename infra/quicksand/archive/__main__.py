@@ -14,11 +14,11 @@ from quicksand.archive.node import ArchiveError
 
 
 def _show() -> None:
-    leading, stanzas = node.leading(), store.stanzas()
+    primary, stanzas = node.primary(), store.stanzas()
     shown = {
         "repository": store.location(),
-        "running": store.stanza(leading.cluster) if leading else "",
-        "timeline": leading.timeline if leading else 0,
+        "running": store.stanza(primary.cluster) if primary else "",
+        "timeline": primary.timeline if primary else 0,
         "stanzas": {each.name: {"archived": each.archived, "error": each.error} for each in stanzas},
         "backups": [asdict(backup) for each in stanzas for backup in each.backups],
     }
@@ -39,10 +39,10 @@ def _recover() -> None:
         os.read(sys.stdin.fileno(), 1)
         os.kill(os.getpid(), signal.SIGTERM)
 
-    asked = json.loads(sys.stdin.readline())
+    request = json.loads(sys.stdin.readline())
     signal.signal(signal.SIGTERM, lambda *_: sys.exit("the recovery was cancelled"))
     threading.Thread(target=cancel_at_end, daemon=True).start()
-    print(json.dumps(asdict(recovery.recover(store.Backup(**asked.pop("backup")), **asked))))
+    print(json.dumps(asdict(recovery.recover(store.Backup(**request.pop("backup")), **request))))
 
 
 COMMANDS = {

@@ -14,10 +14,10 @@ from contextlib import suppress
 from http.server import BaseHTTPRequestHandler, HTTPServer
 
 from quicksand.archive import node, store
-from quicksand.archive.node import ArchiveError, Leading
+from quicksand.archive.node import ArchiveError, Primary
 from quicksand.archive.store import DAY_SECONDS, Backup
 
-LOOK_SECONDS = 2.0
+POLL_SECONDS = 2.0
 SETTLE_SECONDS = 30.0  # after a start or a failover the node has more urgent work
 RETRY_SECONDS = 60.0
 METRICS = """\
@@ -44,50 +44,50 @@ postgres_disk_size_bytes{{path={path}}} {usage.total}
 """
 
 
-def is_due(backups: list[Backup], leading: Leading, now: float) -> bool:
+def is_due(backups: list[Backup], primary: Primary, now: float) -> bool:
     """Whether a backup is due. `backups` are this cluster's, the oldest first."""
-    return not backups or backups[-1].timeline != leading.timeline or now - backups[-1].ended > DAY_SECONDS
+    return not backups or backups[-1].timeline != primary.timeline or now - backups[-1].ended > DAY_SECONDS
 
 
 class Keeper:
     """Schedules this node's backups, and keeps the state for its metrics."""
 
     def __init__(self) -> None:
-        self._leading: Leading | None = None
+        self._primary: Primary | None = None
         self._backups: list[Backup] = []
-        self._next = 0.0
+        self._next_check = 0.0
 
-    def look(self) -> None:
+    def poll(self) -> None:
         """Check the node's role, and take a backup if one is due. Raises `ArchiveError`."""
         if (node.live() / "standby.signal").exists():
-            self._leading = None
+            self._primary = None
             store.failure_marker().unlink(missing_ok=True)
-        elif self._leading is None or time.monotonic() > self._next:
-            self._next = time.monotonic() + RETRY_SECONDS
-            before, self._leading = self._leading, node.leading()
-            if self._leading is not None:
-                self._keep(self._leading, new=self._leading != before)
+        elif self._primary is None or time.monotonic() > self._next_check:
+            self._next_check = time.monotonic() + RETRY_SECONDS
+            before, self._primary = self._primary, node.primary()
+            if self._primary is not None:
+                self._keep(self._primary, new=self._primary != before)
 
-    def _keep(self, leading: Leading, *, new: bool) -> None:
+    def _keep(self, primary: Primary, *, new: bool) -> None:
         if new:
-            self._next = time.monotonic() + SETTLE_SECONDS
-            store.prepare(leading)
-        self._backups = store.of(leading)
-        if not new and (is_due(self._backups, leading, time.time()) or store.failure_marker().exists()):
+            self._next_check = time.monotonic() + SETTLE_SECONDS
+            store.prepare(primary)
+        self._backups = store.list_backups(primary)
+        if not new and (is_due(self._backups, primary, time.time()) or store.failure_marker().exists()):
             store.take()
-            self._backups = store.of(leading)
+            self._backups = store.list_backups(primary)
             print(f"backups: {self._backups[-1].label} was taken", flush=True)
 
     def metrics(self) -> str:
         """Return the backup metrics in Prometheus' text format. Empty on a standby."""
-        if (leading := self._leading) is None:
+        if (primary := self._primary) is None:
             return ""
         now = time.time()
-        made = leading.cluster >> 32  # the identifier begins with the time of `initdb`
+        made = primary.cluster >> 32  # the identifier begins with the time of `initdb`
         last = self._backups[-1].ended if self._backups else made
         return METRICS.format(
             age=max(0, now - last),
-            waiting=now - min(_waiting(), default=now),
+            waiting=now - min(_waiting_since(), default=now),
             failed=store.failure_marker().exists(),
             full=store.disk_is_full(),
         )
@@ -99,7 +99,7 @@ def _disk_metrics() -> str:
     return DISK_METRICS.format(path=json.dumps(str(volume), ensure_ascii=False), usage=shutil.disk_usage(volume))
 
 
-def _waiting() -> list[float]:
+def _waiting_since() -> list[float]:
     """Return the UNIX time since which each finished WAL file has waited to be archived."""
     found = []
     for file in (node.live() / "pg_wal" / "archive_status").glob("*.ready"):
@@ -114,10 +114,10 @@ def keep(listen: str) -> None:
     threading.Thread(target=_serve, args=(keeper, listen), daemon=True).start()
     while os.getppid() == parent:
         try:
-            keeper.look()
+            keeper.poll()
         except (ArchiveError, OSError, ValueError, LookupError) as error:
             print(f"backups: {error}", file=sys.stderr, flush=True)
-        time.sleep(LOOK_SECONDS)
+        time.sleep(POLL_SECONDS)
 
 
 def _serve(keeper: Keeper, listen: str) -> None:
@@ -145,4 +145,4 @@ def _serve(keeper: Keeper, listen: str) -> None:
             if str(error) != logged:
                 print(f"backups: no metrics at {listen} yet: {error}", file=sys.stderr, flush=True)
             logged = str(error)
-        time.sleep(LOOK_SECONDS)
+        time.sleep(POLL_SECONDS)

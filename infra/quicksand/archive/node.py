@@ -18,7 +18,7 @@ class ArchiveError(Exception):
     """A backup or recovery has failed. The message is shown to the user."""
 
 
-class Leading(NamedTuple):
+class Primary(NamedTuple):
     """The primary's identity. `cluster` is the system identifier from `initdb`. Each failover starts a `timeline`."""
 
     cluster: int
@@ -69,7 +69,7 @@ def sql(script: str, socket: Path | None = None) -> str:
     return run(program("psql"), "-XqAt", "-v", "ON_ERROR_STOP=1", stdin=script, variables=variables).strip()
 
 
-def leading() -> Leading | None:
+def primary() -> Primary | None:
     """Return the cluster and timeline if this node is a running primary, or else `None`."""
     if (live() / "standby.signal").exists():
         return None
@@ -77,4 +77,4 @@ def leading() -> Leading | None:
         row = sql(STATE)
     except ArchiveError:
         return None
-    return Leading(*map(int, row.split("|"))) if row else None
+    return Primary(*map(int, row.split("|"))) if row else None

@@ -64,13 +64,13 @@ def recover(
     `timelines` are tried in order, from an earlier backup if this one is not on them. The new timeline gets a number
     above `newest`. Afterwards psql runs `script`. The disk must have room for `copies` copies of the cluster.
     """
-    with _making() as place:
-        if (free := shutil.disk_usage(place.parent).free) < (needed := copies * backup.database_bytes + SPARE_BYTES):
+    with _staging_directory() as data_dir:
+        if (free := shutil.disk_usage(data_dir.parent).free) < (needed := copies * backup.database_bytes + SPARE_BYTES):
             raise ArchiveError(f"a restore needs {needed / GB:.1f} GB, and the node has {free / GB:.1f}: make room")
         for timeline in timelines[:-1]:
             with suppress(NotReachedError):
-                return _recover(_Replay.on(timeline, backup, place, newest), moment, script)
-        return _recover(_Replay.on(timelines[-1], backup, place, newest), moment, script)
+                return _recover(_Replay.on(timeline, backup, data_dir, newest), moment, script)
+        return _recover(_Replay.on(timelines[-1], backup, data_dir, newest), moment, script)
 
 
 @contextmanager
@@ -97,8 +97,8 @@ def export() -> None:
 
 def receive() -> None:
     """Unpack another node's `export` from standard input, and use it as this node's cluster at the next start."""
-    with _making() as place:
-        subprocess.run(["tar", "-x", "-C", place], check=True)  # noqa: S603, S607  the system's tar
+    with _staging_directory() as data_dir:
+        subprocess.run(["tar", "-x", "-C", data_dir], check=True)  # noqa: S603, S607  the system's tar
     succeed()
 
 
@@ -130,40 +130,40 @@ def stay() -> None:
 
 
 @contextmanager
-def _making() -> Iterator[Path]:
+def _staging_directory() -> Iterator[Path]:
     """Yield an empty directory, and rename it to `restored` unless the block fails."""
-    place = node.live().with_name("restoring")
+    data_dir = node.live().with_name("restoring")
     with node.locked("restoring"):  # a cancelled recovery may still be cleaning up
         node.live().with_name("retire").unlink(missing_ok=True)  # left by a restore that was killed
-        for each in (place, node.restored()):
+        for each in (data_dir, node.restored()):
             shutil.rmtree(each, ignore_errors=True)
-        place.mkdir(mode=0o700)
+        data_dir.mkdir(mode=0o700)
         try:
-            yield place
-            place.rename(node.restored())
+            yield data_dir
+            data_dir.rename(node.restored())
         finally:
-            shutil.rmtree(place, ignore_errors=True)
+            shutil.rmtree(data_dir, ignore_errors=True)
 
 
 @dataclass(frozen=True)
 class _Replay:
     backup: Backup
-    place: Path
+    data_dir: Path
     timeline: str
     newest: int
 
     @classmethod
-    def on(cls, timeline: str, backup: Backup, place: Path, newest: int) -> "_Replay":
+    def on(cls, timeline: str, backup: Backup, data_dir: Path, newest: int) -> "_Replay":
         if timeline != "current":
             backup, timeline = store.newest_on(timeline, backup)
-        return cls(backup, place, timeline, newest)
+        return cls(backup, data_dir, timeline, newest)
 
     @contextmanager
     def to(self, target: Mapping[str, str]) -> Iterator[tuple[Path, str]]:
         """Run a server on the backup, recovered to this target. Yields its socket directory and its log."""
-        _copy(self.backup, self.place)
+        _copy(self.backup, self.data_dir)
         settings = {**target, "recovery_target_timeline": self.timeline}
-        with _timelines_taken(self.place, self.newest), _server(self.backup, self.place, settings) as server:
+        with _reserve_timelines(self.data_dir, self.newest), _server(self.backup, self.data_dir, settings) as server:
             yield server
 
 
@@ -191,7 +191,7 @@ def _last_commit(log: str) -> datetime | None:
 
 def _last_commit_as_target(replay: _Replay, log: str) -> dict[str, str]:
     if last := _last_commit(log):
-        lsn = wal.find(replay.backup.stanza, replay.place, reversed(SEGMENT.findall(log)), last)
+        lsn = wal.find(replay.backup.stanza, replay.data_dir, reversed(SEGMENT.findall(log)), last)
         if lsn is None:
             raise ArchiveError(f"a database was dropped right after that time: choose a time before {last}")
         if wal.position(lsn) >= wal.position(CONSISTENT.findall(log)[0]):
@@ -199,17 +199,17 @@ def _last_commit_as_target(replay: _Replay, log: str) -> dict[str, str]:
     return {"recovery_target": "immediate"}  # nothing was committed between the backup's end and the time
 
 
-def _copy(backup: Backup, place: Path) -> None:
-    again = ["--delta"] if any(place.iterdir()) else []
-    options = [f"--stanza={backup.stanza}", f"--pg1-path={place}", f"--set={backup.label}", "--type=none", *again]
+def _copy(backup: Backup, data_dir: Path) -> None:
+    again = ["--delta"] if any(data_dir.iterdir()) else []
+    options = [f"--stanza={backup.stanza}", f"--pg1-path={data_dir}", f"--set={backup.label}", "--type=none", *again]
     pgbackrest.run(*options, "--process-max=2", "restore")
-    (place / "recovery.signal").touch()
+    (data_dir / "recovery.signal").touch()
 
 
 @contextmanager
-def _timelines_taken(place: Path, newest: int) -> Iterator[None]:
+def _reserve_timelines(data_dir: Path, newest: int) -> Iterator[None]:
     """Create empty history files up to `newest`, so that Postgres does not reuse another repository's timeline."""
-    files = (place / "pg_wal" / f"{number:08X}.history" for number in range(2, newest + 1))
+    files = (data_dir / "pg_wal" / f"{number:08X}.history" for number in range(2, newest + 1))
     made = [file for file in files if not file.exists()]
     for file in made:
         file.touch()
@@ -220,16 +220,16 @@ def _timelines_taken(place: Path, newest: int) -> Iterator[None]:
 
 
 @contextmanager
-def _server(backup: Backup, place: Path, target: Mapping[str, str]) -> Iterator[tuple[Path, str]]:
+def _server(backup: Backup, data_dir: Path, target: Mapping[str, str]) -> Iterator[tuple[Path, str]]:
     """Start a server, and wait until it has recovered and accepts writes. Yields its socket directory and log."""
     configuration = Path(os.environ["PGBACKREST_CONFIG"]).parent
-    fetch = shlex.join(["pgbackrest", f"--stanza={backup.stanza}", f"--pg1-path={place}", "archive-get"])
+    fetch = shlex.join(["pgbackrest", f"--stanza={backup.stanza}", f"--pg1-path={data_dir}", "archive-get"])
     with tempfile.TemporaryDirectory() as socket, tempfile.TemporaryFile("a+", errors="replace") as log:
         settings = {
-            "data_directory": place,
+            "data_directory": data_dir,
             "config_file": configuration / "postgresql.conf",
             "hba_file": configuration / "pg_hba.conf",
-            "ident_file": place / "pg_ident.conf",
+            "ident_file": data_dir / "pg_ident.conf",
             "listen_addresses": "",
             "port": os.environ["PGBACKREST_PG1_PORT"],
             "unix_socket_directories": socket,
@@ -245,7 +245,7 @@ def _server(backup: Backup, place: Path, target: Mapping[str, str]) -> Iterator[
         options = [f"--{name}={value}" for name, value in settings.items()]
         server = subprocess.Popen([node.program("postgres"), *options], stdout=log, stderr=log)  # noqa: S603  no shell
         try:
-            while server.poll() is None and not _answers(Path(socket)):
+            while server.poll() is None and not _has_recovered(Path(socket)):
                 time.sleep(POLL_SECONDS)
             log.seek(0)
             if server.poll() is not None:
@@ -256,7 +256,7 @@ def _server(backup: Backup, place: Path, target: Mapping[str, str]) -> Iterator[
             server.wait()
 
 
-def _answers(socket: Path) -> bool:
+def _has_recovered(socket: Path) -> bool:
     with suppress(ArchiveError):
         return node.sql("SELECT NOT pg_is_in_recovery()", socket) == "t"
     return False

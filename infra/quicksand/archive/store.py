@@ -15,7 +15,7 @@ from pathlib import Path
 from typing import Any
 
 from quicksand.archive import node, pgbackrest, wal
-from quicksand.archive.node import ArchiveError, Leading
+from quicksand.archive.node import ArchiveError, Primary
 
 DAY_SECONDS = 86_400
 FULL_SECONDS = 7 * DAY_SECONDS  # interval of full backups; those in between are differential
@@ -97,9 +97,9 @@ def stanzas() -> list[Stanza]:
     return found
 
 
-def of(leading: Leading) -> list[Backup]:
+def list_backups(primary: Primary) -> list[Backup]:
     """Return the running cluster's backups, the oldest first. Raises `ArchiveError` if they cannot be read."""
-    (found,) = _info(f"--stanza={stanza(leading.cluster)}")
+    (found,) = _info(f"--stanza={stanza(primary.cluster)}")
     if not found["backup"] and (error := _error(found)):
         raise ArchiveError(f"the repository {location()} cannot be read: {error}")
     return _backups(found)
@@ -125,20 +125,20 @@ def newest_on(timeline: str, backup: Backup) -> tuple[Backup, str]:
     raise ArchiveError(f"no backup is left from before timeline {number} began: choose another time")
 
 
-def prepare(leading: Leading) -> None:
+def prepare(primary: Primary) -> None:
     """Create the cluster's stanza if it is missing. Until then, Postgres cannot archive and keeps its WAL."""
     with _exclusive():
-        _pgbackrest(leading, "stanza-create")
+        _pgbackrest(primary, "stanza-create")
 
 
 def take(*, full: bool = False) -> None:
     """Take a base backup, and delete expired ones. Waits for a backup that is in progress."""
     with _exclusive():  # before choosing the kind: the backup in progress may be a full one
-        if (leading := node.leading()) is None:
+        if (primary := node.primary()) is None:
             raise ArchiveError("this node is not the primary, which takes the backups: try again")
         try:
             _require_space()
-            _backup(leading, full=full)
+            _backup(primary, full=full)
         except ArchiveError:
             with suppress(OSError):  # it may be on the same full disk
                 failure_marker().touch()
@@ -146,16 +146,16 @@ def take(*, full: bool = False) -> None:
         failure_marker().unlink(missing_ok=True)
 
 
-def _backup(leading: Leading, *, full: bool) -> None:
-    fulls = [backup for backup in of(leading) if backup.kind == "full"]
+def _backup(primary: Primary, *, full: bool) -> None:
+    fulls = [backup for backup in list_backups(primary) if backup.kind == "full"]
     due = full or not fulls or time.time() - fulls[-1].ended > FULL_SECONDS
-    _pgbackrest(leading, "stanza-create")
+    _pgbackrest(primary, "stanza-create")
     try:
-        _pgbackrest(leading, f"--type={'full' if due else 'diff'}", *_retention(), "backup")
+        _pgbackrest(primary, f"--type={'full' if due else 'diff'}", *_retention(), "backup")
     except ArchiveError as error:
         if due or LATER_LABEL not in str(error):
             raise
-        _pgbackrest(leading, "--type=full", *_retention(), "backup")
+        _pgbackrest(primary, "--type=full", *_retention(), "backup")
 
 
 def _require_space() -> None:
@@ -165,11 +165,11 @@ def _require_space() -> None:
 
 def flush() -> None:
     """Wait until the repository has everything that was committed so far. Does nothing on a standby."""
-    if leading := node.leading():
+    if primary := node.primary():
         node.sql(COMMIT)
-        prepare(leading)
+        prepare(primary)
         with _exclusive():
-            _pgbackrest(leading, "check")
+            _pgbackrest(primary, "check")
 
 
 def _retention() -> list[str]:
@@ -222,9 +222,9 @@ def _exclusive() -> AbstractContextManager[None]:
     return node.locked("backup")
 
 
-def _pgbackrest(leading: Leading, *words: str) -> None:
+def _pgbackrest(primary: Primary, *args: str) -> None:
     try:
-        pgbackrest.run(f"--stanza={stanza(leading.cluster)}", f"--pg1-path={node.live()}", *words)
+        pgbackrest.run(f"--stanza={stanza(primary.cluster)}", f"--pg1-path={node.live()}", *args)
     except ArchiveError:
         _require_space()
         raise

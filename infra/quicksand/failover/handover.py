@@ -3,7 +3,7 @@
 import time
 
 from quicksand.failover.node import FailoverError, Node
-from quicksand.failover.switch import NO_ANSWER, POLL_SECONDS, Report
+from quicksand.failover.switch import NO_CANDIDATE, POLL_SECONDS, Report
 
 TIMEOUT_SECONDS = 20.0  # the hook counts towards the pod's grace period, and the node still has to shut down
 
@@ -26,7 +26,7 @@ def hand_over(node: Node, password: str, report: Report, timeout_seconds: float 
             return None
         new = standby.name()
         rejection = node.switch_over(node.name(), new, password, remaining)
-        if NO_ANSWER in rejection:  # the standby was busy, or is stopping, too
+        if NO_CANDIDATE in rejection:  # the standby was busy, or is stopping, too
             time.sleep(POLL_SECONDS)
             continue
         while not standby.leads():

@@ -52,9 +52,9 @@ class Node:
 
     def switch_over(self, leader: str, candidate: str, password: str, timeout_seconds: float) -> str:
         """Request a switchover, and wait for Patroni's response. Returns an error message, or an empty string."""
-        wish = {"leader": leader, "candidate": candidate}
+        request = {"leader": leader, "candidate": candidate}
         try:
-            status, body = self._call("POST", "/switchover", wish, password, timeout_seconds)
+            status, body = self._call("POST", "/switchover", request, password, timeout_seconds)
         except (OSError, http.client.HTTPException) as error:
             return f"{leader} did not respond ({error})"
         return "" if status == 200 else f"{body} (HTTP {status})"
@@ -73,7 +73,7 @@ class Node:
         connection = http.client.HTTPConnection(urlsplit(self.url).netloc, timeout=timeout_seconds)
         try:
             connection.request(method, path, json.dumps(content) if content else None, headers)
-            answer = connection.getresponse()
-            return answer.status, answer.read().decode(errors="replace").strip()
+            response = connection.getresponse()
+            return response.status, response.read().decode(errors="replace").strip()
         finally:
             connection.close()

@@ -9,7 +9,7 @@ from quicksand.failover.node import FailoverError, Node
 TIMEOUT_SECONDS = 60.0
 POLL_SECONDS = 0.05
 ATTEMPTS = 5
-NO_ANSWER = "no good candidates"  # Patroni's error if the standby did not respond within two seconds
+NO_CANDIDATE = "no good candidates"  # Patroni's error if the standby did not respond within two seconds
 Report = Callable[[str], None]
 
 
@@ -19,31 +19,31 @@ def switch_over(nodes: Sequence[Node], password: str, report: Report, timeout_se
     Waiting commits are preserved; connections to the old primary are closed. Raises `FailoverError`, and changes
     nothing, if there is no primary or no synchronous standby.
     """
-    leader, standby = _pair(nodes)
+    leader, standby = _primary_and_standby(nodes)
     old, new = leader.name(), standby.name()
     report(f"{old} is the primary; switching over to its synchronous standby {new}")
     started = time.monotonic()
     with ThreadPoolExecutor(1) as thread:
-        asked = thread.submit(_ask, leader, old, new, password, timeout_seconds)
-        _wait(standby.leads, asked, started + timeout_seconds, f"{new} is not the primary")
+        request = thread.submit(_request, leader, old, new, password, timeout_seconds)
+        _wait(standby.leads, request, started + timeout_seconds, f"{new} is not the primary")
         report(f"{new} is the primary after {time.monotonic() - started:.1f} s")
         others = [node for node in nodes if node is not standby]  # the new primary may still report as a standby
-        _wait(lambda: bool(_standbys(others)), asked, started + timeout_seconds, f"{new} has no synchronous standby")
+        _wait(lambda: bool(_standbys(others)), request, started + timeout_seconds, f"{new} has no synchronous standby")
         report(f"a synchronous standby again after {time.monotonic() - started:.1f} s")
     return standby
 
 
-def _ask(leader: Node, old: str, new: str, password: str, timeout_seconds: float) -> str:
+def _request(leader: Node, old: str, new: str, password: str, timeout_seconds: float) -> str:
     """Request the switchover, and retry if the standby was too busy to respond. Returns the error, if any."""
     for _ in range(ATTEMPTS):
-        refusal = leader.switch_over(old, new, password, timeout_seconds)
-        if NO_ANSWER not in refusal:
+        rejection = leader.switch_over(old, new, password, timeout_seconds)
+        if NO_CANDIDATE not in rejection:
             break
         time.sleep(POLL_SECONDS)
-    return refusal
+    return rejection
 
 
-def _pair(nodes: Sequence[Node]) -> tuple[Node, Node]:
+def _primary_and_standby(nodes: Sequence[Node]) -> tuple[Node, Node]:
     names = [node.name() for node in nodes]  # raises if a node does not respond
     leaders = [node for node in nodes if node.leads()]
     if not leaders:
@@ -60,10 +60,10 @@ def _standbys(nodes: Sequence[Node]) -> list[Node]:
     return [node for node in nodes if node.follows_synchronously()]
 
 
-def _wait(reached: Callable[[], bool], asked: "Future[str]", deadline: float, complaint: str) -> None:
+def _wait(reached: Callable[[], bool], request: "Future[str]", deadline: float, message: str) -> None:
     while not reached():
-        if asked.done() and (refusal := asked.result()):
-            raise FailoverError(f"Patroni rejected the switchover: {refusal}")
+        if request.done() and (rejection := request.result()):
+            raise FailoverError(f"Patroni rejected the switchover: {rejection}")
         if time.monotonic() > deadline:
-            raise FailoverError(f"{complaint} after {TIMEOUT_SECONDS:.0f} s: read the logs of both nodes")
+            raise FailoverError(f"{message} after {TIMEOUT_SECONDS:.0f} s: read the logs of both nodes")
         time.sleep(POLL_SECONDS)

@@ -70,12 +70,12 @@ def for_up(name: str) -> tuple[str, str]:
         return running(name).runtime, "it runs that way already"
     except StackError:
         reasons: list[str] = []
-    if holders := _holders(name):
+    if holders := _runtimes_with_data(name):
         others = [f"; {PLACES[other]} have data of '{name}', too (RUNTIME={other})" for other in holders[1:]]
         return holders[0], "".join(["its data is there", *others])
     for runtime in PLACES:
         try:
-            why = implementation(runtime)(name).fitness()
+            why = implementation(runtime)(name).check_requirements()
         except StackError as error:
             reasons.append(str(error))
             continue
@@ -96,7 +96,7 @@ def for_down(name: str | None) -> str:
         name = name or remembered.name_or_default()
     if len(allowed := _allowed(name)) == 1:
         return allowed[0]
-    if holders := _holders(name):
+    if holders := _runtimes_with_data(name):
         return holders[0]
     return next((runtime for runtime in allowed if implementation(runtime)(name).exists), allowed[-1])
 
@@ -106,7 +106,7 @@ def is_on_cluster(name: str) -> bool:
     return _allowed(name) == ("kubernetes",)
 
 
-def _holders(name: str) -> list[str]:
+def _runtimes_with_data(name: str) -> list[str]:
     """Return the runtimes with databases of this stack, the last used first. Raises if that one cannot be queried."""
     last, found = remembered.runtime(name), []
     for runtime, place in PLACES.items():

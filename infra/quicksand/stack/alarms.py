@@ -11,8 +11,8 @@ NODES = "/api/nodes?columns=disk_free_alarm,disk_free,disk_free_limit,mem_alarm,
 
 def alarm(management_port: int, user: str, password: str) -> str:
     """Return an error message for the broker's alarm. Empty if it has none, or does not respond."""
-    answer = probes.http_answer(management_port, NODES, user=user, password=password)
-    return alarm_of(json.loads(answer[1]) if answer and answer[0] == 200 else [])
+    response = probes.http_get(management_port, NODES, user=user, password=password)
+    return alarm_of(json.loads(response[1]) if response and response[0] == 200 else [])
 
 
 def alarm_of(nodes: list[dict[str, Any]]) -> str:

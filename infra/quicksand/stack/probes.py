@@ -16,11 +16,11 @@ def http_ok(port: int, path: str, *, user: str = "", password: str = "") -> bool
 
 def http_status(port: int, path: str, *, user: str = "", password: str = "") -> int | None:
     """Return the status of GET `path`, or `None` without a response."""
-    answer = http_answer(port, path, user=user, password=password)
-    return answer[0] if answer else None
+    response = http_get(port, path, user=user, password=password)
+    return response[0] if response else None
 
 
-def http_answer(port: int, path: str, *, user: str = "", password: str = "") -> tuple[int, bytes] | None:
+def http_get(port: int, path: str, *, user: str = "", password: str = "") -> tuple[int, bytes] | None:
     """Return the status and body of GET `path`, or `None` without a response."""
     url, headers = f"http://{HOST}:{port}{path}", {"Authorization": http.basic(user, password)} if user else {}
     try:
@@ -37,7 +37,7 @@ class Waiting(NamedTuple):
     seconds: float = 0.0
 
 
-def waiting_in(text: str) -> Waiting:
+def parse_waiting(text: str) -> Waiting:
     """Parse a `/readyz` response, which may follow a health check's other output. Empty for any other text."""
     try:
         found = json.loads(text[text.index("{") :])["waiting"]
@@ -46,21 +46,21 @@ def waiting_in(text: str) -> Waiting:
         return Waiting()
 
 
-def waiting_at(port: int) -> Waiting:
+def fetch_waiting(port: int) -> Waiting:
     """Request `/readyz` on an instance's internal port, and return what the instance waits for."""
-    answer = http_answer(port, "/readyz")
-    return waiting_in(answer[1].decode(errors="replace") if answer else "")
+    response = http_get(port, "/readyz")
+    return parse_waiting(response[1].decode(errors="replace") if response else "")
 
 
-def says(port: int, question: bytes, answer: bytes) -> bool:
+def replies(port: int, request: bytes, reply: bytes) -> bool:
     """Send bytes over TCP, and return whether the expected reply comes back. Send nothing to check a greeting."""
     try:
         with socket.create_connection((HOST, port), timeout=TIMEOUT_SECONDS) as connection:
-            connection.sendall(question)
-            return connection.recv(len(answer)) == answer
+            connection.sendall(request)
+            return connection.recv(len(reply)) == reply
     except OSError:
         return False
 
 
 def listens(port: int) -> bool:
-    return says(port, b"", b"")
+    return replies(port, b"", b"")

@@ -31,7 +31,7 @@ from quicksand.base.services import ROOM, SIDECARS
 from quicksand.stack.stack import Stack
 
 TOKENS = "tokens"
-KINDS = (TOKENS, *dict.fromkeys(place.partition("/")[0] for place in FILES.values()))  # postgres, rabbitmq, ..
+KINDS = (TOKENS, *dict.fromkeys(path.partition("/")[0] for path in FILES.values()))  # postgres, rabbitmq, ..
 # These roles are on an application's server, which the stack does not administer.
 EXTERNAL = {FILES[f"{name}_{kind}"] for name in SIDECARS for kind in ("app", "owner")}
 Lines = Mapping[str, list[str]]  # by relative file path: the new password, then the ones that it replaces
@@ -40,12 +40,12 @@ Lines = Mapping[str, list[str]]  # by relative file path: the new password, then
 def rotate(stack: Stack, kinds: Collection[str]) -> None:
     """Rotate the secrets of these kinds, and any whose rotation was interrupted. Raises `StackError`."""
     directory = stack.own_secrets
-    with _alone(directory):
+    with _rotation_lock(directory):
         for user in FILES:  # rejects a file that servers and services would read differently
             read_password(directory, user)
-        found = {place: read(directory / place) for place in FILES.values()}
-        wanted = {*kinds, *(_kind(place) for place, lines in found.items() if len(lines) > 1)}
-        old = {place: lines for place, lines in found.items() if _kind(place) in wanted and place not in EXTERNAL}
+        found = {path: read(directory / path) for path in FILES.values()}
+        wanted = {*kinds, *(_kind(path) for path, lines in found.items() if len(lines) > 1)}
+        old = {path: lines for path, lines in found.items() if _kind(path) in wanted and path not in EXTERNAL}
         replace = partial(_replace, stack, directory, old) if old else stack.tell_services
         if TOKENS in kinds:
             stack.rotate_key(replace)
@@ -56,22 +56,22 @@ def rotate(stack: Stack, kinds: Collection[str]) -> None:
 
 
 def _replace(stack: Stack, directory: Path, old: Lines) -> None:
-    new, kinds = {place: token_urlsafe(24) for place in old}, set(map(_kind, old))
-    _redis(stack, new)
-    write(directory, {place: [password, *old[place]] for place, password in new.items()})
+    new, kinds = {path: token_urlsafe(24) for path in old}, set(map(_kind, old))
+    _update_redis(stack, new)
+    write(directory, {path: [password, *old[path]] for path, password in new.items()})
     stack.tell_services()
     time.sleep(SEEN_SECONDS)  # for clients that read the old file just before, and are connecting now
-    _postgres(stack, new)
-    _rabbitmq(stack, new)
+    _update_postgres(stack, new)
+    _update_rabbitmq(stack, new)
     stack.tell_servers(kinds)
-    write(directory, {place: [password] for place, password in new.items()})
+    write(directory, {path: [password] for path, password in new.items()})
     stack.tell_services()
     stack.tell_exporters(kinds)
-    _redis(stack, new, "resetpass")
+    _update_redis(stack, new, "resetpass")
 
 
 @contextmanager
-def _alone(directory: Path) -> Iterator[None]:
+def _rotation_lock(directory: Path) -> Iterator[None]:
     """Hold the rotation lock. Concurrent rotations could leave files and servers with different passwords."""
     with try_lock(directory / ".rotation") as held:
         if not held:
@@ -86,16 +86,16 @@ def is_current(directory: Path, deployed: Mapping[str, str]) -> bool:
     bring old secrets back.
     """
 
-    def knows(place: str, content: str) -> bool:
-        ours = read(directory / place)
-        if place in FILES.values():
+    def matches(path: str, content: str) -> bool:
+        ours = read(directory / path)
+        if path in FILES.values():
             return bool({*ours} & {line.strip() for line in content.splitlines()})
         own, theirs = json.loads("".join(ours))["keys"], json.loads(content)["keys"]  # public keys, the newest first
         # After two interrupted rotations, each side has a new key that has never signed.
         return theirs[0] in own or (own[0] not in theirs and theirs[-1] in own)
 
     try:
-        return all(knows(place, content) for place, content in deployed.items())
+        return all(matches(path, content) for path, content in deployed.items())
     except (ValueError, LookupError, TypeError):
         return False
 
@@ -113,9 +113,9 @@ def write(directory: Path, passwords: Lines) -> None:
 
     No file is ever empty. Raises `StackError` if one cannot be written.
     """
-    for place, lines in passwords.items():
+    for path, lines in passwords.items():
         try:
-            with (directory / place).open("r+") as file:
+            with (directory / path).open("r+") as file:
                 file.write("\n".join(lines) + "\n")
                 file.truncate()
                 os.fsync(file.fileno())  # before any server depends on it
@@ -123,18 +123,18 @@ def write(directory: Path, passwords: Lines) -> None:
             raise StackError(f"{error.filename} cannot be written ({error.strerror})") from None
 
 
-def _kind(place: str) -> str:
-    return place.partition("/")[0]
+def _kind(path: str) -> str:
+    return path.partition("/")[0]
 
 
-def _of(kind: str, passwords: Mapping[str, str]) -> dict[str, str]:
+def _by_user(kind: str, passwords: Mapping[str, str]) -> dict[str, str]:
     """Select the passwords of one server, keyed by user name."""
-    return {Path(place).name: password for place, password in passwords.items() if _kind(place) == kind}
+    return {Path(path).name: password for path, password in passwords.items() if _kind(path) == kind}
 
 
-def _postgres(stack: Stack, passwords: Mapping[str, str]) -> None:
+def _update_postgres(stack: Stack, passwords: Mapping[str, str]) -> None:
     """Change the roles' passwords. The SQL is not logged, and goes through stdin: command lines are public."""
-    if roles := _of("postgres", passwords):
+    if roles := _by_user("postgres", passwords):
         quiet = (
             "SET log_statement = 'none'; SET log_min_duration_statement = -1; SET log_min_error_statement = 'panic';"
         )
@@ -143,12 +143,12 @@ def _postgres(stack: Stack, passwords: Mapping[str, str]) -> None:
         stack.execute("psql", "-X", "-q", "-v", "ON_ERROR_STOP=1", stdin=script)
 
 
-def _rabbitmq(stack: Stack, passwords: Mapping[str, str]) -> None:
-    for name, password in _of("rabbitmq", passwords).items():
+def _update_rabbitmq(stack: Stack, passwords: Mapping[str, str]) -> None:
+    for name, password in _by_user("rabbitmq", passwords).items():
         stack.control("rabbitmq", "change_password", name, stdin=f"{password}\n")
 
 
-def _redis(stack: Stack, passwords: Mapping[str, str], *before: str) -> None:
+def _update_redis(stack: Stack, passwords: Mapping[str, str], *before: str) -> None:
     """Add these passwords to Redis' users, after the ACL rules in `before`. Only hashes are on the command line."""
-    for name, password in _of("redis", passwords).items():
+    for name, password in _by_user("redis", passwords).items():
         stack.control("redis", "ACL", "SETUSER", name, *before, f"#{sha256(password.encode()).hexdigest()}")

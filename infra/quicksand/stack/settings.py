@@ -18,9 +18,9 @@ def parse(texts: list[str]) -> dict[str, dict[str, str]]:
     return settings
 
 
-def refuse_production(*, there: bool) -> None:
+def require_development(*, in_production: bool) -> None:
     """Raise `StackError` for a stack in production, whose services must not get temporary settings."""
-    if there:
+    if in_production:
         raise StackError("no service gets other settings for a while in production: use a stack of your own")
 
 

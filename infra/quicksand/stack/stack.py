@@ -93,7 +93,7 @@ class Stack(Protocol):
 
     # -- up and down
 
-    def fitness(self) -> str:
+    def check_requirements(self) -> str:
         """Check that this host can run the stack, and describe what was found. Raises `StackError` if it cannot."""
 
     def prepare(self) -> None:
@@ -286,11 +286,11 @@ class Stack(Protocol):
         """Return the disk of each Postgres node, as far as the runtime can measure it."""
         return {}
 
-    def client(self, server: str, *words: str, terminal: bool) -> Client | None:
+    def client(self, server: str, *args: str, terminal: bool) -> Client | None:
         """Return the command behind `control`, for callers that attach their own streams. `None` if unavailable."""
         return None
 
-    def control(self, server: str, *words: str, stdin: str = "") -> str:
+    def control(self, server: str, *args: str, stdin: str = "") -> str:
         """Run a server's command-line client as administrator, and return its output.
 
         `control("rabbitmq", "list_queues")`, `control("redis", "INFO")`, `control("postgres-2", "-c", "SELECT 1")`.
@@ -363,9 +363,9 @@ class Stack(Protocol):
         The URL sets the options that PGSSLMODE and similar variables of the caller's shell would otherwise decide.
         """
         node = self.nodes[0]
-        if (place := self.places.get(node)) is None:
+        if (server := self.places.get(node)) is None:
             raise StackError(f"{node} is down, and no other Postgres node is the primary: see quicksand status")
-        address = f"{role}:{self.secret(role)}@{place}/{database}"
+        address = f"{role}:{self.secret(role)}@{server}/{database}"
         return f"postgresql://{address}?sslmode=disable&target_session_attrs=any"
 
     # -- backups
@@ -376,12 +376,12 @@ class Stack(Protocol):
 
     def reopening(self) -> Callable[[], None]:
         """Return a function that starts the current number of instances of all services, and waits for them."""
-        return partial(_at_once, self.start, [name for service in SERVICES for name in self.instances(service)])
+        return partial(_in_parallel, self.start, [name for service in SERVICES for name in self.instances(service)])
 
     def close(self) -> Callable[[], None]:
         """Stop all instances of all services. Returns a function that starts them again."""
         reopen = self.reopening()
-        _at_once(self.stop, [name for service in SERVICES for name in self.instances(service)])
+        _in_parallel(self.stop, [name for service in SERVICES for name in self.instances(service)])
         return reopen
 
     def migrate(self, service: str) -> None:
@@ -410,6 +410,6 @@ class Stack(Protocol):
         raise StackError(f"'{self.name}' cannot begin with a restored cluster: use the Compose or the native runtime")
 
 
-def _at_once(action: Callable[[str], None], components: Collection[str]) -> None:
+def _in_parallel(action: Callable[[str], None], components: Collection[str]) -> None:
     with ThreadPoolExecutor(max(1, len(components))) as pool:
         list(pool.map(action, components))

@@ -15,7 +15,7 @@ from quicksand.runtimes.docker.preflight import ETCD, shared_file
 from quicksand.runtimes.docker.production import make_secrets
 from quicksand.runtimes.swarm import Stack, broker_secrets, encryption
 from quicksand.runtimes.swarm.__main__ import _deploy as deploy_on
-from quicksand.runtimes.swarm.__main__ import edge_port, refuse_development, refuse_other_passwords, refuse_unlabelled
+from quicksand.runtimes.swarm.__main__ import check_node_labels, check_passwords, edge_port, require_production
 from quicksand.runtimes.swarm.deploy import FILE, NAME_LENGTH, deploy, name_of, named
 from quicksand.runtimes.swarm.handover import Handover
 from quicksand.stack import StackError
@@ -53,9 +53,9 @@ def test_the_same_passwords_give_the_same_secrets(tmp_path: Path) -> None:
 def test_machines_of_ones_own_run_in_production_only(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.delenv("ENVIRONMENT", raising=False)  # as in a shell that was opened to deploy once more
     with pytest.raises(StackError, match=r"ENVIRONMENT=development is for a host that only you can reach: export "):
-        refuse_development()
+        require_production()
     monkeypatch.setenv("ENVIRONMENT", "production")
-    refuse_development()
+    require_production()
 
 
 def test_committed_secrets_are_refused_in_production_before_anything_is_built(
@@ -63,9 +63,9 @@ def test_committed_secrets_are_refused_in_production_before_anything_is_built(
 ) -> None:
     monkeypatch.setenv("ENVIRONMENT", "production")
     monkeypatch.delenv("SECRETS", raising=False)
-    monkeypatch.setattr("quicksand.runtimes.docker.engine.refuse_unfit", lambda: "an engine")
+    monkeypatch.setattr("quicksand.runtimes.docker.engine.check_requirements", lambda: "an engine")
     monkeypatch.setattr("quicksand.runtimes.swarm.stack.OWNER", tmp_path / "stack")
-    monkeypatch.setattr(Stack, "fitness", lambda _: "")
+    monkeypatch.setattr(Stack, "check_requirements", lambda _: "")
     for bring_up in (lambda: deploy_on("shop", "registry.example", "", encrypted=False), Stack("shop").up):
         with pytest.raises(StackError, match="is a development secret, and ENVIRONMENT=production"):
             bring_up()
@@ -74,7 +74,7 @@ def test_committed_secrets_are_refused_in_production_before_anything_is_built(
 @pytest.mark.parametrize(("labels", "missing"), [("", 1), ("1\n\n3", 2), ("2\n1\n<no value>", 3)])
 def test_a_swarm_in_which_a_machine_has_no_number_is_refused(labels: str, missing: int) -> None:
     with pytest.raises(StackError, match=f"no Swarm node has the number {missing}"):
-        refuse_unlabelled(lambda *words: labels if "inspect" in words else "a b c")
+        check_node_labels(lambda *words: labels if "inspect" in words else "a b c")
 
 
 def test_a_deploy_keeps_the_passwords_and_the_port_of_a_stack_that_runs(tmp_path: Path) -> None:
@@ -84,12 +84,12 @@ def test_a_deploy_keeps_the_passwords_and_the_port_of_a_stack_that_runs(tmp_path
         return {"shop_edge": "443\n", "shop_postgres-1": used}.get(words[-1], "shop_edge\nshop_postgres-1\n")
 
     make_secrets(tmp_path)
-    refuse_other_passwords("shop", ask, SECRETS)
-    refuse_other_passwords("new", ask, tmp_path)
+    check_passwords("shop", ask, SECRETS)
+    check_passwords("new", ask, tmp_path)
     with pytest.raises(
         StackError, match=r"'shop' runs with a different postgres/order_app than .* docs/how-to/secrets.md"
     ):
-        refuse_other_passwords("shop", ask, tmp_path)
+        check_passwords("shop", ask, tmp_path)
     assert (edge_port("shop", ask), edge_port("new", ask)) == ("443", "")
 
 
@@ -108,7 +108,7 @@ def test_without_a_manager_nothing_is_built() -> None:
         raise StackError("this node is not a swarm manager")
 
     with pytest.raises(StackError, match=r"no Swarm manager responds .*: see docker swarm init"):
-        refuse_unlabelled(refuse)
+        check_node_labels(refuse)
 
 
 def test_by_itself_nothing_is_encrypted() -> None:

@@ -27,7 +27,7 @@ from chassis.schema.tables import PARTITIONS
 from chassis.service.service import report_error
 from quicksand.clients.tokens import Tokens
 from quicksand.runtimes.native import Stack, free_base
-from quicksand.stack.probes import waiting_in
+from quicksand.stack.probes import parse_waiting
 
 pytestmark = pytest.mark.slow
 
@@ -274,7 +274,7 @@ async def waits(maker: Maker, dependency: str, reason: str, seconds: int = 0) ->
             async with maker.http.get(f"{internal}/readyz") as answer:
                 assert answer.status == 503
                 text = await answer.text()
-            found = waiting_in(f"the probe has got 503: {text}")
+            found = parse_waiting(f"the probe has got 503: {text}")
             return json.loads(text)["missing"] == [dependency] and reason in found.reason and found.seconds >= seconds
         return False
 

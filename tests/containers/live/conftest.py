@@ -28,7 +28,7 @@ APART = ("unshare", "--net", "--mount", "--pid", "--fork", "--kill-child", "--mo
 @pytest.fixture(scope="session")
 def project(request: pytest.FixtureRequest) -> Iterator[Stack]:
     """Everything, up."""
-    say(request, engine.refuse_unfit())
+    say(request, engine.check_requirements())
     project = Stack(NAME, report=lambda line: say(request, line))
     use_copy_of_secrets(request, NAME, anew=not project.running)
     if not project.running:

@@ -22,9 +22,9 @@ from quicksand.runtimes.docker.containers import Container
 from quicksand.stack import JOB_SECONDS, READY_SECONDS, StackError
 
 SERVERS = ("postgres-1", "postgres-2", "rabbitmq", "redis")
-WAITING = ("--wait", "--wait-timeout", f"{READY_SECONDS:.0f}")
-MAY_LOG_IN = "SELECT rolname FROM pg_roles WHERE rolcanlogin"
-EDGE_FILES = [word for name in ("haproxy", "front", "compose") for word in ("-f", f"/etc/edge/{name}.cfg")]
+WAIT_OPTIONS = ("--wait", "--wait-timeout", f"{READY_SECONDS:.0f}")
+LOGIN_ROLES = "SELECT rolname FROM pg_roles WHERE rolcanlogin"
+EDGE_FILES = [arg for name in ("haproxy", "front", "compose") for arg in ("-f", f"/etc/edge/{name}.cfg")]
 # These two would not restart with an invalid file, and no alert could report that. So their files are checked first.
 CHECKS = {
     "alertmanager": ("amtool", "check-config", "/etc/alertmanager/alertmanager.yml"),
@@ -33,7 +33,7 @@ CHECKS = {
 WORKERS = ("cat", "/proc/1/task/1/children")
 
 
-class NotUpError(StackError):
+class UpFailedError(StackError):
     """`docker compose up` has failed, and has printed its error on the terminal."""
 
 
@@ -46,11 +46,11 @@ class Change:
     environment: Mapping[str, str]
     report: Callable[[str], None]
 
-    def up(self, *words: str) -> None:
+    def up(self, *args: str) -> None:
         """Run `docker compose up`, with its output on this terminal."""
-        command = ("compose", *self.options, "up", "--detach", "--remove-orphans", *words)
+        command = ("compose", *self.options, "up", "--detach", "--remove-orphans", *args)
         if docker.show(*command, environment=self.environment):
-            raise NotUpError("docker compose up has failed")
+            raise UpFailedError("docker compose up has failed")
 
     def prepare(self) -> None:
         """Build the images, then update the servers and every running instance to match the Compose files."""
@@ -62,12 +62,12 @@ class Change:
             self._check_configuration(self.stack.containers.values())
         containers.remove_idle(self.stack.name)  # replacing an old job would also replace its dependents
         self._replace_postgres()
-        self.up(*WAITING, *SERVERS, *{each for service in SERVICES.values() for each in service.depends_on})
+        self.up(*WAIT_OPTIONS, *SERVERS, *{each for service in SERVICES.values() for each in service.depends_on})
         self._prepare_new_services()
         self._create_extensions()
         self._replace_services()
 
-    def reread(self, outdated: Sequence[Container]) -> None:
+    def restart_outdated(self, outdated: Sequence[Container]) -> None:
         """Restart the containers whose files have changed. After a signal, they would not see a replaced file."""
         self._check_configuration(outdated)
         primary = self.stack.nodes[0] if any(one.name in self.stack.postgres for one in outdated) else None
@@ -118,7 +118,7 @@ class Change:
         if not all(node in before and before[node].ready for node in self.stack.postgres):
             return
         _, standby = self.stack.nodes
-        self.up(*WAITING, standby)
+        self.up(*WAIT_OPTIONS, standby)
         if self.stack.find(standby).id != before[standby].id:
             self.stack.failover()
 
@@ -127,11 +127,11 @@ class Change:
 
         The queues come first, because a new service must receive all events from its first migration on.
         """
-        if {f"{service}_owner" for service in HOSTED} - {*self.stack.sql(MAY_LOG_IN).split()}:
-            self._while_serving("topology")
+        if {f"{service}_owner" for service in HOSTED} - {*self.stack.sql(LOGIN_ROLES).split()}:
+            self._run_online_job("topology")
             self.stack.execute("psql", "-X", "-f", "/etc/quicksand/bootstrap.sql")
         elif SIDECARS:  # a sidecar's role is on another server, so any sidecar may be new
-            self._while_serving("topology")
+            self._run_online_job("topology")
 
     def _create_extensions(self) -> None:
         if any(service.extensions for service in HOSTED.values()):
@@ -147,7 +147,7 @@ class Change:
         outdated = [one for one in running if one.version != made[one.service].version]
         try:
             if outdated:
-                self._while_serving("topology")
+                self._run_online_job("topology")
             for service in SERVICES:
                 if old := [one for one in outdated if one.service == service]:
                     self._replace(service, old, made[service])
@@ -156,17 +156,17 @@ class Change:
 
     def _replace(self, service: str, old: Sequence[Container], first: Container) -> None:
         """Migrate, then remove each old instance once its successor is ready. `first` is the first successor."""
-        if refused := self._while_serving(f"migrate-{service}"):
-            self.report(f"warning: {service} is down for migration {refused}, which only its new version knows")
+        if migration := self._run_online_job(f"migrate-{service}"):
+            self.report(f"warning: {service} is down for migration {migration}, which only its new version knows")
             for one in old:
-                one.tell("stop")
+                one.run_docker("stop")
             return
         for one in old:
             self.report(f"{one.name} is replaced: the new instance starts beside it")
             _start(first if one is old[0] else self._create(service)[service])
             one.remove()
 
-    def _while_serving(self, job: str) -> str:
+    def _run_online_job(self, job: str) -> str:
         """Run the steps of a job that are safe for the running instances, and return its output."""
         declared = json.loads(self._compose("config", "--format", "json"))["services"][job]
         command = (*declared["command"], "--while-serving")
@@ -183,8 +183,8 @@ class Change:
         self._compose("create", "--no-recreate", *scale, *services)
         return {one.service: one for one in self.stack.containers.values() if one.service in services}  # newest wins
 
-    def _compose(self, *words: str, seconds: float = READY_SECONDS) -> str:
-        return docker.run("compose", *self.options, *words, environment=self.environment, timeout_seconds=seconds)
+    def _compose(self, *args: str, seconds: float = READY_SECONDS) -> str:
+        return docker.run("compose", *self.options, *args, environment=self.environment, timeout_seconds=seconds)
 
 
 def reload_edge(edge: Container) -> None:
@@ -192,8 +192,8 @@ def reload_edge(edge: Container) -> None:
     try:
         edge.execute("haproxy", "-c", *EDGE_FILES)
     except StackError:
-        said = docker.both("exec", edge.id, "haproxy", "-c", *EDGE_FILES)
-        raise StackError(f"the edge keeps its configuration, because infra/edge is wrong:\n{said.strip()}") from None
+        output = docker.both("exec", edge.id, "haproxy", "-c", *EDGE_FILES)
+        raise StackError(f"the edge keeps its configuration, because infra/edge is wrong:\n{output.strip()}") from None
     before = {*edge.execute(*WORKERS).split()}
     edge.execute("bash", "-c", "kill -USR2 1")
     if not until(lambda: bool({*edge.execute(*WORKERS).split()} - before), READY_SECONDS):
@@ -202,17 +202,17 @@ def reload_edge(edge: Container) -> None:
 
 def _start(new: Container) -> None:
     """Start an instance, and wait until it is ready. If it fails, remove it and raise `StackError`."""
-    new.tell("start")
+    new.run_docker("start")
 
-    def decided() -> bool:
-        now = new.now()
+    def has_settled() -> bool:
+        now = new.refreshed()
         return now.health != "starting" or now.state != "running" or now.restarts > 0
 
-    until(decided, READY_SECONDS)
-    if not new.now().ready:
-        said = containers.last_words(new.id)
-        new.tell("rm", "--force")
+    until(has_settled, READY_SECONDS)
+    if not new.refreshed().ready:
+        output = containers.log_tail(new.id)
+        new.run_docker("rm", "--force")
         raise StackError(
             f"a new instance of {new.service} does not start, and the old one keeps running; correct the error, then:"
-            f" quicksand up\n{said}"
+            f" quicksand up\n{output}"
         )

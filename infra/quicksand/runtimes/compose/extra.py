@@ -16,8 +16,8 @@ class Extra:
     def __init__(
         self, service: str, ports: Mapping[int, int], settings: Mapping[str, str], environment: Mapping[str, str]
     ) -> None:
-        publish = [word for port, inside in ports.items() for word in ("--publish", f"{HOST}:{port}:{inside}")]
-        variables = [word for name, value in settings.items() for word in ("--env", f"{name}={value}")]
+        publish = [arg for port, inside in ports.items() for arg in ("--publish", f"{HOST}:{port}:{inside}")]
+        variables = [arg for name, value in settings.items() for arg in ("--env", f"{name}={value}")]
         command = ["compose", "run", "--detach", "--rm", "--no-deps", *publish, *variables, service]
         self._id = docker.run(*command, environment=environment).split()[-1]
         self.log = f"docker logs {self._id[:12]}"

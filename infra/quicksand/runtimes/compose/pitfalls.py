@@ -9,14 +9,14 @@ from quicksand.runtimes.docker import images, preflight
 from quicksand.runtimes.docker.containers import Row
 
 OVERRIDE = "docker-compose.override.yml"
-LASTING = ("ENVIRONMENT", "SECRETS", "COMPOSE_FILE", "BACKUP_CONF")
+DURABLE = ("ENVIRONMENT", "SECRETS", "COMPOSE_FILE", "BACKUP_CONF")
 
 
 def warnings(project: Row, shell: Mapping[str, str]) -> Iterator[str]:
     """Yield the warnings for a `docker compose config` document and the variables that produced it."""
-    written = env_file.read(images.OFFICIAL, shell={name: shell[name] for name in shell.keys() - {*LASTING}})
+    written = env_file.read(images.OFFICIAL, shell={name: shell[name] for name in shell.keys() - {*DURABLE}})
     given = written | dict(shell)
-    exported = [name for name in LASTING if env_file.path(given.get(name, "")) != env_file.path(written.get(name, ""))]
+    exported = [name for name in DURABLE if env_file.path(given.get(name, "")) != env_file.path(written.get(name, ""))]
     if exported and given.get("ENVIRONMENT") == preflight.PRODUCTION:
         yield (
             f"only this shell sets {', '.join(exported)}, so docker compose up in another one would break the stack:"

@@ -25,17 +25,17 @@ def check_environment() -> None:
 
 def check_readable(sources: Path) -> None:
     """Exit if a mounted file is unreadable. Like the other containers, this job does not run as the files' owner."""
-    for directory, names, files in os.walk(sources, onerror=_refuse):
+    for directory, names, files in os.walk(sources, onerror=_exit_unreadable):
         names[:] = [name for name in names if name != "__pycache__"]
         for name in (*names, *files):
             path = Path(directory, name)
             if name.startswith(".#"):  # an editor's lock file, which is a dangling link
                 continue
             if not os.access(path, os.R_OK | (os.X_OK if name in names else 0)):
-                _refuse(PermissionError(0, "", str(path)))
+                _exit_unreadable(PermissionError(0, "", str(path)))
 
 
-def _refuse(error: OSError) -> NoReturn:
+def _exit_unreadable(error: OSError) -> NoReturn:
     file = Path(str(error.filename)).relative_to(SOURCES)
     raise SystemExit(
         f"the checkout's {file} is not readable by the containers' users: chmod -R go+rX infra grafana services,"

@@ -7,7 +7,7 @@ from contextlib import contextmanager
 from quicksand.base.checkout import CHECKOUT
 from quicksand.runtimes import docker
 
-READ_BY_ITSELF = ("docker-compose.yml", "docker-compose.override.yml")
+DEFAULT_FILES = ("docker-compose.yml", "docker-compose.override.yml")
 START_SECONDS = 180
 
 
@@ -23,9 +23,9 @@ def configured(
     """Run the service's containers with these additional settings for the block."""
 
     def up(*files: str, stdin: str | None = None) -> None:
-        words = ["up", "--detach", "--wait", "--no-deps", "--no-build", "--scale", f"{service}={instances}", service]
+        args = ["up", "--detach", "--wait", "--no-deps", "--no-build", "--scale", f"{service}={instances}", service]
         docker.run(
-            "compose", *options, *files, *words, environment=environment, stdin=stdin, timeout_seconds=START_SECONDS
+            "compose", *options, *files, *args, environment=environment, stdin=stdin, timeout_seconds=START_SECONDS
         )
 
     try:
@@ -37,8 +37,8 @@ def configured(
 
 def overriding() -> list[str]:
     """Return options that make Compose read its default files, and then an override from standard input."""
-    there = [name for name in READ_BY_ITSELF if (CHECKOUT / name).exists()]
-    return [word for name in (*there, "-") for word in ("--file", name)]
+    existing = [name for name in DEFAULT_FILES if (CHECKOUT / name).exists()]
+    return [arg for name in (*existing, "-") for arg in ("--file", name)]
 
 
 def override(service: str, settings: Mapping[str, str]) -> str:

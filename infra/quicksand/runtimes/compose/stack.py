@@ -14,7 +14,7 @@ from quicksand.base.ports import HOST
 from quicksand.base.services import ROOM, SERVICES
 from quicksand.runtimes import docker
 from quicksand.runtimes.compose import pitfalls
-from quicksand.runtimes.compose.changing import WAITING, Change, NotUpError, reload_edge
+from quicksand.runtimes.compose.changing import WAIT_OPTIONS, Change, UpFailedError, reload_edge
 from quicksand.runtimes.compose.extra import Extra
 from quicksand.runtimes.compose.mounted import Mounted
 from quicksand.runtimes.compose.reconfigure import configured
@@ -23,7 +23,7 @@ from quicksand.runtimes.docker.containers import LOCALHOST, Container
 from quicksand.runtimes.docker.images import Images
 from quicksand.stack import Settings, StackError
 from quicksand.stack.alarms import alarm
-from quicksand.stack.settings import refuse_production
+from quicksand.stack.settings import require_development
 
 STOP_SECONDS = 60
 AGENT = "hands"
@@ -38,38 +38,38 @@ class ComposeStack(container_stack.ContainerStack):
 
     # -- up and down
 
-    def fitness(self) -> str:
-        return f"{engine.refuse_unfit()} are available, with {self.image_set.where}"
+    def check_requirements(self) -> str:
+        return f"{engine.check_requirements()} are available, with {self.image_set.where}"
 
     def up(self, *, replicas: int | None = None, settings: Settings | None = None) -> bool:
         started = time.monotonic()
         if settings:
             raise StackError("containers take settings from a file: write them into a docker-compose.override.yml")
-        engine.refuse_unfit()
-        if exposed := engine.exposed():
+        engine.check_requirements()
+        if exposed := engine.exposure_warning():
             self._report(exposed)
         chosen = self.image_set
         self._report(f"{self.name}: {chosen.where}")
         variables = self.environment()
-        preflight.refuse(self.name, variables, chosen)
+        preflight.check_all(self.name, variables, chosen)
         self._unpause()
         project = preflight.configuration(variables, chosen)
         production = preflight.environment() == preflight.PRODUCTION
         change, mounted = Change(self, chosen.options, variables, self._report), Mounted(project)
         if production:
             self._remove_fault_injection()
-        scale = [word for service in SERVICES if replicas for word in ("--scale", f"{service}={replicas}")]
+        scale = [arg for service in SERVICES if replicas for arg in ("--scale", f"{service}={replicas}")]
         try:
             if self.has_data:
                 change.prepare()
-                change.up(*WAITING, *scale)
+                change.up(*WAIT_OPTIONS, *scale)
             else:
-                change.up(*WAITING, "--build", *scale)
-        except NotUpError:
-            culprit = self._alarm() or f"'{self.name}' did not come up: {containers.culprit(self.name)}"
-            raise StackError(culprit) from None
+                change.up(*WAIT_OPTIONS, "--build", *scale)
+        except UpFailedError:
+            message = self._alarm() or f"'{self.name}' did not come up: {containers.describe_failure(self.name)}"
+            raise StackError(message) from None
         containers.mark_production(self.name, marked=production)
-        change.reread(mounted.outdated(self.containers))
+        change.restart_outdated(mounted.outdated(self.containers))
         self.add_localhost()
         mounted.record(self.containers)
         for warning in pitfalls.warnings(project, variables):
@@ -95,7 +95,7 @@ class ComposeStack(container_stack.ContainerStack):
             compose("up", "--detach", "--wait", "--wait-timeout", str(LOCALHOST_SECONDS), LOCALHOST)
         except StackError as error:
             if failed := self.containers.get(LOCALHOST):
-                failed.tell("rm", "--force")
+                failed.run_docker("rm", "--force")
             self._report(f"warning: the ports listen on 127.0.0.1 only, not on ::1 ({error})")
 
     def down(self, *, volumes: bool = False) -> None:
@@ -104,7 +104,7 @@ class ComposeStack(container_stack.ContainerStack):
         Production data is deleted only if CONFIRM names the stack. Raises `StackError` otherwise.
         """
         if volumes:
-            preflight.refuse_to_delete(self.name, os.environ.get("CONFIRM", ""))
+            preflight.confirm_deletion(self.name, os.environ.get("CONFIRM", ""))
         elif self.in_production:
             containers.mark_production(self.name, marked=True)
         self._unpause()
@@ -138,10 +138,10 @@ class ComposeStack(container_stack.ContainerStack):
     def kill(self, component: str) -> None:
         """Kill a container with SIGKILL and start it again: Docker does not restart one after `docker kill`."""
         self.lose(component)
-        self.find(component).tell("start")
+        self.find(component).run_docker("start")
 
     def lose(self, component: str) -> None:
-        self.find(component).tell("kill")
+        self.find(component).run_docker("kill")
 
     def stop(self, component: str) -> None:
         docker.run("stop", "--time", str(STOP_SECONDS), self.find(component).id, timeout_seconds=2 * STOP_SECONDS)
@@ -151,7 +151,7 @@ class ComposeStack(container_stack.ContainerStack):
         self.wait_ready(component)
 
     def launch(self, component: str) -> None:
-        self.find(component).tell("start")
+        self.find(component).run_docker("start")
 
     def restart(self, component: str) -> None:
         """Restart without downtime: the edge reloads, and a service's only ready instance gets a substitute."""
@@ -172,7 +172,7 @@ class ComposeStack(container_stack.ContainerStack):
         return Extra(service, {http_port: 8080, internal_port: 8081}, settings, self.environment())
 
     def configured(self, service: str, settings: Mapping[str, str]) -> AbstractContextManager[None]:
-        refuse_production(there=self.in_production)
+        require_development(in_production=self.in_production)
         instances, options = len(self.instances(service)), self.image_set.options
         return configured(service, settings, instances=instances, options=options, environment=self.environment())
 
@@ -228,7 +228,7 @@ class ComposeStack(container_stack.ContainerStack):
         else:
             docker.show("compose", *options, environment=self.environment())
 
-    def _refuse_rotation(self) -> None:
+    def _check_can_rotate(self) -> None:
         mounted = self.find(self.postgres[0]).mounted("/run/secrets/patroni").parents[1]
         if mounted.resolve() != self.secrets.resolve():
             raise StackError(f"'{self.name}' runs with the secrets in {mounted}, not those in SECRETS={self.secrets}")
@@ -238,8 +238,8 @@ class ComposeStack(container_stack.ContainerStack):
 
     def tell_servers(self, kinds: Collection[str]) -> None:
         if "rabbitmq" in kinds:  # the broker loads its users when it boots
-            words = ["run", "--rm", "--no-deps", "--no-TTY", "secrets"]
-            docker.run("compose", *self.image_set.options, *words, environment=self.environment())
+            args = ["run", "--rm", "--no-deps", "--no-TTY", "secrets"]
+            docker.run("compose", *self.image_set.options, *args, environment=self.environment())
         if {"postgres", "patroni"} & {*kinds}:
             for node in self.postgres:
                 self.find(node).execute("sh", "-c", "sh /etc/quicksand/passwords.sh && kill -HUP 1")
@@ -248,7 +248,7 @@ class ComposeStack(container_stack.ContainerStack):
         for name, one in self.containers.items():
             server, exporter, _ = name.partition("-exporter")
             if exporter and server in kinds:
-                one.tell("restart")
+                one.run_docker("restart")
 
     @property
     def nodes(self) -> tuple[str, str]:
@@ -284,4 +284,4 @@ class ComposeStack(container_stack.ContainerStack):
         """Resume all paused containers, because a paused container cannot stop."""
         for one in self.containers.values():
             if one.state == "paused":
-                one.tell("unpause")
+                one.run_docker("unpause")

@@ -14,7 +14,7 @@ from quicksand.base.interrupts import ignores_ctrl_c
 from quicksand.stack import StackError
 
 TIMEOUT_SECONDS = 60.0
-TRIES, PAUSE_SECONDS = 10, 0.5
+ATTEMPTS, BACKOFF_SECONDS = 10, 0.5
 
 
 def run(
@@ -41,8 +41,8 @@ def run(
     except subprocess.TimeoutExpired:
         raise StackError(f"docker {arguments[0]} did not end within {timeout_seconds:.0f} s: see docker info") from None
     if done.returncode != 0:
-        said = done.stderr.strip() or "it does not say why"
-        raise StackError(f"docker {arguments[0]} failed: {said.splitlines()[-1].strip()}")
+        output = done.stderr.strip() or "it does not say why"
+        raise StackError(f"docker {arguments[0]} failed: {output.splitlines()[-1].strip()}")
     return done.stdout
 
 
@@ -51,13 +51,13 @@ def at(host: str) -> Callable[..., str]:
     return partial(run, *(["--host", host] if host else []))
 
 
-def insist(*arguments: str) -> None:
+def retry(*arguments: str) -> None:
     """Retry a command for a few seconds, because a busy engine rejects some commands."""
-    for _ in range(TRIES - 1):
+    for _ in range(ATTEMPTS - 1):
         with suppress(StackError):
             run(*arguments)
             return
-        time.sleep(PAUSE_SECONDS)
+        time.sleep(BACKOFF_SECONDS)
     run(*arguments)
 
 

@@ -26,12 +26,12 @@ def variables() -> dict[str, str]:
     for name, file in _secrets():
         found[name] = str(file)
         if not file.is_relative_to(CHECKOUT):
-            with suppress(OSError):  # commands that build nothing must work; `refuse_unreadable` checks builds
+            with suppress(OSError):  # commands that build nothing must work; `check_secrets` checks builds
                 found[name] = str(_copy(file, COPIES / f"{name}-{file.name}"))
     return found
 
 
-def refuse_unreadable() -> None:
+def check_secrets() -> None:
     """Raise `StackError` if BUILD_CA or BUILD_PIP_CONF names a file that cannot be read."""
     for name, file in _secrets():
         try:

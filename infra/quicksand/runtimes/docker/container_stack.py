@@ -62,10 +62,10 @@ class ContainerStack(stack.Stack):
     def freeze(self, component: str) -> None:
         """Pause a container, with retries: the engine rejects that while the container is starting a process."""
         one = self.find(component)
-        docker.insist(*one.engine, "pause", one.id)
+        docker.retry(*one.engine, "pause", one.id)
 
     def resume(self, component: str) -> None:
-        self.find(component).tell("unpause")
+        self.find(component).run_docker("unpause")
 
     def check(self, component: str) -> Callable[[], bool]:
         return lambda: self.find(component).ready
@@ -74,7 +74,7 @@ class ContainerStack(stack.Stack):
         return self.find(component).waiting.reason
 
     def components(self) -> list[Component]:
-        return [one.shown_as(name) for name, one in self.containers.items()]
+        return [one.as_component(name) for name, one in self.containers.items()]
 
     def instances(self, service: str) -> list[str]:
         return [name for name, one in self.containers.items() if one.service == service]
@@ -97,19 +97,19 @@ class ContainerStack(stack.Stack):
                     found[container.service] = Disk(path, int(free))
         return found
 
-    def client(self, server: str, *words: str, terminal: bool) -> Client:
+    def client(self, server: str, *args: str, terminal: bool) -> Client:
         tty = ["--tty"] if terminal else []
         if server in self.postgres:
-            return Client(docker.words(*self.find(server).exec_arguments(*PSQL, *words, options=[*SUPERUSER, *tty])))
+            return Client(docker.words(*self.find(server).exec_arguments(*PSQL, *args, options=[*SUPERUSER, *tty])))
         program = self._program(server)
-        return Client(docker.words(*self.server(server).exec_arguments(*program, *words, options=tty)))
+        return Client(docker.words(*self.server(server).exec_arguments(*program, *args, options=tty)))
 
-    def control(self, server: str, *words: str, stdin: str = "") -> str:
+    def control(self, server: str, *args: str, stdin: str = "") -> str:
         if server in self.postgres:
-            return self.find(server).execute(*PSQL, *words, options=SUPERUSER, stdin=stdin)
+            return self.find(server).execute(*PSQL, *args, options=SUPERUSER, stdin=stdin)
         program = self._program(server)
         quiet = ["--quiet"] if server == "rabbitmq" and not stdin else []  # with an option it reads no input
-        return self.server(server).execute(*program, *quiet, *words, stdin=stdin, timeout_seconds=CLIENT_SECONDS)
+        return self.server(server).execute(*program, *quiet, *args, stdin=stdin, timeout_seconds=CLIENT_SECONDS)
 
     def _program(self, server: str) -> tuple[str, ...]:
         if server not in CLIENTS:
@@ -130,12 +130,12 @@ class ContainerStack(stack.Stack):
 
     @property
     def own_secrets(self) -> Path:
-        production.refuse_committed(self.secrets)
-        self._refuse_rotation()
+        production.reject_committed(self.secrets)
+        self._check_can_rotate()
         return self.secrets
 
     @abstractmethod
-    def _refuse_rotation(self) -> None:
+    def _check_can_rotate(self) -> None:
         """Raise `StackError` if rotating the files in `secrets` would lock a component out."""
 
     def rotate_key(self, tell_services: Callable[[], None] | None = None) -> None:
@@ -163,9 +163,9 @@ class ContainerStack(stack.Stack):
         return self.find(self.primary).execute(program, *arguments, options=SUPERUSER, stdin=stdin)
 
     def failover(self) -> None:
-        nodes = [word for node in self.postgres for word in ("--node", f"http://{node}:8008")]
+        nodes = [arg for node in self.postgres for arg in ("--node", f"http://{node}:8008")]
         command = ["/opt/patroni/bin/python", "-m", "quicksand.failover", *nodes]
         password = ["--password-file", "/run/secrets/patroni"]
-        said = self.find(self.primary).execute(*command, *password, timeout_seconds=SWITCH_SECONDS)
-        for line in said.splitlines():
+        output = self.find(self.primary).execute(*command, *password, timeout_seconds=SWITCH_SECONDS)
+        for line in output.splitlines():
             self._report(line)

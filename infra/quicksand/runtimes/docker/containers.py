@@ -14,7 +14,7 @@ from quicksand.base.services import SERVICES
 from quicksand.runtimes import docker
 from quicksand.runtimes.docker import cgroups
 from quicksand.stack import JOB_SECONDS, Component, StackError
-from quicksand.stack.probes import Waiting, waiting_in
+from quicksand.stack.probes import Waiting, parse_waiting
 
 Row = dict[str, Any]
 
@@ -56,7 +56,7 @@ class Container:
             ports={int(inside.split("/")[0]): int(to[0]["HostPort"]) for inside, to in (bindings or {}).items() if to},
             pid=state.get("Pid", 0),
             started=datetime.fromisoformat(state["StartedAt"]).timestamp() if state.get("Pid") else 0.0,
-            waiting=waiting_in("".join(_last_check(state)) if state["Status"] == "running" else ""),
+            waiting=parse_waiting("".join(_last_check(state)) if state["Status"] == "running" else ""),
             environment=dict(each.partition("=")[::2] for each in row["Config"].get("Env") or ()),
             **own,
         )
@@ -66,7 +66,7 @@ class Container:
         """The component name, such as `slot` or `slot-2`."""
         return instance(self.service, self.number)
 
-    def shown_as(self, name: str) -> Component:
+    def as_component(self, name: str) -> Component:
         """Describe the container as a `Component`. Its state is `ready`, `frozen`, or Docker's own state."""
         known = {"paused": "frozen", "running": "ready" if self.ready else self.health}
         return Component(name, known.get(self.state, self.state), self.pid, self.started, tuple(self.ports.values()))
@@ -80,18 +80,18 @@ class Container:
     def ready(self) -> bool:
         return self.state == "running" and self.health in {"healthy", ""}
 
-    def tell(self, *words: str) -> None:
+    def run_docker(self, *args: str) -> None:
         """Run a `docker` command with this container's id as its last argument."""
-        docker.run(*self.engine, *words, self.id)
+        docker.run(*self.engine, *args, self.id)
 
-    def now(self) -> "Container":
+    def refreshed(self) -> "Container":
         """Inspect the container again on the local engine, and return the new snapshot."""
         return _container(json.loads(docker.run("inspect", self.id))[0])
 
     def remove(self) -> None:
         """Stop the container gracefully, and remove it with its anonymous volumes."""
-        self.tell("stop")
-        self.tell("rm", "--volumes")
+        self.run_docker("stop")
+        self.run_docker("rm", "--volumes")
 
     def execute(
         self,
@@ -102,8 +102,8 @@ class Container:
         timeout_seconds: float = docker.TIMEOUT_SECONDS,
     ) -> str:
         """Run a command in the container, and return its output. Raises `StackError` if it fails."""
-        words = self.exec_arguments(*command, options=options)
-        return docker.run(*words, stdin=stdin, environment=environment, timeout_seconds=timeout_seconds)
+        args = self.exec_arguments(*command, options=options)
+        return docker.run(*args, stdin=stdin, environment=environment, timeout_seconds=timeout_seconds)
 
     def exec_arguments(self, *command: str, options: Iterable[str] = ()) -> list[str]:
         """Return the arguments of an interactive `docker exec`. Raises `StackError` unless the container runs."""
@@ -180,18 +180,18 @@ def checkout(project: str) -> Path | None:
 
 def volumes(project: str) -> set[str]:
     """Return the project's existing volumes, by their names in docker-compose.yml."""
-    words = ("--filter", f"label={LABEL}.project={project}", "--format", f'{{{{.Label "{LABEL}.volume"}}}}')
-    return set(docker.run("volume", "ls", *words).split())
+    args = ("--filter", f"label={LABEL}.project={project}", "--format", f'{{{{.Label "{LABEL}.volume"}}}}')
+    return set(docker.run("volume", "ls", *args).split())
 
 
-def inspected(label: str, *engine: str) -> list[Row]:
+def inspect_all(label: str, *engine: str) -> list[Row]:
     """Return the `docker inspect` rows of all containers with this label."""
     ids = docker.run(*engine, "ps", "--all", "--quiet", "--filter", f"label={label}").split()
     rows: list[Row] = json.loads(docker.run(*engine, "inspect", *ids)) if ids else []
     return rows
 
 
-def culprit(project: str) -> str:
+def describe_failure(project: str) -> str:
     """Describe the container or job that has failed or is unhealthy, with the end of its log and health check."""
 
     def may_be_waiting(row: Row) -> tuple[bool, bool, bool]:
@@ -204,13 +204,13 @@ def culprit(project: str) -> str:
         failed = state["Status"] == "exited" and state["ExitCode"] != 0
         if failed or _health(state) not in {"healthy", ""}:
             how = f"exit status {state['ExitCode']}" if failed else _health(state)
-            said = last_words(row["Id"], *_last_check(state))
+            output = log_tail(row["Id"], *_last_check(state))
             service = row["Config"]["Labels"][f"{LABEL}.service"]
-            return f"{service}, {how}; correct what it says, then: quicksand up\n{said}"
+            return f"{service}, {how}; correct what it says, then: quicksand up\n{output}"
     return "see docker compose ps -a"
 
 
-def last_words(container: str, *more: str) -> str:
+def log_tail(container: str, *more: str) -> str:
     """Return the end of a container's log and any further lines, indented."""
     lines = docker.both("logs", "--tail", str(TAIL_LINES), container).splitlines()
     return "\n".join(f"    {line}" for line in (*lines, *more))
@@ -226,7 +226,7 @@ def cut(container: Container, servers: Iterable[Container]) -> Iterator[None]:
     others = {name for server in servers for name in _networks(server)}
     with ExitStack() as undoing:
         for name in networks.keys() & others:
-            aliases = [word for alias in networks[name]["Aliases"] or () for word in ("--alias", alias)]
+            aliases = [arg for alias in networks[name]["Aliases"] or () for arg in ("--alias", alias)]
             undoing.callback(docker.run, "network", "connect", *aliases, name, container.id)
             docker.run("network", "disconnect", name, container.id)
         yield
@@ -240,7 +240,7 @@ def _networks(container: Container) -> dict[str, Row]:
 
 
 def _rows(project: str) -> list[Row]:
-    return inspected(f"{LABEL}.project={project}")
+    return inspect_all(f"{LABEL}.project={project}")
 
 
 def _all(project: str) -> list[Container]:

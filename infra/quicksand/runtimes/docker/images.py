@@ -23,7 +23,7 @@ BUILT = (
     *(() if "monitoring" in extras.chosen() else ("prometheus", "alertmanager", "grafana", "tempo")),
 )
 OPTIONAL = {"IMAGE_GRAFANA": "grafana", "IMAGE_TEMPO": "tracing"}  # each with the profile that needs it
-PATIENCE_SECONDS = 8.0
+REGISTRY_SECONDS = 8.0
 
 
 @dataclass(frozen=True)
@@ -41,7 +41,7 @@ class Images:
     @property
     def options(self) -> list[str]:
         """The options that pass the env files to `docker compose`."""
-        return [word for file in self.files for word in ("--env-file", str(file))]
+        return [arg for file in self.files for arg in ("--env-file", str(file))]
 
 
 SETS = {  # by the value of IMAGE_SET
@@ -69,10 +69,10 @@ def from_registry() -> Images:
     missing = _missing(official)
     try:
         if missing:
-            docker.run("manifest", "inspect", missing[0], timeout_seconds=PATIENCE_SECONDS)
+            docker.run("manifest", "inspect", missing[0], timeout_seconds=REGISTRY_SECONDS)
     except StackError:
         raise StackError(
-            f"{missing[0]} is not here and no registry has responded within {PATIENCE_SECONDS:.0f} s: build the images"
+            f"{missing[0]} is not here and no registry has responded within {REGISTRY_SECONDS:.0f} s: build the images"
             f" without one ({script('infra/offline/build')}), or use RUNTIME=native"
         ) from None
     return replace(official, where=f"{official.where}, from their registry")

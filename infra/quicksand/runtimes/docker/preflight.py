@@ -28,32 +28,32 @@ ENVIRONMENTS = (DEVELOPMENT, PRODUCTION)
 NODES = {"postgres-1-data", "postgres-2-data"}
 
 
-def refuse(project: str, variables: Mapping[str, str], chosen: Images) -> None:
+def check_all(project: str, variables: Mapping[str, str], chosen: Images) -> None:
     """Run all checks. Raises `StackError` for the first wrong variable, file, port or volume."""
-    refuse_environment()
-    refuse_forgotten_production(project)
-    refuse_secrets(secrets_directory())
-    refuse_closed_file(backup_settings.file_for_containers())
+    check_environment()
+    check_production_shell(project)
+    check_secrets(secrets_directory())
+    require_readable_file(backup_settings.file_for_containers())
     for shared in SHARED_SECRETS:
-        refuse_closed_file(shared_file(shared))
+        require_readable_file(shared_file(shared))
     if node := containers.of(project).get("postgres-1"):
         backup_settings.reject_forgotten(node.variable(backup_settings.VARIABLE))
-    building.refuse_unreadable()
-    refuse_closed(bind_sources(variables, chosen))
-    refuse_half_a_cluster(project)
-    refuse_ports(project, variables, chosen)
+    building.check_secrets()
+    require_readable(bind_sources(variables, chosen))
+    check_volumes(project)
+    check_ports(project, variables, chosen)
 
 
 def secrets_directory() -> Path:
     """Return the directory that SECRETS names, relative to the checkout. Raises `StackError` if it is not set."""
-    if not (value := os.environ.get("SECRETS") or _written("SECRETS")):
+    if not (value := os.environ.get("SECRETS") or _from_env_file("SECRETS")):
         raise StackError(f"SECRETS is not set: put the line SECRETS=./infra/compose/secrets into {images.OFFICIAL}")
     return CHECKOUT / env_file.path(value)
 
 
 def shared_file(shared: SharedSecret) -> Path:
     """Return the file that containers get for a shared secret. Raises `StackError` if that is unusable."""
-    if not (value := os.environ.get(shared.variable, _written(shared.variable))):
+    if not (value := os.environ.get(shared.variable, _from_env_file(shared.variable))):
         return CHECKOUT / DEFAULT.format(environment())
     file = CHECKOUT / env_file.path(value)
     if not file.is_file():
@@ -63,13 +63,13 @@ def shared_file(shared: SharedSecret) -> Path:
     return file
 
 
-def refuse_environment() -> None:
+def check_environment() -> None:
     """Reject an unknown ENVIRONMENT. Shells often export that variable for other programs."""
     if (value := environment()) not in ENVIRONMENTS:
         raise StackError(f"ENVIRONMENT={value} is invalid: choose {' or '.join(ENVIRONMENTS)}, or unset it")
 
 
-def refuse_forgotten_production(project: str) -> None:
+def check_production_shell(project: str) -> None:
     """Reject a development shell for a production stack, whose databases would not accept its passwords."""
     if "ENVIRONMENT" not in os.environ and environment() != PRODUCTION and containers.in_production(project):
         raise StackError(
@@ -80,17 +80,17 @@ def refuse_forgotten_production(project: str) -> None:
 
 def environment() -> str:
     """Return the value of ENVIRONMENT that containers get: the shell's, or else that of .env."""
-    return os.environ.get("ENVIRONMENT", _written("ENVIRONMENT"))
+    return os.environ.get("ENVIRONMENT", _from_env_file("ENVIRONMENT"))
 
 
-def _written(name: str) -> str:
+def _from_env_file(name: str) -> str:
     return env_file.read(images.OFFICIAL).get(name, "")
 
 
 def configuration(variables: Mapping[str, str], chosen: Images) -> containers.Row:
     """The project as `docker compose config` resolves it, with all profiles."""
-    words = ["compose", *chosen.options, "--profile", "*", "config", "--format", "json"]
-    document: containers.Row = json.loads(docker.run(*words, environment=variables))
+    args = ["compose", *chosen.options, "--profile", "*", "config", "--format", "json"]
+    document: containers.Row = json.loads(docker.run(*args, environment=variables))
     return document
 
 
@@ -105,7 +105,7 @@ def bind_sources(variables: Mapping[str, str], chosen: Images) -> list[Path]:
     return sorted(map(Path, found))
 
 
-def refuse_closed(sources: Iterable[Path]) -> None:
+def require_readable(sources: Iterable[Path]) -> None:
     """Reject files that the containers' users cannot read, as in a checkout made under umask 027 or 077."""
     for source in sources:
         for file in (source, *(file for file in source.rglob("*") if "__pycache__" not in file.parts)):
@@ -119,14 +119,14 @@ def refuse_closed(sources: Iterable[Path]) -> None:
                 )
 
 
-def refuse_to_delete(project: str, confirmed: str) -> None:
+def confirm_deletion(project: str, confirmed: str) -> None:
     """Raise `StackError` before production data is deleted, unless `confirmed` is the project's name.
 
     A misspelt or missing ENVIRONMENT counts as production. A shell's value for another program is ignored.
     """
     if confirmed == project:
         return
-    declared = environment() if environment() in ENVIRONMENTS else _written("ENVIRONMENT")
+    declared = environment() if environment() in ENVIRONMENTS else _from_env_file("ENVIRONMENT")
     if declared != DEVELOPMENT or containers.in_production(project):
         raise StackError(
             f"'{project}' is in production: to delete its data, name it:"
@@ -134,28 +134,28 @@ def refuse_to_delete(project: str, confirmed: str) -> None:
         )
 
 
-def refuse_secrets(directory: Path, places: Iterable[str] = SECRETS) -> None:
+def check_secrets(directory: Path, places: Iterable[str] = SECRETS) -> None:
     """Raise `StackError` for a secret that is missing, empty, unreadable, or a development secret in production.
 
     The files must be world-readable, because containers mount them and run as other users.
     """
     production = environment() == PRODUCTION
-    for place in places:
-        file = directory / place
+    for path in places:
+        file = directory / path
         if not file.is_file():
             raise StackError(
                 f"there is no password {file}: put one there, or let SECRETS name a directory that has all of them"
                 f" (quicksand secrets {shlex.quote(str(directory))} makes what is missing)"
             )
-        refuse_closed_file(file)
-        if reason := flaw(place, file.read_bytes(), production=production):
+        require_readable_file(file)
+        if reason := flaw(path, file.read_bytes(), production=production):
             raise StackError(reason)
     keys = (directory / TOKEN_KEYS).parent
     if keys.stat().st_mode & 0o005 != 0o005:
         raise StackError(f"{keys} is not readable by the containers' users, who see it as a directory: chmod 755 it")
 
 
-def refuse_closed_file(file: Path) -> None:
+def require_readable_file(file: Path) -> None:
     """Raise `StackError` for a secret that the containers' users cannot read."""
     if not file.stat().st_mode & 0o004:
         raise StackError(
@@ -163,7 +163,7 @@ def refuse_closed_file(file: Path) -> None:
         )
 
 
-def refuse_ports(project: str, variables: Mapping[str, str], chosen: Images) -> None:
+def check_ports(project: str, variables: Mapping[str, str], chosen: Images) -> None:
     """Raise `StackError` for the first needed port that another program occupies."""
     wanted = chosen.variables | dict(variables)
     alive = {name: one for name, one in containers.of(project).items() if one.state != "exited"}
@@ -184,10 +184,10 @@ def _port(variable: str, value: str) -> int:
     return int(value)
 
 
-def refuse_half_a_cluster(project: str) -> None:
+def check_volumes(project: str) -> None:
     """Reject etcd data without Postgres data: the nodes would wait for each other forever."""
-    there = containers.volumes(project)
-    if "etcd-data" in there and not NODES & there:
+    existing = containers.volumes(project)
+    if "etcd-data" in existing and not NODES & existing:
         raise StackError(
             f"the volumes of both Postgres nodes are gone, but etcd-data is there: remove it with docker volume rm"
             f" {project}_etcd-data, then: quicksand up, and: quicksand backup list, and: quicksand restore;"

@@ -20,21 +20,21 @@ from quicksand.stack import StackError
 
 ETCD_HOSTS = ("etcd-1", "etcd-2", "etcd-3", "localhost")
 COMMITTED = INFRA / "compose" / "secrets"
-OWNER_ENTERS, EVERYBODY_ENTERS, EVERYBODY_READS = 0o700, 0o755, 0o644
+PRIVATE_DIRECTORY, PUBLIC_DIRECTORY, PUBLIC_FILE = 0o700, 0o755, 0o644
 
 
 def make_secrets(directory: Path) -> int:
     """Generate the missing passwords and keys, and return the number of new files. Raises `StackError`."""
     try:
         directory.mkdir(parents=True, exist_ok=True)
-        directory.chmod(OWNER_ENTERS)
+        directory.chmod(PRIVATE_DIRECTORY)
         missing = _missing(directory)
         with ExitStack() as undo:  # a later run would keep half of a key pair
             for file, content in missing.items():
                 file.parent.mkdir(exist_ok=True)
-                file.parent.chmod(EVERYBODY_ENTERS)
+                file.parent.chmod(PUBLIC_DIRECTORY)
                 undo.callback(file.resolve().unlink, missing_ok=True)
-                write_atomically(file, content + "\n", mode=EVERYBODY_READS)
+                write_atomically(file, content + "\n", mode=PUBLIC_FILE)
             undo.pop_all()
     except OSError as error:
         raise StackError(f"{error.filename} cannot be written ({error.strerror}): choose another directory") from None
@@ -49,7 +49,7 @@ def select(directory: Path) -> Path:
 
 def refuse_switch(project: str, directory: Path) -> None:
     """Raise `StackError` for the committed secrets, or if new passwords would lock a stack out of its databases."""
-    refuse_committed(directory)
+    reject_committed(directory)
     try:
         has_data = bool(NODES & containers.volumes(project))
     except StackError:  # no engine: the secrets are for another host
@@ -61,7 +61,7 @@ def refuse_switch(project: str, directory: Path) -> None:
         )
 
 
-def refuse_committed(directory: Path) -> None:
+def reject_committed(directory: Path) -> None:
     """Raise `StackError` if this is the directory of development secrets that is committed to git."""
     if directory.resolve() == COMMITTED:
         raise StackError(
@@ -77,7 +77,7 @@ def rotate_key(directory: Path, tell_services: Callable[[], None] = lambda: None
 
     Raises `StackError` if a key is missing, and for the committed directory, whose key must stay a development key.
     """
-    refuse_committed(directory)
+    reject_committed(directory)
     private, public = directory / SIGNING_KEY, directory / TOKEN_KEYS
     for file in (private, public):
         if not file.is_file():
@@ -89,13 +89,13 @@ def rotate_key(directory: Path, tell_services: Callable[[], None] = lambda: None
 
 
 def _missing(directory: Path) -> dict[Path, str]:
-    files = [directory / place for place in (*PASSWORDS, COOKIE, *(shared.place for shared in SHARED_SECRETS))]
+    files = [directory / path for path in (*PASSWORDS, COOKIE, *(shared.place for shared in SHARED_SECRETS))]
     made = {file: secrets.token_urlsafe(24) for file in files if not file.exists()}
     private, public = directory / SIGNING_KEY, directory / TOKEN_KEYS
     if not (private.exists() or public.exists()):  # with only one, tokens are signed elsewhere, or a key is lost
         key = keys.new_key()
         made |= {private: json.dumps(key), public: json.dumps(keys.jwks(key))}
-    pair = [directory / place for place in ETCD]
+    pair = [directory / path for path in ETCD]
     if not any(file.exists() for file in pair):
         made |= zip(pair, certificates.new_pair("etcd", ETCD_HOSTS), strict=True)
     return made

@@ -126,12 +126,12 @@ def _component(container: Row, secrets: Row) -> Row:
     }
     # Compose's `entrypoint` is Kubernetes' `command`. Both take `$$` for `$`.
     commands = {"command": container.get("entrypoint"), "args": container.get("command")}
-    return found | {field: _escaped(words) for field, words in commands.items() if words}
+    return found | {field: _escaped(args) for field, args in commands.items() if args}
 
 
 def _escaped(command: str | list[str]) -> list[str]:
-    words = shlex.split(command) if isinstance(command, str) else command
-    return [env_file.interpolate(word, host_ports()).replace("$", "$$") for word in words]
+    args = shlex.split(command) if isinstance(command, str) else command
+    return [env_file.interpolate(arg, host_ports()).replace("$", "$$") for arg in args]
 
 
 def _service(one: Service, components: Mapping[str, Row]) -> Row:

@@ -40,26 +40,26 @@ class Cluster:
     def is_lab(self) -> bool:
         return self.context == lab.CONTEXT
 
-    def kubectl(self, *words: str) -> list[str]:
+    def kubectl(self, *args: str) -> list[str]:
         """Return a `kubectl` command line. Raises `StackError` if `kubectl` is missing, or the lab is down."""
-        return [*self._program("kubectl"), f"--context={self.context}", f"--namespace={self.namespace}", *words]
+        return [*self._program("kubectl"), f"--context={self.context}", f"--namespace={self.namespace}", *args]
 
-    def run(self, *words: str, stdin: str = "", timeout_seconds: float = TIMEOUT_SECONDS) -> str:
+    def run(self, *args: str, stdin: str = "", timeout_seconds: float = TIMEOUT_SECONDS) -> str:
         """Run `kubectl`, and return its output. Raises `StackError`."""
-        return self._run(self.kubectl(*words), f"kubectl {words[0]}", stdin, timeout_seconds)
+        return self._run(self.kubectl(*args), f"kubectl {args[0]}", stdin, timeout_seconds)
 
-    def helm(self, *words: str, stdin: str = "", timeout_seconds: float = 300.0) -> str:
+    def helm(self, *args: str, stdin: str = "", timeout_seconds: float = 300.0) -> str:
         """Run `helm`, and return its output. Raises `StackError`."""
-        command = [*self._program("helm"), f"--kube-context={self.context}", f"--namespace={self.namespace}", *words]
-        return self._run(command, f"helm {words[0]}", stdin, timeout_seconds)
+        command = [*self._program("helm"), f"--kube-context={self.context}", f"--namespace={self.namespace}", *args]
+        return self._run(command, f"helm {args[0]}", stdin, timeout_seconds)
 
-    def show(self, *words: str) -> int:
+    def show(self, *args: str) -> int:
         """Run `kubectl` on this terminal. Returns its exit status."""
-        return subprocess.run(self.kubectl(*words), check=False).returncode  # noqa: S603  no shell
+        return subprocess.run(self.kubectl(*args), check=False).returncode  # noqa: S603  no shell
 
-    def get(self, *words: str) -> list[Row]:
+    def get(self, *args: str) -> list[Row]:
         """Return the objects that `kubectl get` finds. A missing object is not an error."""
-        found = json.loads(self.run("get", *words, "--output=json", "--ignore-not-found", REQUEST_TIMEOUT) or "{}")
+        found = json.loads(self.run("get", *args, "--output=json", "--ignore-not-found", REQUEST_TIMEOUT) or "{}")
         rows: list[Row] = found.get("items", [found] if found else [])
         return rows
 

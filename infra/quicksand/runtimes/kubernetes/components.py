@@ -43,8 +43,8 @@ class Components:
 
     def execute(self, pod: Pod, *command: str, stdin: str = "", timeout_seconds: float = 60) -> str:
         """Run a command in the pod's main container, and return its output."""
-        words = ("exec", "--stdin", pod.name, f"--container={pod.container['name']}", "--", *command)
-        return self._cluster.run(*words, stdin=stdin, timeout_seconds=timeout_seconds)
+        args = ("exec", "--stdin", pod.name, f"--container={pod.container['name']}", "--", *command)
+        return self._cluster.run(*args, stdin=stdin, timeout_seconds=timeout_seconds)
 
     def kill(self, component: str) -> None:
         """Kill a component. Outside the lab no signal can be sent, so the pod gets one second to stop."""
@@ -68,7 +68,7 @@ class Components:
                 raise StackError("a StatefulSet cannot stop one member: stop rabbitmq, or its node")
             if workload.name == "postgres":  # repeat every step: an earlier call may have been interrupted
                 self._record(workload, [*workload.stopped, component], workload.replicas)
-                self._wait(lambda: self._in_member(component, "touch", HOLD), f"{component} does not run")
+                self._wait(lambda: self._try_in_member(component, "touch", HOLD), f"{component} does not run")
             elif component not in workload.stopped:
                 self._scale_down(workload, component, pods, gracefully=gracefully)
         if workload.name != "postgres":
@@ -86,7 +86,7 @@ class Components:
             workload = release.workload_of(component)
             left = [name for name in workload.stopped if name != component]
             if workload.name == "postgres":
-                self._wait(lambda: self._in_member(component, "rm", "-f", HOLD), f"{component} does not start")
+                self._wait(lambda: self._try_in_member(component, "rm", "-f", HOLD), f"{component} does not start")
                 self._record(workload, left, workload.replicas)
             elif component in workload.stopped:
                 self._record(workload, left, max(workload.replicas, workload.full_replicas - len(left)))
@@ -119,12 +119,12 @@ class Components:
         self._wait(is_scaled, f"Kubernetes has not scaled {', '.join(wanted)}")
 
     def freeze(self, component: str) -> None:
-        self.refuse_outside_lab("freeze a container")
+        self.require_lab("freeze a container")
         for pod in self.running(component):
             lab.pause_container(pod.node, pod.container_id)
 
     def resume(self, component: str) -> None:
-        self.refuse_outside_lab("freeze a container")
+        self.require_lab("freeze a container")
         for pod in self.pods(component):
             lab.resume_container(pod.node, pod.container_id)
 
@@ -147,7 +147,7 @@ class Components:
                 if same.name == pod.name and same.container_id:
                     _iptables(same, "--flush")
 
-    def refuse_outside_lab(self, what: str) -> None:
+    def require_lab(self, what: str) -> None:
         if not self._cluster.is_lab:
             raise StackError(f"Kubernetes cannot {what}: that needs the lab (quicksand lab up)")
 
@@ -174,7 +174,7 @@ class Components:
         metadata = {"annotations": noted if stopped else dict.fromkeys(noted)}
         self._cluster.patch(workload.kind, workload.name, {"metadata": metadata, "spec": {"replicas": replicas}})
 
-    def _in_member(self, member: str, *command: str) -> bool:
+    def _try_in_member(self, member: str, *command: str) -> bool:
         with suppress(StackError):  # its container is restarting
             self.execute(self.running(member)[0], *command)
             return True
@@ -190,6 +190,6 @@ class Components:
             raise StackError(f"{otherwise}: see quicksand status")
 
 
-def _iptables(pod: Pod, *words: str) -> None:
+def _iptables(pod: Pod, *args: str) -> None:
     target = lab.container_pid(pod.node, pod.container_id)
-    host.run("nsenter", "--net", f"--target={target}", "iptables", "--wait", *words)
+    host.run("nsenter", "--net", f"--target={target}", "iptables", "--wait", *args)

@@ -26,7 +26,7 @@ ARCHITECTURE = "kubernetes.io/arch"
 TRANSFER_SECONDS = 1800.0
 
 
-def refuse_without_registry(cluster: Cluster, registry: str) -> None:
+def require_registry(cluster: Cluster, registry: str) -> None:
     if not (registry or cluster.is_lab):
         raise StackError(
             f"the cluster '{cluster.context}' needs a registry for the images: add --registry registry.example/team, or"
@@ -93,11 +93,11 @@ def check_architecture(cluster: Cluster, built: str, values: Row, report: Report
 
 
 def _build(stack: str, chosen: sets.Images, report: Report) -> None:
-    building.refuse_unreadable()
+    building.check_secrets()
     environment = {**os.environ, **building.variables(), "COMPOSE_PROJECT_NAME": stack}
     report(f"building the images, on {chosen.where}")
-    words = ("compose", *chosen.options, "--profile=*", "build", "--quiet", *BUILT.values())
-    if docker.show(*words, environment=environment):
+    args = ("compose", *chosen.options, "--profile=*", "build", "--quiet", *BUILT.values())
+    if docker.show(*args, environment=environment):
         raise StackError("the images could not be built: see above")
 
 

@@ -41,8 +41,8 @@ def install(
     Values, the cluster and the secrets are checked before anything is built or created.
     """
     started, cluster = time.monotonic(), Cluster(wanted.context, wanted.namespace)
-    preflight.refuse_environment()
-    images.refuse_without_registry(cluster, wanted.registry)
+    preflight.check_environment()
+    images.require_registry(cluster, wanted.registry)
     before = status(cluster, name)
     if before and not (wanted.environment or wanted.values):
         raise StackError(
@@ -53,7 +53,7 @@ def install(
         undo = f"helm {undo} {name} --kube-context {cluster.context} --namespace {cluster.namespace}"
         raise StackError(f"Helm is still changing '{name}', or was interrupted: wait for it, or else run {undo}")
     provide_chart(report)
-    own = _own_values([*([LAB_VALUES] if cluster.is_lab else []), *wanted.values])
+    own = _user_values([*([LAB_VALUES] if cluster.is_lab else []), *wanted.values])
     directory = wanted.directory
     environment = own.get(
         "environment", wanted.environment if wanted.environment == preflight.PRODUCTION else preflight.environment()
@@ -61,7 +61,7 @@ def install(
     makes_secret = directory != production.COMMITTED and own.get("existingSecret", secret.NAME) == secret.NAME
     values: Row = {"environment": environment, "existingSecret": secret.NAME if makes_secret else ""}
     if before:
-        _refuse_forgotten_variables(cluster, name, values, own)
+        _check_shell_matches_release(cluster, name, values, own)
     release = Release(cluster, name)
     data = _secret_data(cluster, release, directory, environment) if makes_secret else {}
     options = _options(replicas, settings)
@@ -148,7 +148,7 @@ def uninstall(name: str, known: Target, *, volumes: bool, confirmed: str) -> Non
         target.forget(name, known)
 
 
-def _refuse_forgotten_variables(cluster: Cluster, name: str, values: Row, own: Row) -> None:
+def _check_shell_matches_release(cluster: Cluster, name: str, values: Row, own: Row) -> None:
     """Reject an upgrade from a shell or clone that would restart the servers with the development passwords."""
     deployed = _deployed_values(cluster, name)
     is_stated = "environment" in own or "ENVIRONMENT" in os.environ
@@ -240,7 +240,7 @@ def _merged(base: Row, over: Row) -> Row:
     return base | over | {key: _merged(base[key], over[key]) for key in both}
 
 
-def _own_values(files: list[str]) -> Row:
+def _user_values(files: list[str]) -> Row:
     found: Row = {}
     for file in files:
         try:

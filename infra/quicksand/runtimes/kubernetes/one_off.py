@@ -18,7 +18,7 @@ def run(cluster: Cluster, template: str, command: Sequence[str] = ()) -> int:
     document = found[0]["template"] | {"apiVersion": "v1", "kind": "Pod"}
     document["metadata"]["generateName"] = f"{template}-"
     if command:
-        document["spec"]["containers"][0]["command"] = [word.replace("$", "$$") for word in command]
+        document["spec"]["containers"][0]["command"] = [arg.replace("$", "$$") for arg in command]
     name = cluster.run("create", "--filename=-", "--output=jsonpath={.metadata.name}", stdin=json.dumps(document))
 
     def pod() -> Pod:

@@ -13,7 +13,7 @@ START_SECONDS = 600.0  # three brokers and three databases, on two cores that do
 POLL_SECONDS = 2.0
 REPORT_SECONDS = 60.0
 RESTARTS = 3  # a pod that restarts this often during the wait has failed
-HOPELESS = {"InvalidImageName", "ErrImageNeverPull", "ImagePullBackOff", "CreateContainerConfigError"}
+FATAL_STATES = {"InvalidImageName", "ErrImageNeverPull", "ImagePullBackOff", "CreateContainerConfigError"}
 LOG_LINES = 8
 
 
@@ -63,7 +63,7 @@ def _failures(cluster: Cluster, release: Release, restarts: dict[str, int]) -> I
     for name in release.failed_jobs:
         yield f"the job {name} has failed; {advice}\n{_log(cluster, f'job/{name}')}"
     for pod in release.pods:
-        if pod.state in HOPELESS:
+        if pod.state in FATAL_STATES:
             yield f"{pod.name} cannot start: {pod.status['state']['waiting'].get('message', pod.state)}; {advice}"
         elif not pod.ready and pod.status.get("restartCount", 0) >= restarts.get(pod.name, 0) + RESTARTS:
             yield f"{pod.name} keeps crashing; {advice}\n{_log(cluster, pod.name)}"

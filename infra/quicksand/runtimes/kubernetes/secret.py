@@ -26,8 +26,8 @@ REQUIRED = (*preflight.SECRETS, COOKIE, BACKUP_CONF)
 NONE: Mapping[str, bytes] = MappingProxyType({})
 
 
-def key(place: str) -> str:
-    return place.replace("/", ".")
+def key(path: str) -> str:
+    return path.replace("/", ".")
 
 
 def required_keys() -> list[str]:
@@ -37,16 +37,16 @@ def required_keys() -> list[str]:
 
 def key_of(source: str, file: str) -> str:
     """Return the key for a Compose secret, given its `source` and `file` as the Compose files write them."""
-    places = {shared.source: shared.place for shared in SHARED_SECRETS} | {"backup-conf": BACKUP_CONF}
-    return key(places.get(source) or (file.removeprefix("${SECRETS}/") if file.startswith("${SECRETS}/") else source))
+    paths = {shared.source: shared.place for shared in SHARED_SECRETS} | {"backup-conf": BACKUP_CONF}
+    return key(paths.get(source) or (file.removeprefix("${SECRETS}/") if file.startswith("${SECRETS}/") else source))
 
 
 def development(sources: Mapping[str, bytes]) -> dict[str, str]:
     """Return the committed development secrets by key. `sources` has the checkout's files by path."""
-    paths = {place: f"{DEVELOPMENT}/{place}" for place in (*REQUIRED, SIGNING_KEY) if place != COOKIE}
+    paths = {path: f"{DEVELOPMENT}/{path}" for path in (*REQUIRED, SIGNING_KEY) if path != COOKIE}
     paths |= {shared.place: DEFAULT.format("development") for shared in SHARED_SECRETS}
     paths[BACKUP_CONF] = "infra/compose/backup.conf"
-    found = {key(place): sources[path].decode() for place, path in paths.items()}
+    found = {key(path): sources[source].decode() for path, source in paths.items()}
     return dict(sorted((found | {key(COOKIE): "dev-only-erlang-cookie"}).items()))
 
 
@@ -56,21 +56,21 @@ def contents(directory: Path, *, environment: str, deployed: Mapping[str, bytes]
     Two kinds of `deployed` values are kept unless a file replaces them: the brokers' Erlang cookie, and shared secrets
     whose variable is unset. If there is no cookie at all, a new one is written to the directory.
     """
-    production.refuse_committed(directory)
-    preflight.refuse_secrets(directory)
+    production.reject_committed(directory)
+    preflight.check_secrets(directory)
     if flaw(COOKIE, deployed.get(key(COOKIE), b""), production=True):
         add_cookie(directory, token_hex(32))
-    files = {place: directory / place for place in (*REQUIRED, SIGNING_KEY) if (directory / place).is_file()}
+    files = {path: directory / path for path in (*REQUIRED, SIGNING_KEY) if (directory / path).is_file()}
     files[BACKUP_CONF] = backup_settings.file_for_containers()
     forgotten = [shared.place for shared in SHARED_SECRETS if shared.variable not in os.environ]
-    kept = {key(place): deployed.get(key(place), b"") for place in (COOKIE, *forgotten)}
+    kept = {key(path): deployed.get(key(path), b"") for path in (COOKIE, *forgotten)}
     kept = {name: content for name, content in kept.items() if not flaw(name, content, production=True)}
     for shared in SHARED_SECRETS:
         file = preflight.shared_file(shared)
         is_default = file == CHECKOUT / DEFAULT.format(preflight.environment())
         if not is_default or (environment == preflight.DEVELOPMENT and not kept.get(key(shared.place))):
             files[shared.place] = file
-    data = kept | {key(place): file.read_bytes() for place, file in files.items()}
+    data = kept | {key(path): file.read_bytes() for path, file in files.items()}
     return {name: content for name, content in sorted(data.items()) if content.strip()}
 
 
@@ -82,21 +82,21 @@ def stored(cluster: Cluster, name: str) -> dict[str, bytes]:
 
 def first_outdated(data: Mapping[str, bytes], directory: Path, folders: Collection[str]) -> str:
     """Return the first file in these folders that does not match the Secret's data, or "". Raises `StackError`."""
-    for place in (*passwords.FILES.values(), preflight.TOKEN_KEYS, COOKIE):
-        file, content = directory / place, data.get(key(place))
-        if content and file.exists() and place.partition("/")[0] in folders:
-            if place == COOKIE:
+    for path in (*passwords.FILES.values(), preflight.TOKEN_KEYS, COOKIE):
+        file, content = directory / path, data.get(key(path))
+        if content and file.exists() and path.partition("/")[0] in folders:
+            if path == COOKIE:
                 if content.strip() != file.read_bytes().strip():
-                    return place
-            elif not rotation.is_current(directory, {place: content.decode()}):
-                return place
+                    return path
+            elif not rotation.is_current(directory, {path: content.decode()}):
+                return path
     return ""
 
 
 def is_current(data: Mapping[str, bytes], directory: Path) -> bool:
     """Whether the Secret was made from this directory, even during a rotation. Raises `StackError`."""
-    places = (*passwords.FILES.values(), preflight.TOKEN_KEYS)
-    deployed = {place: data[key(place)].decode() for place in places if key(place) in data}
+    paths = (*passwords.FILES.values(), preflight.TOKEN_KEYS)
+    deployed = {path: data[key(path)].decode() for path in paths if key(path) in data}
     return bool(deployed) and rotation.is_current(directory, deployed)
 
 

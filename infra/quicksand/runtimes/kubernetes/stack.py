@@ -22,7 +22,7 @@ from quicksand.runtimes.kubernetes.lab.layout import CONTROL
 from quicksand.runtimes.kubernetes.nodes import Nodes
 from quicksand.runtimes.kubernetes.release import INSTANCE, Pod, Release
 from quicksand.stack import Client, Component, Settings, StackError, remembered
-from quicksand.stack.probes import waiting_in
+from quicksand.stack.probes import parse_waiting
 
 SUPERUSER = ("env", "PGUSER=postgres", "PGHOST=/run/postgresql")
 REASON = """
@@ -57,8 +57,8 @@ class KubernetesStack(stack.Stack):
 
     # -- up and down
 
-    def fitness(self) -> str:
-        return f"{engine.refuse_unfit()} are available"
+    def check_requirements(self) -> str:
+        return f"{engine.check_requirements()} are available"
 
     def prepare(self) -> None:
         """Nothing has to be installed."""
@@ -79,12 +79,12 @@ class KubernetesStack(stack.Stack):
         del self.target
         self.__dict__.pop("_services", None)
         stopped = self._components.launch_all()
-        readiness.wait(self.cluster, self.release, self._still_lacking, self.waiting, self._report)
+        readiness.wait(self.cluster, self.release, self._poll_release, self.waiting, self._report)
         if changed or stopped:
             self._report(f"{self.name} is up after {time.monotonic() - started:.1f} s")
         return changed or stopped
 
-    def _still_lacking(self, release: Release) -> str:
+    def _poll_release(self, release: Release) -> str:
         self._components.release_holds(release)
         return self.lacking(release)
 
@@ -195,20 +195,20 @@ class KubernetesStack(stack.Stack):
     def waiting(self, component: str) -> str:
         if component.partition("-")[0] in SERVICES:
             with suppress(StackError):
-                return waiting_in(self._execute(component, "python", "-c", REASON)).reason
+                return parse_waiting(self._execute(component, "python", "-c", REASON)).reason
         return ""
 
     def cut(self, instance: str, servers: Iterable[str]) -> AbstractContextManager[None]:
-        self._components.refuse_outside_lab("cut a pod off")
+        self._components.require_lab("cut a pod off")
         return self._components.cut(instance, servers)
 
     def post_internal(self, instance: str, path: str, token: str, body: str) -> str:
         return self._execute(instance, "python", "-c", container_stack.POST, stdin=json.dumps([path, token, body]))
 
-    def _refuse_settings(self, *_: object, **__: object) -> NoReturn:
+    def _reject_settings(self, *_: object, **__: object) -> NoReturn:
         raise StackError("a Deployment has no instance with settings of its own: use RUNTIME=compose or RUNTIME=native")
 
-    start_extra = configured = _refuse_settings
+    start_extra = configured = _reject_settings
 
     # -- inspection
 
@@ -216,9 +216,9 @@ class KubernetesStack(stack.Stack):
         release = self.release()
         stopped = {name for workload in release.workloads.values() for name in workload.stopped}
         nodes = [Component(name, state, 0, 0.0, ()) for name, state in self._nodes.states().items()]
-        return nodes + [self._shown(name, pod, is_stopped=name in stopped) for name, pod in release.components.items()]
+        return nodes + [self._status(name, pod, is_stopped=name in stopped) for name, pod in release.components.items()]
 
-    def _shown(self, name: str, pod: Pod | None, *, is_stopped: bool) -> Component:
+    def _status(self, name: str, pod: Pod | None, *, is_stopped: bool) -> Component:
         if is_stopped or pod is None:
             return Component(name, "stopped" if is_stopped else "missing", 0, 0.0, ())
         state = pod.state
@@ -281,14 +281,14 @@ class KubernetesStack(stack.Stack):
                     found[name] = lab.container_cpu_seconds(pod.node, pod.container_id)
         return found
 
-    def client(self, server: str, *words: str, terminal: bool) -> Client:
+    def client(self, server: str, *args: str, terminal: bool) -> Client:
         program, pod = self._program(server), self._pod(server)
         options = ["--stdin", *(["--tty"] if terminal else []), f"--container={pod.container['name']}"]
-        return Client(self.cluster.kubectl("exec", *options, pod.name, "--", *program, *words))
+        return Client(self.cluster.kubectl("exec", *options, pod.name, "--", *program, *args))
 
-    def control(self, server: str, *words: str, stdin: str = "") -> str:
+    def control(self, server: str, *args: str, stdin: str = "") -> str:
         quiet = ["--quiet"] if server == "rabbitmq" and not stdin else []  # with an option it reads no input
-        return self._execute(server, *self._program(server), *quiet, *words, stdin=stdin)
+        return self._execute(server, *self._program(server), *quiet, *args, stdin=stdin)
 
     def _program(self, server: str) -> tuple[str, ...]:
         if server.startswith("postgres-"):
@@ -318,7 +318,7 @@ class KubernetesStack(stack.Stack):
 
     @property
     def own_secrets(self) -> Path:
-        production.refuse_committed(self.secrets)
+        production.reject_committed(self.secrets)
         # Readiness is not required: a standby that restarted during an interrupted rotation needs the next rotation.
         if down := [name for name, pod in self.release().components.items() if not (pod and pod.container_id)]:
             raise StackError(f"secrets are rotated only while everything runs: start {down[0]} first")

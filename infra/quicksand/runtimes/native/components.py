@@ -57,8 +57,8 @@ def configure(layout: Layout, plan: Plan, names: Iterable[str]) -> None:
     for directory in (layout.root, layout.config, layout.logs, layout.root / "data", layout.root / "run"):
         directory.mkdir(parents=True, exist_ok=True)
         directory.chmod(0o755)  # regardless of the umask: Postgres may run as another user
-    _refuse_closed(layout.root)
-    _refuse_other_nodes(layout, plan)
+    _require_enterable(layout.root)
+    _check_postgres_mode(layout, plan)
     passwords.generate(layout)
     tokens.generate(layout)
     for name in names:
@@ -71,10 +71,10 @@ def environment(layout: Layout, plan: Plan, component: str) -> dict[str, str]:
     """Return a component's variables, for starting it by hand. Raises `StackError` if it takes none."""
     if component == "topology":
         return rabbitmq.topology_environment(layout, plan)
-    takers = {program.name: program.environment for program in programs(layout, plan).values() if program.environment}
-    if component not in takers:
-        raise StackError(f"'{component}' takes no variables: choose one of topology, {', '.join(takers)}")
-    return dict(takers[component])
+    by_name = {program.name: program.environment for program in programs(layout, plan).values() if program.environment}
+    if component not in by_name:
+        raise StackError(f"'{component}' takes no variables: choose one of topology, {', '.join(by_name)}")
+    return dict(by_name[component])
 
 
 def stages(plan: Plan | None, known: Iterable[str], *, kept: bool) -> list[set[str]]:
@@ -97,14 +97,14 @@ def _postgres(plan: Plan) -> ModuleType:
     return patroni if plan.patroni else pair
 
 
-def _refuse_closed(root: Path) -> None:
+def _require_enterable(root: Path) -> None:
     """Reject a directory that the user postgres cannot enter. Postgres runs as that user if root starts it."""
     closed = [parent for parent in root.parents if not parent.stat().st_mode & 0o001]
     if os.geteuid() == 0 and closed:
         raise StackError(f"the user postgres cannot enter {closed[-1]}: choose another directory with QUICKSAND_STATE")
 
 
-def _refuse_other_nodes(layout: Layout, plan: Plan) -> None:
+def _check_postgres_mode(layout: Layout, plan: Plan) -> None:
     """Reject data from the other Postgres mode: a plain pair and Patroni cannot use each other's databases."""
     others = postgres.nodes(replace(plan, patroni=not plan.patroni))
     if any(postgres.cluster(layout, node).exists() for node in others):

@@ -17,7 +17,7 @@ from quicksand.runtimes.native.program import Program, installed
 from quicksand.runtimes.native.reaper import children_of
 from quicksand.stack import StackError, probes
 
-LEAVING_SECONDS = 15.0  # above hard-stop-after, which gives a replaced worker 5 s
+DRAIN_SECONDS = 15.0  # above hard-stop-after, which gives a replaced worker 5 s
 ROUTED = re.compile(r'^haproxy_backend_active_servers\{proxy="([^"]+)"\} [1-9]', re.MULTILINE)
 
 # The ports that the edge's pages link to, by the variable that Compose uses for each.
@@ -32,7 +32,7 @@ def program(layout: Layout, plan: Plan) -> Program:
     """Return HAProxy in master-worker mode. On `reload`, a new worker reads the files and takes over the sockets."""
     metrics = plan.ports["edge-metrics"]
     files = (INFRA / "edge" / "haproxy.cfg", INFRA / "edge" / "front.cfg", layout.config / "backends.cfg")
-    command = (installed("haproxy"), "-W", "-db", *(word for file in files for word in ("-f", str(file))))
+    command = (installed("haproxy"), "-W", "-db", *(arg for file in files for arg in ("-f", str(file))))
     token = tokens.visitor(layout)
     environment = {
         "ENVIRONMENT": "development",
@@ -67,13 +67,13 @@ def _replace_worker(master: int) -> None:
     """Reload HAProxy, and wait until the old worker has exited. Raises `StackError` if it keeps running."""
     former = set(children_of(master))
     os.kill(master, signal.SIGUSR2)
-    if not until(lambda: former.isdisjoint(children_of(master)), LEAVING_SECONDS):
+    if not until(lambda: former.isdisjoint(children_of(master)), DRAIN_SECONDS):
         raise StackError("the edge keeps its previous configuration: quicksand logs edge says why")
 
 
 def routes(plan: Plan) -> bool:
     """Whether the edge has a ready instance of each service with paths. A 503 could also mean load shedding."""
-    _, metrics = probes.http_answer(plan.ports["edge-metrics"], "/metrics?scope=backend") or (None, b"")
+    _, metrics = probes.http_get(plan.ports["edge-metrics"], "/metrics?scope=backend") or (None, b"")
     routed = ROUTED.findall(metrics.decode())
     return all(name in routed for name, service in SERVICES.items() if service.paths)
 

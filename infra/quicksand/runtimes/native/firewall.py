@@ -10,7 +10,7 @@ import subprocess
 from collections.abc import Iterable, Iterator
 from contextlib import AbstractContextManager, contextmanager
 
-from quicksand.runtimes.native.program import PLACES, installed
+from quicksand.runtimes.native.program import SEARCH_PATH, installed
 from quicksand.stack import StackError
 
 # The rules remember the client's ports, so that they also match connections that the client has closed.
@@ -26,18 +26,18 @@ list chain {table} input
 """
 
 
-def member(group: int) -> tuple[str, ...]:
+def group_prefix(group: int) -> tuple[str, ...]:
     """Return the command prefix that runs a process with this group id. Empty without root."""
     return (installed("setpriv"), f"--regid={group}", "--keep-groups") if os.geteuid() == 0 else ()
 
 
 def cut(group: int, ports: Iterable[int]) -> AbstractContextManager[None]:
     """Drop all packets between this group's processes and these ports for the block. Raises `StackError`."""
-    if (nft := shutil.which("nft", path=PLACES)) is None:
+    if (nft := shutil.which("nft", path=SEARCH_PATH)) is None:
         raise StackError("connections are cut by nft, which is not installed: apt-get install nftables")
-    refused = subprocess.run([nft, "list", "tables"], capture_output=True, text=True, check=False).stderr  # noqa: S603  no shell
-    if refused:
-        raise StackError(f"connections are cut by nft, which takes root for that: {refused.splitlines()[0]}")
+    error = subprocess.run([nft, "list", "tables"], capture_output=True, text=True, check=False).stderr  # noqa: S603  no shell
+    if error:
+        raise StackError(f"connections are cut by nft, which takes root for that: {error.splitlines()[0]}")
     return _cut([installed("stdbuf"), "--output=L", nft, "--interactive"], group, ", ".join(map(str, ports)))
 
 
@@ -48,7 +48,7 @@ def _cut(nft: list[str], group: int, ports: str) -> Iterator[None]:
         nft, stdin=subprocess.PIPE, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True
     ) as process:
         print(RULES.format(table=f"inet quicksand-{group}", group=group, ports=ports), file=process.stdin, flush=True)
-        answer = next(iter(process.stdout or ()), "")
-        if not answer.startswith("table"):
-            raise StackError(f"nft has not cut anything: {answer.strip()}")
+        output = next(iter(process.stdout or ()), "")
+        if not output.startswith("table"):
+            raise StackError(f"nft has not cut anything: {output.strip()}")
         yield

@@ -10,7 +10,7 @@ from quicksand.runtimes.native.supervisor import Supervisor
 from quicksand.stack import READY_SECONDS, WAITING_SECONDS, StackError
 
 POLL_SECONDS = 0.1
-TROUBLE_SECONDS = 10.0  # how long to wait before checking for a problem that waiting cannot fix
+DIAGNOSE_AFTER_SECONDS = 10.0  # how long to wait before checking for a problem that waiting cannot fix
 
 
 def start(layout: Layout, program: Program, failed: threading.Event) -> None:
@@ -26,7 +26,7 @@ def start(layout: Layout, program: Program, failed: threading.Event) -> None:
     started = time.monotonic()
     deadline = started + READY_SECONDS
     while not program.ready():
-        if time.monotonic() > started + TROUBLE_SECONDS and (trouble := program.trouble() or _stuck(program)):
+        if time.monotonic() > started + DIAGNOSE_AFTER_SECONDS and (trouble := program.trouble() or _stuck(program)):
             raise StackError(trouble)  # not stopped, so that a user can still empty a full broker's queues
         how = ""
         if supervisor.process(program.name)["pid"] != pid:
@@ -42,9 +42,9 @@ def start(layout: Layout, program: Program, failed: threading.Event) -> None:
         if failed.wait(POLL_SECONDS):
             return
     if program.reload:
-        if ran and not has_read(layout, program):
+        if ran and not is_up_to_date(layout, program):
             program.reload(pid)
-        layout.configure(_read(program), program.fingerprint())
+        layout.configure(_fingerprint_file(program), program.fingerprint())
 
 
 def _stuck(program: Program) -> str:
@@ -54,13 +54,13 @@ def _stuck(program: Program) -> str:
     )
 
 
-def has_read(layout: Layout, program: Program) -> bool:
+def is_up_to_date(layout: Layout, program: Program) -> bool:
     """Whether a reloadable program has loaded the current version of its files. True for all other programs."""
-    file = layout.config / _read(program)
+    file = layout.config / _fingerprint_file(program)
     return program.reload is None or (file.exists() and file.read_text() == program.fingerprint())
 
 
-def _read(program: Program) -> str:
+def _fingerprint_file(program: Program) -> str:
     return f"read/{program.name}"
 
 
@@ -82,4 +82,4 @@ def replace(layout: Layout, program: Program, stand_in: Program | None, failed: 
         supervisor.renew([program.name])
         start(layout, program, failed)
     if stand_in and program.ready():
-        supervisor.tell("stopProcess", stand_in.name)  # takes seconds, so do not wait for it
+        supervisor.request("stopProcess", stand_in.name)  # takes seconds, so do not wait for it

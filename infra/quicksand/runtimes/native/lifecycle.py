@@ -39,7 +39,7 @@ FULL_MB = 100  # with less free space, a write may have failed: etcd allocates 6
 
 
 @contextmanager
-def alone(layout: Layout, report: Report = lambda _: None) -> Iterator[None]:
+def locked(layout: Layout, report: Report = lambda _: None) -> Iterator[None]:
     """Hold the lock that serialises a stack's `up` and `down`. Reports if it has to wait."""
     states = layout.root.parent
     if not states.exists():
@@ -55,7 +55,7 @@ def alone(layout: Layout, report: Report = lambda _: None) -> Iterator[None]:
 
 
 @contextmanager
-def naming_a_full_disk(layout: Layout) -> Iterator[None]:
+def diagnose_full_disk(layout: Layout) -> Iterator[None]:
     """Blame errors in the block on the disk if it is full. Servers report that inconsistently, or not at all."""
     try:
         yield
@@ -74,7 +74,7 @@ def up(layout: Layout, plan: Plan, report: Report) -> bool:
     programs, supervised = components.programs(layout, plan), components.supervised(layout, plan)
     pid = supervisor.pid()
     previous = plans.read(layout) if pid else None
-    plan.refuse_conflict(layout.root.name, previous)
+    plan.check_conflict(layout.root.name, previous)
     components.configure(layout, plan, supervised)
     write_atomically(supervisor.config, render(layout, supervised.values()))
     changes, outdated = Changes(), frozenset[str]()
@@ -84,7 +84,7 @@ def up(layout: Layout, plan: Plan, report: Report) -> bool:
         changes, running = supervisor.read(), supervisor.running()
         complete = plans.is_complete(layout) and running == programs.keys()
         complete = complete and applied.exists() and applied.read_text() == wanted
-        settled = (program.ready() and launching.has_read(layout, program) for program in programs.values())
+        settled = (program.ready() and launching.is_up_to_date(layout, program) for program in programs.values())
         if complete and not any(changes) and all(settled) and not rabbitmq.is_empty(layout, plan):
             return False
         outdated = frozenset(name for name in changes.changed & running if split_instance(name)[0] in SERVICES)
@@ -101,7 +101,7 @@ def up(layout: Layout, plan: Plan, report: Report) -> bool:
     run_all(start.steps(), report)
     supervisor.remove(changes.removed)
     for name in supervised.keys() - programs.keys():
-        supervisor.tell("stopProcess", name)
+        supervisor.request("stopProcess", name)
     applied.write_text(wanted)
     plan.write(layout, complete=True)
     report("\n".join([*start.warnings, f"{layout.root.name} is up after {time.monotonic() - started:.1f} s"]))
@@ -134,7 +134,7 @@ def _restart_changed(layout: Layout, plan: Plan, service: str) -> None:
     Other components may differ from the checkout, too. They are left to `up`, which migrates first.
     """
     supervisor, programs = Supervisor(layout), components.programs(layout, plan)
-    with alone(layout):
+    with locked(layout):
         write_atomically(supervisor.config, render(layout, components.supervised(layout, plan).values()))
         changed = {name for name in supervisor.read().changed if split_instance(name)[0] == service}
         supervisor.renew(changed)
@@ -153,7 +153,7 @@ def restart(layout: Layout, plan: Plan, instance: str) -> None:
 
 
 def end_drill(layout: Layout) -> None:
-    """Stop the control room if its fault is active. Call it outside of `alone`, which the undo may need."""
+    """Stop the control room if its fault is active. Call it outside of `locked`, which the undo may need."""
     supervisor = Supervisor(layout)
     if layout.journal.exists() and (pid := supervisor.pid()):
         processes.resume(pid)

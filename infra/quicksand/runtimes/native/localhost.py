@@ -7,19 +7,19 @@ from quicksand.base import addresses
 from quicksand.base.checkout import INFRA
 from quicksand.runtimes.native.program import Program
 
-PASSED_ON = {*addresses.URLS, *addresses.SERVERS}  # and every Postgres node
+FORWARDED = {*addresses.URLS, *addresses.SERVERS}  # and every Postgres node
 FILES = (INFRA / "localhost" / "localhost", INFRA / "localhost" / "localhost.cfg")
 
 
 def program(others: Iterable[Program]) -> Program:
     """Return the forwarder. It declares no ports, because it listens on those of the other programs."""
     ports = {name: port for other in others for name, port in other.ports.items()}
-    passed_on = [str(port) for name, port in ports.items() if name in PASSED_ON or _is_node(name)]
+    forwarded = [str(port) for name, port in ports.items() if name in FORWARDED or _is_node(name)]
     return Program(
         name="localhost",
-        command=(str(FILES[0]), "listen", *passed_on),
+        command=(str(FILES[0]), "listen", *forwarded),
         waits_for="responds on ::1, if there is one",
-        ready=lambda: not subprocess.run([FILES[0], "check", *passed_on], check=False).returncode,  # noqa: S603  our own script
+        ready=lambda: not subprocess.run([FILES[0], "check", *forwarded], check=False).returncode,  # noqa: S603  our own script
         ports={},
         files=FILES,
         stop_seconds=5,

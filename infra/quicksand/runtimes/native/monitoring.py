@@ -63,7 +63,7 @@ def programs(layout: Layout, plan: Plan) -> list[Program]:
             f"--redis.addr={_redis(plan)}",
             "--redis.user=exporter",
             f"--redis.password-file={layout.config}/redis-exporter/password.json",
-            answers="/health",
+            ready_path="/health",
         ),
     ]
 
@@ -72,7 +72,7 @@ def _program(
     plan: Plan,
     name: str,
     *options: str,
-    answers: str = "/-/ready",
+    ready_path: str = "/-/ready",
     files: tuple[Path, ...] = (),
     reload: Callable[[int], None] | None = None,
 ) -> Program:
@@ -81,8 +81,8 @@ def _program(
     return Program(
         name=name,
         command=(installed(binary), f"--web.listen-address={HOST}:{port}", *options),
-        waits_for=f"responds to {answers}",
-        ready=lambda: probes.http_ok(port, answers),
+        waits_for=f"responds to {ready_path}",
+        ready=lambda: probes.http_ok(port, ready_path),
         ports={name: port},
         environment=ONE_THREAD,
         files=files,

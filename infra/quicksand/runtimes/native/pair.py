@@ -16,7 +16,7 @@ from quicksand.runtimes.native.postgres import (
     binaries,
     cluster,
     directory,
-    says_yes,
+    query_is_true,
     user,
 )
 from quicksand.runtimes.native.program import Program
@@ -32,11 +32,11 @@ SLOT = """
 
 
 def programs(layout: Layout, plan: Plan) -> list[Program]:
-    def leads() -> bool:
-        return probes.listens(plan.ports[PRIMARY]) and says_yes(layout, plan, "SELECT NOT pg_is_in_recovery()")
+    def is_primary() -> bool:
+        return probes.listens(plan.ports[PRIMARY]) and query_is_true(layout, plan, "SELECT NOT pg_is_in_recovery()")
 
     checks = {
-        PRIMARY: ("accepts connections", leads),
+        PRIMARY: ("accepts connections", is_primary),
         REPLICA: ("streams, synchronously", lambda: postgres.streams(layout, plan)),
     }
     return [
@@ -90,13 +90,13 @@ def copy(layout: Layout, plan: Plan) -> None:
 
 
 def _node(layout: Layout, plan: Plan, node: str) -> str:
-    place = directory(layout, node)
+    folder = directory(layout, node)
     quoted = _conninfo(layout, plan).replace("'", "''")
     return f"""include 'postgresql.conf'
 include '{node.removeprefix("postgres-")}.conf'
 data_directory = '{cluster(layout, node)}'
-hba_file = '{place}/pg_hba.conf'
-ident_file = '{place}/pg_ident.conf'
+hba_file = '{folder}/pg_hba.conf'
+ident_file = '{folder}/pg_ident.conf'
 listen_addresses = '{HOST}'
 port = {plan.ports[node]}
 unix_socket_directories = '{layout.postgres_socket(node)}'

@@ -17,24 +17,24 @@ from quicksand.runtimes.native.layout import Layout, write
 def generate(layout: Layout) -> None:
     """Create the missing passwords, and distribute all of them. Existing passwords stay."""
     layout.secrets.mkdir(mode=0o700, parents=True, exist_ok=True)
-    for place in (*FILES.values(), *(shared.place for shared in SHARED_SECRETS)):
-        file = layout.secrets / place
+    for path in (*FILES.values(), *(shared.place for shared in SHARED_SECRETS)):
+        file = layout.secrets / path
         if not file.exists():
             write(file, secrets.token_urlsafe(24))
     for user in FILES:  # rejects a file that servers and services would read differently
         password(layout, user)
-    hand_out(layout)
+    distribute(layout)
     for shared in SHARED_SECRETS:
         for process in (shared.simulator.name, *shared.services):
             write(directory(layout, process) / shared.name, (layout.secrets / shared.place).read_text())
 
 
-def hand_out(layout: Layout) -> None:
+def distribute(layout: Layout) -> None:
     """Copy each process's password files into its directory, including old passwords during a rotation."""
-    told = {service: of_service(service) for service in SERVICES}
-    told |= {f"migrate-{service}": {"owner_password": f"{service}_owner"} for service in SERVICES}
-    told["topology"] = {f"{user}_password": user for user in RABBITMQ_USERS}
-    for process, files in told.items():
+    needs = {service: of_service(service) for service in SERVICES}
+    needs |= {f"migrate-{service}": {"owner_password": f"{service}_owner"} for service in SERVICES}
+    needs["topology"] = {f"{user}_password": user for user in RABBITMQ_USERS}
+    for process, files in needs.items():
         for name, owner in files.items():
             write(directory(layout, process) / name, (layout.secrets / FILES[owner]).read_text())
 

@@ -65,14 +65,14 @@ def pgbackrest_conf(layout: Layout, plan: Plan) -> str:
 
 def places(layout: Layout, node: str) -> str:
     """Return the YAML for native paths that have no Patroni variable. `json.dumps` serves to quote strings."""
-    place = directory(layout, node)
-    bootstrap = f"{binaries(layout)}/psql -X -q -f {shlex.quote(f'{place}/bootstrap.sql')} -d"
+    folder = directory(layout, node)
+    bootstrap = f"{binaries(layout)}/psql -X -q -f {shlex.quote(f'{folder}/bootstrap.sql')} -d"
     return f"""bootstrap:
   post_bootstrap: {json.dumps(bootstrap)}
 postgresql:
-  custom_conf: {json.dumps(f"{place}/postgresql.conf")}
+  custom_conf: {json.dumps(f"{folder}/postgresql.conf")}
   parameters:
-    hba_file: {json.dumps(f"{place}/pg_hba.conf")}
+    hba_file: {json.dumps(f"{folder}/pg_hba.conf")}
     unix_socket_directories: {json.dumps(str(layout.postgres_socket(node)))}
 """
 
@@ -107,8 +107,8 @@ def archive(layout: Layout, plan: Plan, node: str, command: str) -> list[str]:
     """Return the command line that runs `quicksand.archive` with this node's user and environment."""
     variables = jobs.environment(layout) | environment(layout, plan, node)
     owner = ["setpriv", f"--reuid={user()}", f"--regid={user()}", "--clear-groups"] if user() else []
-    alone = ["env", "--ignore-environment", "--chdir=/", *(f"{name}={value}" for name, value in variables.items())]
-    return [*alone, *owner, str(interpreter(layout)), "-m", "quicksand.archive", command]
+    clean_env = ["env", "--ignore-environment", "--chdir=/", *(f"{name}={value}" for name, value in variables.items())]
+    return [*clean_env, *owner, str(interpreter(layout)), "-m", "quicksand.archive", command]
 
 
 def reload(layout: Layout, plan: Plan, node: str, pid: int) -> None:
@@ -118,7 +118,7 @@ def reload(layout: Layout, plan: Plan, node: str, pid: int) -> None:
     os.kill(pid, signal.SIGHUP)
 
 
-def forget(layout: Layout) -> None:
+def clear_stale_etcd(layout: Layout) -> None:
     """Delete etcd's data if the databases are gone. Otherwise both nodes would wait for each other forever."""
     if not any((cluster(layout, node) / "PG_VERSION").exists() for node in NODES):
         shutil.rmtree(layout.data(ETCD) / "data", ignore_errors=True)
@@ -160,16 +160,16 @@ def _etcd(layout: Layout, plan: Plan) -> Program:
 
 
 def _node(layout: Layout, plan: Plan, node: str) -> Program:
-    place, python, api = directory(layout, node), str(interpreter(layout)), plan.ports[f"{node}-api"]
-    reaper = (python, f"{place}/reaper.py", str(layout.data(node)))
-    patroni = (python, f"{place}/renew_settings.py", "-m", "patroni", f"{place}/patroni")
+    folder, python, api = directory(layout, node), str(interpreter(layout)), plan.ports[f"{node}-api"]
+    reaper = (python, f"{folder}/reaper.py", str(layout.data(node)))
+    patroni = (python, f"{folder}/renew_settings.py", "-m", "patroni", f"{folder}/patroni")
     return Program(
         name=node,
-        command=(*reaper, "/bin/sh", f"{place}/start.sh", *patroni),
+        command=(*reaper, "/bin/sh", f"{folder}/start.sh", *patroni),
         waits_for="is the primary or a synchronous standby",
         ready=lambda: probes.http_ok(api, "/primary") or probes.http_ok(api, "/sync"),
         ports={node: plan.ports[node], f"{node}-api": api, f"{node}-backups": plan.ports[f"{node}-backups"]},
         environment=environment(layout, plan, node),
         user=user(),
-        files=tuple(place / name for name in STARTED_WITH),
+        files=tuple(folder / name for name in STARTED_WITH),
     )

@@ -57,7 +57,7 @@ class Plan:
         """Name the substitute that serves while a service's only instance is replaced. `None` if it has several."""
         return instance(service, 2) if len(self.instances(service)) == 1 else None
 
-    def refuse_conflict(self, stack: str, running: "Plan | None") -> None:
+    def check_conflict(self, stack: str, running: "Plan | None") -> None:
         """Raise `StackError` if the stack already runs from another checkout, or on other ports."""
         if running is None:
             return
@@ -110,11 +110,11 @@ def _check(service: str, name: str, value: str) -> None:
 def _read(layout: Layout) -> tuple[Plan | None, bool]:
     known = {field.name for field in fields(Plan)}  # another version may have written others
     try:
-        said = json.loads(_file(layout).read_text())
-        stored = {name: value for name, value in said["plan"].items() if name in known}
+        document = json.loads(_file(layout).read_text())
+        stored = {name: value for name, value in document["plan"].items() if name in known}
         # A service may have been removed since.
         settings = {name: each for name, each in stored.pop("settings", {}).items() if name in CONFIGURABLE}
-        return Plan(**stored, settings=settings), said["complete"]
+        return Plan(**stored, settings=settings), document["complete"]
     except FileNotFoundError:
         return None, False
     except (ValueError, KeyError, TypeError, AttributeError):

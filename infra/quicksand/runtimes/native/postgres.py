@@ -60,13 +60,13 @@ def nodes(plan: Plan) -> tuple[str, str]:
 def primary_first(plan: Plan) -> tuple[str, str]:
     """Return both nodes, the current primary first. Without a primary, they are ordered by name."""
     first, second = nodes(plan)
-    return (second, first) if plan.patroni and _leads(plan, second) else (first, second)
+    return (second, first) if plan.patroni and _is_primary(plan, second) else (first, second)
 
 
 def primary(plan: Plan) -> str:
     """Return the current primary. Raises `StackError` if there is none."""
     first, _ = primary_first(plan)
-    if plan.patroni and not _leads(plan, first):
+    if plan.patroni and not _is_primary(plan, first):
         raise StackError("no Postgres node is the primary: see quicksand status; after a loss it takes up to 20 s")
     return first
 
@@ -154,7 +154,7 @@ def execute(
     return done.stdout
 
 
-def says_yes(layout: Layout, plan: Plan, sql: str) -> bool:
+def query_is_true(layout: Layout, plan: Plan, sql: str) -> bool:
     """Whether a query on the primary returns true within the probes' timeout."""
     try:
         return execute(layout, plan, "psql", "-Atc", sql, timeout_seconds=probes.TIMEOUT_SECONDS).strip() == "t"
@@ -164,7 +164,7 @@ def says_yes(layout: Layout, plan: Plan, sql: str) -> bool:
 
 def streams(layout: Layout, plan: Plan) -> bool:
     """Whether one node is the primary and the other its synchronous standby."""
-    return says_yes(layout, plan, STREAMS)
+    return query_is_true(layout, plan, STREAMS)
 
 
 def client(layout: Layout, plan: Plan, node: str, program: str = "psql") -> list[str | Path]:
@@ -173,5 +173,5 @@ def client(layout: Layout, plan: Plan, node: str, program: str = "psql") -> list
     return [binaries(layout) / program, *place, *(["-X", "-v", "ON_ERROR_STOP=1"] if program == "psql" else [])]
 
 
-def _leads(plan: Plan, node: str) -> bool:
+def _is_primary(plan: Plan, node: str) -> bool:
     return probes.http_ok(plan.ports[f"{node}-api"], "/primary")

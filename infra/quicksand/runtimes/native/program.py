@@ -11,12 +11,12 @@ from quicksand.stack import StackError
 from quicksand.stack.probes import Waiting
 
 Check = Callable[[], bool]
-PLACES = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin"  # independent of the caller's PATH
+SEARCH_PATH = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin"  # independent of the caller's PATH
 
 
 def installed(binary: str) -> str:
     """Return the path of a server's program. Raises `StackError` if it is missing."""
-    found = shutil.which(binary, path=PLACES)
+    found = shutil.which(binary, path=SEARCH_PATH)
     if found is None:
         raise StackError(f"{binary} is not installed: run {script('infra/native/bootstrap')}")
     return found
@@ -53,11 +53,11 @@ class Program:
         return fingerprint(self.files)
 
 
-def fingerprint(places: Iterable[Path]) -> str:
+def fingerprint(paths: Iterable[Path]) -> str:
     """A digest of these files, and of those in these directories."""
     digest = sha256()
-    for place in places:
-        for file in sorted(place.rglob("*.*")) if place.is_dir() else [place]:
+    for path in paths:
+        for file in sorted(path.rglob("*.*")) if path.is_dir() else [path]:
             if file.is_file() and "__pycache__" not in file.parts:
                 digest.update(file.read_bytes())
     return digest.hexdigest()[:16]

@@ -48,7 +48,7 @@ def programs(layout: Layout, plan: Plan) -> list[Program]:
             name="rabbitmq",
             command=(installed(SERVER),),
             waits_for="accepts connections",
-            ready=lambda: _answers(layout, plan),
+            ready=lambda: _is_ready(layout, plan),
             ports=own,
             environment=environment(layout, plan),
             trouble=lambda: alarm(own["rabbitmq-management"], "topology", passwords.password(layout, "topology")),
@@ -128,8 +128,8 @@ def apply_topology(layout: Layout, plan: Plan, *, while_serving: bool = False) -
     """
     command: list[str | Path] = [PYTHON, "-m", "quicksand.topology", "apply", "--users", _users(layout)]
     command += ["--while-serving"] if while_serving else []
-    said = jobs.run(layout, "topology", command, env=topology_environment(layout, plan), timeout_seconds=JOB_SECONDS)
-    return [line for line in said.splitlines() if line.startswith("warning: ")]
+    output = jobs.run(layout, "topology", command, env=topology_environment(layout, plan), timeout_seconds=JOB_SECONDS)
+    return [line for line in output.splitlines() if line.startswith("warning: ")]
 
 
 def is_empty(layout: Layout, plan: Plan) -> bool:
@@ -148,13 +148,13 @@ def topology_environment(layout: Layout, plan: Plan) -> dict[str, str]:
     }
 
 
-def control(layout: Layout, plan: Plan, *words: str, stdin: str = "") -> str:
+def control(layout: Layout, plan: Plan, *args: str, stdin: str = "") -> str:
     """Run rabbitmqctl and return its output, as in `control(layout, plan, *NO_MEMORY)`."""
     quiet = [] if stdin else ["--quiet"]  # with an option it reads no input
-    return jobs.run(layout, "rabbitmqctl", [CONTROL, *quiet, *words], env=environment(layout, plan), stdin=stdin)
+    return jobs.run(layout, "rabbitmqctl", [CONTROL, *quiet, *args], env=environment(layout, plan), stdin=stdin)
 
 
-def _answers(layout: Layout, plan: Plan) -> bool:
+def _is_ready(layout: Layout, plan: Plan) -> bool:
     password = passwords.password(layout, "topology")
     management = plan.ports["rabbitmq-management"]
     managed = probes.http_ok(management, "/api/health/checks/local-alarms", user="topology", password=password)

@@ -15,10 +15,10 @@ from quicksand.stack import Client, StackError, probes
 
 # The services' ACL: read and write values, call the loaded functions, and set up a connection. It allows no scripts, no
 # administration, and no listing of keys.
-MAY = (INFRA / "redis" / "rights").read_text().strip()
+SERVICE_ACL = (INFRA / "redis" / "rights").read_text().strip()
 
 FUNCTIONS = INFRA / "redis" / "functions.rdb"
-LOOKS = "-@all +ping +info +config|get +slowlog +latency"  # the exporter's ACL
+EXPORTER_ACL = "-@all +ping +info +config|get +slowlog +latency"  # the exporter's ACL
 
 
 def program(layout: Layout, plan: Plan) -> Program:
@@ -27,7 +27,7 @@ def program(layout: Layout, plan: Plan) -> Program:
         name="redis",
         command=(installed("redis-server"), str(layout.config / "redis" / "redis.conf")),
         waits_for="responds to PING",
-        ready=lambda: _answers(layout, port),
+        ready=lambda: _is_ready(layout, port),
         ports={"redis": port},
         files=(layout.config / "redis" / "redis.conf", layout.data("redis") / FUNCTIONS.name),  # not the users
     )
@@ -56,28 +56,28 @@ include {os.path.relpath(layout.config / "redis" / "users.conf", layout.data("re
 def users(layout: Layout) -> list[str]:
     """Return the ACL rules: the exporter's, and a user for each service that may use only keys with its prefix."""
     secrets = {service: passwords.password(layout, redis_user(service)) for service in SERVICES}
-    exporter = f"exporter on >{passwords.password(layout, 'redis_exporter')} {LOOKS}"
-    return [*(f"{name} on >{secret} ~{name}:* -@all {MAY}" for name, secret in secrets.items()), exporter]
+    exporter = f"exporter on >{passwords.password(layout, 'redis_exporter')} {EXPORTER_ACL}"
+    return [*(f"{name} on >{secret} ~{name}:* -@all {SERVICE_ACL}" for name, secret in secrets.items()), exporter]
 
 
 def admit_users(layout: Layout, plan: Plan) -> None:
     """Apply the users to a running server. Open connections stay. Raises `StackError` if Redis rejects a user."""
-    answers = control(layout, plan, stdin="".join(f"ACL SETUSER {user}\n" for user in users(layout)))
-    if refused := set(answers.split("\n")) - {"OK", ""}:
-        raise StackError(f"redis rejects a user: {' '.join(refused)}")
+    replies = control(layout, plan, stdin="".join(f"ACL SETUSER {user}\n" for user in users(layout)))
+    if errors := set(replies.split("\n")) - {"OK", ""}:
+        raise StackError(f"redis rejects a user: {' '.join(errors)}")
 
 
-def client(layout: Layout, plan: Plan, *words: str) -> Client:
+def client(layout: Layout, plan: Plan, *args: str) -> Client:
     """Return redis-cli as the unrestricted default user. The password stays off the command line."""
-    command = [installed("redis-cli"), "-e", "-p", str(plan.ports["redis"]), *words]
+    command = [installed("redis-cli"), "-e", "-p", str(plan.ports["redis"]), *args]
     return Client(command, {"REDISCLI_AUTH": passwords.password(layout, "redis")})
 
 
-def control(layout: Layout, plan: Plan, *words: str, stdin: str = "") -> str:
+def control(layout: Layout, plan: Plan, *args: str, stdin: str = "") -> str:
     """Run redis-cli, and return its output."""
-    cli = client(layout, plan, *words)
+    cli = client(layout, plan, *args)
     return jobs.run(layout, "redis-cli", cli.command, env=cli.environment, stdin=stdin)
 
 
-def _answers(layout: Layout, port: int) -> bool:
-    return probes.says(port, f"AUTH {passwords.password(layout, 'redis')}\r\nPING\r\n".encode(), b"+OK\r\n+PONG")
+def _is_ready(layout: Layout, port: int) -> bool:
+    return probes.replies(port, f"AUTH {passwords.password(layout, 'redis')}\r\nPING\r\n".encode(), b"+OK\r\n+PONG")

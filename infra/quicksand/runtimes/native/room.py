@@ -18,13 +18,13 @@ CODE = (
     extras.monitoring_root() / "grafana" / "dashboards",
     DEFINITIONS,  # the message flows on its map
 )
-ASKED = (*addresses.URLS, *addresses.SERVERS)
+CONTACTED = (*addresses.URLS, *addresses.SERVERS)
 IN_CONTAINERS = {"grafana"}
 
 
 def program(layout: Layout, plan: Plan) -> Program:
     port = plan.ports[ROOM]
-    places = {name: f"{HOST}:{plan.ports[name]}" for name in ASKED if name not in IN_CONTAINERS}
+    places = {name: f"{HOST}:{plan.ports[name]}" for name in CONTACTED if name not in IN_CONTAINERS}
     of_sidecars = {
         variable: plan.settings[name][setting]
         for name, sidecar in SIDECARS.items()

@@ -75,10 +75,10 @@ def _service(layout: Layout, plan: Plan, component: str) -> Program:
     internal = plan.ports.internal(component)
     return Program(
         name=component,
-        command=(*firewall.member(plan.ports[component]), str(PYTHON), "-m", "chassis", "serve", service),
+        command=(*firewall.group_prefix(plan.ports[component]), str(PYTHON), "-m", "chassis", "serve", service),
         waits_for="responds to /readyz",
         ready=lambda: probes.http_ok(internal, "/readyz"),
-        waiting=lambda: probes.waiting_at(internal),
+        waiting=lambda: probes.fetch_waiting(internal),
         ports={component: plan.ports[component], f"{component} (internal)": internal},
         environment=environment(layout, plan, component),
         files=_code(service),

@@ -43,7 +43,7 @@ from quicksand.runtimes.native.plan import Plan
 from quicksand.runtimes.native.program import Program
 from quicksand.runtimes.native.supervisor import UNKNOWN, Supervisor
 from quicksand.stack import DEFAULT_STACK, Client, Component, Disk, Report, Settings, StackError
-from quicksand.stack.settings import refuse_production, traced, with_login
+from quicksand.stack.settings import require_development, traced, with_login
 
 TERMINAL_VARIABLES = {"TERM", "TERMINFO", "PAGER", "PSQL_PAGER", "LESS", "EDITOR", "VISUAL"}
 
@@ -60,8 +60,8 @@ class NativeStack(stack.Stack):
 
     # -- up and down
 
-    def fitness(self) -> str:
-        _refuse_production()
+    def check_requirements(self) -> str:
+        _require_development_shell()
         if login.is_production():
             raise StackError("the native runtime is for development, and .env has ENVIRONMENT=production")
         return "the native runtime runs anywhere"
@@ -73,9 +73,9 @@ class NativeStack(stack.Stack):
 
     def up(self, *, replicas: int | None = None, settings: Settings | None = None, patroni: bool = True) -> bool:
         """Start or update the stack. Without `patroni`, the Postgres nodes have fixed roles and other names."""
-        _refuse_production()
+        _require_development_shell()
         self.layout.refuse_foreign()
-        with lifecycle.naming_a_full_disk(self.layout), lifecycle.alone(self.layout, self._report):
+        with lifecycle.diagnose_full_disk(self.layout), lifecycle.locked(self.layout, self._report):
             last = plans.read(self.layout)
             base = self._base_port or (last.base_port if last else DEFAULT_BASE)
             chosen = traced(settings or {}, os.environ.get("OTLP_ENDPOINT"), os.environ.get("OTLP_LOGS_ENDPOINT"))
@@ -88,7 +88,7 @@ class NativeStack(stack.Stack):
             self.layout.refuse_foreign()
         else:
             lifecycle.end_drill(self.layout)
-        with lifecycle.alone(self.layout, self._report):
+        with lifecycle.locked(self.layout, self._report):
             lifecycle.down(self.layout, volumes=volumes)
 
     @property
@@ -115,7 +115,7 @@ class NativeStack(stack.Stack):
     def lose(self, component: str) -> None:
         if pid := self._pid(component):
             processes.freeze(pid)  # so that it cannot handle the stop signal, which only prevents a restart
-            self.supervisor.tell("stopProcess", component)
+            self.supervisor.request("stopProcess", component)
             processes.kill(pid)
         self.supervisor.stop([component])
 
@@ -177,7 +177,7 @@ class NativeStack(stack.Stack):
         return Extra(service, variables, self.layout.log(f"{service}-extra"))
 
     def configured(self, service: str, settings: Mapping[str, str]) -> AbstractContextManager[None]:
-        refuse_production(there=self.variables(service).get("ENVIRONMENT") == "production")
+        require_development(in_production=self.variables(service).get("ENVIRONMENT") == "production")
         return lifecycle.configured(self.layout, self.plan, service, settings)
 
     # -- inspection
@@ -196,11 +196,11 @@ class NativeStack(stack.Stack):
     def components(self) -> list[Component]:
         known, found = self.supervisor.processes(), []
         for name, program in self.programs.items():
-            told = known.get(name, UNKNOWN)
-            state = "ready" if program.ready() else str(told["statename"]).lower()
-            if told["pid"] and processes.is_frozen(told["pid"]):
+            info = known.get(name, UNKNOWN)
+            state = "ready" if program.ready() else str(info["statename"]).lower()
+            if info["pid"] and processes.is_frozen(info["pid"]):
                 state = "frozen"
-            found.append(Component(name, state, told["pid"], told["start"], tuple(program.ports.values())))
+            found.append(Component(name, state, info["pid"], info["start"], tuple(program.ports.values())))
         return found
 
     def names(self) -> list[str]:
@@ -258,7 +258,7 @@ class NativeStack(stack.Stack):
                 found[node] = Disk(str(volume), shutil.disk_usage(volume).free)
         return found
 
-    def client(self, server: str, *words: str, terminal: bool) -> Client:
+    def client(self, server: str, *args: str, terminal: bool) -> Client:
         layout, plan = self.layout, self.plan
         if server in postgres.nodes(plan):
             own = Client(postgres.client(layout, plan, server))
@@ -270,15 +270,15 @@ class NativeStack(stack.Stack):
             known = ", ".join(["rabbitmq", "redis", *postgres.nodes(plan)])
             raise StackError(f"{server} has no client of its own: choose one of {known}")
         inherited = {name: value for name, value in os.environ.items() if terminal and name in TERMINAL_VARIABLES}
-        return Client([*own.command, *words], {**jobs.environment(layout), **inherited, **(own.environment or {})})
+        return Client([*own.command, *args], {**jobs.environment(layout), **inherited, **(own.environment or {})})
 
-    def control(self, server: str, *words: str, stdin: str = "") -> str:
+    def control(self, server: str, *args: str, stdin: str = "") -> str:
         if server in self.nodes:
-            return postgres.execute(self.layout, self.plan, "psql", *words, node=server, stdin=stdin)
+            return postgres.execute(self.layout, self.plan, "psql", *args, node=server, stdin=stdin)
         clients = {"rabbitmq": rabbitmq.control, "redis": redis.control}
         if server not in clients:
             raise StackError(f"{server} has no client of its own: choose one of {', '.join([*clients, *self.nodes])}")
-        return clients[server](self.layout, self.plan, *words, stdin=stdin)
+        return clients[server](self.layout, self.plan, *args, stdin=stdin)
 
     @property
     def secrets(self) -> Path:
@@ -288,10 +288,10 @@ class NativeStack(stack.Stack):
         tokens.rotate(self.layout, tell_services or self.tell_services)
 
     def tell_services(self) -> None:
-        passwords.hand_out(self.layout)
+        passwords.distribute(self.layout)
 
     def tell_servers(self, kinds: Collection[str]) -> None:
-        with lifecycle.alone(self.layout):
+        with lifecycle.locked(self.layout):
             components.configure(self.layout, self.plan, self.programs)
             rabbitmq.render_users(self.layout)
             if self.plan.patroni and {"postgres", "patroni"} & {*kinds}:
@@ -336,7 +336,7 @@ class NativeStack(stack.Stack):
         services.migrate(self.layout, self.plan, service)
 
     def up_from(self, cluster: IO[bytes]) -> None:
-        with lifecycle.alone(self.layout):
+        with lifecycle.locked(self.layout):
             lifecycle.supervise(self.layout, Plan(self._base_port or DEFAULT_BASE))
             if subprocess.run(self.archive(postgres.NODES[0], "receive"), stdin=cluster, check=False).returncode:  # noqa: S603  no shell
                 raise StackError(f"'{self.name}' has not got the cluster: see above")
@@ -348,7 +348,7 @@ class NativeStack(stack.Stack):
         return self._find(component, self.programs if self.running else {})
 
 
-def _refuse_production() -> None:
+def _require_development_shell() -> None:
     """Raise `StackError` in production, because the control room lets any visitor inject faults."""
     if os.environ.get("ENVIRONMENT") == "production":
         raise StackError(

@@ -22,7 +22,7 @@ POLL_SECONDS = 0.1
 # More services that start at once would starve the broker, until their connections to it time out.
 STARTING_AT_ONCE = max(4, os.cpu_count() or 1)
 DATABASES = "postgres-roles"
-One = Callable[..., Step]  # makes the step for a component, given its name and the steps that it follows
+StartStep = Callable[..., Step]  # makes the step for a component, given its name and the steps that it follows
 
 
 @dataclass(frozen=True)
@@ -93,9 +93,9 @@ class Start:
         """Migrate while the outdated instances serve. Stop them first if the new schema would break them."""
         migrate = partial(services.migrate, self.layout, self.plan, service)
         running = [name for name in self.outdated if split_instance(name)[0] == service]
-        if refused := migrate(while_serving=bool(running)):
+        if name := migrate(while_serving=bool(running)):
             Supervisor(self.layout).stop(running)
-            self.warnings.add(f"warning: {service} was down for migration {refused}, which only its new version knows")
+            self.warnings.add(f"warning: {service} was down for migration {name}, which only its new version knows")
             migrate()
 
     def _declare(self, _: threading.Event, *, while_serving: bool) -> None:
@@ -104,8 +104,8 @@ class Start:
         self.warnings.update(rabbitmq.apply_topology(self.layout, self.plan, while_serving=while_serving))
 
 
-def _under_patroni(layout: Layout, plan: Plan, start: One) -> Iterator[Step]:
-    yield Step("etcd-data", "fits the databases", lambda _: patroni.forget(layout))
+def _under_patroni(layout: Layout, plan: Plan, start: StartStep) -> Iterator[Step]:
+    yield Step("etcd-data", "fits the databases", lambda _: patroni.clear_stale_etcd(layout))
     yield start("etcd", "etcd-data")
     for node in postgres.NODES:
         yield start(node, "etcd")
@@ -114,7 +114,7 @@ def _under_patroni(layout: Layout, plan: Plan, start: One) -> Iterator[Step]:
     yield Step(DATABASES, "exist", lambda _: postgres.create_roles(layout, plan), ("postgres",))
 
 
-def _pair(layout: Layout, plan: Plan, start: One) -> Iterator[Step]:
+def _pair(layout: Layout, plan: Plan, start: StartStep) -> Iterator[Step]:
     yield Step("postgres-files", "are created", lambda _: pair.initialise(layout))
     yield start(postgres.PRIMARY, "postgres-files")
     yield Step(DATABASES, "exist", lambda _: postgres.create_roles(layout, plan), (postgres.PRIMARY,))

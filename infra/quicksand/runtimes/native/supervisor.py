@@ -44,7 +44,7 @@ class Supervisor:
         with xmlrpc.client.ServerProxy("http://localhost", transport) as proxy:
             return getattr(proxy.supervisor, method)(*arguments)
 
-    def tell(self, method: str, name: str) -> None:
+    def request(self, method: str, name: str) -> None:
         """Start or stop a process without waiting. It is no error if it is already started or stopped."""
         try:
             self._call(method, name, False)  # noqa: FBT003  XML-RPC has no keyword arguments
@@ -105,7 +105,7 @@ class Supervisor:
         """Start a component unless it is running, and return its pid. Does not wait for readiness."""
         if self.process(name)["statename"] not in RUNS:
             self.stop([name])  # a process in backoff counts as started
-            self.tell("startProcess", name)
+            self.request("startProcess", name)
         return int(self.process(name)["pid"])
 
     def stop(self, names: Iterable[str]) -> None:
@@ -114,7 +114,7 @@ class Supervisor:
         stopping = [name for name in names if name in known]
         while stopping := [name for name in stopping if known[name]["statename"] not in SETTLED]:
             for name in stopping:  # repeated, because a process that has just exited is about to be restarted
-                self.tell("stopProcess", name)
+                self.request("stopProcess", name)
             time.sleep(0.05)
             known = self.processes()
 
@@ -154,7 +154,7 @@ def _section(layout: Layout, program: Program) -> str:
     owner = f"user={program.user}\n" if program.user else ""
     environment = {**program.environment, "QUICKSAND_FILES": "" if program.reload else program.fingerprint()}
     return f"""[program:{program.name}]
-command={_escaped(" ".join(f'"{word}"' for word in program.command))}
+command={_escaped(" ".join(f'"{arg}"' for arg in program.command))}
 environment={_escaped(",".join(_assignment(program, name, value) for name, value in environment.items()))}
 directory={layout.data(program.name).relative_to(layout.root)}
 {owner}autostart=false

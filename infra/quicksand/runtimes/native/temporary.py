@@ -31,25 +31,25 @@ def temporary_postgres() -> Iterator[str]:
             "this needs a PostgreSQL: on Debian or Ubuntu run make dev, elsewhere start one and set"
             " TEST_DATABASE_URL=postgresql://user:password@host:port"
         ) from None
-    place = Path(tempfile.mkdtemp(prefix="quicksand-postgres-", dir="/tmp"))  # its user may not be allowed into TMPDIR
-    there: dict[str, Any] = {"cwd": place, "user": user, "group": user, "extra_groups": [] if user else None}
-    there["start_new_session"] = True  # after Ctrl-C the caller may still need it
+    folder = Path(tempfile.mkdtemp(prefix="quicksand-postgres-", dir="/tmp"))  # its user may not be allowed into TMPDIR
+    as_server: dict[str, Any] = {"cwd": folder, "user": user, "group": user, "extra_groups": [] if user else None}
+    as_server["start_new_session"] = True  # after Ctrl-C the caller may still need it
     try:
-        postgres.own(place)
-        subprocess.run([programs / "initdb", "-D", "data", *INITDB], check=True, stdout=subprocess.DEVNULL, **there)  # noqa: S603  Postgres itself
-        shutil.copyfile(postgres.CONFIGURATION / "postgresql.conf", place / "data" / "postgresql.conf")
-        command = [*WITH_ITS_PARENT, str(programs / "postgres"), "-D", "data", "-k", str(place), *OPTIONS]
-        with (place / "log").open("w") as log, subprocess.Popen(command, stderr=log, **there) as server:  # noqa: S603  Postgres itself
+        postgres.own(folder)
+        subprocess.run([programs / "initdb", "-D", "data", *INITDB], check=True, stdout=subprocess.DEVNULL, **as_server)  # noqa: S603  Postgres itself
+        shutil.copyfile(postgres.CONFIGURATION / "postgresql.conf", folder / "data" / "postgresql.conf")
+        command = [*WITH_ITS_PARENT, str(programs / "postgres"), "-D", "data", "-k", str(folder), *OPTIONS]
+        with (folder / "log").open("w") as log, subprocess.Popen(command, stderr=log, **as_server) as server:  # noqa: S603  Postgres itself
             try:
-                ready = until(lambda: server.poll() is not None or _accepts(programs, place), READY_SECONDS)
-                assert ready, (place / "log").read_text()
-                assert server.poll() is None, (place / "log").read_text()
-                yield f"postgresql://postgres@{quote(str(place), safe='')}:5432"
+                ready = until(lambda: server.poll() is not None or _accepts(programs, folder), READY_SECONDS)
+                assert ready, (folder / "log").read_text()
+                assert server.poll() is None, (folder / "log").read_text()
+                yield f"postgresql://postgres@{quote(str(folder), safe='')}:5432"
             finally:
                 server.send_signal(signal.SIGQUIT)
     finally:
-        shutil.rmtree(place)
+        shutil.rmtree(folder)
 
 
-def _accepts(programs: Path, place: Path) -> bool:
-    return not subprocess.run([programs / "pg_isready", "-q", "-h", place, "-U", "postgres"], check=False).returncode  # noqa: S603  Postgres itself
+def _accepts(programs: Path, folder: Path) -> bool:
+    return not subprocess.run([programs / "pg_isready", "-q", "-h", folder, "-U", "postgres"], check=False).returncode  # noqa: S603  Postgres itself

@@ -27,7 +27,7 @@ from quicksand.stack import DEFAULT_STACK, Component, Report, StackError, intern
 
 INTERNAL_PORT = 8081  # of every service's container
 PATRONI_PORT = 8008
-ANSWER_SECONDS = 3.0
+TIMEOUT_SECONDS = 3.0
 RESTART_SECONDS = 120.0
 PAUSE_MS = "1000"  # a pause of Redis cannot be ended early, so a freeze consists of many short ones
 REDIS = "redis"
@@ -57,7 +57,7 @@ class ReachedStack(stack.RemoteStack):
 
     @property
     def published(self) -> dict[str, int]:
-        return {name: int(place.rpartition(":")[2]) for name, place in self.places.items()}
+        return {name: int(address.rpartition(":")[2]) for name, address in self.places.items()}
 
     @property
     def nodes(self) -> tuple[str, str]:
@@ -98,7 +98,7 @@ class ReachedStack(stack.RemoteStack):
                 if component == REDIS:
                     return self.control(REDIS, "PING") == "PONG"
                 host = _instances(split_instance(component)[0])[component]
-                return bool(_ask("GET", f"{host}:{INTERNAL_PORT}/readyz"))
+                return bool(_request("GET", f"{host}:{INTERNAL_PORT}/readyz"))
             return False
 
         return serves
@@ -121,7 +121,7 @@ class ReachedStack(stack.RemoteStack):
                 client.ping()  # `shutdown` takes any connection error for success
                 client.shutdown(nosave=True)
         else:
-            self._harm(component, "/kill")
+            self._inject_fault(component, "/kill")
 
     def freeze(self, component: str) -> None:
         if component == REDIS:
@@ -129,8 +129,8 @@ class ReachedStack(stack.RemoteStack):
             Thread(target=self._pause_redis, args=(over,), daemon=True).start()
             self._thaw[component] = over.set
         else:
-            place = self._hosts[component], json.loads(self._harm(component, "/freeze"))["port"]
-            self._thaw[component] = socket.create_connection(place, ANSWER_SECONDS).close  # or when we are killed
+            address = self._hosts[component], json.loads(self._inject_fault(component, "/freeze"))["port"]
+            self._thaw[component] = socket.create_connection(address, TIMEOUT_SECONDS).close  # or when we are killed
 
     def resume(self, component: str) -> None:
         if thaw := self._thaw.pop(component, None):
@@ -140,7 +140,7 @@ class ReachedStack(stack.RemoteStack):
         """Restart a Postgres node's server through its Patroni."""
         login = http.basic("patroni", self.secret("patroni"))
         try:
-            _ask("POST", f"{component}:{PATRONI_PORT}/restart", login, RESTART_SECONDS)
+            _request("POST", f"{component}:{PATRONI_PORT}/restart", login, RESTART_SECONDS)
         except OSError as error:
             raise StackError(f"Patroni has not restarted {component} ({error}): see its log") from None
         self.wait_ready(component)
@@ -161,12 +161,12 @@ class ReachedStack(stack.RemoteStack):
     def configured(self, service: str, settings: Mapping[str, str]) -> AbstractContextManager[None]:
         raise StackError(f"{service} needs new containers for other settings: use quicksand drill")
 
-    def control(self, server: str, *words: str, stdin: str = "") -> str:
+    def control(self, server: str, *args: str, stdin: str = "") -> str:
         """Run a Redis command. Other servers accept such commands only inside their containers."""
         if server != REDIS or stdin:
             raise StackError(f"{server} takes such commands inside its container only: use quicksand drill")
         with self._redis() as client:
-            response = client.execute_command(*words)
+            response = client.execute_command(*args)
         return "\n".join(map(str, response)) if isinstance(response, list) else str(response)
 
     @contextmanager
@@ -177,7 +177,7 @@ class ReachedStack(stack.RemoteStack):
         url, password = f"redis://{os.environ['REDIS_ADDRESS']}?protocol=2", self.secret("redis")
         try:
             with redis.Redis.from_url(
-                url, password=password, socket_timeout=ANSWER_SECONDS, decode_responses=True
+                url, password=password, socket_timeout=TIMEOUT_SECONDS, decode_responses=True
             ) as client:
                 client.response_callbacks.clear()
                 yield client
@@ -190,10 +190,10 @@ class ReachedStack(stack.RemoteStack):
             while not over.is_set():
                 client.execute_command("CLIENT", "PAUSE", PAUSE_MS)
 
-    def _harm(self, component: str, path: str) -> bytes:
+    def _inject_fault(self, component: str, path: str) -> bytes:
         token = Signer(self.signing_key).of(ADMIN, ADMIN)
         try:
-            return _ask("POST", f"{self._hosts[component]}:{INTERNAL_PORT}{path}", f"Bearer {token}")
+            return _request("POST", f"{self._hosts[component]}:{INTERNAL_PORT}{path}", f"Bearer {token}")
         except OSError as error:
             raise StackError(
                 f"{component} does not let itself be broken ({error}): it does so with ENVIRONMENT=development only"
@@ -207,7 +207,7 @@ def _instances(service: str) -> dict[str, str]:
         found = socket.getaddrinfo(name, INTERNAL_PORT, socket.AF_INET, socket.SOCK_STREAM)
     except OSError:
         return {}
-    hosts = sorted({str(place[4][0]) for place in found})
+    hosts = sorted({str(address[4][0]) for address in found})
     return {instance(service, number): host for number, host in enumerate(hosts, start=1)}
 
 
@@ -215,10 +215,10 @@ def _patroni(node: str) -> Node:
     return Node(f"http://{node}:{PATRONI_PORT}")
 
 
-def _ask(method: str, place: str, authorization: str = "", seconds: float = ANSWER_SECONDS) -> bytes:
+def _request(method: str, address: str, authorization: str = "", seconds: float = TIMEOUT_SECONDS) -> bytes:
     """Send a request without a proxy, and return the body. Raises `OSError` unless it succeeds."""
     headers = {"Authorization": authorization} if authorization else {}
-    response = http.request(method, f"http://{place}", headers=headers, timeout_seconds=seconds)
+    response = http.request(method, f"http://{address}", headers=headers, timeout_seconds=seconds)
     if not response.ok:
         raise OSError(f"HTTP {response.status} {response.reason}")
     return response.body

@@ -24,13 +24,13 @@ class RemoteStack(stack.Stack):
     runtime = "remote"
     running = exists = True
 
-    def _refuse(self, *_: Any, **__: Any) -> Any:
+    def _unsupported(self, *_: Any, **__: Any) -> Any:
         raise StackError("only the stack's addresses are known here: start, stop and break it where it runs")
 
-    fitness = prepare = up = down = rotate_key = failover = execute = control = _refuse
-    kill = lose = freeze = resume = stop = start = check = cut = start_extra = configured = _refuse
-    post_internal = variables = show_log = tell_services = tell_servers = tell_exporters = _refuse
-    published = nodes = own_secrets = property(_refuse)
+    check_requirements = prepare = up = down = rotate_key = failover = execute = control = _unsupported
+    kill = lose = freeze = resume = stop = start = check = cut = start_extra = configured = _unsupported
+    post_internal = variables = show_log = tell_services = tell_servers = tell_exporters = _unsupported
+    published = nodes = own_secrets = property(_unsupported)
 
     @property
     def addresses(self) -> dict[str, str]:

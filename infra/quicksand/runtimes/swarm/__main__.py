@@ -11,8 +11,8 @@ from quicksand.base.ports import parse_base
 from quicksand.runtimes import docker
 from quicksand.runtimes.docker import engine, preflight
 from quicksand.runtimes.swarm import encryption, images
-from quicksand.runtimes.swarm.clusters import MEMBERS, refuse_project
-from quicksand.runtimes.swarm.deploy import deploy, images_of, name_of
+from quicksand.runtimes.swarm.clusters import MEMBERS, require_example_project
+from quicksand.runtimes.swarm.deploy import deploy, image_references, name_of
 from quicksand.stack import DEFAULT_STACK, StackError
 
 LABEL = '{{index .Spec.Labels "quicksand"}}'
@@ -37,20 +37,20 @@ def main() -> None:
 
 
 def _deploy(name: str, registry: str, manager: str, *, encrypted: bool) -> None:
-    refuse_project()
-    refuse_development()
-    engine.refuse_unfit()
-    preflight.refuse_secrets(secrets := preflight.secrets_directory(), (*preflight.SECRETS, *preflight.ETCD))
-    ask = docker.at(manager)
-    refuse_unlabelled(ask)
-    refuse_other_passwords(name, ask, secrets)
-    port = os.environ.get("EDGE_PORT") or edge_port(name, ask)  # the only published port; may be 443
+    require_example_project()
+    require_production()
+    engine.check_requirements()
+    preflight.check_secrets(secrets := preflight.secrets_directory(), (*preflight.SECRETS, *preflight.ETCD))
+    run_docker = docker.at(manager)
+    check_node_labels(run_docker)
+    check_passwords(name, run_docker, secrets)
+    port = os.environ.get("EDGE_PORT") or edge_port(name, run_docker)  # the only published port; may be 443
     certificate = encryption.certificate(secrets)
-    encrypted = encryption.networks_are_encrypted(name, ask, wanted=encrypted)
+    encrypted = encryption.networks_are_encrypted(name, run_docker, wanted=encrypted)
     variables = images.build(name, parse_base(os.environ.get("BASE_PORT")))
     variables["EDGE_PORT"] = port or variables["EDGE_PORT"]
     print("the images are built", flush=True)
-    pushed = {key: images.push(image, registry) for key, image in images.named(images_of(), variables).items()}
+    pushed = {key: images.push(image, registry) for key, image in images.named(image_references(), variables).items()}
     print(f"the images are pushed to {registry}", flush=True)
     deploy(
         name,
@@ -58,7 +58,7 @@ def _deploy(name: str, registry: str, manager: str, *, encrypted: bool) -> None:
         ports={},
         images=pushed,
         variables=variables,
-        docker=ask,
+        docker=run_docker,
         certificate=certificate,
         encrypted=encrypted,
     )
@@ -66,7 +66,7 @@ def _deploy(name: str, registry: str, manager: str, *, encrypted: bool) -> None:
     print(f"'{name}' starts; each node's edge responds at {place}: see docker stack ps {name}")
 
 
-def refuse_development() -> None:
+def require_production() -> None:
     """Raise `StackError` unless ENVIRONMENT=production, because the edges listen on the hosts' public addresses."""
     if (environment := preflight.environment()) != preflight.PRODUCTION:
         raise StackError(
@@ -75,22 +75,22 @@ def refuse_development() -> None:
         )
 
 
-def refuse_unlabelled(ask: Callable[..., str]) -> None:
+def check_node_labels(run_docker: Callable[..., str]) -> None:
     """Raise `StackError` unless this is a Swarm manager whose nodes have the labels 1, 2 and 3."""
     try:
-        nodes = ask("node", "ls", "--quiet").split()
+        nodes = run_docker("node", "ls", "--quiet").split()
     except StackError as error:
         raise StackError(f"no Swarm manager responds ({error}): see docker swarm init, or use --manager") from None
-    labels = ask("node", "inspect", "--format", LABEL, *nodes).split()
+    labels = run_docker("node", "inspect", "--format", LABEL, *nodes).split()
     if missing := next((member for member in MEMBERS if str(member) not in labels), None):
         raise StackError(
             f"no Swarm node has the number {missing}: docker node update --label-add quicksand={missing} NAME"
         )
 
 
-def refuse_other_passwords(name: str, ask: Callable[..., str], secrets: Path) -> None:
+def check_passwords(name: str, run_docker: Callable[..., str], secrets: Path) -> None:
     """Raise `StackError` if the stack runs with other database passwords than those in `secrets`."""
-    used = _of_service(f"{name}_postgres-1", ask, MOUNTED).split()
+    used = _of_service(f"{name}_postgres-1", run_docker, MOUNTED).split()
     for role in POSTGRES_ROLES:
         key = f"postgres-{role}"
         wanted = name_of(name, key, (secrets / FILES[role]).read_bytes())
@@ -101,14 +101,14 @@ def refuse_other_passwords(name: str, ask: Callable[..., str], secrets: Path) ->
             )
 
 
-def edge_port(name: str, ask: Callable[..., str]) -> str:
+def edge_port(name: str, run_docker: Callable[..., str]) -> str:
     """Return the port that the stack's edges publish, or an empty string if it is not running."""
-    return _of_service(f"{name}_edge", ask, PORTS).strip()
+    return _of_service(f"{name}_edge", run_docker, PORTS).strip()
 
 
-def _of_service(service: str, ask: Callable[..., str], template: str) -> str:
-    there = service in ask("service", "ls", "--format", "{{.Name}}").split()
-    return ask("service", "inspect", "--format", template, service) if there else ""
+def _of_service(service: str, run_docker: Callable[..., str], template: str) -> str:
+    there = service in run_docker("service", "ls", "--format", "{{.Name}}").split()
+    return run_docker("service", "inspect", "--format", template, service) if there else ""
 
 
 if __name__ == "__main__":

@@ -18,10 +18,10 @@ POSTGRES_MEMORY = "1536m"  # each service has at least two instances, and so twi
 PEERS = {f"etcd-{member}": f"https://etcd-{member}:2381" for member in MEMBERS}
 # All etcd members share one key and certificate with Patroni, their only client.
 KEY, CERTIFICATE = "/run/secrets/etcd_key", "/run/secrets/etcd_certificate"
-PROOFS = [{"source": f"etcd-{each}", "target": f"etcd_{each}"} for each in ("key", "certificate")]
+TLS_SECRETS = [{"source": f"etcd-{each}", "target": f"etcd_{each}"} for each in ("key", "certificate")]
 
 
-def refuse_project() -> None:
+def require_example_project() -> None:
     """Raise `StackError` in a project made by `quicksand init`, for which no stack file is generated."""
     if KIT != CHECKOUT:
         raise StackError("Swarm runs only Quicksand's own example, not a project of yours: use RUNTIME=compose")
@@ -29,11 +29,11 @@ def refuse_project() -> None:
 
 def in_threes(services: Row) -> Row:
     """Return Compose's services with three members for each cluster."""
-    found: Row = _named(services, PAIR, ",".join(f"postgres-{member}:5432" for member in MEMBERS))
+    found: Row = _substitute(services, PAIR, ",".join(f"postgres-{member}:5432" for member in MEMBERS))
     etcd, rabbitmq = found.pop("etcd"), found.pop("rabbitmq")
     found["topology"] = _topology(found["topology"])
     for name in ("postgres", "postgres-exporter"):
-        found[f"{name}-3"] = _named(found[f"{name}-2"], "postgres-2", "postgres-3")
+        found[f"{name}-3"] = _substitute(found[f"{name}-2"], "postgres-2", "postgres-3")
     for member in MEMBERS:
         found[f"postgres-{member}"] = _postgres(found[f"postgres-{member}"])
         found[f"etcd-{member}"] = _etcd(etcd, f"etcd-{member}")
@@ -47,11 +47,11 @@ def is_member(name: str) -> bool:
     return cluster in CLUSTERS and number.isdigit()
 
 
-def _named(part: Any, old: str, new: str) -> Any:
+def _substitute(part: Any, old: str, new: str) -> Any:
     return json.loads(json.dumps(part).replace(old, new))
 
 
-def _postgres(one: Row) -> Row:
+def _postgres(spec: Row) -> Row:
     """Configure a Postgres node to use all etcd members, with the client certificate."""
     etcd = {
         "PATRONI_ETCD3_HOSTS": ",".join(f"{name}:2379" for name in PEERS),
@@ -60,14 +60,14 @@ def _postgres(one: Row) -> Row:
         "PATRONI_ETCD3_CERT": CERTIFICATE,
         "PATRONI_ETCD3_KEY": KEY,
     }
-    return one | {
-        "environment": one["environment"] | etcd | {"POSTGRES_BOOTSTRAP_ON_PROMOTE": "1"},  # for added extensions
-        "secrets": one["secrets"] + PROOFS,
+    return spec | {
+        "environment": spec["environment"] | etcd | {"POSTGRES_BOOTSTRAP_ON_PROMOTE": "1"},  # for added extensions
+        "secrets": spec["secrets"] + TLS_SECRETS,
         "mem_limit": POSTGRES_MEMORY,
     }
 
 
-def _etcd(one: Row, name: str) -> Row:
+def _etcd(spec: Row, name: str) -> Row:
     """Configure an etcd member. Its client port and its peer port both require a certificate."""
     addresses = {
         "ETCD_NAME": name,
@@ -99,19 +99,19 @@ def _etcd(one: Row, name: str) -> Row:
         "ETCDCTL_CERT": CERTIFICATE,
         "ETCDCTL_KEY": KEY,
     }
-    return one | {
+    return spec | {
         "hostname": name,
         "entrypoint": ["bash", "/start-etcd"],
-        "command": [word for word in one["command"] if not word.startswith(("--data-dir", "--listen", "--advertise"))],
+        "command": [arg for arg in spec["command"] if not arg.startswith(("--data-dir", "--listen", "--advertise"))],
         "environment": addresses | tls | client,
         "volumes": [f"{name}-data:/var/lib/etcd", "./infra/swarm/start-etcd:/start-etcd:ro"],
-        "secrets": PROOFS,
+        "secrets": TLS_SECRETS,
     }
 
 
-def _topology(one: Row) -> Row:
+def _topology(spec: Row) -> Row:
     """Configure the topology job to wait for all brokers, and to read the users from the same secret as they do."""
-    found: Row = _named(one, "/rendered/users.json", "/run/secrets/users.json")
+    found: Row = _substitute(spec, "/rendered/users.json", "/run/secrets/users.json")
     return found | {
         "command": [*found["command"], "--brokers", str(len(MEMBERS))],
         "volumes": [volume for volume in found["volumes"] if "rendered" not in volume],
@@ -119,24 +119,24 @@ def _topology(one: Row) -> Row:
     }
 
 
-def _rabbitmq(one: Row, name: str) -> Row:
+def _rabbitmq(spec: Row, name: str) -> Row:
     """Configure a broker with its own host name, and with the shared network alias `rabbitmq`.
 
     Its users come from a secret, because no job can write to the volumes of three hosts. Erlang reads the cluster's
     cookie from HOME.
     """
-    volumes = [volume for volume in one["volumes"] if "rendered" not in json.dumps(volume)]
-    volumes = _named(volumes, "infra/rabbitmq/compose.conf", "infra/swarm/rabbitmq.conf")
+    volumes = [volume for volume in spec["volumes"] if "rendered" not in json.dumps(volume)]
+    volumes = _substitute(volumes, "infra/rabbitmq/compose.conf", "infra/swarm/rabbitmq.conf")
     volumes += [
         "./infra/rabbitmq/cluster.conf:/etc/quicksand/30-cluster.conf:ro",
         "./infra/swarm/start-broker:/start-broker:ro",
     ]
     passwords = {"broker-users": "users.json", "broker-cookie": ".erlang.cookie"}
-    return one | {
+    return spec | {
         "hostname": name,
         "command": ["bash", "/start-broker"],
-        "environment": one["environment"] | {"HOME": "/run/secrets", "RABBITMQ_NODENAME": f"rabbit@{name}"},
-        "volumes": _named(volumes, "rabbitmq-data", f"{name}-data"),
+        "environment": spec["environment"] | {"HOME": "/run/secrets", "RABBITMQ_NODENAME": f"rabbit@{name}"},
+        "volumes": _substitute(volumes, "rabbitmq-data", f"{name}-data"),
         "networks": {"broker": {"aliases": ["rabbitmq"]}},
-        "secrets": one["secrets"] + [{"source": source, "target": target} for source, target in passwords.items()],
+        "secrets": spec["secrets"] + [{"source": source, "target": target} for source, target in passwords.items()],
     }

@@ -48,7 +48,7 @@ def deploy(
     for service, more in ports.items():
         document["services"][service].setdefault("ports", []).extend(more)
     if certificate:
-        encryption.answer_over_tls(document, certificate)
+        encryption.enable_tls(document, certificate)
     if encrypted:
         encryption.encrypt_networks(document)
     with tempfile.TemporaryDirectory() as directory:
@@ -62,9 +62,9 @@ def deploy(
             one["image"] = images[one["image"]]
             one["environment"] = _resolved(one.get("environment", {}))
         prune = [] if without else ["--prune"]
-        words = ["stack", "deploy", *prune, "--with-registry-auth", "--resolve-image", "never", "-c", "-", name]
+        args = ["stack", "deploy", *prune, "--with-registry-auth", "--resolve-image", "never", "-c", "-", name]
         text = yaml.safe_dump(document, sort_keys=False)
-        docker(*words, stdin=text, environment=variables, timeout_seconds=SECONDS)
+        docker(*args, stdin=text, environment=variables, timeout_seconds=SECONDS)
     return {service: one["image"] for service, one in document["services"].items()}
 
 
@@ -75,7 +75,7 @@ def _resolved(environment: Row) -> Row:
     return written | {name: value.replace("$", "$$") for name, value in given.items()}
 
 
-def images_of() -> set[str]:
+def image_references() -> set[str]:
     """Return the image references in the stack file, with their variables unexpanded."""
     return {one["image"] for one in yaml.safe_load(FILE.read_text())["services"].values()}
 

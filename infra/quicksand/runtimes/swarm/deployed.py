@@ -20,7 +20,7 @@ from quicksand.runtimes.docker.containers import Container
 from quicksand.runtimes.docker.preflight import PRODUCTION, TOKEN_KEYS
 from quicksand.runtimes.swarm import jobs
 from quicksand.runtimes.swarm.clusters import MEMBERS
-from quicksand.runtimes.swarm.retries import ASK_SECONDS, insist
+from quicksand.runtimes.swarm.retries import CONFLICT_SECONDS, retry
 from quicksand.runtimes.swarm.tasks import JOBS
 from quicksand.stack import StackError, rotation
 
@@ -29,7 +29,7 @@ if TYPE_CHECKING:
 
 BROKERS = tuple(f"rabbitmq-{member}" for member in MEMBERS)
 STANDBY = "SELECT application_name FROM pg_stat_replication WHERE sync_state IN ('sync', 'quorum')"
-FOLLOWERS = "SELECT application_name FROM pg_stat_replication WHERE state = 'streaming'"
+STANDBYS = "SELECT application_name FROM pg_stat_replication WHERE state = 'streaming'"
 REPLICAS = ("service", "inspect", "--format", "{{.Spec.Mode.Replicated.Replicas}}")
 MIN_REPLICAS = 2
 LISTENS = ("bash", "-c", ": <> /dev/tcp/127.0.0.1/5672")  # a broker listens once it has joined the cluster
@@ -86,16 +86,16 @@ class DeployedStack(container_stack.ContainerStack):
     def _scale(self, wanted: Mapping[str, int]) -> None:
         """Scale services, and wait until each has exactly that many running containers, all ready."""
         counts = [f"{self.name}_{service}={count}" for service, count in wanted.items()]
-        insist(partial(docker.run, *self.manager, "service", "scale", "--detach", *counts), ASK_SECONDS)
+        retry(partial(docker.run, *self.manager, "service", "scale", "--detach", *counts), CONFLICT_SECONDS)
 
-        def refuse_others() -> None:
-            there = [one for one in self.containers.values() if one.service in wanted and one.runs]
-            if Counter(one.service for one in there) != +Counter(wanted) or not all(one.ready for one in there):
+        def require_scaled() -> None:
+            running = [one for one in self.containers.values() if one.service in wanted and one.runs]
+            if Counter(one.service for one in running) != +Counter(wanted) or not all(one.ready for one in running):
                 raise StackError(f"Swarm has not scaled {', '.join(wanted)}: see docker stack ps {self.name}")
 
-        insist(refuse_others)
+        retry(require_scaled)
 
-    def _refuse_rotation(self) -> None:
+    def _check_can_rotate(self) -> None:
         states = docker.run(*self.manager, "node", "ls", "--format", "{{.Status}} {{.Availability}}").splitlines()
         if states.count("Ready Active") < len(MEMBERS):
             raise StackError("secrets are rotated node by node, and one is down or drained: see docker node ls")
@@ -140,9 +140,9 @@ class DeployedStack(container_stack.ContainerStack):
         if outdated := [service for service in services if handover.outdated(service)]:
             self._report(f"replacing {', '.join(outdated)}")
         for service in outdated:
-            insist(partial(handover.begin, service), ASK_SECONDS)
+            retry(partial(handover.begin, service), CONFLICT_SECONDS)
         for service in services:
-            if not service.startswith(JOBS) and not insist(partial(handover.succeeded, service)):
+            if not service.startswith(JOBS) and not retry(partial(handover.succeeded, service)):
                 raise StackError(
                     f"{service} did not become healthy with its new secrets, and Swarm rolled back: see docker service"
                     f" logs {self.name}_{service}, then repeat the command"
@@ -150,31 +150,31 @@ class DeployedStack(container_stack.ContainerStack):
 
     def _replace_postgres(self, handover: "Handover") -> None:
         """Replace the Postgres nodes: first any that an interruption left unhealthy, and the primary last."""
-        leader, followers = insist(lambda: (self.primary, self._followers()))
-        for node in sorted(self.postgres, key=lambda node: (node == leader, node in followers)):
-            insist(partial(self._relieve, node))
+        leader, standbys = retry(lambda: (self.primary, self._standbys()))
+        for node in sorted(self.postgres, key=lambda node: (node == leader, node in standbys)):
+            retry(partial(self._demote, node))
             self._replace(handover, node)
-            insist(partial(self._refuse_behind, node))
-        insist(lambda: self.nodes)
+            retry(partial(self._require_replicating, node))
+        retry(lambda: self.nodes)
 
-    def _followers(self) -> list[str]:
-        return self.sql(FOLLOWERS).split()
+    def _standbys(self) -> list[str]:
+        return self.sql(STANDBYS).split()
 
-    def _relieve(self, node: str) -> None:
+    def _demote(self, node: str) -> None:
         if self.primary == node:
             self.failover()
 
-    def _refuse_behind(self, node: str) -> None:
-        if node != self.primary and node not in self._followers():
+    def _require_replicating(self, node: str) -> None:
+        if node != self.primary and node not in self._standbys():
             raise StackError(f"{node} does not replicate from the primary: see docker service logs {self.name}_{node}")
 
     def _replace_brokers(self, handover: "Handover") -> None:
         """Replace the brokers, first any that is down. Each restarts with a new cookie, which its peers get first."""
-        there = self._brokers()
-        for member in sorted(BROKERS, key=lambda member: member in there):
-            insist(partial(self._expect, member, handover.cookie))
+        running = self._brokers()
+        for member in sorted(BROKERS, key=lambda member: member in running):
+            retry(partial(self._announce_cookie, member, handover.cookie))
             self._replace(handover, member)
-            insist(partial(self._refuse_away, member))
+            retry(partial(self._require_joined, member))
 
     def _brokers(self) -> dict[str, Container]:
         """Return the brokers that accept connections."""
@@ -185,7 +185,7 @@ class DeployedStack(container_stack.ContainerStack):
                 serving[member] = found[member]
         return serving
 
-    def _expect(self, member: str, cookie: str) -> None:
+    def _announce_cookie(self, member: str, cookie: str) -> None:
         """Give the other brokers this member's new cookie. Raises `StackError` if a queue's quorum needs it."""
         others = self._brokers()
         if leaving := others.pop(member, None):
@@ -196,6 +196,6 @@ class DeployedStack(container_stack.ContainerStack):
         for other in others.values():
             other.execute("rabbitmqctl", "eval", stdin=expecting, timeout_seconds=CLIENT_SECONDS)
 
-    def _refuse_away(self, member: str) -> None:
+    def _require_joined(self, member: str) -> None:
         if member not in self._brokers():
             raise StackError(f"{member} has not joined the cluster: see docker service logs {self.name}_{member}")

@@ -31,7 +31,7 @@ def certificate(secrets: Path) -> Path | None:
     return file
 
 
-def answer_over_tls(stack: Row, file: Path) -> None:
+def enable_tls(stack: Row, file: Path) -> None:
     """Change the stack document so that the edges' published port uses TLS."""
     edge, target = stack["services"]["edge"], "edge_certificate"
     edge["environment"] |= {"EDGE_TLS_BIND": f"0.0.0.0:{PORT}", "EDGE_CERTIFICATE": f"/run/secrets/{target}"}
@@ -48,15 +48,15 @@ def encrypt_networks(stack: Row) -> None:
         network["driver_opts"] = {"encrypted": "true"}
 
 
-def networks_are_encrypted(name: str, ask: Callable[..., str], *, wanted: bool) -> bool:
+def networks_are_encrypted(name: str, run_docker: Callable[..., str], *, wanted: bool) -> bool:
     """Whether the stack's existing networks are encrypted, or `wanted` if it has none. Networks are immutable.
 
     Raises `StackError` if encryption is wanted, and the existing networks lack it.
     """
     network = f"{name}_{FIRST_NETWORK}"
-    if network not in ask("network", "ls", "--format", "{{.Name}}").split():
+    if network not in run_docker("network", "ls", "--format", "{{.Name}}").split():
         return wanted
-    encrypted = "encrypted" in json.loads(ask("network", "inspect", "--format", "{{json .Options}}", network))
+    encrypted = "encrypted" in json.loads(run_docker("network", "inspect", "--format", "{{json .Options}}", network))
     if wanted and not encrypted:
         raise StackError(
             f"the networks of '{name}' are not encrypted, and cannot be changed: docker stack rm {name} removes them,"

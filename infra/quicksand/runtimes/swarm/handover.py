@@ -35,11 +35,11 @@ class Handover:
         self._stack = stack
         self._manager = manager
         self._document: Row = yaml.safe_load(FILE.read_text())
-        own = {place: (secrets / place).read_bytes() for place in (*FILES.values(), TOKEN_KEYS)}
-        for place in FILES.values():
-            if newest and len(lines := read(secrets / place)) > 1:
-                own[place] = f"{lines[0]}\n".encode()
-        self._contents = {f"${{SECRETS}}/{place}": content for place, content in own.items()}
+        own = {path: (secrets / path).read_bytes() for path in (*FILES.values(), TOKEN_KEYS)}
+        for path in FILES.values():
+            if newest and len(lines := read(secrets / path)) > 1:
+                own[path] = f"{lines[0]}\n".encode()
+        self._contents = {f"${{SECRETS}}/{path}": content for path, content in own.items()}
         self._contents |= {
             f"${{RENDERED}}/{name}": text.encode() for name, text in broker_secrets.rendered(secrets).items()
         }
@@ -59,20 +59,20 @@ class Handover:
         task = row["Spec"]["TaskTemplate"]
         if self._has(service, task):
             return
-        for kind, word in KINDS.items():
-            wanted, references = self._wanted(service, kind), task["ContainerSpec"].get(f"{word}s", [])
+        for kind, field in KINDS.items():
+            wanted, references = self._wanted(service, kind), task["ContainerSpec"].get(f"{field}s", [])
             for reference in references:
                 if found := wanted.get(reference["File"]["Name"]):
-                    reference |= {f"{word}Name": found[0], f"{word}ID": self._stored(kind, *found)}
-            references.sort(key=itemgetter(f"{word}Name"))
-        api.ask(self._manager, f"/services/{row['ID']}/update?version={row['Version']['Index']}", row["Spec"])
+                    reference |= {f"{field}Name": found[0], f"{field}ID": self._stored(kind, *found)}
+            references.sort(key=itemgetter(f"{field}Name"))
+        api.request(self._manager, f"/services/{row['ID']}/update?version={row['Version']['Index']}", row["Spec"])
 
     def succeeded(self, service: str) -> bool:
         """Return true if all instances were replaced, and false after a rollback. Raises `StackError` until then."""
         row = self._service(service)
         if not self._has(service, row["Spec"]["TaskTemplate"]):
             return False
-        tasks = api.ask(self._manager, f"/tasks?filters={quote(json.dumps({'service': [row['ID']]}))}")
+        tasks = api.request(self._manager, f"/tasks?filters={quote(json.dumps({'service': [row['ID']]}))}")
         renewed = [self._has(service, task["Spec"]) for task in tasks if task["Status"]["State"] == "running"]
         replaced = all(renewed) and len(renewed) >= row["Spec"]["Mode"]["Replicated"]["Replicas"]
         if not replaced or row.get("UpdateStatus", {}).get("State") == "updating":
@@ -80,7 +80,7 @@ class Handover:
         return True
 
     def _service(self, service: str) -> Row:
-        row: Row = api.ask(self._manager, f"/services/{self._stack}_{service}")
+        row: Row = api.request(self._manager, f"/services/{self._stack}_{service}")
         return row
 
     def _wanted(self, service: str, kind: str) -> dict[str, tuple[str, bytes]]:
@@ -93,16 +93,16 @@ class Handover:
 
     def _has(self, service: str, task: Row) -> bool:
         """Whether a task spec refers only to the current secrets and configs."""
-        for kind, word in KINDS.items():
+        for kind, field in KINDS.items():
             wanted = self._wanted(service, kind)
-            for reference in task["ContainerSpec"].get(f"{word}s", []):
-                if (found := wanted.get(reference["File"]["Name"])) and found[0] != reference[f"{word}Name"]:
+            for reference in task["ContainerSpec"].get(f"{field}s", []):
+                if (found := wanted.get(reference["File"]["Name"])) and found[0] != reference[f"{field}Name"]:
                     return False
         return True
 
     def _stored(self, kind: str, name: str, content: bytes) -> str:
         """Create a secret or config unless it exists, and return its id. The label ties it to the stack."""
-        there = [row for row in api.ask(self._manager, f"/{kind}") if row["Spec"]["Name"] == name]
+        there = [row for row in api.request(self._manager, f"/{kind}") if row["Spec"]["Name"] == name]
         labels = {"com.docker.stack.namespace": self._stack}
         new = {"Name": name, "Labels": labels, "Data": b64encode(content).decode()}
-        return str((there[0] if there else api.ask(self._manager, f"/{kind}/create", new))["ID"])
+        return str((there[0] if there else api.request(self._manager, f"/{kind}/create", new))["ID"])

@@ -9,7 +9,7 @@ from urllib.parse import quote
 
 from quicksand.runtimes import docker
 from quicksand.runtimes.swarm import api
-from quicksand.runtimes.swarm.retries import ASK_SECONDS, POLL_SECONDS, insist
+from quicksand.runtimes.swarm.retries import CONFLICT_SECONDS, POLL_SECONDS, retry
 from quicksand.stack import JOB_SECONDS, StackError
 
 ATTEMPTS = 3  # the first may fail because a server has just restarted
@@ -28,19 +28,19 @@ def run_again(manager: Sequence[str], job: str) -> None:
 
     Raises `StackError` after `ATTEMPTS` failures, if no node takes it, or if no manager responds.
     """
-    look = partial(insist, partial(_tasks, manager, job), ASK_SECONDS)
-    before = look()
+    poll = partial(retry, partial(_tasks, manager, job), CONFLICT_SECONDS)
+    before = poll()
     earlier = {id_ for id_, task in before.items() if task.has_ended}
     if earlier == before.keys():  # an update would stop a task that runs
-        insist(partial(docker.run, *manager, "service", "update", "--force", "--detach", job), ASK_SECONDS)
+        retry(partial(docker.run, *manager, "service", "update", "--force", "--detach", job), CONFLICT_SECONDS)
     began = time.monotonic()
-    seen: dict[str, Task] = {}  # Swarm forgets all but the last few
+    observed: dict[str, Task] = {}  # Swarm forgets all but the last few
     while True:
-        seen |= {id_: task for id_, task in look().items() if id_ not in earlier}
-        states = [task.state for task in seen.values()]
+        observed |= {id_: task for id_, task in poll().items() if id_ not in earlier}
+        states = [task.state for task in observed.values()]
         if "complete" in states:
             return
-        errors = "; ".join(sorted({task.error for task in seen.values() if task.error})) or "no error is known"
+        errors = "; ".join(sorted({task.error for task in observed.values() if task.error})) or "no error is known"
         if sum(state in FAILED for state in states) >= ATTEMPTS:
             raise StackError(f"its job has failed ({errors}), and Swarm repeats it: see docker service logs {job}")
         seconds = JOB_SECONDS if {"running", *FAILED} & {*states} else START_SECONDS
@@ -51,7 +51,7 @@ def run_again(manager: Sequence[str], job: str) -> None:
 
 def _tasks(manager: Sequence[str], job: str) -> dict[str, Task]:
     found = {}
-    for row in api.ask(manager, f"/tasks?filters={quote(json.dumps({'service': [job]}))}"):
+    for row in api.request(manager, f"/tasks?filters={quote(json.dumps({'service': [job]}))}"):
         state = row["Status"]["State"]
         has_ended = state in {"complete", *FAILED} or row["DesiredState"] not in {"ready", "running"}
         found[row["ID"]] = Task(state, row["Status"].get("Err", ""), has_ended)

@@ -12,7 +12,7 @@ from concurrent.futures import ThreadPoolExecutor
 from quicksand.base.waiting import attempts
 from quicksand.runtimes import docker
 from quicksand.runtimes.swarm.clusters import MEMBERS
-from quicksand.runtimes.swarm.machine import VISITOR, Machine
+from quicksand.runtimes.swarm.machine import HOST_ADDRESS, Machine
 from quicksand.stack import StackError
 
 MACHINES = tuple(map(Machine, MEMBERS))
@@ -25,7 +25,7 @@ POLL_SECONDS = 1.0
 PATH = f"{os.environ.get('PATH', '')}:/usr/sbin:/sbin"
 
 
-def refuse_unfit() -> None:
+def check_requirements() -> None:
     """Raise `StackError` if this host cannot run the lab."""
     if os.geteuid() != 0:
         raise StackError("three Docker engines on one host need root")
@@ -35,13 +35,13 @@ def refuse_unfit() -> None:
 
 def up() -> None:
     """Connect and start the machines, and join them into one swarm."""
-    if not _namespace(SWITCH):
+    if not _namespace_exists(SWITCH):
         _wire()
     with ThreadPoolExecutor() as pool:
         list(pool.map(Machine.start, MACHINES))
     state = MACHINES[0].docker("info", "--format", "{{.Swarm.LocalNodeState}}")
     if state.strip() == "inactive":  # a restarted machine remembers its swarm
-        _found()
+        _create_swarm()
     manager()  # waits for one
 
 
@@ -49,10 +49,10 @@ def down() -> None:
     """Stop the machines, leaving no process, namespace, link or cgroup behind. Their data stays."""
     with ThreadPoolExecutor() as pool:
         list(pool.map(Machine.stop, MACHINES))
-    if _namespace(SWITCH):
+    if _namespace_exists(SWITCH):
         _ip("link", "delete", HOST_LINK)
     for name in (*(machine.namespace.name for machine in MACHINES), SWITCH):
-        if _namespace(name):
+        if _namespace_exists(name):
             _ip("netns", "delete", name)  # and with it, both ends of its links
     for machine in MACHINES:
         machine.sweep()
@@ -73,8 +73,8 @@ def replace(machine: Machine) -> None:
     machine.kill()
     machine.forget()
     other = manager()
-    docker.insist(*other.engine, "node", "demote", machine.name)
-    docker.insist(*other.engine, "node", "rm", "--force", machine.name)
+    docker.retry(*other.engine, "node", "demote", machine.name)
+    docker.retry(*other.engine, "node", "rm", "--force", machine.name)
     machine.start()
     _add(machine, other)
 
@@ -87,14 +87,14 @@ def connected(machine: Machine) -> bool:
 def manager() -> Machine:
     """Return a manager with a quorum, waiting for an election if a majority is connected. Raises `StackError`."""
     for _ in attempts(ELECTION_SECONDS, POLL_SECONDS):
-        if len(there := list(filter(connected, MACHINES))) <= len(MACHINES) / 2:
+        if len(online := list(filter(connected, MACHINES))) <= len(MACHINES) / 2:
             break
-        if leader := next(filter(_leads, there), None):
+        if leader := next(filter(_has_quorum, online), None):
             return leader
     raise StackError("no Swarm manager of the lab responds: start it with: quicksand swarm up")
 
 
-def _leads(machine: Machine) -> bool:
+def _has_quorum(machine: Machine) -> bool:
     """Whether a machine belongs to a majority of the managers."""
     try:
         return bool(machine.docker("node", "ls", "--quiet", timeout_seconds=10))
@@ -108,7 +108,7 @@ def _wire() -> None:
     _ip("-n", SWITCH, "link", "add", "bridge", "type", "bridge")
     _ip("-n", SWITCH, "link", "set", "bridge", "up")
     _ip("link", "add", HOST_LINK, "type", "veth", "peer", "name", "host", "netns", SWITCH)
-    _plug("host", VISITOR, HOST_LINK, ())
+    _plug("host", HOST_ADDRESS, HOST_LINK, ())
     for machine in MACHINES:
         name = machine.namespace.name
         _ip("-n", name, "link", "add", "eth0", "type", "veth", "peer", "name", machine.name, "netns", SWITCH)
@@ -121,7 +121,7 @@ def _plug(port: str, address: str, link: str, inside: Iterable[str]) -> None:
     _ip(*inside, "link", "set", link, "up")
 
 
-def _found() -> None:
+def _create_swarm() -> None:
     """Create the swarm. All three are managers, so any one may fail. A node counts as down after 6 s of silence."""
     first, *others = MACHINES
     networks = ["--default-addr-pool", POOL, "--default-addr-pool-mask-length", "24"]
@@ -138,21 +138,21 @@ def _add(machine: Machine, manager: Machine) -> None:
 
 
 def _label(machine: Machine, manager: Machine) -> None:
-    docker.insist(*manager.engine, "node", "update", "--label-add", f"quicksand={machine.number}", machine.name)
+    docker.retry(*manager.engine, "node", "update", "--label-add", f"quicksand={machine.number}", machine.name)
 
 
-def _namespace(name: str) -> bool:
+def _namespace_exists(name: str) -> bool:
     return name in _ip("netns", "list").split()
 
 
-def _ip(*words: str) -> str:
+def _ip(*args: str) -> str:
     done = subprocess.run(  # noqa: S603  no shell
-        ["ip", *words],  # noqa: S607  the system's program
+        ["ip", *args],  # noqa: S607  the system's program
         env={"PATH": PATH},
         capture_output=True,
         text=True,
         check=False,
     )
     if done.returncode:
-        raise StackError(f"ip {' '.join(words)} failed: {done.stderr.strip()}")
+        raise StackError(f"ip {' '.join(args)} failed: {done.stderr.strip()}")
     return done.stdout

@@ -17,12 +17,12 @@ from quicksand.stack import StackError
 
 HOME = Path("/var/lib/quicksand-swarm")
 NETWORK = "10.97.0"
-VISITOR = f"{NETWORK}.254"  # the host's address
+HOST_ADDRESS = f"{NETWORK}.254"  # the host's address
 PROGRAM = INFRA / "swarm" / "lab" / "machine"
 SEED = INFRA / "swarm" / "lab" / "seed"
 PATH = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin"
 CGROUPS = Path("/sys/fs/cgroup")
-ALONE = 'echo $$ > "$0/pid"; exec "$@"'  # records the pid, because the machine outlives its starter
+RECORD_PID = 'echo $$ > "$0/pid"; exec "$@"'  # records the pid, because the machine outlives its starter
 START_SECONDS = 60.0
 STOP_SECONDS = 60.0
 
@@ -67,10 +67,10 @@ class Machine:
 
     @property
     def runs(self) -> bool:
-        return bool(self._first())
+        return bool(self._init_pid())
 
     @property
-    def answers(self) -> bool:
+    def responds(self) -> bool:
         with suppress(StackError):
             return bool(self.docker("version", "--format", "{{.Server.Version}}"))
         return False
@@ -83,18 +83,18 @@ class Machine:
         if not self._data.exists():
             self._seed()
         separate = ["--pid", "--fork", "--kill-child", "--mount-proc", "--uts", "--mount"]
-        program = [str(PROGRAM), self.name, str(self.directory), VISITOR]
+        program = [str(PROGRAM), self.name, str(self.directory), HOST_ADDRESS]
         inside = ["nsenter", f"--net={self.namespace}", "unshare", *separate, *program]
         with (self.directory / "log").open("ab") as log:
             subprocess.run(  # noqa: S603  the script is a constant
-                ["setsid", "--fork", "sh", "-c", ALONE, str(self.directory), *inside],  # noqa: S607  the system's program
+                ["setsid", "--fork", "sh", "-c", RECORD_PID, str(self.directory), *inside],  # noqa: S607  the system's program
                 env={"PATH": PATH},  # no proxy: the lab has no route out
                 stdin=subprocess.DEVNULL,
                 stdout=log,
                 stderr=log,
                 check=True,
             )
-        if not until(lambda: self.answers, START_SECONDS):
+        if not until(lambda: self.responds, START_SECONDS):
             raise StackError(f"the engine of {self.name} did not come up: see {self.directory / 'log'}")
 
     def _seed(self) -> None:
@@ -106,17 +106,17 @@ class Machine:
 
     def stop(self) -> None:
         """Stop the engine and its containers gracefully."""
-        if first := self._first():
-            os.kill(first, signal.SIGTERM)
+        if pid := self._init_pid():
+            os.kill(pid, signal.SIGTERM)
             if not until(lambda: not self.runs, STOP_SECONDS):
                 self.kill()
 
     def kill(self) -> None:
         """Simulate a power failure: kill the engine and all containers at once."""
-        if first := self._first():
-            os.kill(first, signal.SIGKILL)
+        if pid := self._init_pid():
+            os.kill(pid, signal.SIGKILL)
             if not until(lambda: not self.runs, STOP_SECONDS):
-                raise StackError(f"process {first} of {self.name} does not exit")
+                raise StackError(f"process {pid} of {self.name} does not exit")
 
     def forget(self) -> None:
         """Delete the machine's images and volumes."""
@@ -128,7 +128,7 @@ class Machine:
             with suppress(OSError):
                 group.rmdir()
 
-    def _first(self) -> int:
+    def _init_pid(self) -> int:
         """Return the host pid of the machine's process 1, or 0 if the machine is off."""
         with suppress(OSError, ValueError):
             outside = int((self.directory / "pid").read_text())

@@ -29,4 +29,4 @@ def state(machine: Machine) -> str:
 
 def set_availability(machine: Machine, availability: str) -> None:
     """Set a node to `drain` or `active`. Retries, because managers reject an update right after another."""
-    docker.insist(*lab.manager().engine, "node", "update", "--availability", availability, machine.name)
+    docker.retry(*lab.manager().engine, "node", "update", "--availability", availability, machine.name)

@@ -10,7 +10,7 @@ from quicksand.runtimes.swarm import deployed, tasks
 from quicksand.stack import DEFAULT_STACK, Report, StackError, stack
 
 
-class OwnSwarmStack(deployed.DeployedStack):
+class ExternalSwarmStack(deployed.DeployedStack):
     """A stack on the engines in `hosts`, such as ssh://root@10.0.0.1. The first one must be a manager."""
 
     runtime = "swarm"
@@ -19,13 +19,14 @@ class OwnSwarmStack(deployed.DeployedStack):
         super().__init__(name, report=report)
         self._engines = [("--host", host) for host in hosts]
 
-    def _refuse(self, *_: Any, **__: Any) -> Any:
+    def _unsupported(self, *_: Any, **__: Any) -> Any:
         raise StackError(
             f"'{self.name}' runs on an external Swarm cluster: use quicksand swarm deploy, and docker service"
         )
 
-    fitness = up = down = kill = lose = stop = start = cut = start_extra = configured = variables = show_log = _refuse
-    exists = published = property(_refuse)
+    check_requirements = up = down = variables = show_log = _unsupported
+    kill = lose = stop = start = cut = start_extra = configured = _unsupported
+    exists = published = property(_unsupported)
 
     @property
     def manager(self) -> Sequence[str]:
@@ -44,11 +45,11 @@ def find(name: str | None, hosts: Sequence[str], report: Report = lambda _: None
     """
     name = name or os.environ.get("STACK") or DEFAULT_STACK
     named = {docker.at(host)("info", "--format", "{{.Swarm.NodeID}}").strip() for host in hosts}
-    ask = docker.at(hosts[0])
-    for line in ask("node", "ls", "--format", "{{.ID}} {{.Hostname}} {{.Status}}").splitlines():
+    run_docker = docker.at(hosts[0])
+    for line in run_docker("node", "ls", "--format", "{{.ID}} {{.Hostname}} {{.Status}}").splitlines():
         node, machine, state = line.split()
         if state == "Ready" and node not in named:
             raise StackError(f"{machine} belongs to the swarm, too: name each of its nodes with a --manager")
-    if name not in ask("stack", "ls", "--format", "{{.Name}}").split():
+    if name not in run_docker("stack", "ls", "--format", "{{.Name}}").split():
         raise StackError(f"'{name}' does not run on this swarm: see docker stack ls, and name it with --stack")
-    return OwnSwarmStack(name, hosts, report)
+    return ExternalSwarmStack(name, hosts, report)

@@ -10,7 +10,7 @@ from collections.abc import Callable
 
 from quicksand.base.parser import Parser
 from quicksand.runtimes import docker
-from quicksand.runtimes.swarm.clusters import MEMBERS, PEERS, refuse_project
+from quicksand.runtimes.swarm.clusters import MEMBERS, PEERS, require_example_project
 from quicksand.stack import DEFAULT_STACK, StackError
 
 SERVICE = "label=com.docker.swarm.service.name"
@@ -25,18 +25,18 @@ def main() -> None:
     parser.add_argument("--stack", default=os.environ.get("STACK") or DEFAULT_STACK, help="stack name (env STACK)")
     arguments = parser.parse_args()
     try:
-        refuse_project()
-        ask = docker.at(arguments.manager)
-        refuse_ready(arguments.number, ask)
-        expect(arguments.stack, arguments.number, ask)
+        require_example_project()
+        run_docker = docker.at(arguments.manager)
+        require_node_down(arguments.number, run_docker)
+        expect(arguments.stack, arguments.number, run_docker)
     except StackError as error:
         sys.exit(str(error))
     print(f"join an empty node, and label it: docker node update --label-add quicksand={arguments.number} NAME")
 
 
-def refuse_ready(number: int, ask: Callable[..., str]) -> None:
+def require_node_down(number: int, run_docker: Callable[..., str]) -> None:
     """Raise `StackError` if the node with this label is up: the clusters may need it for a quorum."""
-    for line in ask("node", "ls", f"--filter=node.label=quicksand={number}", "--format", NODE).splitlines():
+    for line in run_docker("node", "ls", f"--filter=node.label=quicksand={number}", "--format", NODE).splitlines():
         host, _, status = line.partition(" ")
         if status == "Ready":
             raise StackError(
@@ -45,30 +45,30 @@ def refuse_ready(number: int, ask: Callable[..., str]) -> None:
             )
 
 
-def expect(stack: str, number: int, ask: Callable[..., str]) -> None:
-    """Prepare etcd and RabbitMQ for an empty member. `ask` runs `docker` on one of the two remaining nodes.
+def expect(stack: str, number: int, run_docker: Callable[..., str]) -> None:
+    """Prepare etcd and RabbitMQ for an empty member. `run_docker` runs on one of the two remaining nodes.
 
     The old member's service is stopped first, so that it cannot start halfway through. Safe to repeat.
     """
     etcd, rabbitmq = f"etcd-{number}", f"rabbitmq-{number}"
     node = f"rabbit@{rabbitmq}"
-    ask("service", "scale", "--detach", f"{stack}_{etcd}=0", f"{stack}_{rabbitmq}=0")
-    for line in _inside(stack, "etcd", ask, "etcdctl", "member", "list").splitlines():
+    run_docker("service", "scale", "--detach", f"{stack}_{etcd}=0", f"{stack}_{rabbitmq}=0")
+    for line in _inside(stack, "etcd", run_docker, "etcdctl", "member", "list").splitlines():
         if f"//{etcd}:" in line:
-            _inside(stack, "etcd", ask, "etcdctl", "member", "remove", line.partition(", ")[0])
-    _inside(stack, "etcd", ask, "etcdctl", "member", "add", etcd, f"--peer-urls={PEERS[etcd]}")
-    if node in _inside(stack, "rabbitmq", ask, "rabbitmqctl", "cluster_status"):
-        _inside(stack, "rabbitmq", ask, "rabbitmqctl", "forget_cluster_node", node)
+            _inside(stack, "etcd", run_docker, "etcdctl", "member", "remove", line.partition(", ")[0])
+    _inside(stack, "etcd", run_docker, "etcdctl", "member", "add", etcd, f"--peer-urls={PEERS[etcd]}")
+    if node in _inside(stack, "rabbitmq", run_docker, "rabbitmqctl", "cluster_status"):
+        _inside(stack, "rabbitmq", run_docker, "rabbitmqctl", "forget_cluster_node", node)
     start = ["service", "update", "--detach", "--replicas", "1"]
-    ask(*start, "--env-add", "ETCD_INITIAL_CLUSTER_STATE=existing", f"{stack}_{etcd}")
-    ask(*start, f"{stack}_{rabbitmq}")
+    run_docker(*start, "--env-add", "ETCD_INITIAL_CLUSTER_STATE=existing", f"{stack}_{etcd}")
+    run_docker(*start, f"{stack}_{rabbitmq}")
 
 
-def _inside(stack: str, cluster: str, ask: Callable[..., str], *words: str) -> str:
+def _inside(stack: str, cluster: str, run_docker: Callable[..., str], *args: str) -> str:
     """Run a command in the cluster's member on the engine's own node, and return its output."""
     for member in MEMBERS:
-        if found := ask("ps", "--quiet", "--filter", f"{SERVICE}={stack}_{cluster}-{member}").split():
-            return ask("exec", found[0], *words, timeout_seconds=SECONDS)
+        if found := run_docker("ps", "--quiet", "--filter", f"{SERVICE}={stack}_{cluster}-{member}").split():
+            return run_docker("exec", found[0], *args, timeout_seconds=SECONDS)
     raise StackError(f"no member of {cluster} runs on this node: name another with --manager")
 
 

@@ -9,11 +9,11 @@ from quicksand.stack import StackError
 T = TypeVar("T")
 
 STEP_SECONDS = 600.0  # enough to start a broker, or all instances of the services, on busy hosts
-ASK_SECONDS = 20.0  # managers reject an update right after another change to the service
+CONFLICT_SECONDS = 20.0  # managers reject an update right after another change to the service
 POLL_SECONDS = 2.0
 
 
-def insist(step: Callable[[], T], seconds: float = STEP_SECONDS) -> T:
+def retry(step: Callable[[], T], seconds: float = STEP_SECONDS) -> T:
     """Retry a step until it raises no `StackError`, for at most `seconds`."""
     for _ in attempts(seconds, POLL_SECONDS):
         try:

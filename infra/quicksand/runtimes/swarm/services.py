@@ -78,7 +78,7 @@ def update(stack: str, service: str, image: str) -> None:
     lab.manager().docker("service", "update", *options, f"{stack}_{service}")
 
 
-def refuse_unless_alone(stack: str, component: str) -> None:
+def require_single_instance(stack: str, component: str) -> None:
     """Raise `StackError` unless the component is a single-instance service. Swarm would replace any other."""
     if counts(stack).get(component) not in {(0, 1), (1, 1)}:
         service, _ = split_instance(component)

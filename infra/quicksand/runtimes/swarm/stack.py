@@ -15,10 +15,10 @@ from quicksand.runtimes.docker import engine, preflight
 from quicksand.runtimes.docker import images as sets
 from quicksand.runtimes.docker.containers import Container
 from quicksand.runtimes.swarm import deployed, images, lab, nodes, ports, services, tasks
-from quicksand.runtimes.swarm.clusters import MEMBERS, refuse_project
+from quicksand.runtimes.swarm.clusters import MEMBERS, require_example_project
 from quicksand.runtimes.swarm.machine import HOME
 from quicksand.runtimes.swarm.tasks import Task
-from quicksand.runtimes.swarm.translate import KEEPER
+from quicksand.runtimes.swarm.translate import VOLUME_NODE
 from quicksand.stack import WAITING_SECONDS, Component, Settings, StackError
 from quicksand.topology import members
 from quicksand.topology.management import Management, ManagementError
@@ -35,27 +35,27 @@ class SwarmStack(deployed.DeployedStack):
 
     # -- up and down
 
-    def fitness(self) -> str:
-        refuse_project()
-        lab.refuse_unfit()
-        return f"{engine.refuse_unfit()} are available, with {sets.choose().where}"
+    def check_requirements(self) -> str:
+        require_example_project()
+        lab.check_requirements()
+        return f"{engine.check_requirements()} are available, with {sets.choose().where}"
 
     def up(self, *, replicas: int | None = None, settings: Settings | None = None) -> bool:
-        from quicksand.runtimes.swarm.deploy import deploy, images_of  # noqa: PLC0415  only this needs PyYAML
+        from quicksand.runtimes.swarm.deploy import deploy, image_references  # noqa: PLC0415  only this needs PyYAML
 
         if settings or replicas:
             raise StackError("a stack takes settings and replicas from infra/swarm/stack.yml, which is generated")
-        if owner := self._other:
+        if owner := self._other_owner:
             raise StackError(
                 f"the lab has the data of '{owner}': quicksand swarm down --stack {owner} --volumes deletes them"
             )
         started = time.monotonic()
-        self._report(f"{self.name}: {self.fitness()}")
-        preflight.refuse_environment()
-        preflight.refuse_secrets(self.secrets, (*preflight.SECRETS, *preflight.ETCD))
+        self._report(f"{self.name}: {self.check_requirements()}")
+        preflight.check_environment()
+        preflight.check_secrets(self.secrets, (*preflight.SECRETS, *preflight.ETCD))
         variables = images.build(self.name, self._base_port)
-        variables["SIMULATOR_HOST"] = lab.MACHINES[KEEPER - 1].address
-        found = images.named(images_of(), variables)
+        variables["SIMULATOR_HOST"] = lab.MACHINES[VOLUME_NODE - 1].address
+        found = images.named(image_references(), variables)
         lab.up()
         write_atomically(OWNER, self.name)
         self._report(f"three nodes form a Swarm cluster after {time.monotonic() - started:.1f} s")
@@ -91,7 +91,7 @@ class SwarmStack(deployed.DeployedStack):
 
         Raises `StackError` if the new instances did not become healthy, and Swarm rolled back.
         """
-        refuse_project()
+        require_example_project()
         images.copy([image], lab.MACHINES)
         services.update(self.name, service, image)
         self._finish({service: image})
@@ -99,11 +99,11 @@ class SwarmStack(deployed.DeployedStack):
     def _finish(self, wanted: Mapping[str, str]) -> None:
         """Wait until every instance runs its wanted image. Raises `StackError` if Swarm has rolled back."""
         self._wait(lambda: self._outdated(wanted) or self.lacking())
-        there = services.images(self.name)
-        if back := [name for name, image in wanted.items() if there[name] != image]:
+        deployed_images = services.images(self.name)
+        if failed := [name for name, image in wanted.items() if deployed_images[name] != image]:
             raise StackError(
-                f"the new {', '.join(back)} did not become healthy, and Swarm rolled back to the previous version: "
-                f"see docker service ps {self.name}_{back[0]}"
+                f"the new {', '.join(failed)} did not become healthy, and Swarm rolled back to the previous version: "
+                f"see docker service ps {self.name}_{failed[0]}"
             )
 
     def _outdated(self, wanted: Mapping[str, str]) -> str:
@@ -114,14 +114,14 @@ class SwarmStack(deployed.DeployedStack):
         ]
         return f"{', '.join(old)} is to be replaced" if old else ""
 
-    def _wait(self, look: Callable[[], str]) -> None:
+    def _wait(self, check: Callable[[], str]) -> None:
         """Poll until the check returns an empty string. Reports once what each slow instance is waiting for."""
-        next_look, reported = time.monotonic() + WAITING_SECONDS, set[str]()
+        next_report, reported = time.monotonic() + WAITING_SECONDS, set[str]()
         for _ in attempts(START_SECONDS, POLL_SECONDS):
-            if not (lacking := look()):
+            if not (lacking := check()):
                 return
-            if time.monotonic() > next_look:  # asking every machine for its containers is expensive
-                next_look = time.monotonic() + WAITING_SECONDS
+            if time.monotonic() > next_report:  # asking every machine for its containers is expensive
+                next_report = time.monotonic() + WAITING_SECONDS
                 for line in sorted(self._waiting_lines() - reported):
                     reported.add(line)
                     self._report(line)
@@ -162,22 +162,22 @@ class SwarmStack(deployed.DeployedStack):
         return Management(self.url("rabbitmq"), "monitor", self.secret("monitor"))
 
     def down(self, *, volumes: bool = False) -> None:
-        if self._other:
+        if self._other_owner:
             return
         if volumes:
-            preflight.refuse_to_delete(self.name, os.environ.get("CONFIRM", ""))
+            preflight.confirm_deletion(self.name, os.environ.get("CONFIRM", ""))
             for machine in lab.MACHINES:  # the data is deleted, so a graceful stop is pointless
                 machine.kill()
         else:
             with suppress(StackError):  # without a quorum, no manager accepts commands
-                self._leave()
+                self._stop_services()
         lab.down()
         if volumes:
             for machine in lab.MACHINES:
                 machine.forget()
             OWNER.unlink(missing_ok=True)
 
-    def _leave(self) -> None:
+    def _stop_services(self) -> None:
         """Stop every service. etcd stops last, because the Postgres nodes deregister there."""
         services.remove(self.name, [name for name in services.counts(self.name) if not name.startswith("etcd-")])
         self._wait_gone(lambda task: not task.service.startswith("etcd-"))
@@ -192,7 +192,7 @@ class SwarmStack(deployed.DeployedStack):
         return OWNER.exists() and OWNER.read_text() == self.name
 
     @property
-    def _other(self) -> str:
+    def _other_owner(self) -> str:
         """The name of the stack whose data the lab has, if that is another stack."""
         return OWNER.read_text() if OWNER.exists() and not self.exists else ""
 
@@ -203,13 +203,13 @@ class SwarmStack(deployed.DeployedStack):
             machine.kill()
             machine.start()
         else:
-            self.find(component).tell("kill")
+            self.find(component).run_docker("kill")
 
     def lose(self, component: str) -> None:
         if machine := nodes.find(component):
             machine.kill()
         else:
-            services.refuse_unless_alone(self.name, component)
+            services.require_single_instance(self.name, component)
             self.kill(component)
             services.scale(self.name, component, 0)
 
@@ -238,7 +238,7 @@ class SwarmStack(deployed.DeployedStack):
                 self.failover()
             nodes.set_availability(machine, "drain")
         else:
-            services.refuse_unless_alone(self.name, component)
+            services.require_single_instance(self.name, component)
             services.scale(self.name, component, 0)
 
     def start(self, component: str) -> None:
@@ -258,10 +258,10 @@ class SwarmStack(deployed.DeployedStack):
     def cut(self, instance: str, servers: Iterable[str]) -> NoReturn:
         raise StackError("on Swarm a network partition isolates a whole node: quicksand freeze node-2")
 
-    def _refuse_settings(self, *_: object, **__: object) -> NoReturn:
+    def _reject_settings(self, *_: object, **__: object) -> NoReturn:
         raise StackError("Swarm cannot start an instance with custom settings: use RUNTIME=compose or RUNTIME=native")
 
-    start_extra = configured = _refuse_settings
+    start_extra = configured = _reject_settings
 
     # -- inspection
 
@@ -275,7 +275,7 @@ class SwarmStack(deployed.DeployedStack):
 
     def components(self) -> list[Component]:
         machines = [Component(one.name, nodes.state(one), 0, 0.0, ()) for one in lab.MACHINES]
-        return machines + [one.shown_as(f"{name}@{one.machine.name}") for name, one in self.containers.items()]
+        return machines + [one.as_component(f"{name}@{one.machine.name}") for name, one in self.containers.items()]
 
     @property
     def published(self) -> dict[str, int]:

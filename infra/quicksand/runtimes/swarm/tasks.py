@@ -7,7 +7,7 @@ from functools import partial
 from itertools import chain
 from typing import TypeVar
 
-from quicksand.runtimes.docker.containers import Container, Row, inspected
+from quicksand.runtimes.docker.containers import Container, Row, inspect_all
 from quicksand.runtimes.swarm.lab import MACHINES
 from quicksand.runtimes.swarm.machine import Machine
 from quicksand.stack import StackError
@@ -66,7 +66,7 @@ def _rows(stack: str, engine: Sequence[str]) -> list[Row]:
     """Inspect the stack's containers. Retries if Swarm removes one between listing and inspecting."""
     while True:
         try:
-            return inspected(f"com.docker.stack.namespace={stack}", *engine)
+            return inspect_all(f"com.docker.stack.namespace={stack}", *engine)
         except StackError as error:
             if "no such object" not in str(error).lower():
                 raise

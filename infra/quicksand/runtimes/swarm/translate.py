@@ -23,12 +23,12 @@ DROPPED = ("build", "pull_policy", "env_file", "depends_on", "security_opt", "pr
 EDGE = "edge"
 MONITORING = ("prometheus", "alertmanager", "pushgateway", "postgres-exporter", "redis-exporter")
 REPLICAS = 2  # minimum for each service, because one instance may die with its machine
-KEEPER = 3  # the machine for single services that have a volume
+VOLUME_NODE = 3  # the machine for single services that have a volume
 LABEL = "node.labels.quicksand"
 # Docker's DNS drops the name of a lost container, and never responds if the host has no resolver. A lookup then takes
 # ten seconds by default, which would delay a Postgres failover by as much.
-BRIEF = {"RES_OPTIONS": "timeout:1 attempts:1"}
-START = "180s"  # start period before Swarm replaces a container, on a host that starts everything at once
+FAST_DNS = {"RES_OPTIONS": "timeout:1 attempts:1"}
+START_PERIOD = "180s"  # start period before Swarm replaces a container, on a host that starts everything at once
 # This includes the time that the engine takes to start the check's process. With a short timeout, Swarm replaces the
 # healthy containers of a busy node. The probe has its own timeout for the response.
 CHECK_TIMEOUT = "20s"
@@ -41,26 +41,26 @@ class Octal(int):
     """A file mode, which is dumped to YAML in octal."""
 
 
-def service(name: str, one: Row, sources: Row) -> Row:
+def service(name: str, spec: Row, sources: Row) -> Row:
     """Translate one service, and add the files that it reads to `sources`. Raises `KeyError` for an unknown key."""
-    if unknown := [key for key in one if key not in (*KEPT, *TRANSLATED, *DROPPED) and not key.startswith("x-")]:
+    if unknown := [key for key in spec if key not in (*KEPT, *TRANSLATED, *DROPPED) and not key.startswith("x-")]:
         raise KeyError(f"{name}: say in quicksand.runtimes.swarm.translate what Swarm makes of {', '.join(unknown)}")
-    found = {key: one[key] for key in KEPT if key in one}
-    found |= _mounts(one, sources)
+    found = {key: spec[key] for key in KEPT if key in spec}
+    found |= _mounts(spec, sources)
     if name == EDGE:
         found["ports"] = [{"target": 8080, "published": "${EDGE_PORT}", "mode": "host"}]
-    found["environment"] = {**one.get("environment", {}), **BRIEF}
-    if not is_job(one):
-        found["healthcheck"] = _health(name, one)
-    keeps = any("source" in volume for volume in found.get("volumes", []))
-    return found | {"deploy": _deploy(name, one, keeps=keeps)}
+    found["environment"] = {**spec.get("environment", {}), **FAST_DNS}
+    if not is_job(spec):
+        found["healthcheck"] = _health(name, spec)
+    has_volume = any("source" in volume for volume in found.get("volumes", []))
+    return found | {"deploy": _deploy(name, spec, has_volume=has_volume)}
 
 
-def _mounts(one: Row, sources: Row) -> Row:
+def _mounts(spec: Row, sources: Row) -> Row:
     """The volumes, configs and secrets of a service. The configs' files are added to `sources` by their names."""
     volumes: list[Row] = []
     configs: list[Row] = []
-    for each in map(_long, one.get("volumes", [])):
+    for each in map(_long, spec.get("volumes", [])):
         if each["target"] == HEALTH:
             continue
         if each["type"] == "volume":
@@ -69,11 +69,11 @@ def _mounts(one: Row, sources: Row) -> Row:
             configs.append(TOKEN_KEYS)
         else:
             configs += _configs(each, sources)
-    volumes += [{"type": "tmpfs", "target": target} for target in one.get("tmpfs", [])]
-    if "shm_size" in one:
+    volumes += [{"type": "tmpfs", "target": target} for target in spec.get("tmpfs", [])]
+    if "shm_size" in spec:
         volumes.append({"type": "tmpfs", "target": "/dev/shm", "tmpfs": {"size": 128 * 1024**2}})  # noqa: S108  the standard path
-    owner = one["user"].partition(":")[0]
-    secrets = [{**secret, "uid": owner, "mode": Octal(0o400)} for secret in one.get("secrets", [])]
+    owner = spec["user"].partition(":")[0]
+    secrets = [{**secret, "uid": owner, "mode": Octal(0o400)} for secret in spec.get("secrets", [])]
     found = {"volumes": volumes, "configs": configs, "secrets": secrets}
     return {key: rows for key, rows in found.items() if rows}
 
@@ -98,12 +98,12 @@ def _configs(mount: Row, sources: Row) -> Iterator[Row]:
         yield {"source": name, "target": str(Path(mount["target"], file.relative_to(source)))}
 
 
-def is_job(one: Row) -> bool:
+def is_job(spec: Row) -> bool:
     """Whether the service runs once and must succeed."""
-    return bool(one.get("restart") == "no")
+    return bool(spec.get("restart") == "no")
 
 
-def _health(name: str, one: Row) -> Row:
+def _health(name: str, spec: Row) -> Row:
     """Translate a health check. Swarm replaces unhealthy containers, and adds only healthy ones to its DNS.
 
     Cluster members therefore have no check: they need each other's names to become healthy. The monitoring has none
@@ -112,7 +112,7 @@ def _health(name: str, one: Row) -> Row:
     """
     if is_member(name) or name.startswith(MONITORING):
         return {"disable": True}
-    check: Row = one["healthcheck"] | {"start_period": START}
+    check: Row = spec["healthcheck"] | {"start_period": START_PERIOD}
     if HEALTH in check["test"]:
         seconds, *command = check["test"][check["test"].index(HEALTH) + 1 :]
         check |= {"test": ["CMD", *command], "interval": f"{seconds}s", "timeout": CHECK_TIMEOUT}
@@ -121,33 +121,33 @@ def _health(name: str, one: Row) -> Row:
     return check | {"test": ONCE} if name in SERVICES else check
 
 
-def _deploy(name: str, one: Row, *, keeps: bool) -> Row:
-    """Return the `deploy` section. A service that `keeps` data is pinned to one machine, because volumes are local.
+def _deploy(name: str, spec: Row, *, has_volume: bool) -> Row:
+    """Return the `deploy` section. A service with a volume is pinned to one machine, because volumes are local.
 
     The replicas per node are limited so that two machines can hold them all, but one cannot. Swarm does not move
     replicas back after a failure, so without the limit they would all end up on one machine.
     """
-    limits = {"cpus": str(one["cpus"]), "memory": one["mem_limit"], "pids": one["pids_limit"]}
+    limits = {"cpus": str(spec["cpus"]), "memory": spec["mem_limit"], "pids": spec["pids_limit"]}
     found: Row = {"endpoint_mode": "dnsrr", "resources": {"limits": limits}}
     if name == EDGE:
         found["mode"] = "global"
     elif name in SERVICES:
-        found["replicas"] = replicas = max(REPLICAS, one["scale"])
+        found["replicas"] = replicas = max(REPLICAS, spec["scale"])
         found["placement"] = {"max_replicas_per_node": ceil(replicas / (len(MEMBERS) - 1))}
-    if is_member(name) or keeps:
-        machine = name.rpartition("-")[2] if is_member(name) else KEEPER
+    if is_member(name) or has_volume:
+        machine = name.rpartition("-")[2] if is_member(name) else VOLUME_NODE
         found["placement"] = {"constraints": [f"{LABEL} == {machine}"]}
-    condition = "on-failure" if is_job(one) else "any"
-    return found | {"restart_policy": {"condition": condition, "delay": "3s"}, **_updates(name, one)}
+    condition = "on-failure" if is_job(spec) else "any"
+    return found | {"restart_policy": {"condition": condition, "delay": "3s"}, **_updates(name, spec)}
 
 
-def _updates(name: str, one: Row) -> Row:
+def _updates(name: str, spec: Row) -> Row:
     """Return the update policy: one instance at a time, the new one first where two can run side by side.
 
     A job's update continues on failure, because Swarm counts the job's exit as one.
     """
     first = "start-first" if name in SERVICES else "stop-first"
-    action = "continue" if is_job(one) else "pause" if is_member(name) else "rollback"
+    action = "continue" if is_job(spec) else "pause" if is_member(name) else "rollback"
     return {
         "update_config": {"parallelism": 1, "order": first, "monitor": "10s", "failure_action": action},
         "rollback_config": {"parallelism": 1, "order": first},

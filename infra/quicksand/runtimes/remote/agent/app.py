@@ -11,7 +11,7 @@ from chassis.runtime import HeadAsGet
 from quicksand.base.errors import StackError
 from quicksand.runtimes.remote.agent.engine import Engine, Verb
 
-ANSWER_SECONDS = 90.0  # a container may take a minute to stop
+TIMEOUT_SECONDS = 90.0  # a container may take a minute to stop
 
 
 def create_app(socket: str, project: str) -> FastAPI:
@@ -21,13 +21,13 @@ def create_app(socket: str, project: str) -> FastAPI:
     @asynccontextmanager
     async def lifespan(_: FastAPI) -> AsyncIterator[None]:
         nonlocal engine
-        timeout = aiohttp.ClientTimeout(total=ANSWER_SECONDS)
+        timeout = aiohttp.ClientTimeout(total=TIMEOUT_SECONDS)
         async with aiohttp.ClientSession(connector=aiohttp.UnixConnector(socket), timeout=timeout) as http:
             engine = Engine(http, project)
             yield
             await engine.join_all()
 
-    app = FastAPI(lifespan=lifespan, exception_handlers={StackError: _refuse}, openapi_url=None)
+    app = FastAPI(lifespan=lifespan, exception_handlers={StackError: _conflict}, openapi_url=None)
     app.add_middleware(HeadAsGet)
 
     @app.get("/containers")
@@ -35,8 +35,8 @@ def create_app(socket: str, project: str) -> FastAPI:
         return await engine.states()
 
     @app.post("/containers/{name}/{verb}")
-    async def tell(name: str, verb: Verb) -> None:
-        await engine.tell(name, verb)
+    async def apply(name: str, verb: Verb) -> None:
+        await engine.apply(name, verb)
 
     @app.put("/cuts/{name}/{server}")
     async def cut(name: str, server: str) -> None:
@@ -49,5 +49,5 @@ def create_app(socket: str, project: str) -> FastAPI:
     return app
 
 
-async def _refuse(_: Request, error: Exception) -> Response:
+async def _conflict(_: Request, error: Exception) -> Response:
     return PlainTextResponse(str(error), 409)

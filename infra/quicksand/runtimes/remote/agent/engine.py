@@ -18,7 +18,7 @@ from quicksand.runtimes.docker.containers import JOBS, LABEL
 Verb = Literal["kill", "stop", "start", "pause", "unpause"]
 Row = dict[str, Any]
 UNDONE_BY: dict[Verb, Verb] = {"kill": "start", "stop": "start", "pause": "unpause"}
-SPARED = {"hands", ROOM, *JOBS}  # a fault in these could not be undone
+EXEMPT = {"hands", ROOM, *JOBS}  # a fault in these could not be undone
 
 
 class Engine:
@@ -39,10 +39,10 @@ class Engine:
         """Return each container's state: `ready`, `frozen`, or the engine's own state."""
         return {name: _state(row) for name, row in (await self._containers()).items()}
 
-    async def tell(self, name: str, verb: Verb) -> None:
-        await self._ask("POST", f"/containers/{await self._id(name)}/{verb}")
+    async def apply(self, name: str, verb: Verb) -> None:
+        await self._request("POST", f"/containers/{await self._id(name)}/{verb}")
         if undo := UNDONE_BY.get(verb):
-            self._set_deadline(name, undo, lambda: self.tell(name, undo))
+            self._set_deadline(name, undo, lambda: self.apply(name, undo))
         else:
             self._clear_deadline(name, verb)
 
@@ -54,8 +54,8 @@ class Engine:
         self._set_deadline(name, "join", lambda: self.join(name))
         for network in networks.keys() & others.keys():
             again = {"Container": own, "EndpointConfig": {"Aliases": networks[network]["Aliases"]}}
-            await self._ask("POST", f"/networks/{network}/disconnect", {"Container": own})
-            undoing.push_async_callback(self._ask, "POST", f"/networks/{network}/connect", again)
+            await self._request("POST", f"/networks/{network}/disconnect", {"Container": own})
+            undoing.push_async_callback(self._request, "POST", f"/networks/{network}/connect", again)
 
     async def join(self, name: str) -> None:
         """Reconnect a container to the networks that `cut` removed it from, if any."""
@@ -83,11 +83,11 @@ class Engine:
 
     async def _containers(self) -> dict[str, Row]:
         labels = [f"{LABEL}.project={self._project}", f"{LABEL}.oneoff=False"]
-        rows = await self._ask("GET", "/containers/json", all="true", filters=json.dumps({"label": labels}))
+        rows = await self._request("GET", "/containers/json", all="true", filters=json.dumps({"label": labels}))
         found: dict[str, Row] = {}
         counted: Counter[str] = Counter()  # Compose gives a container that replaces another one a higher number
         for row in sorted(rows, key=lambda row: int(row["Labels"][f"{LABEL}.container-number"])):
-            if (service := row["Labels"][f"{LABEL}.service"]) not in SPARED:
+            if (service := row["Labels"][f"{LABEL}.service"]) not in EXEMPT:
                 counted[service] += 1
                 found[instance(service, counted[service])] = row
         return found
@@ -98,20 +98,21 @@ class Engine:
         raise StackError(f"'{self._project}' has no container '{name}' that may be broken")
 
     async def _networks(self, container: str) -> dict[str, Row]:
-        found: dict[str, Row] = (await self._ask("GET", f"/containers/{container}/json"))["NetworkSettings"]["Networks"]
+        details = await self._request("GET", f"/containers/{container}/json")
+        found: dict[str, Row] = details["NetworkSettings"]["Networks"]
         return found
 
-    async def _ask(self, method: str, path: str, body: object = None, **query: str) -> Any:
+    async def _request(self, method: str, path: str, body: object = None, **query: str) -> Any:
         try:
-            async with self._http.request(method, f"http://engine{path}", params=query, json=body) as answer:
-                said = await answer.json(content_type=None)
+            async with self._http.request(method, f"http://engine{path}", params=query, json=body) as response:
+                document = await response.json(content_type=None)
         except (aiohttp.ClientError, TimeoutError, ValueError) as error:
             raise StackError(
                 f"the container engine does not respond ({error}): HANDS_SOCKET names its socket, HANDS_GROUP its group"
             ) from None
-        if answer.status >= 400:
-            raise StackError(f"the container engine refused: {said['message']}")
-        return said
+        if response.status >= 400:
+            raise StackError(f"the container engine refused: {document['message']}")
+        return document
 
 
 def _state(row: Row) -> str:
