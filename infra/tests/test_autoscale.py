@@ -9,7 +9,7 @@ from quicksand.base.checkout import INFRA
 from quicksand.base.errors import StackError
 from quicksand.ops.autoscale import engines
 from quicksand.ops.autoscale.__main__ import EDGE_SLOTS, parse
-from quicksand.ops.autoscale.decision import Backlog, Decision, Policy, Reading, decide, is_calm
+from quicksand.ops.autoscale.decision import Backlog, Decision, Policy, Reading, decide, has_spare_capacity
 from quicksand.ops.autoscale.readings import Count, room
 from quicksand.runtimes import native
 
@@ -56,8 +56,8 @@ def test_an_instance_goes_after_a_calm_time_but_never_the_last_one() -> None:
 
 @pytest.mark.parametrize("changes", [{"busy": 0.9}, {"impaired": True}, {"events": Backlog(60, 20)}])
 def test_it_is_not_calm_while_the_instance_is_needed(changes: dict[str, Any]) -> None:
-    assert is_calm(POLICY, QUIET)
-    assert not is_calm(POLICY, replace(QUIET, **changes))
+    assert has_spare_capacity(POLICY, QUIET)
+    assert not has_spare_capacity(POLICY, replace(QUIET, **changes))
 
 
 def test_a_number_outside_the_bounds_is_brought_back() -> None:
@@ -73,7 +73,7 @@ def test_all_services_share_the_servers_connections(orders: int, own_limit: int,
 
 def test_plain_processes_are_refused() -> None:
     with pytest.raises(StackError, match="autoscale needs Compose, Swarm or Kubernetes"):
-        engines.of(native.Stack("plain"), print)
+        engines.for_stack(native.Stack("plain"), print)
 
 
 @pytest.mark.parametrize(

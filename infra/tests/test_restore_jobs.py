@@ -22,7 +22,7 @@ AGAIN = "the job invoice of club will run again for 2026-03-01 02:00:00 UTC"
 )
 def test_a_job_is_named_if_it_was_due_since_the_moment_or_shortly_before(moment, expected):
     now = datetime(2026, 3, 10, tzinfo=UTC)
-    assert [*jobs.repeated("club", SCHEDULES, datetime.fromisoformat(moment), now)] == expected
+    assert [*jobs.repeated_jobs("club", SCHEDULES, datetime.fromisoformat(moment), now)] == expected
 
 
 def test_a_database_that_is_down_gives_a_warning_and_does_not_prevent_the_restore():

@@ -41,7 +41,7 @@ def test_a_client_history(saved):
 
 def test_the_observers_password_while_it_is_rotated(saved):
     directory = saved("verifier_password", "new\nold").parent
-    assert addresses._secrets({"QS_SECRETS_DIR": str(directory)}) == {"verifier_password": "new"}
+    assert addresses._read_passwords({"QS_SECRETS_DIR": str(directory)}) == {"verifier_password": "new"}
 
 
 def test_the_files_of_a_run(saved):

@@ -16,14 +16,14 @@ import pytest
 from verify_world import World, harmed
 
 from quicksand.base.errors import StackError
-from quicksand.clients.addresses import SECRETS, SIMULATED, VARIABLES, Addresses
+from quicksand.clients.addresses import SECRETS, SIMULATOR_VARIABLES, VARIABLES, Addresses
 from quicksand.verify.report import Report, Result, Wording
 from shop.history import client_record
 from shop.invariants import closed
 
 pytest_plugins = ("verify_fixtures",)
 
-ADDRESSES = (*VARIABLES.values(), *SIMULATED.values())
+ADDRESSES = (*VARIABLES.values(), *SIMULATOR_VARIABLES.values())
 LINE = (
     '{"kind": "placed", "key": "k", "customer": "c", "items": {}, "status": 409, "sent": 1, "at": 2,'
     ' "email": "c@mail.example", "payment_token": "tok_ok"}'

@@ -105,7 +105,9 @@ async def test_a_loss_is_not_in_flight_while_the_queues_are_empty(world: World, 
 
 async def test_doctor_examines_only_the_unfinished_sagas(world: World, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(overdue, "declarations", Declared)  # as in a project without a query of its own
-    monkeypatch.setattr(overdue, "QUIET", overdue.QUIET.replace(f"{overdue.DEADLINE_SECONDS} seconds", "0 seconds"))
+    monkeypatch.setattr(
+        overdue, "INACTIVE", overdue.INACTIVE.replace(f"{overdue.DEADLINE_SECONDS} seconds", "0 seconds")
+    )
     with DAMAGES["inbox"].harm(world):
         async with primary(world.addresses) as node:
             assert await unfinished.subjects(node) == {world.paid}
@@ -148,7 +150,7 @@ async def test_a_violation_outside_the_window_is_checked_again_until_it_is_repai
 
 
 async def test_what_was_not_checked_again_stays(world: World, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(carryover, "MOST_SUBJECTS", 0)
+    monkeypatch.setattr(carryover, "MAX_SUBJECTS", 0)
     assert verdict.tell(world.addresses.pushgateway, {0: 1, 4: 1, 8: 1}, 1)  # as a complete run does
     with DAMAGES["mail lost"].harm(world):
         await check(world)
@@ -160,7 +162,7 @@ async def test_what_was_not_checked_again_stays(world: World, monkeypatch: pytes
 
 
 async def test_an_old_violation_without_a_subject_does_not_widen_every_run(world: World) -> None:
-    old = {carryover.OF_NO_SUBJECT: (datetime.now(UTC) - timedelta(hours=4.5)).timestamp()}
+    old = {carryover.NO_SUBJECT: (datetime.now(UTC) - timedelta(hours=4.5)).timestamp()}
     assert verdict.tell(world.addresses.pushgateway, {3: 1, 4: 1}, 1, {3: old, 4: old})
     report = await check(world, since=datetime.now(UTC))
     assert violated(world) == {3}  # all stock rows are read in every run

@@ -20,7 +20,7 @@ from quicksand.clients.addresses import Addresses
 from quicksand.runtimes.native import Stack
 from quicksand.runtimes.native.postgres import REPLICA, binaries
 from quicksand.verify import quiescence, replication
-from quicksand.verify.quiescence import Sample, take, wait
+from quicksand.verify.quiescence import Sample, take_sample, wait
 from quicksand.verify.replication import differences
 from shop.demo.stories import Stage
 
@@ -32,7 +32,7 @@ STEPS = 100
 async def sampler(addresses: Addresses) -> AsyncIterator[Callable[[], Awaitable[Sample]]]:
     """Takes samples of the stack."""
     async with database.connect(addresses) as databases, broker.connect(addresses) as queues:
-        yield partial(take, databases.primary, queues)
+        yield partial(take_sample, databases.primary, queues)
 
 
 @contextmanager
@@ -162,8 +162,8 @@ async def test_what_was_published_lately_is_compared_and_what_may_be_dropped_is_
     async with database.connect(world.addresses) as databases:
         since = await database.kept_since(databases.primary)
         today = await databases.primary["order"].fetchval(database.TODAY)
-    assert since < database.floor(today) < world.paid
-    assert world.paid < database.floor(today + timedelta(days=2))
+    assert since < database.first_id_of_day(today) < world.paid
+    assert world.paid < database.first_id_of_day(today + timedelta(days=2))
 
 
 async def test_a_failover_that_is_under_way_is_waited_for(world: World) -> None:

@@ -41,7 +41,7 @@ async def test_ten_times_the_orders_need_no_more_memory(copies, monkeypatch):
     assert many["verify"].megabytes < few["verify"].megabytes + GROWTH_MEGABYTES
     assert many["reconcile"].megabytes < few["reconcile"].megabytes + GROWTH_MEGABYTES / 2
 
-    monkeypatch.setattr(overdue, "SLICE", 250)
+    monkeypatch.setattr(overdue, "PAGE_SIZE", 250)
     copies.stack.sql("UPDATE orders SET expires_at = now()", "orders")
     last = copies.stack.sql(UNHANDLED, "notifications").split()[0]
     async with primary(Addresses.load(copies.stack.name)) as node:

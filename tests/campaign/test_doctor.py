@@ -6,14 +6,16 @@ from pathlib import Path
 import yaml
 
 from quicksand.clients.prometheus import SCRAPE_SECONDS
-from quicksand.ops.doctor.__main__ import FINDINGS
+from quicksand.ops.doctor.__main__ import MAX_FINDINGS
 
 EXPECTED = yaml.safe_load(Path(__file__).with_name("diagnoses.yml").read_text())
 RECENT_SECONDS, OUTAGE_FAILURES = 15, 15
 
 
 def screen(result):
-    return "\n".join(f"{one.severity} {one.where}: {one.what} ({one.runbook})" for one in result.diagnosis[:FINDINGS])
+    return "\n".join(
+        f"{one.severity} {one.where}: {one.what} ({one.runbook})" for one in result.diagnosis[:MAX_FINDINGS]
+    )
 
 
 def test_it_names_the_fault(drill, result):

@@ -17,7 +17,7 @@ from quicksand.ops.doctor.__main__ import document, lines, status
 from quicksand.ops.doctor.examination import Report, arranged
 from quicksand.ops.doctor.findings import Severity, broken, hint, warning
 from quicksand.ops.doctor.requests import Step, outage
-from quicksand.ops.doctor.symptoms import FAILS_REQUESTS, REQUEST_FAILED, Logged, Symptom
+from quicksand.ops.doctor.symptoms import FAILS_REQUESTS, REQUEST_FAILED, LoggedException, Symptom
 
 EFFECTS = """
     INSERT INTO effects
@@ -89,14 +89,14 @@ def test_only_a_finding_that_can_explain_a_symptom_is_its_cause():
 def test_an_exception_in_a_suspects_log_is_named_if_it_can_explain_the_symptom():
     requests = Symptom("requests", "fail", "", suspects={"order"}, runbooks=FAILS_REQUESTS, events=REQUEST_FAILED)
     log = [
-        Logged("order", "an invalidation failed, and will be retried", "RedisAwayError"),
-        Logged("payment", "a request failed", "TypeError"),
-        Logged("order", "a timer failed, and will be retried", "ValueError"),
+        LoggedException("order", "an invalidation failed, and will be retried", "RedisAwayError"),
+        LoggedException("payment", "a request failed", "TypeError"),
+        LoggedException("order", "a timer failed, and will be retried", "ValueError"),
     ]
     assert requests.explained([], log).what == "fail; the cause is unknown"
     assert "likely cause: ValueError" in Symptom("orders", "wait", "", suspects={"order"}).explained([], log).what
 
-    log.append(Logged("order", "a request failed", "KeyError"))
+    log.append(LoggedException("order", "a request failed", "KeyError"))
     named = "KeyError ('a request failed' in quicksand logs order)"
     assert requests.explained([], log).what == f"fail; likely cause: {named}"
     assert requests.explained([broken("order", "responds 500", "InstanceFailing")], log).what.endswith(named)

@@ -6,7 +6,7 @@ from outside.certificates import Authority
 from quicksand.base import services
 from quicksand.base.errors import DeclarationError, StackError
 from quicksand.dev.scaffold.sidecar import server, tls
-from quicksand.ops.sidecar_sql import refuse_public_password
+from quicksand.ops.sidecar_sql import reject_public_password
 
 MANIFEST = """
 vhost = "site"
@@ -109,7 +109,7 @@ def test_an_environment_overrides_only_its_own_sidecars_database():
 
 
 def test_only_a_local_server_gets_the_public_passwords():
-    refuse_public_password("dev-only-postgres-site-app", "host.docker.internal:5432")
-    refuse_public_password("generated", "db.example:5432")
+    reject_public_password("dev-only-postgres-site-app", "host.docker.internal:5432")
+    reject_public_password("generated", "db.example:5432")
     with pytest.raises(StackError, match="public passwords"):
-        refuse_public_password("dev-only-postgres-site-app", "db.example:5432")
+        reject_public_password("dev-only-postgres-site-app", "db.example:5432")

@@ -11,7 +11,7 @@ import pytest
 from outside.privileges import require_root
 from quicksand.base.checkout import PYTHON
 from quicksand.base.waiting import until
-from quicksand.ops.doctor.broker import troubles
+from quicksand.ops.doctor.broker import findings
 from quicksand.runtimes.native import Stack, StackError, lifecycle, patroni, rabbitmq
 from quicksand.runtimes.native.layout import Layout
 from quicksand.stack import READY_SECONDS
@@ -56,14 +56,14 @@ def test_doctor_sees_an_alarm_and_its_end_as_early_as_the_health_check(broker, w
     management = Management(broker.url("rabbitmq"), "topology", broker.secret("topology"))
     broker.control("rabbitmq", *words)
     assert until(lambda: not broker.is_ready("rabbitmq"), READY_SECONDS)
-    assert f"takes no messages, because its {resource} is full" in str(troubles(management))
+    assert f"takes no messages, because its {resource} is full" in str(findings(management))
 
     assert until(lambda: f"its {resource} is" in alarm_of(management.get("nodes")), READY_SECONDS)
-    assert re.search(r"is full: .*\d+ MB", str(troubles(management)))
+    assert re.search(r"is full: .*\d+ MB", str(findings(management)))
 
     broker.control("rabbitmq", *undone)
     assert until(broker.check("rabbitmq"), READY_SECONDS)
-    assert troubles(management) == []
+    assert findings(management) == []
 
 
 @pytest.mark.slow

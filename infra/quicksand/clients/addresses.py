@@ -33,7 +33,7 @@ VARIABLES = {
     "postgres_replica": "POSTGRES_REPLICA",
     "pushgateway": "PUSHGATEWAY_URL",  # optional: where `verify` pushes its result
 }
-SIMULATED = {name: simulator.http.variable for name, simulator in SIMULATORS.items()}
+SIMULATOR_VARIABLES = {name: simulator.http.variable for name, simulator in SIMULATORS.items()}
 SECRETS = {"verifier_password": "verifier", "monitor_password": "monitor"}  # field of `Addresses` -> user
 
 
@@ -86,17 +86,20 @@ class Addresses:
             given = {}
         if own_servers.in_use(given):
             return _with_sidecars(cls._on_own_servers(given), given, {})
-        values, simulators = _named(given) | _secrets(given), _named(given, SIMULATED)
+        values = _read_variables(given) | _read_passwords(given)
+        simulators = _read_variables(given, SIMULATOR_VARIABLES)
         replaced = simulated.declared_replaced(given)
         settings: Settings = {}
-        if not ({*VARIABLES, *SECRETS} <= {*values, "pushgateway"} and {*SIMULATED} <= {*simulators}):
+        if not ({*VARIABLES, *SECRETS} <= {*values, "pushgateway"} and {*SIMULATOR_VARIABLES} <= {*simulators}):
             running = runtimes.running(stack or given.get("STACK"))
-            known, settings = _named(running.addresses), _of_sidecars(running)
+            known, settings = _read_variables(running.addresses), _sidecar_settings(running)
             values = known | {field: running.secret(user) for field, user in SECRETS.items()} | values
-            its = _named(running.addresses, SIMULATED)
-            simulators = dict.fromkeys(SIMULATED, "") | its | simulators
+            urls = _read_variables(running.addresses, SIMULATOR_VARIABLES)
+            simulators = dict.fromkeys(SIMULATOR_VARIABLES, "") | urls | simulators
             # If the environment has another URL for a simulator, that is the URL of its replacement.
-            replaced |= {name for name in simulated.replaced(running.environments) if simulators[name] == its.get(name)}
+            replaced |= {
+                name for name in simulated.replaced(running.environments) if simulators[name] == urls.get(name)
+            }
             if VARIABLES.keys() - values.keys() - {"pushgateway"} and running.runtime == "kubernetes":
                 raise StackError(f"'{running.name}' has external servers: run helm test, or name them in OWN_SERVERS")
         found = cls(**values, simulators=simulators, own=None, replaced=replaced, sidecars={}, sidecar_roles={})
@@ -106,20 +109,20 @@ class Addresses:
     def _on_own_servers(cls, given: Mapping[str, str]) -> Self:
         from quicksand.clients.servers import Servers  # noqa: PLC0415  slow to import
 
-        told = own_servers.variables(given=given)
-        if not told.get("EDGE_URL"):
-            told = _published(told.get("STACK")) | told
-        secrets = _secrets(told)
-        secrets |= {field: _from_directory(told, field) for field in SECRETS if field not in secrets}
-        own = Servers.load(given, **secrets, prometheus=told.get("PROMETHEUS_URL", ""))
+        variables = own_servers.variables(given=given)
+        if not variables.get("EDGE_URL"):
+            variables = _local_stack_variables(variables.get("STACK")) | variables
+        secrets = _read_passwords(variables)
+        secrets |= {field: _read_password(variables, field) for field in SECRETS if field not in secrets}
+        own = Servers.load(given, **secrets, prometheus=variables.get("PROMETHEUS_URL", ""))
         servers = {"amqp": f"{own.broker.host}:{own.broker.port}", "postgres_primary": "", "postgres_replica": ""}
-        simulators = dict.fromkeys(SIMULATED, "") | _named(told, SIMULATED)
-        values = dict.fromkeys(VARIABLES, "") | _named(told) | servers | secrets
+        simulators = dict.fromkeys(SIMULATOR_VARIABLES, "") | _read_variables(variables, SIMULATOR_VARIABLES)
+        values = dict.fromkeys(VARIABLES, "") | _read_variables(variables) | servers | secrets
         return cls(
             **values,
             simulators=simulators,
             own=own,
-            replaced=simulated.declared_replaced(told),
+            replaced=simulated.declared_replaced(variables),
             sidecars={},
             sidecar_roles={},
         )
@@ -134,14 +137,14 @@ def _with_sidecars(found: AddressesT, given: Mapping[str, str], settings: Settin
     return replace(found, sidecars=sidecar_databases(given, found.verifier_password, settings), sidecar_roles=roles)
 
 
-def _of_sidecars(stack: Stack) -> Settings:
+def _sidecar_settings(stack: Stack) -> Settings:
     """Return the sidecars' settings that differ from their manifests, except paths that exist only in containers."""
     if not SIDECARS or stack.runtime not in {"compose", "kubernetes"}:
         return stack.settings if SIDECARS else {}
     found, environments = {}, stack.environments
     for name, sidecar in SIDECARS.items():
-        usual = dict.fromkeys(TLS_FILES, "") | sidecar.database_variables(stack.runtime)
-        own = environments.get(name, {}).items() - usual.items()
+        defaults = dict.fromkeys(TLS_FILES, "") | sidecar.database_variables(stack.runtime)
+        own = environments.get(name, {}).items() - defaults.items()
         found[name] = {
             key: value.replace(HOSTS[stack.runtime], HOSTS["native"])
             for key, value in own
@@ -150,7 +153,7 @@ def _of_sidecars(stack: Stack) -> Settings:
     return found
 
 
-def _published(stack: str | None) -> dict[str, str]:
+def _local_stack_variables(stack: str | None) -> dict[str, str]:
     """Return the variables of the stack on this host, if one runs. The URL of its bundled broker is left out."""
     with suppress(StackError):
         running = runtimes.running(stack)
@@ -159,7 +162,7 @@ def _published(stack: str | None) -> dict[str, str]:
     return {}
 
 
-def _from_directory(given: Mapping[str, str], field: str) -> str:
+def _read_password(given: Mapping[str, str], field: str) -> str:
     directory, user = given.get("QUICKSAND_SECRETS") or given.get("SECRETS"), SECRETS[field]
     if not directory or not Path(directory, passwords.FILES[user]).exists():
         raise StackError(
@@ -168,11 +171,11 @@ def _from_directory(given: Mapping[str, str], field: str) -> str:
     return passwords.read(Path(directory), user)
 
 
-def _named(given: Mapping[str, str], variables: Mapping[str, str] = VARIABLES) -> dict[str, str]:
+def _read_variables(given: Mapping[str, str], variables: Mapping[str, str] = VARIABLES) -> dict[str, str]:
     return {field: given[name] for field, name in variables.items() if given.get(name)}
 
 
-def _secrets(given: Mapping[str, str]) -> dict[str, str]:
+def _read_passwords(given: Mapping[str, str]) -> dict[str, str]:
     """Read VERIFIER_PASSWORD and MONITOR_PASSWORD, or else the files of these names (lower case) in QS_SECRETS_DIR."""
     found = {}
     for field in SECRETS:

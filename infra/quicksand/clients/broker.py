@@ -22,15 +22,15 @@ from aio_pika.exceptions import AMQPError, ChannelNotFoundEntity
 from quicksand.base.errors import StackError
 from quicksand.base.services import DECLARED, SERVICES, Service
 from quicksand.clients.addresses import Addresses
-from quicksand.clients.http import CrashedError, ask, session
+from quicksand.clients.http import InternalServerError, ask, session
 from quicksand.topology.files import is_marker, read_definitions
 from quicksand.topology.management import READ_BACKOFF_SECONDS
 
 USER = "monitor"
 STATISTICS_AGE_SECONDS = 6.0
 COLUMNS = "vhost,name,state,messages_unacknowledged"
-LEADER_SECONDS = 0.25  # the broker's timeout for a quorum queue's leader to report its depth
-ANSWER_SECONDS = 30.0  # timeout for counting all queues: a busy host or an election delays their leaders
+LEADER_TIMEOUT_SECONDS = 0.25  # the broker's timeout for a quorum queue's leader to report its depth
+COUNT_TIMEOUT_SECONDS = 30.0  # timeout for counting all queues: a busy host or an election delays their leaders
 UNREACHABLE = {"down", "minority"}  # states of a queue whose leader is unreachable
 EXCHANGE = "events"
 BACKFILL = ".#"  # a queue's binding for events republished to it alone
@@ -49,9 +49,9 @@ def declared(among: Mapping[str, Service] = SERVICES) -> Subscribers:
     for row in read_definitions()["bindings"]:
         if row["source"] == EXCHANGE and not row["routing_key"].endswith(BACKFILL):
             _, _, type_ = row["routing_key"].partition(".")  # p03.booking.requested.v1
-            listener, _, _ = row["destination"].partition(".")  # slot.p03
-            if row["vhost"] in services and listener in among:
-                found[services[row["vhost"]]][type_].add(listener)
+            subscriber, _, _ = row["destination"].partition(".")  # slot.p03
+            if row["vhost"] in services and subscriber in among:
+                found[services[row["vhost"]]][type_].add(subscriber)
     return found
 
 
@@ -92,9 +92,9 @@ class Broker:
     async def ready(self) -> dict[str, int]:
         """Return the number of messages that wait for a consumer now, by `vhost/queue`. Empty queues are left out.
 
-        Raises `StackError` if a queue cannot be counted for `ANSWER_SECONDS`.
+        Raises `StackError` if a queue cannot be counted for `COUNT_TIMEOUT_SECONDS`.
         """
-        deadline = time.monotonic() + ANSWER_SECONDS
+        deadline = time.monotonic() + COUNT_TIMEOUT_SECONDS
         while True:
             counts = {f"{row['vhost']}/{row['name']}": await self._ready(row) for row in await self._queues()}
             unknown = sorted(queue for queue, count in counts.items() if count is None)
@@ -102,7 +102,7 @@ class Broker:
                 return {queue: count for queue, count in counts.items() if count}
             if time.monotonic() > deadline:
                 raise StackError(f"the depth of {', '.join(unknown)} is unknown: the queue's leader does not respond")
-            await asyncio.sleep(LEADER_SECONDS)
+            await asyncio.sleep(LEADER_TIMEOUT_SECONDS)
 
     async def consumed(self) -> set[str]:
         """Return the queues that have a consumer now, as `vhost/queue`."""
@@ -112,13 +112,13 @@ class Broker:
     async def _queues(self) -> list[dict[str, Any]]:
         if not self._url:
             return self._declared
-        return [row for row in await self._listed() if row["vhost"] in self._connections and not is_marker(row["name"])]
+        return [row for row in await self._list() if row["vhost"] in self._connections and not is_marker(row["name"])]
 
-    async def _listed(self) -> Any:
+    async def _list(self) -> Any:
         """List all queues through the management API. A 500 is retried, as in `Management.get`."""
         read = partial(ask, self._management, "GET", f"{self._url}/api/queues", columns=COLUMNS)
         for seconds in READ_BACKOFF_SECONDS:
-            with suppress(CrashedError):
+            with suppress(InternalServerError):
                 return await read()
             await asyncio.sleep(seconds)
         return await read()
@@ -153,13 +153,13 @@ class Count(NamedTuple):
 async def count(channel: AbstractChannel, queue: str) -> Count | None:
     """Count a quorum queue's ready messages and consumers. Return `None` if its leader may not have responded.
 
-    If the leader does not respond within `LEADER_SECONDS`, the broker reports zero for both. So two zeros are trusted
-    only if they arrive sooner.
+    If the leader does not respond within `LEADER_TIMEOUT_SECONDS`, the broker reports zero for both. So two zeros
+    are trusted only if they arrive sooner.
     """
-    asked = time.monotonic()
-    said = (await channel.declare_queue(queue, passive=True)).declaration_result
-    found = Count(said.message_count or 0, said.consumer_count or 0)
-    return found if any(found) or time.monotonic() - asked < LEADER_SECONDS else None
+    started = time.monotonic()
+    declared_queue = (await channel.declare_queue(queue, passive=True)).declaration_result
+    found = Count(declared_queue.message_count or 0, declared_queue.consumer_count or 0)
+    return found if any(found) or time.monotonic() - started < LEADER_TIMEOUT_SECONDS else None
 
 
 @asynccontextmanager
@@ -184,8 +184,8 @@ async def connect(addresses: Addresses) -> AsyncIterator[Broker]:
                 with own.broker.explaining_tls("it") if own else nullcontext():
                     await connection.connect(timeout=5)
             except (AMQPError, OSError, TimeoutError) as error:
-                told = f"no broker at {addresses.amqp} for vhost {vhost}: {error}; {addresses.advice}"
-                raise StackError(told) from None
+                message = f"no broker at {addresses.amqp} for vhost {vhost}: {error}; {addresses.advice}"
+                raise StackError(message) from None
             connections[vhost] = connection
         queues = [] if addresses.management else [(vhosts[vhost], name) for vhost, name in declared_queues()]
         yield Broker(addresses.management, client, connections, queues)

@@ -105,17 +105,17 @@ class Client:
             TOKEN: self.token if method in READING else None,
             **given,
         }
-        carried = self.token is not None and given.get(TOKEN, self.token) == self.token
-        asked = partial(
-            Exchange, method, path, time.time(), body=body, customer=customer, key=given.get(KEY), token=carried
+        has_token = self.token is not None and given.get(TOKEN, self.token) == self.token
+        exchange = partial(
+            Exchange, method, path, time.time(), body=body, customer=customer, key=given.get(KEY), token=has_token
         )
         try:
-            answer = await self._send(method, path, fields, content)
+            response = await self._send(method, path, fields, content)
         except (*UNANSWERED, asyncio.CancelledError):  # a cancellation is the caller's timeout
-            self._record(asked(time.time(), "timeout"))
+            self._record(exchange(time.time(), "timeout"))
             raise
-        self._record(asked(time.time(), answer.status, answer.document, headers=answer.headers))
-        return self._remembered(answer)
+        self._record(exchange(time.time(), response.status, response.document, headers=response.headers))
+        return self._remembered(response)
 
     async def _send(
         self, method: str, path: str, fields: Headers, content: bytes | AsyncIterator[Any] | None
@@ -124,21 +124,21 @@ class Client:
         url = URL(self._url + path, encoded=True)
         data = io.BytesIO(content) if isinstance(content, bytes) else content
         headers = {name: value for name, value in fields.items() if value is not None}
-        async with self._session.request(method, url, data=data, headers=headers, allow_redirects=False) as answer:
-            return Answer(answer.status, answer.headers.copy(), await answer.text())
+        async with self._session.request(method, url, data=data, headers=headers, allow_redirects=False) as response:
+            return Answer(response.status, response.headers.copy(), await response.text())
 
     def _record(self, exchange: Exchange) -> None:
         if self._recorder is not None:
             self._recorder.add(exchange.line)
 
-    def _remembered(self, answer: Answer) -> Answer:
+    def _remembered(self, response: Answer) -> Answer:
         """Keep the consistency token with the highest WAL position, because responses may arrive out of order."""
         if not self._forgetful:
-            known = [token for token in (self.token, answer.headers.get(TOKEN)) if token is not None]
-            self.token = max(known, key=_position, default=None)
-        return answer
+            known = [token for token in (self.token, response.headers.get(TOKEN)) if token is not None]
+            self.token = max(known, key=_wal_position, default=None)
+        return response
 
 
-def _position(token: str) -> list[int]:
+def _wal_position(token: str) -> list[int]:
     """Return a consistency token's timeline and WAL offset; an empty list for a text without them."""
     return [int(part, 16) for part in token.split("-")[1:]]

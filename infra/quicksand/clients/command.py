@@ -28,19 +28,19 @@ def sentences() -> Iterator[None]:
         with output.may_close():
             yield
     except StackError as error:
-        words = str(error)
+        message = str(error)
     except ManagementError as error:
-        words = f"RabbitMQ's management API cannot be used: {error}; see quicksand status"
+        message = f"RabbitMQ's management API cannot be used: {error}; see quicksand status"
     except (asyncpg.PostgresError, asyncpg.InterfaceError, asyncpg.InternalClientError, OSError) as error:
-        words = f"the stack cannot be queried: {str(error) or type(error).__name__}; see quicksand status"
+        message = f"the stack cannot be queried: {str(error) or type(error).__name__}; see quicksand status"
     except KeyboardInterrupt:
-        words = "interrupted: faults are removed, and started sagas continue; see quicksand verify"
+        message = "interrupted: faults are removed, and started sagas continue; see quicksand verify"
     else:
         return
     finally:
         for number, handler in before.items():
             signal.signal(number, handler)
-    print(words, file=sys.stderr)
+    print(message, file=sys.stderr)
     sys.exit(CANNOT)
 
 

@@ -25,10 +25,10 @@ CONNECT_TIMEOUT_SECONDS = 5.0
 FAILOVER_SECONDS = 10.0  # HAProxy needs some seconds to detect a new primary
 RETRY_SECONDS = 0.5
 # During a failover, HAProxy closes new connections, or passes them to the old primary, which is shutting down.
-ENDED = (ConnectionResetError, asyncpg.PostgresConnectionError, asyncpg.CannotConnectNowError)
+FAILOVER_ERRORS = (ConnectionResetError, asyncpg.PostgresConnectionError, asyncpg.CannotConnectNowError)
 IS_WEBHOOK = "source ^@ 'webhook:'"  # a webhook's row in the inbox, which has no counterpart in an outbox
 INBOX_EVENTS = f"(SELECT * FROM inbox WHERE NOT {IS_WEBHOOK}) AS inbox"  # noqa: S608  a constant
-JOINING = timedelta(minutes=5)  # from a new service's bindings to its first migration, on a slow host
+JOIN_PERIOD = timedelta(minutes=5)  # from a new service's bindings to its first migration, on a slow host
 # Only a UUIDv7 has a time. An external service may send other ids.
 JOINED = f"""
     SELECT min(applied_at), (SELECT id FROM {INBOX_EVENTS} WHERE substr(id::text, 15, 1) = '7' ORDER BY id LIMIT 1)
@@ -75,7 +75,7 @@ class Databases:
     others: tuple[str, ...] = ()
 
 
-class _SwitchingError(StackError):
+class _FailoverError(StackError):
     """A failover seems to be in progress, so connecting is worth a retry."""
 
 
@@ -89,8 +89,8 @@ async def connect(addresses: Addresses) -> AsyncIterator[Databases]:
     while True:
         async with AsyncExitStack() as stack:
             try:
-                databases = await _all(stack, addresses)
-            except _SwitchingError:
+                databases = await _connect_all(stack, addresses)
+            except _FailoverError:
                 if time.monotonic() > deadline:
                     raise
             else:
@@ -99,14 +99,14 @@ async def connect(addresses: Addresses) -> AsyncIterator[Databases]:
         await asyncio.sleep(RETRY_SECONDS)
 
 
-async def _all(stack: AsyncExitStack, addresses: Addresses) -> Databases:
+async def _connect_all(stack: AsyncExitStack, addresses: Addresses) -> Databases:
     external = [service for service in DATABASES if addresses.external_database(service)]
-    ours = await _pair(stack, addresses, [service for service in DATABASES if service not in external])
-    theirs = await _any(stack, addresses, external)
-    return Databases(ours.primary | theirs.primary, ours.replica | theirs.replica, theirs.others)
+    bundled = await _connect_pair(stack, addresses, [service for service in DATABASES if service not in external])
+    remote = await _connect_external(stack, addresses, external)
+    return Databases(bundled.primary | remote.primary, bundled.replica | remote.replica, remote.others)
 
 
-async def _pair(stack: AsyncExitStack, addresses: Addresses, services: list[str]) -> Databases:
+async def _connect_pair(stack: AsyncExitStack, addresses: Addresses, services: list[str]) -> Databases:
     if not services:
         return Databases({}, {})
     nodes: dict[str, Node] = {}
@@ -115,14 +115,14 @@ async def _pair(stack: AsyncExitStack, addresses: Addresses, services: list[str]
         nodes["replica" if any(map(is_replica, node.values())) else "primary"] = node
     if len(nodes) < 2:
         (role,) = nodes
-        raise _SwitchingError(
+        raise _FailoverError(
             f"{addresses.postgres_primary} and {addresses.postgres_replica} are each a {role}: one must be the"
             " primary and the other its replica; see quicksand status"
         )
     return Databases(nodes["primary"], nodes["replica"])
 
 
-async def _any(stack: AsyncExitStack, addresses: Addresses, services: Iterable[str]) -> Databases:
+async def _connect_external(stack: AsyncExitStack, addresses: Addresses, services: Iterable[str]) -> Databases:
     """Connect to external databases. Of each service's nodes, the first primary and the first standby are used."""
     primary: Node = {}
     replica: Node = {}
@@ -133,7 +133,7 @@ async def _any(stack: AsyncExitStack, addresses: Addresses, services: Iterable[s
             if (replica if is_replica(connection) else primary).setdefault(service, connection) is not connection:
                 others.append(address)
         if service not in primary:
-            raise _SwitchingError(f"no node in {service}'s QS_DATABASE_HOSTS is the primary; {addresses.advice}")
+            raise _FailoverError(f"no node in {service}'s QS_DATABASE_HOSTS is the primary; {addresses.advice}")
     return Databases(primary, replica, tuple(dict.fromkeys(others)))
 
 
@@ -149,7 +149,7 @@ def has_several_clusters(addresses: Addresses) -> bool:
     return len({frozenset(nodes_of(addresses, service)) for service in DATABASES}) > 1
 
 
-def name_of(addresses: Addresses, service: str) -> str:
+def database_name(addresses: Addresses, service: str) -> str:
     return external.name if (external := addresses.external_database(service)) else DATABASES[service]
 
 
@@ -162,21 +162,21 @@ async def log_in(
 ) -> Connection:
     """Connect to the service's database at `address`. Raises asyncpg's errors, or the chassis' `TlsError`."""
     host, _, port = address.rpartition(":")
-    own = addresses.external_database(service)
-    with own.explaining_tls(f"database {address}") if own else nullcontext():
+    external = addresses.external_database(service)
+    with external.explaining_tls(f"database {address}") if external else nullcontext():
         connection: Connection = await asyncpg.connect(
             host=host,
             port=int(port),
-            user=own.user if own else ROLE,
-            password=own.password.get_secret_value() if own else addresses.verifier_password,
-            database=name_of(addresses, service),
+            user=external.user if external else ROLE,
+            password=external.password.get_secret_value() if external else addresses.verifier_password,
+            database=database_name(addresses, service),
             timeout=CONNECT_TIMEOUT_SECONDS,
             command_timeout=command_seconds,
-            ssl=(own.tls_context() if own else None) or False,
+            ssl=(external.tls_context() if external else None) or False,
             target_session_attrs=SessionAttribute.any,  # overrides PGTARGETSESSIONATTRS in the caller's shell
-            server_settings={} if own else dict(settings),
+            server_settings={} if external else dict(settings),
         )
-    if own:  # a pooler rejects most settings as start-up parameters
+    if external:  # a pooler rejects most settings as start-up parameters
         statements = "; ".join(f"SET {name} = '{value}'" for name, value in settings.items())
         try:
             await connection.execute(statements, timeout=CONNECT_TIMEOUT_SECONDS)
@@ -197,8 +197,8 @@ async def _open(stack: AsyncExitStack, addresses: Addresses, address: str, servi
         advice = addresses.advice
         if service in SIDECARS:
             advice = f"if that server is up, run the output of quicksand sidecar-sql {service} on it"
-        complaint = f"cannot read database {name_of(addresses, service)} at {address}: {reason}; {advice}"
-        raise (_SwitchingError if isinstance(error, ENDED) else StackError)(complaint) from None
+        message = f"cannot read database {database_name(addresses, service)} at {address}: {reason}; {advice}"
+        raise (_FailoverError if isinstance(error, FAILOVER_ERRORS) else StackError)(message) from None
     stack.push_async_callback(connection.close)
     return connection
 
@@ -212,10 +212,10 @@ async def kept_since(node: Node) -> UUID:
     """Return the lowest event id that every outbox and inbox still retains. Older events may have been dropped."""
     dates = await from_each(node, TODAY)  # separate servers may be in different time zones
     today = max((row[0] for [row] in dates.values()), default=datetime.now(UTC).date())
-    return floor(today - timedelta(days=KEPT_DAYS))
+    return first_id_of_day(today - timedelta(days=KEPT_DAYS))
 
 
-def floor(day: date) -> UUID:
+def first_id_of_day(day: date) -> UUID:
     """Return the lowest UUIDv7 of a day."""
     return first_id(datetime(day.year, day.month, day.day, tzinfo=UTC))
 
@@ -229,12 +229,12 @@ async def joined(node: Node) -> dict[str, UUID]:
     """Return the lowest event id that each service must receive. A service added later gets no earlier events.
 
     That id is the time of its first migration. After a backfill or a conversion, it is the oldest event in its inbox.
-    An event from the last `JOINING` before the migration is no sign of a backfill: the service's queues were bound one
-    by one in that time, so each began with another event.
+    An event from the last `JOIN_PERIOD` before the migration is no sign of a backfill: the service's queues were bound
+    one by one in that time, so each began with another event.
     """
     found = {}
     for service, [(migrated, oldest_received)] in (await from_each(node, JOINED)).items():
-        has_history = oldest_received and oldest_received < first_id(migrated - JOINING)
+        has_history = oldest_received and oldest_received < first_id(migrated - JOIN_PERIOD)
         found[service] = oldest_received if has_history else first_id(migrated)
     return found
 
@@ -246,5 +246,5 @@ async def with_timers(node: Node) -> Node:
 
 async def from_each(node: Node, query: str, *arguments: object) -> dict[str, list[asyncpg.Record]]:
     """Run the query in all databases concurrently, and return the rows by service."""
-    answers = await asyncio.gather(*(connection.fetch(query, *arguments) for connection in node.values()))
-    return dict(zip(node, answers, strict=True))
+    results = await asyncio.gather(*(connection.fetch(query, *arguments) for connection in node.values()))
+    return dict(zip(node, results, strict=True))

@@ -159,12 +159,12 @@ def parse(line: str | bytes) -> Line:
 def stream(file: Path) -> Iterator[Line]:
     """Yield the parsed lines of a history file. Raises `StackError` with the number of an invalid line."""
     try:
-        yield from (_line(file, number, line) for number, line in text.lines(file))
+        yield from (_parse_line(file, number, line) for number, line in text.lines(file))
     except OSError as error:
         raise StackError(f"cannot read {file}: {error}") from None
 
 
-def _line(file: Path, number: int, line: str) -> Line:
+def _parse_line(file: Path, number: int, line: str) -> Line:
     try:
         return parse(line)
     except ValidationError as error:

@@ -34,18 +34,18 @@ class NotThereError(StackError):
     """The server responded 404."""
 
 
-class CrashedError(StackError):
+class InternalServerError(StackError):
     """The server responded 500."""
 
 
 async def ask(client: aiohttp.ClientSession, method: str, url: str, body: object = None, **query: str | int) -> Any:
     """Send a request, and return the response's JSON. Raises `StackError` unless the response has status 200."""
     try:
-        async with client.request(method, url, json=body, params=query) as answer:
-            if answer.status != 200:
-                kind = {404: NotThereError, 500: CrashedError}.get(answer.status, StackError)
-                raise kind(f"{url} responded {answer.status}: {(await answer.text())[:200]}")
-            return await answer.json()
+        async with client.request(method, url, json=body, params=query) as response:
+            if response.status != 200:
+                kind = {404: NotThereError, 500: InternalServerError}.get(response.status, StackError)
+                raise kind(f"{url} responded {response.status}: {(await response.text())[:200]}")
+            return await response.json()
     except (aiohttp.ClientError, TimeoutError, ValueError) as error:
         raise StackError(
             f"{url} does not respond ({str(error) or type(error).__name__}); see quicksand status"

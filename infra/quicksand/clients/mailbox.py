@@ -7,7 +7,7 @@ import aiohttp
 
 from quicksand.clients.http import NotThereError, ask
 
-AT_A_TIME = 1_000  # the simulator's limit
+BATCH_SIZE = 1_000  # the simulator's limit
 
 
 async def look_up(client: aiohttp.ClientSession, url: str, ids: Iterable[object]) -> list[dict[str, Any]]:
@@ -17,11 +17,11 @@ async def look_up(client: aiohttp.ClientSession, url: str, ids: Iterable[object]
     """
     wanted, found = [*map(str, ids)], []
     try:
-        for start in range(0, len(wanted), AT_A_TIME):
-            page = await ask(client, "POST", f"{url}/api/v1/lookup", {"IDs": wanted[start : start + AT_A_TIME]})
+        for start in range(0, len(wanted), BATCH_SIZE):
+            page = await ask(client, "POST", f"{url}/api/v1/lookup", {"IDs": wanted[start : start + BATCH_SIZE]})
             found += page["messages"]
     except NotThereError:  # Mailpit needs a search for each
         for id_ in wanted:
-            page = await ask(client, "GET", f"{url}/api/v1/search", query=f"message-id:{id_}", limit=AT_A_TIME)
+            page = await ask(client, "GET", f"{url}/api/v1/search", query=f"message-id:{id_}", limit=BATCH_SIZE)
             found += [each for each in page["messages"] if each["MessageID"].startswith(f"{id_}@")]
     return found

@@ -10,7 +10,7 @@ from quicksand.base.errors import StackError
 from quicksand.clients.addresses import Addresses
 from quicksand.clients.database import DATABASES, Connection, Node, has_several_clusters, is_replica, log_in, nodes_of
 
-ANSWER_SECONDS = 5.0
+TIMEOUT_SECONDS = 5.0
 FAILURES = (OSError, ValueError, asyncpg.PostgresError, asyncpg.InterfaceError, asyncpg.InternalClientError)
 # A lock may be the very problem that is being diagnosed, so a query must not wait long for one.
 SETTINGS = {"application_name": "doctor", "lock_timeout": "1s", "jit": "off"}
@@ -18,7 +18,7 @@ SETTINGS = {"application_name": "doctor", "lock_timeout": "1s", "jit": "off"}
 
 @asynccontextmanager
 async def primary(
-    addresses: Addresses, settings: Mapping[str, str] = SETTINGS, seconds: float = ANSWER_SECONDS
+    addresses: Addresses, settings: Mapping[str, str] = SETTINGS, seconds: float = TIMEOUT_SECONDS
 ) -> AsyncIterator[Node]:
     """Connect to each service's primary. Raises `StackError` with each node's error if a service has none."""
     async with reachable(addresses, settings, seconds) as (node, errors):
@@ -29,7 +29,7 @@ async def primary(
 
 @asynccontextmanager
 async def reachable(
-    addresses: Addresses, settings: Mapping[str, str] = SETTINGS, seconds: float = ANSWER_SECONDS
+    addresses: Addresses, settings: Mapping[str, str] = SETTINGS, seconds: float = TIMEOUT_SECONDS
 ) -> AsyncIterator[tuple[Node, list[StackError]]]:
     """Yield a connection to each reachable primary, and one error for each cluster that has none.
 
@@ -37,24 +37,24 @@ async def reachable(
     """
     opened: list[Connection] = []
 
-    async def leading(service: str) -> "Connection | StackError":
-        answers = []
+    async def find_primary(service: str) -> "Connection | StackError":
+        failures = []
         for address in nodes_of(addresses, service):
             try:
                 connection = await log_in(addresses, address, service, settings, seconds)
             except FAILURES as error:
-                answers.append(f"{address}: {str(error) or 'no response'}")
+                failures.append(f"{address}: {str(error) or 'no response'}")
                 continue
             opened.append(connection)
             if not is_replica(connection):
                 return connection
-            answers.append(f"{address} is a standby")
+            failures.append(f"{address} is a standby")
         whose = f" of {service}" if has_several_clusters(addresses) else ""
-        return StackError(f"no Postgres node{whose} can be read as the primary ({'; '.join(answers)})")
+        return StackError(f"no Postgres node{whose} can be read as the primary ({'; '.join(failures)})")
 
     try:
         async with asyncio.TaskGroup() as group:
-            tasks = {service: group.create_task(leading(service)) for service in DATABASES}
+            tasks = {service: group.create_task(find_primary(service)) for service in DATABASES}
         node: Node = {}
         errors: dict[frozenset[str], StackError] = {}
         for service, task in tasks.items():

@@ -35,9 +35,9 @@ class Servers:
     @classmethod
     def load(cls, given: Mapping[str, str], verifier_password: str, monitor_password: str, prometheus: str) -> Self:
         """Read the settings from the environment `given`. Raises `StackError` that names each wrong one."""
-        told = {service: own_servers.variables(service, given) for service in SERVICES}
+        settings = {service: own_servers.variables(service, given) for service in SERVICES}
         databases = {
-            service: _group(
+            service: _load_settings(
                 DatabaseSettings,
                 "database",
                 variables,
@@ -45,12 +45,14 @@ class Servers:
                 user=variables.get("VERIFIER_ROLE") or "verifier",
                 password=variables.get("VERIFIER_PASSWORD") or verifier_password,
             )
-            for service, variables in told.items()
+            for service, variables in settings.items()
             if service not in SIDECARS
         }
-        roles = {service: variables.get("QS_DATABASE_USER") or f"{service}_app" for service, variables in told.items()}
-        shared = next(iter(told.values()), None) or own_servers.variables(given=given)  # all have the same broker
-        broker = _group(BrokerSettings, "broker", shared, user="monitor", password=monitor_password)
+        roles = {
+            service: variables.get("QS_DATABASE_USER") or f"{service}_app" for service, variables in settings.items()
+        }
+        shared = next(iter(settings.values()), None) or own_servers.variables(given=given)  # all have the same broker
+        broker = _load_settings(BrokerSettings, "broker", shared, user="monitor", password=monitor_password)
         return cls(databases, roles, broker, prometheus)
 
     @property
@@ -71,7 +73,7 @@ def sidecar_databases(
     for name in SIDECARS:
         variables = sidecar_variables(name, given, settings)
         verifier = sidecar_role(name, variables.get("QS_DATABASE_OWNER", ""), "verifier")
-        found[name] = _group(DatabaseSettings, "database", variables, user=verifier, password=verifier_password)
+        found[name] = _load_settings(DatabaseSettings, "database", variables, user=verifier, password=verifier_password)
     return found
 
 
@@ -85,7 +87,7 @@ def sidecar_variables(name: str, given: Mapping[str, str], settings: Mapping[str
     return sidecar.in_checkout({**variables, **sidecar.overridden(given), **settings.get(name, {})})
 
 
-def _group(kind: type[GroupT], group: str, variables: Mapping[str, str], /, **own: str) -> GroupT:
+def _load_settings(kind: type[GroupT], group: str, variables: Mapping[str, str], /, **own: str) -> GroupT:
     names = {field: f"{PREFIX}{group}_{field}".upper() for field in kind.model_fields}
     try:
         return kind.model_validate({field: variables[name] for field, name in names.items() if name in variables} | own)

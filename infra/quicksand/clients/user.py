@@ -51,7 +51,7 @@ class User:
         """Send a request with any method. Only a POST gets an idempotency key."""
         response = await self._send(method, path, body)
         if not 200 <= response.status < 300:
-            raise StackError(f"{method} {path} has failed: {_described(response)}")
+            raise StackError(f"{method} {path} has failed: {_describe(response)}")
         return response.document
 
     async def until(self, path: str, /, **fields: object) -> Any:
@@ -66,7 +66,7 @@ class User:
             if response.status == 200 and isinstance(found, dict) and fields.items() <= found.items():
                 return found
             if response.status not in (200, 404) or time.monotonic() > deadline:
-                raise StackError(f"GET {path} does not show {fields}, but {_described(response)}")
+                raise StackError(f"GET {path} does not show {fields}, but {_describe(response)}")
             await asyncio.sleep(POLL_SECONDS)
 
     async def _send(self, method: str, path: str, body: object = None) -> Answer:
@@ -80,5 +80,5 @@ class User:
             raise StackError(f"{method} {path} got no response ({reason}): see quicksand status") from None
 
 
-def _described(response: Answer) -> str:
+def _describe(response: Answer) -> str:
     return f"{response.status} {response.text.strip()[:300]}"

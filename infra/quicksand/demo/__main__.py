@@ -42,7 +42,7 @@ from quicksand.verify import checks
 REQUEST_SECONDS = 15
 MAX_SAGAS = 20  # of the load script, until one succeeds
 FOLDER = f"loadtest/{PROJECT.package}"
-MISTAKES = (AttributeError, LookupError, NameError, TypeError, ValueError)  # in the project's code
+PROJECT_ERRORS = (AttributeError, LookupError, NameError, TypeError, ValueError)  # in the project's code
 
 Play = Callable[[Demo], Awaitable[None]]
 
@@ -54,15 +54,15 @@ def main() -> None:
     if isinstance(sys.stdout, io.TextIOWrapper):
         sys.stdout.reconfigure(line_buffering=True)
     with sentences(), tempfile.TemporaryDirectory(prefix="quicksand-demo-") as directory:
-        told = Path(directory) / "told.jsonl"
-        play = _script(name, told)
+        history_file = Path(directory) / "told.jsonl"
+        play = _find_play(name, history_file)
         if name or not os.environ.get("EDGE_URL"):  # a stack that is given by its addresses is not started
             with status_line() as report:
                 starting.unless_running(name, report)
-        sys.exit(asyncio.run(_demonstrate(name, play, told)))
+        sys.exit(asyncio.run(_demonstrate(name, play, history_file)))
 
 
-def _script(name: str | None, told: Path) -> Play:
+def _find_play(name: str | None, history_file: Path) -> Play:
     """Return the project's demo, or else one that plays a saga of its load script. Raises `StackError` without both."""
     if not SERVICES:
         raise StackError("this project has no service yet: add one with quicksand new-service NAME")
@@ -72,17 +72,17 @@ def _script(name: str | None, told: Path) -> Play:
             raise DeclarationError(f"{FOLDER}/demo needs a function: async def play(demo: Demo)")
         return play
     script()  # reports a missing or invalid load script before a stack is started
-    return partial(_one_saga, name, told)
+    return partial(_play_one_saga, name, history_file)
 
 
-async def _one_saga(name: str | None, told: Path, demo: Demo) -> None:
+async def _play_one_saga(name: str | None, history_file: Path, demo: Demo) -> None:
     """Play sagas of the load script until one succeeds. The script may also start sagas that are meant to fail."""
     print(f"One saga of the load script; {FOLDER}/demo.py can play others")
-    probe, wanted, shown = Probe(Target.find(name), told), script().successful_ends, set[UUID]()
+    probe, wanted, shown = Probe(Target.find(name), history_file), script().successful_ends, set[UUID]()
     for _ in range(MAX_SAGAS):
         if not await probe.once(TIMEOUT_SECONDS):
             raise StackError(f"the load script completed no saga within {TIMEOUT_SECONDS} s: see quicksand doctor")
-        created = [line.id for line in history.stream(told) if isinstance(line, history.Command) and line.id]
+        created = [line.id for line in history.stream(history_file) if isinstance(line, history.Command) and line.id]
         chains = [await demo.chains.complete(one) for one in await demo.chains.subjects(created) if one not in shown]
         if wanted and not chains:
             raise StackError(f"no saga was found: the response to START in {FILE} must have its subject as `id`")
@@ -101,18 +101,18 @@ def _has_succeeded(chain: Chain) -> bool:
     return bool(ends) and is_outcome(ends[0], script().successful_ends)
 
 
-async def _demonstrate(name: str | None, play: Play, told: Path) -> int:
+async def _demonstrate(name: str | None, play: Play, history_file: Path) -> int:
     addresses, timeout = Addresses.load(name), aiohttp.ClientTimeout(total=REQUEST_SECONDS)
     stack = breakable_stack(addresses, name or remembered.name_or_default())
-    with history.Recorder(told) as recorder:
+    with history.Recorder(history_file) as recorder:
         async with database.connect(addresses) as databases, aiohttp.ClientSession(timeout=timeout) as http:
             chains = Chains(databases.primary, broker.declared())
             try:
                 await play(Demo(addresses, Tokens.load(name), http, recorder, chains, stack))
-            except MISTAKES as error:
+            except PROJECT_ERRORS as error:
                 raise StackError(failure(error, "the demo")) from error
     print("quicksand verify")
-    report = await checks.run(addresses, history.stream(told))
+    report = await checks.run(addresses, history.stream(history_file))
     print("\n".join(line for line in report.lines if not line.startswith("ok ")))
     if addresses.edge.startswith(f"http://{HOST}:"):  # inside a container, the edge has a name that no browser resolves
         down = f"quicksand down --stack {name}" if name else "quicksand down"

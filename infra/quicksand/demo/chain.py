@@ -27,7 +27,7 @@ UNFINISHED = """
     SELECT kind, NULL AS state, NULL AS reason FROM effects WHERE subject = $1 AND done_at IS NULL
     UNION ALL SELECT type, state, reason FROM parked WHERE subject = $1
 """
-ASKED = "SELECT count(*) FROM effects WHERE subject = $1 AND kind = $2"
+REQUESTED = "SELECT count(*) FROM effects WHERE subject = $1 AND kind = $2"
 
 
 @dataclass(frozen=True)
@@ -42,8 +42,8 @@ class Step:
 
     def line(self, start: datetime) -> str:
         name = f"{self.type} ({self.detail})" if self.detail else self.type
-        listeners = ", ".join(f"{who} {_after(start, when)}" for who, when in self.handled.items())
-        return f"     {_after(start, self.at)}  {name:<{TYPE_WIDTH}} -> {listeners or 'no subscriber'}"
+        listeners = ", ".join(f"{subscriber} {_offset(start, when)}" for subscriber, when in self.handled.items())
+        return f"     {_offset(start, self.at)}  {name:<{TYPE_WIDTH}} -> {listeners or 'no subscriber'}"
 
 
 @dataclass(frozen=True)
@@ -77,7 +77,7 @@ class Chains:
     async def asked_for(self, subject: UUID, service: str, kind: str) -> None:
         """Wait until the service has requested an effect of this kind for the subject."""
         deadline = time.monotonic() + TIMEOUT_SECONDS
-        while not await self._node[service].fetchval(ASKED, subject, kind):
+        while not await self._node[service].fetchval(REQUESTED, subject, kind):
             if time.monotonic() > deadline:
                 raise StackError(
                     f"no {kind} of {PROJECT.subject} {subject} within {TIMEOUT_SECONDS} s: see quicksand status"
@@ -122,24 +122,26 @@ class Chains:
         outboxes = await from_each(self._node, EVENTS, subject)
         handled = {(service, row["id"]): row["handled_at"] for service, rows in inboxes.items() for row in rows}
         steps = [self._step(publisher, row, handled) for publisher, rows in outboxes.items() for row in rows]
-        missing = [_awaited(subject, service, *row) for service, rows in unfinished.items() for row in rows]
-        missing += [f"{who} to handle {step.type}" for step in steps for who, at in step.handled.items() if at is None]
+        missing = [_describe_pending(subject, service, *row) for service, rows in unfinished.items() for row in rows]
+        missing += [
+            f"{name} to handle {step.type}" for step in steps for name, at in step.handled.items() if at is None
+        ]
         return sorted(steps, key=lambda step: step.at), missing
 
     def _step(self, publisher: str, row: asyncpg.Record, handled: dict[tuple[str, UUID], datetime]) -> Step:
         subscribers = self._subscribers[publisher].get(row["type"], ())
-        listeners = sorted(who for who in subscribers if who in self._node)  # an external service has no inbox
+        listeners = sorted(name for name in subscribers if name in self._node)  # an external service has no inbox
         data = json.loads(row["data"])
         return Step(
             at=row["created_at"],
             publisher=publisher,
             type=row["type"].removesuffix(".v1"),
             detail=str(data.get("reason") or data.get("kind") or ""),
-            handled={who: handled.get((who, row["id"])) for who in listeners},
+            handled={subscriber: handled.get((subscriber, row["id"])) for subscriber in listeners},
         )
 
 
-def _awaited(subject: UUID, service: str, kind: str, state: str | None, reason: str | None) -> str:
+def _describe_pending(subject: UUID, service: str, kind: str, state: str | None, reason: str | None) -> str:
     """Describe an open effect, or an event that is retried. Raises `StackError` for one that no retry will handle."""
     error = (reason or "").partition("\n")[0]
     if state == "dead":
@@ -149,5 +151,5 @@ def _awaited(subject: UUID, service: str, kind: str, state: str | None, reason: 
     return f"{service} to handle {kind} ({error})" if state else f"{service}'s {kind}"
 
 
-def _after(start: datetime, at: datetime | None) -> str:
+def _offset(start: datetime, at: datetime | None) -> str:
     return "never" if at is None else f"+{(at - start).total_seconds():.3f}"

@@ -6,7 +6,8 @@ from prometheus_client import CollectorRegistry, Gauge
 
 
 def registry(wanted: int) -> CollectorRegistry:
-    own = CollectorRegistry()
-    Gauge("autoscale_wanted_instances", "Instances of a service after its last scaling step.", registry=own).set(wanted)
-    Gauge("autoscale_step_timestamp_seconds", "Time of the last scaling step.", registry=own).set(time.time())
-    return own
+    metrics = CollectorRegistry()
+    help_text = "Instances of a service after its last scaling step."
+    Gauge("autoscale_wanted_instances", help_text, registry=metrics).set(wanted)
+    Gauge("autoscale_step_timestamp_seconds", "Time of the last scaling step.", registry=metrics).set(time.time())
+    return metrics

@@ -38,14 +38,14 @@ FOREIGN = [
 def declared() -> list[Metric]:
     """Return all our metrics, sorted by source and name. A metric with several sources is listed under the first."""
     collectors = [
-        *(("every service", _of_module(module)) for module in SHARED),
-        *((module.partition(".")[0], _of_module(module)) for module in OWN),
-        ("load generator", _of_registry(LoadMeter().registry)),
-        ("verify", _of_registry(verdict({1: 0}, 0))),
-        ("doctor", _of_registry(drift(0))),
-        ("autoscale", _of_registry(autoscale(1))),
-        ("the workload exporter (Kubernetes)", _of_registry(workloads([]))),
-        ("drills", _of_registry(drill("over", {}, passed=True))),
+        *(("every service", _module_values(module)) for module in SHARED),
+        *((module.partition(".")[0], _module_values(module)) for module in OWN),
+        ("load generator", _collectors(LoadMeter().registry)),
+        ("verify", _collectors(verdict({1: 0}, 0))),
+        ("doctor", _collectors(drift(0))),
+        ("autoscale", _collectors(autoscale(1))),
+        ("the workload exporter (Kubernetes)", _collectors(workloads([]))),
+        ("drills", _collectors(drill("over", {}, passed=True))),
     ]
     metrics = [
         _metric(collector, source)
@@ -57,11 +57,11 @@ def declared() -> list[Metric]:
     return sorted(first.values(), key=lambda metric: (metric.source, metric.name))
 
 
-def _of_module(name: str) -> Iterable[object]:
+def _module_values(name: str) -> Iterable[object]:
     return vars(importlib.import_module(name)).values()
 
 
-def _of_registry(registry: CollectorRegistry) -> Iterable[object]:
+def _collectors(registry: CollectorRegistry) -> Iterable[object]:
     return registry._collector_to_names  # noqa: SLF001  the library has no other way to list them
 
 

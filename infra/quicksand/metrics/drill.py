@@ -15,16 +15,16 @@ AT_WORK = "drill_phase == 1 and on () faults_active == 1"
 
 def registry(phase: Phase, seconds: Mapping[str, float], *, passed: bool | None) -> CollectorRegistry:
     """Build a drill's metrics. `seconds` has the time to each observation; `passed` is `None` until the drill ends."""
-    own = CollectorRegistry()
+    metrics = CollectorRegistry()
     help_text = "Phase of a drill: 0 over, 1 broken, 2 recovering, 3 waiting for its alerts to end."
-    Gauge("drill_phase", help_text, registry=own).set(PHASES.index(phase))
+    Gauge("drill_phase", help_text, registry=metrics).set(PHASES.index(phase))
     help_text = "Time to an observation in a drill: symptom and alerts from the fault's start, the rest from its end."
-    measured = Gauge("drill_seen_after_seconds", help_text, ("seen",), registry=own)
+    measured = Gauge("drill_seen_after_seconds", help_text, ("seen",), registry=metrics)
     for seen, after in seconds.items():
         measured.labels(seen).set(after)
     if passed is not None:
-        Gauge("drill_passed", "1 if a drill met every expectation when it ran last.", registry=own).set(passed)
-    return own
+        Gauge("drill_passed", "1 if a drill met every expectation when it ran last.", registry=metrics).set(passed)
+    return metrics
 
 
 def show(gateway: str, drill: str, metrics: CollectorRegistry) -> bool:

@@ -16,19 +16,19 @@ JOB = "drill"
 @contextmanager
 def fault(gateway: str, name: str, target: str) -> Iterator[bool]:
     """Mark a fault as active for the block, as in `fault(url, "freeze", "redis")`. Yield whether the push succeeded."""
-    told = begin(gateway, name, target)
+    pushed = begin(gateway, name, target)
     try:
-        yield told
+        yield pushed
     finally:
         end(gateway, name, target)
 
 
 def begin(gateway: str, name: str, target: str) -> bool:
     """Mark a fault as active. Return whether the push succeeded."""
-    own = CollectorRegistry()
+    metrics = CollectorRegistry()
     help_text = "1 while an injected fault is active."
-    Gauge("faults_active", help_text, ("fault", "target"), registry=own).labels(name, target).set(1)
-    return push(gateway, own, job=JOB, drill=f"{name} {target}")
+    Gauge("faults_active", help_text, ("fault", "target"), registry=metrics).labels(name, target).set(1)
+    return push(gateway, metrics, job=JOB, drill=f"{name} {target}")
 
 
 def end(gateway: str, name: str, target: str) -> bool:

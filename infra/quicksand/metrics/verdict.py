@@ -6,7 +6,7 @@ from typing import NamedTuple
 
 from prometheus_client import CollectorRegistry, Gauge
 
-from quicksand.metrics.gateway import push, stored
+from quicksand.metrics.gateway import push, read_groups
 
 VIOLATIONS = "verify_invariant_violations"
 MARKS = "verify_violation_window_start_timestamp_seconds"
@@ -22,23 +22,23 @@ class Verdict(NamedTuple):
 
 
 def registry(violations: Mapping[int, int], seconds: float, marks: Marks | None = None) -> CollectorRegistry:
-    own = CollectorRegistry()
+    metrics = CollectorRegistry()
     found = Gauge(
         VIOLATIONS,
         "Violations of an invariant that the last verify found.",
         ("invariant",),
-        registry=own,
+        registry=metrics,
     )
-    for number, names in violations.items():
-        found.labels(number).set(names)
-    meaning = "Start of the window in which verify --live found a violation of this subject."
-    starts = Gauge(MARKS, meaning, ("invariant", "subject"), registry=own)
+    for number, count in violations.items():
+        found.labels(number).set(count)
+    help_text = "Start of the window in which verify --live found a violation of this subject."
+    starts = Gauge(MARKS, help_text, ("invariant", "subject"), registry=metrics)
     for number, subjects in (marks or {}).items():
         for subject, start in subjects.items():
             starts.labels(number, subject).set(start)
-    Gauge("verify_last_run_timestamp_seconds", "Time of the last verify.", registry=own).set(time.time())
-    Gauge("verify_duration_seconds", "Duration of the last verify.", registry=own).set(seconds)
-    return own
+    Gauge("verify_last_run_timestamp_seconds", "Time of the last verify.", registry=metrics).set(time.time())
+    Gauge("verify_duration_seconds", "Duration of the last verify.", registry=metrics).set(seconds)
+    return metrics
 
 
 def tell(gateway: str, violations: Mapping[int, int], seconds: float, marks: Marks | None = None) -> bool:
@@ -48,7 +48,7 @@ def tell(gateway: str, violations: Mapping[int, int], seconds: float, marks: Mar
 
 def last(gateway: str) -> Verdict | None:
     """Read the last run's result from the Pushgateway; `None` if the gateway does not respond."""
-    if (groups := stored(gateway, "verify")) is None:
+    if (groups := read_groups(gateway, "verify")) is None:
         return None
     verdict = Verdict({}, {})
     for group in groups:

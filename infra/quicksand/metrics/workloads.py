@@ -18,10 +18,10 @@ class Workload:
 
 
 def registry(workloads: Iterable[Workload]) -> CollectorRegistry:
-    own = CollectorRegistry()
+    metrics = CollectorRegistry()
 
     def gauge(name: str, meaning: str, *labels: str) -> Gauge:
-        return Gauge(name, meaning, ("workload", *labels), registry=own)
+        return Gauge(name, meaning, ("workload", *labels), registry=metrics)
 
     wanted = gauge("workload_wanted_instances", "Desired pods of a Deployment or StatefulSet.")
     ready = gauge("workload_ready_instances", "Ready pods of a Deployment or StatefulSet.")
@@ -35,4 +35,4 @@ def registry(workloads: Iterable[Workload]) -> CollectorRegistry:
         updating.labels(workload.name).set(workload.updating)
         for pod, value in workload.in_transition.items():
             in_transition.labels(workload.name, pod).set(value)
-    return own
+    return metrics

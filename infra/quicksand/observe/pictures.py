@@ -27,7 +27,7 @@ from quicksand.stack import StackError
 PAGE = KIT / "grafana" / "pictures"
 BROWSERS = ("chromium-headless-shell", "chromium", "google-chrome")
 WIDTH, ROW, HEAD = 1520, 38, 80  # pixels, as app.jsx lays the panels out
-PATIENCE_SECONDS = 300
+TIMEOUT_SECONDS = 300
 LOADERS = [f"--loader:.{kind}=dataurl" for kind in ("ttf", "woff", "woff2")]
 
 
@@ -78,7 +78,7 @@ def draw(chosen: list[dict[str, Any]], prometheus: Prometheus, window: Window, o
             (page / "recorded.js").write_text(f"recorded = {json.dumps(_recorded(board, prometheus, window))}")
             places = [entry["gridPos"] for entry in (*board["panels"], *grafana.panels(board))]
             rows = max(place["y"] + place["h"] for place in places)
-            png.write(_photograph(page, HEAD + rows * ROW), out / f"{board['uid']}.png")
+            png.write(_screenshot(page, HEAD + rows * ROW), out / f"{board['uid']}.png")
 
 
 def _recorded(board: dict[str, Any], prometheus: Prometheus, window: Window) -> dict[str, Any]:
@@ -99,7 +99,7 @@ def _line(series: Series) -> dict[str, Any]:
     return {"labels": series.labels, "times": [1000 * time for time in series.times], "values": values}
 
 
-def _photograph(page: Path, height: int) -> bytes:
+def _screenshot(page: Path, height: int) -> bytes:
     browser = next(filter(None, map(shutil.which, BROWSERS)), None)
     if browser is None:
         raise StackError(f"there is no Chromium: run {script('infra/native/bootstrap')} browser")
@@ -109,20 +109,20 @@ def _photograph(page: Path, height: int) -> bytes:
         options.append("--no-sandbox")  # Chromium's sandbox does not work for root
     options += [f"--user-data-dir={page / 'browser'}", f"--window-size={WIDTH},{height}", "--virtual-time-budget=5000"]
     options += ["--enable-logging=stderr", f"--screenshot={picture}"]
-    if "Uncaught" in (said := _run(browser, *options, (page / "index.html").as_uri())):
-        raise StackError(f"the page cannot be drawn: {said}")
+    if "Uncaught" in (stderr := _run(browser, *options, (page / "index.html").as_uri())):
+        raise StackError(f"the page cannot be drawn: {stderr}")
     return picture.read_bytes()
 
 
-def _run(program: str | Path, *words: str | Path) -> str:
+def _run(program: str | Path, *argv: str | Path) -> str:
     """Run a program, and return its standard error. Raises `StackError` if it fails."""
     name = Path(program).name
     try:
-        done = subprocess.run([program, *words], check=True, capture_output=True, text=True, timeout=PATIENCE_SECONDS)  # noqa: S603  ours
+        done = subprocess.run([program, *argv], check=True, capture_output=True, text=True, timeout=TIMEOUT_SECONDS)  # noqa: S603  ours
     except FileNotFoundError:
         raise StackError(f"{name} is not installed: run {script('grafana/install')} pictures") from None
     except subprocess.TimeoutExpired:
-        raise StackError(f"{name} did not end within {PATIENCE_SECONDS} s: is the machine busy?") from None
+        raise StackError(f"{name} did not end within {TIMEOUT_SECONDS} s: is the machine busy?") from None
     except subprocess.CalledProcessError as error:
         raise StackError(f"{name} failed: {error.stderr.strip()}") from None
     return done.stderr

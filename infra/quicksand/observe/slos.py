@@ -154,7 +154,7 @@ ALERTS: dict[str, list[tuple[dict[str, str], Burns]]] = {
 }
 # Other programs saturate the host's CPUs. That makes requests slow for as long as it lasts, and a page that always
 # fires is ignored. The alert of the lower severity stays.
-CROWDED = (
+HOST_SATURATED = (
     '(max(avg_over_time(machine_pressure_ratio{resource="cpu"}[5m])) > 0.5'
     ' and sum(rate(process_cpu_seconds_total{job="services"}[5m])) < 0.5)'
 )
@@ -259,7 +259,7 @@ def _alert(slo: Objective, labels: dict[str, str], burns: Burns) -> dict[str, ob
 
     expr = " or ".join(burning(*burn) for burn in burns)
     if slo.histogram == REQUESTS and labels["severity"] == "page":
-        expr = f"({expr}) unless {CROWDED}"
+        expr = f"({expr}) unless {HOST_SATURATED}"
     allowed = f"{100 * (1 - slo.target):.4g}%"
     summary = f"too few {slo.words}: {{{{ $value | humanizePercentage }}}} miss the SLO, which allows {allowed}"
     return {

@@ -24,13 +24,13 @@ from quicksand.observe.boards.palette import ALARMING, colour
 from quicksand.observe.preview import words
 
 REFRESH_SECONDS = 2.0
-AT_ONCE = 8  # concurrent queries to Prometheus
+MAX_CONCURRENCY = 8  # concurrent queries to Prometheus
 TITLE_CHARACTERS = 40
 CLEAR = "\x1b[H\x1b[J"
 
 
 class Value(NamedTuple):
-    calm: bool
+    is_normal: bool
     number: float
     text: str
 
@@ -38,7 +38,7 @@ class Value(NamedTuple):
 def lines(boards: Sequence[Board], prometheus: Prometheus) -> Iterator[str]:
     """Yield a heading for each dashboard, and a line for each panel. Raises `StackError` if a query fails."""
     now = time.time()
-    with ThreadPoolExecutor(AT_ONCE) as pool:
+    with ThreadPoolExecutor(MAX_CONCURRENCY) as pool:
         for board in boards:
             yield f"{board.title}, {datetime.fromtimestamp(now, UTC):%H:%M:%S} UTC"
             yield from pool.map(partial(_line, prometheus, now), [each for each in board.panels if _has_values(each)])
@@ -57,13 +57,13 @@ def _line(prometheus: Prometheus, now: float, panel: Panel) -> str:
         for series in prometheus.at(expr, now)
         if not series.empty
     ]
-    values.sort(key=lambda value: (value.calm, -value.number))
-    shown = [value.text for value in values if value.number or not value.calm or len(values) == 1]
+    values.sort(key=lambda value: (value.is_normal, -value.number))
+    shown = [value.text for value in values if value.number or not value.is_normal or len(values) == 1]
     if len(shown) < len(values):
         zero = panel.states[0][0] if 0 in panel.states else "0"
         shown.append(f"the others {zero}" if shown else f"all {zero}")
     nothing = f"- (needs {panel.needs})" if panel.needs else "-"
-    mark = " " if all(value.calm for value in values) else "!"
+    mark = " " if all(value.is_normal for value in values) else "!"
     return f"{mark} {panel.title:<{TITLE_CHARACTERS}} {', '.join(shown) or nothing}"
 
 
@@ -101,8 +101,8 @@ def main() -> None:
         parser.error(f"there is no dashboard {unknown[0]}: choose from {', '.join(known)}")
     boards = [known[name] for name in arguments.boards or ["overview"]]
     with sentences():
-        told = None if arguments.stack else os.environ.get("PROMETHEUS_URL")
-        if not (url := told or runtimes.running(arguments.stack).addresses.get("PROMETHEUS_URL")):
+        configured = None if arguments.stack else os.environ.get("PROMETHEUS_URL")
+        if not (url := configured or runtimes.running(arguments.stack).addresses.get("PROMETHEUS_URL")):
             parser.error("the stack has no Prometheus of its own: name yours in PROMETHEUS_URL")
         prometheus = Prometheus(url)
         if arguments.once or not sys.stdout.isatty():

@@ -35,31 +35,31 @@ RABBITMQ_INPUT = {
 }
 
 
-def may_read(server: str, words: Sequence[str]) -> bool:
+def may_read(server: str, arguments: Sequence[str]) -> bool:
     """Whether the client may read standard input. False if the arguments are a complete command.
 
     `docker exec` and `kubectl exec` drain their input even then, which would end a script's `while read` loop.
     """
-    if not words:
+    if not arguments:
         return True
     if server == "redis":
-        return words[0].startswith("-")
+        return arguments[0].startswith("-")
     if server == "rabbitmq":
-        command, *arguments = words
-        given = len(arguments) - arguments.count("--pre-hashed-password")
-        return RABBITMQ_INPUT.get(command) == given or bool({"encode", "decode"} & {*words})
-    return not any(map(PSQL_COMMAND.match, words)) or any(map(PSQL_INPUT.search, words))
+        command, *rest = arguments
+        given = len(rest) - rest.count("--pre-hashed-password")
+        return RABBITMQ_INPUT.get(command) == given or bool({"encode", "decode"} & {*arguments})
+    return not any(map(PSQL_COMMAND.match, arguments)) or any(map(PSQL_INPUT.search, arguments))
 
 
-def run(stack: Stack, server: str, words: Sequence[str]) -> bool:
+def run(stack: Stack, server: str, arguments: Sequence[str]) -> bool:
     """Run the client on this process' streams, and return whether it succeeded. Raises `StackError`."""
-    reads, terminal = may_read(server, words), os.isatty(0) and os.isatty(1)
+    reads, terminal = may_read(server, arguments), os.isatty(0) and os.isatty(1)
     options = [] if reads else {"redis": [], "rabbitmq": ["--quiet"]}.get(server, ["--pset=pager=off"])
-    client = stack.client(server, *options, *words, terminal=terminal)
+    client = stack.client(server, *options, *arguments, terminal=terminal)
     if client is None:
         if reads:
             raise StackError(f"{server}'s client cannot be started from here: use quicksand admin where the stack runs")
-        print(stack.control(server, *words).rstrip())
+        print(stack.control(server, *arguments).rstrip())
         return True
     signal.signal(signal.SIGINT, lambda *_: None)  # Ctrl-C reaches the client, too: psql only cancels its query
     stdin = None if reads or terminal else subprocess.DEVNULL

@@ -38,14 +38,14 @@ def run_as(service: str, module: str, *command: str, more_variables: Callable[[]
         if os.environ.get("RUNTIME") == "remote":  # in the container
             os.environ.update(more_variables() | _remote_variables(service))
         elif isinstance(stack := runtimes.running(), compose.ComposeStack):
-            words = ["compose", *stack.image_set.options, "run", "--rm", "--no-deps", "--no-TTY", "tools"]
-            sys.exit(docker.show(*words, *typed, environment=stack.environment()))
+            argv = ["compose", *stack.image_set.options, "run", "--rm", "--no-deps", "--no-TTY", "tools"]
+            sys.exit(docker.show(*argv, *typed, environment=stack.environment()))
         elif isinstance(stack, KubernetesStack):
             sys.exit(one_off.run(stack.cluster, "tools", ["python", "-m", "quicksand.cli.container", *typed]))
         elif isinstance(stack, ContainerStack):  # Swarm has no container `tools`
             more = more_variables()
-            words = _exec(stack, service, *(f"--env={name}" for name in more))
-            sys.exit(docker.show(*words, module, *sys.argv[1:], environment=os.environ | more))
+            argv = _exec(stack, service, *(f"--env={name}" for name in more))
+            sys.exit(docker.show(*argv, module, *sys.argv[1:], environment=os.environ | more))
         else:
             os.environ.update(more_variables() | stack.variables(service))
     if not hasattr(sys.modules.get(module), "__path__"):
@@ -61,8 +61,8 @@ def output_as(service: str, *module_and_arguments: str) -> str:
         return docker.run(*_exec(stack, service), *module_and_arguments)
     else:
         variables = stack.variables(service)
-    words = [sys.executable, "-m", *module_and_arguments]
-    done = subprocess.run(words, env=os.environ | variables, capture_output=True, encoding="utf-8", check=False)  # noqa: S603  our own modules
+    argv = [sys.executable, "-m", *module_and_arguments]
+    done = subprocess.run(argv, env=os.environ | variables, capture_output=True, encoding="utf-8", check=False)  # noqa: S603  our own modules
     if done.returncode:
         raise StackError(f"{service}: {done.stderr.strip()}")
     return done.stdout

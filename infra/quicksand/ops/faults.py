@@ -29,26 +29,26 @@ def perform(stack: Stack, command: str, component: str) -> None:
     gateway = _gateway(stack)
     if command in LASTING:
         getattr(stack, command)(component)
-        told = faults.begin(gateway, command, component)
+        pushed = faults.begin(gateway, command, component)
     elif command in ("resume", "start"):
         getattr(stack, command)(component)
-        told = _over(gateway, component)
+        pushed = _end_lasting(gateway, component)
     else:
         began = time.monotonic()
-        with faults.fault(gateway, command, component) as told:
+        with faults.fault(gateway, command, component) as pushed:
             getattr(stack, command)(*([] if command == "failover" else [component]))
             if command == "kill":
                 stack.wait_ready(component)
             print(f"{component}: serves again after {time.monotonic() - began:.1f} s", flush=True)
-            if told:
+            if pushed:
                 time.sleep(max(0.0, began + SHOWN_SECONDS - time.monotonic()))
-        _over(gateway, component)
-    if not told:
+        _end_lasting(gateway, component)
+    if not pushed:
         where = gateway or f"'{stack.name}'"
         print(f"no Pushgateway responds at {where}: dashboards will not show this fault", file=sys.stderr)
 
 
-def forget(name: str) -> None:
+def clear_metrics(name: str) -> None:
     """Delete the metrics of a stack's active faults, before `up` or `down`. Do nothing if the stack is not running."""
     from quicksand.metrics import faults  # noqa: PLC0415  likewise
 
@@ -58,7 +58,7 @@ def forget(name: str) -> None:
         return
 
 
-def _over(gateway: str, component: str) -> bool:
+def _end_lasting(gateway: str, component: str) -> bool:
     from quicksand.metrics import faults  # noqa: PLC0415  likewise
 
     return all([faults.end(gateway, fault, component) for fault in LASTING])  # noqa: C419  no short circuit: each one must be ended

@@ -22,7 +22,7 @@ from quicksand.stack import Stack
 ENGINE = ("dockerd", "containerd")
 LINE = "{:<28}{:>16}{:>18}"
 
-Used = dict[str, tuple[float, float]]  # CPU seconds and bytes written, by component
+Usage = dict[str, tuple[float, float]]  # CPU seconds and bytes written, by component
 
 
 def processes(stack: Stack) -> dict[str, set[int]]:
@@ -39,12 +39,12 @@ def processes(stack: Stack) -> dict[str, set[int]]:
     return found | {"engine and health checks" if engine else "supervisor": others}
 
 
-def sample(stack: Stack) -> Used:
+def sample(stack: Stack) -> Usage:
     """Return each component's usage since its start."""
     return {name: usage.of(pids) for name, pids in processes(stack).items()}
 
 
-def rates(before: Used, after: Used, seconds: float) -> Used:
+def rates(before: Usage, after: Usage, seconds: float) -> Usage:
     """Return each component's CPU cores and written bytes/s. Raises `StackError` if one has stopped or started."""
     changed: Collection[str] = before.keys() ^ after.keys() or [name for name in after if after[name] < before[name]]
     if changed:

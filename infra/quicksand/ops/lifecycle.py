@@ -28,7 +28,7 @@ from quicksand.stack.settings import parse
 
 ALL = "all"  # stands for every kind of secret in `rotate`
 
-_say = partial(print, flush=True)
+_print = partial(print, flush=True)
 
 
 def main() -> None:
@@ -129,17 +129,17 @@ def _down(arguments: argparse.Namespace) -> None:
             f"--confirm names '{arguments.confirm}', but this would stop '{name}': add --stack {arguments.confirm}"
         )
     runtime = for_down(arguments.stack)
-    faults.forget(name)
-    stack = implementation(runtime)(name, report=_say)
+    faults.clear_metrics(name)
+    stack = implementation(runtime)(name, report=_print)
     if arguments.volumes and not (arguments.stack or remembered.is_claimed()):
-        _refuse_foreign_data(stack)
+        _reject_foreign_data(stack)
     stack.down(volumes=arguments.volumes)
     if arguments.volumes:
         remembered.deleted(name, named=bool(arguments.stack or os.environ.get("STACK")))
     print(f"'{stack.name}' is down" + ("; its data stays" if stack.exists else ""))
 
 
-def _refuse_foreign_data(stack: Stack) -> None:
+def _reject_foreign_data(stack: Stack) -> None:
     """Raise `StackError` if the stack's data belongs to another clone. That can also be true of a stopped stack."""
     try:
         owner = stack.checkout
@@ -199,11 +199,11 @@ def _env(arguments: argparse.Namespace) -> None:
 
 
 def _failover(arguments: argparse.Namespace) -> None:
-    faults.perform(running(arguments.stack, _say), "failover", "postgres")
+    faults.perform(running(arguments.stack, _print), "failover", "postgres")
 
 
 def _fault(arguments: argparse.Namespace) -> None:
-    faults.perform(running(arguments.stack, _say), arguments.command, arguments.component)
+    faults.perform(running(arguments.stack, _print), arguments.command, arguments.component)
     print(f"{arguments.component}: {arguments.command} done")
 
 
@@ -214,9 +214,9 @@ def _rotate(arguments: argparse.Namespace) -> None:
     if arguments.manager:
         from quicksand.runtimes.swarm import own  # noqa: PLC0415  `status` starts without it
 
-        stack = own.find(arguments.stack, arguments.manager, _say)
+        stack = own.find(arguments.stack, arguments.manager, _print)
     else:
-        stack = running(arguments.stack, _say)
+        stack = running(arguments.stack, _print)
     try:
         rotation.rotate(stack, KINDS if ALL in kinds else kinds)
     except KeyboardInterrupt:

@@ -30,8 +30,8 @@ def main() -> None:
         if arguments.service not in SERVICES:
             raise StackError(f"there is no service '{arguments.service}': choose one of {', '.join(SERVICES)}")
         files = one_off.packed_files(arguments)
-        words = ("-u", "-m", "chassis", arguments.command, "--attached", *_forwarded(arguments))
-        client = python_in(runtimes.running(arguments.stack), arguments.service, *words)
+        argv = ("-u", "-m", "chassis", arguments.command, "--attached", *_forwarded(arguments))
+        client = python_in(runtimes.running(arguments.stack), arguments.service, *argv)
     sys.exit(attached(client, files))
 
 
@@ -43,19 +43,19 @@ def _forwarded(arguments: argparse.Namespace) -> list[str]:
     return [arguments.service, arguments.file, *arguments.words]
 
 
-def python_in(stack: Stack, service: str, *words: str) -> Client:
+def python_in(stack: Stack, service: str, *argv: str) -> Client:
     """Return the command that runs Python in a ready instance, or natively with its settings. Raises `StackError`."""
     if isinstance(stack, KubernetesStack):
         for pod in stack.release().pods_of(service):
             if pod.ready:
                 place = (f"--container={pod.container['name']}", pod.name)
-                return Client(stack.cluster.kubectl("exec", "--stdin", *place, "--", "python", *words))
+                return Client(stack.cluster.kubectl("exec", "--stdin", *place, "--", "python", *argv))
     elif isinstance(stack, ContainerStack):
         for container in stack.containers.values():
             if container.service == service and container.ready:
-                return Client(docker.words(*container.exec_arguments("python", *words)))
+                return Client(docker.words(*container.exec_arguments("python", *argv)))
     else:
-        return Client([sys.executable, "-P", *words], os.environ | stack.variables(service))
+        return Client([sys.executable, "-P", *argv], os.environ | stack.variables(service))
     raise StackError(f"no instance of {service} is ready: see quicksand status")
 
 

@@ -21,7 +21,7 @@ from quicksand.clients.addresses import Addresses
 from quicksand.clients.command import Parser, sentences
 from quicksand.clients.database import Node
 from quicksand.clients.primary import primary
-from quicksand.ops.doctor.project import PLACE, declarations
+from quicksand.ops.doctor.project import FILE, declarations
 from quicksand.stack import Stack, partitions
 from quicksand.topology import apply
 from quicksand.topology.drift import differences
@@ -81,14 +81,14 @@ async def _holders(databases: Node, consumed: set[str]) -> Holders:
 
 
 async def _pending(databases: Node) -> dict[str, dict[int, int]]:
-    own = declarations()
-    if not own.pending:
+    project = declarations()
+    if not project.pending:
         return {}
     try:
-        rows = await databases[own.service].fetch(own.pending)
-        return {own.service: {row["partition"]: row["count"] for row in rows}}
+        rows = await databases[project.service].fetch(project.pending)
+        return {project.service: {row["partition"]: row["count"] for row in rows}}
     except (asyncpg.SyntaxOrAccessError, KeyError) as error:
-        raise DeclarationError(f"{PLACE}: PENDING must select partition and count: {error}") from None
+        raise DeclarationError(f"{FILE}: PENDING must select partition and count: {error}") from None
 
 
 def change(name: str | None, count: int) -> None:

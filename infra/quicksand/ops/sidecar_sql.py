@@ -54,7 +54,7 @@ def script(name: str, secrets: Path, variables: Mapping[str, str], stack: str = 
     return "\n".join([*head, *body])
 
 
-def refuse_public_password(password: str, hosts: str) -> None:
+def reject_public_password(password: str, hosts: str) -> None:
     """Raise `StackError` if a remote server would get a development password: any clone could log in with it."""
     is_local = all(node.strip().rpartition(":")[0] in HOSTS.values() for node in hosts.split(","))
     if password.startswith("dev-only-") and not is_local:
@@ -92,7 +92,7 @@ def main() -> None:
         runtime, _ = select.for_up(stack)
         secrets, variables = _secrets(runtime, stack), declared(name, runtime)
         variables |= own_servers.variables(name) if own_servers.in_use() else SIDECARS[name].passed(runtime)
-        refuse_public_password(passwords.read(secrets, f"{name}_app"), variables["QS_DATABASE_HOSTS"])
+        reject_public_password(passwords.read(secrets, f"{name}_app"), variables["QS_DATABASE_HOSTS"])
         print(script(name, secrets, variables, stack, take_over=arguments.take_over))
 
 

@@ -15,7 +15,7 @@ from quicksand.runtimes.kubernetes import target
 from quicksand.runtimes.select import PLACES, ForeignError, for_up, implementation, is_on_cluster, running
 from quicksand.stack import Report, Settings, Stack, StackError, partitions, remembered, simulated
 
-_say = partial(print, flush=True)
+_print = partial(print, flush=True)
 
 
 def up(
@@ -30,9 +30,9 @@ def up(
 
     `accept` names the events, effects and timers whose breaking changes are deployed anyway.
     """
-    stack = _start(name, _say, base_port=base_port, replicas=replicas, settings=settings, accept=accept)
+    stack = _start(name, _print, base_port=base_port, replicas=replicas, settings=settings, accept=accept)
     found = addresses.lines(stack.places, production=stack.in_production, https=stack.https, room=ROOM in stack.names())
-    _say("\n".join([*found, *(f"warning: {each}" for each in simulated.warnings_of(stack))]))
+    _print("\n".join([*found, *(f"warning: {each}" for each in simulated.warnings_of(stack))]))
 
 
 def _start(
@@ -45,11 +45,11 @@ def _start(
     accept: Collection[str] = (),
 ) -> Stack:
     if not (name or remembered.is_claimed()):
-        _refuse_foreign()
+        _reject_foreign()
     name = name or remembered.name_or_default()
     login.check_origins()
     login.check_hsts()
-    faults.forget(name)
+    faults.clear_metrics(name)
     runtime, why = for_up(name)
     if runtime == "native" and login.is_production():
         raise StackError(
@@ -65,14 +65,14 @@ def _start(
         base_port = remembered.base_port(name)
     stack = implementation(runtime)(name, base_port=base_port, report=report)
     stack.prepare()
-    was_running = _runs(stack)
+    was_running = _is_running(stack)
     with deployed.checked(stack, accept, report):
         try:
             if not stack.up(replicas=replicas, settings=settings):
                 report(f"'{stack.name}' is up already, nothing to do")
         except BaseException:
             # Remember a partly started stack. One that ran before may belong to another clone, or use other ports.
-            if not was_running and _runs(stack):
+            if not was_running and _is_running(stack):
                 remembered.started(name, runtime, base_port)
             raise
         remembered.started(name, runtime, base_port)
@@ -81,7 +81,7 @@ def _start(
     return stack
 
 
-def unless_running(name: str | None, report: Report = _say) -> None:
+def unless_running(name: str | None, report: Report = _print) -> None:
     """Start the stack with default options, unless it runs. This completes an interrupted start. Raises `StackError`.
 
     A stack whose edge and services run keeps its replicas, settings and faults.
@@ -118,12 +118,12 @@ def with_new_services(name: str | None) -> Stack:
     scaled = any(len(stack.instances(each)) != SERVICES[each].replicas for each in SERVICES.keys() - {*new})
     if scaled or any(stack.settings.values()):
         raise StackError(f"{lacks}: run quicksand up with the options that it runs with")
-    _say(f"{lacks}: running quicksand up first")
+    _print(f"{lacks}: running quicksand up first")
     up(stack.name, base_port=None)
     return running(stack.name)
 
 
-def _refuse_foreign() -> None:
+def _reject_foreign() -> None:
     """Raise `ForeignError` if another clone runs the stack: Compose would apply this clone's migrations to its data."""
     try:
         running()
@@ -142,7 +142,7 @@ def _without_database(stack: Stack) -> list[str]:
     return []
 
 
-def _runs(stack: Stack) -> bool:
+def _is_running(stack: Stack) -> bool:
     with suppress(StackError):  # the cluster is unreachable, which `up` reports
         return stack.running
     return False

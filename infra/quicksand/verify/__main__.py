@@ -19,7 +19,7 @@ from quicksand.clients.history import stream
 from quicksand.verify import checks, live, project
 from quicksand.verify.bounds import Bounds
 from quicksand.verify.history import history
-from quicksand.verify.quiescence import PATIENCE_SECONDS
+from quicksand.verify.quiescence import DEFAULT_TIMEOUT_SECONDS
 from quicksand.verify.report import UUIDS, Report
 
 WINDOW_SECONDS = 3600
@@ -49,7 +49,7 @@ async def _check(arguments: argparse.Namespace) -> Report:
             record,
             since=datetime.now(UTC) - timedelta(seconds=min(arguments.since or WINDOW_SECONDS, YEAR_SECONDS)),
             wait_seconds=arguments.wait or 0,
-            overdue_seconds=min(arguments.overdue or PATIENCE_SECONDS, YEAR_SECONDS),
+            overdue_seconds=min(arguments.overdue or DEFAULT_TIMEOUT_SECONDS, YEAR_SECONDS),
             explained=explained,
             bounds=bounds,
         )

@@ -15,20 +15,20 @@ from quicksand.clients.database import KEPT_DAYS
 from quicksand.metrics.verdict import Verdict
 from quicksand.verify.own import FIRST_NUMBER
 from quicksand.verify.report import Result
-from quicksand.verify.window import Window, named
+from quicksand.verify.window import Window, subjects_in
 
 # A mark is a subject's id, or one of these two.
-OF_NO_SUBJECT = "none"  # a violation without a subject: its check is repeated from the mark's time on
+NO_SUBJECT = "none"  # a violation without a subject: its check is repeated from the mark's time on
 UNNAMED = "all"  # unnamed subjects: only a window from the mark's time on clears it; with 0, only a complete run
 RETENTION = timedelta(days=KEPT_DAYS, minutes=1)  # the minute allows for the command's start-up
-MOST_WIDENING_SECONDS = 3600
-MOST_SUBJECTS = 1_000  # for each invariant, because each is a series in Prometheus
-OF_UNFINISHED_WORK = (0, 6)  # every live run checks these invariants completely
+MAX_WIDENING_SECONDS = 3600
+MAX_SUBJECTS = 1_000  # for each invariant, because each is a series in Prometheus
+ALWAYS_CHECKED = (0, 6)  # every live run checks these invariants completely
 
 
 def subjects(earlier: Verdict) -> set[UUID]:
     """Return the subjects of earlier violations. They are checked again, however old they are."""
-    return {UUID(mark) for marks in earlier.marks.values() for mark in marks.keys() - {OF_NO_SUBJECT, UNNAMED}}
+    return {UUID(mark) for marks in earlier.marks.values() for mark in marks.keys() - {NO_SUBJECT, UNNAMED}}
 
 
 def start(earlier: Verdict, wanted: float) -> float:
@@ -36,14 +36,14 @@ def start(earlier: Verdict, wanted: float) -> float:
 
     The window is extended only once the marked subjects are repaired, and never beyond the events' retention.
     """
-    unnamed = (marks[UNNAMED] for marks in earlier.marks.values() if marks.keys() - {OF_NO_SUBJECT} == {UNNAMED})
+    unnamed = (marks[UNNAMED] for marks in earlier.marks.values() if marks.keys() - {NO_SUBJECT} == {UNNAMED})
     return min([wanted, *(at for at in unnamed if at >= time.time() - RETENTION.total_seconds())])
 
 
 def since(earlier: Verdict, start: float) -> float:
     """Return the Unix time from which to run the checks without a subject. It is at most an hour before `start`."""
-    marked = (marks.get(OF_NO_SUBJECT, start) for marks in earlier.marks.values())
-    return min([start, *(at for at in marked if at >= start - MOST_WIDENING_SECONDS)])
+    marked = (marks.get(NO_SUBJECT, start) for marks in earlier.marks.values())
+    return min([start, *(at for at in marked if at >= start - MAX_WIDENING_SECONDS)])
 
 
 @dataclass(frozen=True)
@@ -62,11 +62,11 @@ class Carryover:
             findings = self.results[number].findings.values() if number in self.results else ()
             names, kept = [name for names in findings for name in names], self._unchecked(number)
             verdict.violations[number] = max(len(names), self.earlier.violations[number] if kept else 0)
-            verdict.marks[number] = _capped(self._marks(number, names), kept)
+            verdict.marks[number] = _merge_marks(self._marks(number, names), kept)
         return verdict
 
     @property
-    def sentences(self) -> Iterator[str]:
+    def messages(self) -> Iterator[str]:
         """A message for each earlier violation that was not checked again. It says which run would check it."""
         for number in self.earlier.violations:
             if kept := self._unchecked(number):
@@ -74,18 +74,18 @@ class Carryover:
                 remedy = "a later live run"
                 if age_seconds > RETENTION.total_seconds():
                     remedy = "verify without --live"
-                elif OF_NO_SUBJECT in kept:
+                elif NO_SUBJECT in kept:
                     remedy = f"--since {math.ceil(age_seconds / 3600)}h"
                 yield f"an earlier violation of invariant {number} was not checked again, and stays: {remedy} checks it"
 
     def _marks(self, number: int, names: list[str]) -> dict[str, float]:
-        if names and self.window.recorded and number not in OF_UNFINISHED_WORK:
+        if names and self.window.recorded and number not in ALWAYS_CHECKED:
             return {UNNAMED: 0}  # later runs lack this client history
         marks, before = {}, {} if number in self.window.timeless else self.earlier.marks.get(number, {})
         for name in names:
             # A finding from outside the batches may name a subject, and yet not follow from checking that subject.
             blamed = [*map(str, self.window.blamed.get(name, ()))]
-            for mark in blamed or [*map(str, named(name, self.window.judged)), OF_NO_SUBJECT]:
+            for mark in blamed or [*map(str, subjects_in(name, self.window.judged)), NO_SUBJECT]:
                 marks[mark] = min(self.start, before.get(mark, self.start))
         return marks
 
@@ -93,7 +93,7 @@ class Carryover:
         if not self.earlier.violations.get(number):
             return {}
         # A complete run leaves no marks.
-        marks = self.earlier.marks.get(number) or ({} if number in OF_UNFINISHED_WORK else {UNNAMED: 0})
+        marks = self.earlier.marks.get(number) or ({} if number in ALWAYS_CHECKED else {UNNAMED: 0})
         return {
             mark: at for mark, at in marks.items() if number not in self.results or not self._covers(number, mark, at)
         }
@@ -101,14 +101,14 @@ class Carryover:
     def _covers(self, number: int, mark: str, at: float) -> bool:
         if mark == UNNAMED:
             return self.start <= at
-        if mark != OF_NO_SUBJECT:
+        if mark != NO_SUBJECT:
             return UUID(mark) in self.window.judged
         is_undecided = number >= FIRST_NUMBER and self.results[number].loud
         return not is_undecided and (number in self.window.timeless or self.window.since.timestamp() <= at)
 
 
-def _capped(found: dict[str, float], kept: dict[str, float]) -> dict[str, float]:
+def _merge_marks(found: dict[str, float], kept: dict[str, float]) -> dict[str, float]:
     marks = {mark: min(found.get(mark, math.inf), kept.get(mark, math.inf)) for mark in found | kept}
-    for mark in sorted(marks.keys() - {OF_NO_SUBJECT, UNNAMED})[MOST_SUBJECTS:]:
+    for mark in sorted(marks.keys() - {NO_SUBJECT, UNNAMED})[MAX_SUBJECTS:]:
         marks[UNNAMED] = min(marks.get(UNNAMED, math.inf), marks.pop(mark))
     return marks

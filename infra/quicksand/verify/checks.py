@@ -17,14 +17,14 @@ from quicksand.verify.bounds import COUNTED, Bounds
 from quicksand.verify.history import History, history
 from quicksand.verify.own import FIRST_NUMBER, check_own
 from quicksand.verify.progress import progress
-from quicksand.verify.quiescence import Sample, say, take, wait
+from quicksand.verify.quiescence import Sample, say, take_sample, wait
 from quicksand.verify.replication import check_replica
 from quicksand.verify.report import Report, Result
 from quicksand.verify.row_security import see_all_rows
-from quicksand.verify.snapshot import Snapshot, taken
+from quicksand.verify.snapshot import Snapshot, open_snapshot
 from quicksand.verify.wording import BUILT_IN
 
-READINGS = 3  # without a timeout, a changing system is read at least this many times
+MIN_ATTEMPTS = 3  # without a timeout, a changing system is read at least this many times
 
 
 async def run(
@@ -42,22 +42,22 @@ async def run(
     """
     started = time.monotonic()
     async with AsyncExitStack() as stack:
-        told = record if isinstance(record, History) else stack.enter_context(history(record or (), project.store))
+        stored = record if isinstance(record, History) else stack.enter_context(history(record or (), project.store))
         databases = await stack.enter_async_context(database.connect(addresses))
         await see_all_rows(databases.primary)
         await see_all_rows(databases.replica)
         queues = await stack.enter_async_context(broker.connect(addresses))
-        sampling = partial(take, databases.primary, queues, explained)
+        sampling = partial(take_sample, databases.primary, queues, explained)
         observe = partial(quiescence.observe, databases.primary, queues)
-        given = partial(taken, databases.primary, queues, addresses, told)
-        take_snapshot = partial(given, recorded=record is not None, explained=explained, bounds=bounds)
-        unseen, left = [*_unseen(addresses, databases)], wait_seconds
+        snapshot_of_system = partial(open_snapshot, databases.primary, queues, addresses, stored)
+        take_snapshot = partial(snapshot_of_system, recorded=record is not None, explained=explained, bounds=bounds)
+        unseen, seconds_left = [*_unchecked(addresses, databases)], wait_seconds
         for reading in count(1):
-            sample, rest = await wait(sampling, left)
+            sample, rest = await wait(sampling, seconds_left)
             waiting = await observe() if sample.undelivered and not rest.ok else None
             if not sample.is_working:
                 async with take_snapshot(backlog=waiting) as snapshot:
-                    results = await added_up(_check(snapshot))
+                    results = await merge_results(_check(snapshot))
                 [deliveries] = (result for result in results if result.number == 10)
                 deliveries.include(await sidecars.check_sidecars(databases.primary))
                 results += [rest, await check_replica(databases)]
@@ -67,9 +67,9 @@ async def run(
                 is_stuck = not rest.ok and after.progress == sample.progress and not snapshot.deliveries.queued
                 if is_stuck or (rest.ok and after == sample):
                     break
-                limit = quiescence.PATIENCE_SECONDS if wait_seconds is None else wait_seconds
-                left = max(0, limit - (time.monotonic() - started))
-                if rest.ok and (left or (wait_seconds is None and reading < READINGS)):
+                limit = quiescence.DEFAULT_TIMEOUT_SECONDS if wait_seconds is None else wait_seconds
+                seconds_left = max(0, limit - (time.monotonic() - started))
+                if rest.ok and (seconds_left or (wait_seconds is None and reading < MIN_ATTEMPTS)):
                     say("the system changed during the check: checking again")
                     continue
                 if all(result.ok for result in results if result.number in (7, 10)):  # rereading would not help
@@ -79,13 +79,13 @@ async def run(
                 results = [rest, *await _check_in_flight(snapshot, sample, of_sidecars)]
             unseen.append("the other invariants were not checked, because work is still in flight")
             break
-    report = await concluded(results, time.monotonic() - started, unseen, addresses)
+    report = await build_report(results, time.monotonic() - started, unseen, addresses)
     if addresses.pushgateway and not tell(addresses.pushgateway, report.violations, report.seconds):
-        say_unpublished(addresses.pushgateway)
+        warn_unpublished(addresses.pushgateway)
     return report
 
 
-async def concluded(results: list[Result], seconds: float, unseen: Iterable[str], addresses: Addresses) -> Report:
+async def build_report(results: list[Result], seconds: float, unseen: Iterable[str], addresses: Addresses) -> Report:
     """Build the report of these results, and add whether the services are available now."""
     for result in results:
         result.wording = result.wording or BUILT_IN.get((result.number, result.name))
@@ -94,7 +94,7 @@ async def concluded(results: list[Result], seconds: float, unseen: Iterable[str]
         return await (project.invariants().conclude or outage.conclude)(report, addresses)
 
 
-def say_unpublished(gateway: str) -> None:
+def warn_unpublished(gateway: str) -> None:
     say(f"no Pushgateway responds at {gateway}: dashboards will not show this result")
 
 
@@ -135,7 +135,7 @@ def _undecided(work: str) -> StackError:
     )
 
 
-async def added_up(parts: AsyncIterator[Result]) -> list[Result]:
+async def merge_results(parts: AsyncIterator[Result]) -> list[Result]:
     """Merge the partial results of each invariant. Only counts and findings stay in memory between two slices."""
     results: dict[int, Result] = {}
     async for part in parts:
@@ -146,16 +146,16 @@ async def added_up(parts: AsyncIterator[Result]) -> list[Result]:
     return list(results.values())
 
 
-def _unseen(addresses: Addresses, databases: database.Databases) -> Iterator[str]:
+def _unchecked(addresses: Addresses, databases: database.Databases) -> Iterator[str]:
     """Yield a message for each thing that could not be checked."""
-    if alone := [service for service in databases.primary if service not in databases.replica]:
-        yield f"no replica was compared for {', '.join(alone)}, because QS_DATABASE_HOSTS names none"
+    if without_replica := [service for service in databases.primary if service not in databases.replica]:
+        yield f"no replica was compared for {', '.join(without_replica)}, because QS_DATABASE_HOSTS names none"
     if databases.others:
         yield f"one primary and one replica were read, and not {', '.join(databases.others)}"
-    yield from unseen_of_broker(addresses)
+    yield from unchecked_at_broker(addresses)
 
 
-def unseen_of_broker(addresses: Addresses) -> Iterator[str]:
+def unchecked_at_broker(addresses: Addresses) -> Iterator[str]:
     if not addresses.management:
         yield "messages that consumers hold, and undeclared queues, were not counted, because MANAGEMENT_URL is not set"
     for service in EXTERNAL:

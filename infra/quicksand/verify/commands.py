@@ -21,7 +21,7 @@ from quicksand.verify.snapshot import Snapshot
 
 NO_HISTORY = "no client history: give one with --told FILE"
 OPENAPI = INFRA / "edge" / "pages" / "openapi.json"
-AT_A_TIME = 1_000  # commands
+BATCH_SIZE = 1_000  # commands
 KEY_REUSED = 422  # the key belongs to another command
 
 ROUTES = "SELECT DISTINCT route FROM idempotency WHERE $1::timestamptz IS NULL OR created_at >= $1"
@@ -55,7 +55,7 @@ async def check_commands(snapshot: Snapshot, since: datetime | None = None) -> R
     result = Result(1, "commands", dict.fromkeys(counts, 0))
     result.counts["not comparable"] = snapshot.history.commands
     commands = _comparable(snapshot, await _routes(snapshot, since))
-    while batch := list(islice(commands, AT_A_TIME)):
+    while batch := list(islice(commands, BATCH_SIZE)):
         stored = await _responses(snapshot, dict(batch))
         for identity, attempts in batch:
             result.counts["not comparable"] -= len(attempts)
@@ -133,21 +133,21 @@ def _compare(attempts: Sequence[Command], stored: Responses, snapshot: Snapshot,
     committed = any(succeeded(status) for status, _ in stored)
     if acknowledged := [line for line in attempts if succeeded(line.status)]:
         result.counts["acknowledged"] += 1
-        judged = [line for line in acknowledged if line.id not in snapshot.explained]
-        if not judged:
+        unexplained = [line for line in acknowledged if line.id not in snapshot.explained]
+        if not unexplained:
             result.counts["explained"] = result.counts.get("explained", 0) + 1
         elif not stored:
-            result.blame("acknowledged, but not committed", map(_shown, judged))
+            result.blame("acknowledged, but not committed", map(_describe, unexplained))
         else:
-            other = [line for line in judged if (line.status, line.id) not in stored]
-            result.blame("acknowledged with a response that differs from the committed one", map(_shown, other))
+            other = [line for line in unexplained if (line.status, line.id) not in stored]
+            result.blame("acknowledged with a response that differs from the committed one", map(_describe, other))
     elif any(unknown(line.status) for line in attempts):
         result.counts["without a response"] += 1
         result.counts["of those committed"] += committed
     else:
         result.counts["rejected"] += 1
         if committed and all(line.status != KEY_REUSED for line in attempts):
-            result.blame("rejected, but committed", [_shown(attempts[0])])
+            result.blame("rejected, but committed", [_describe(attempts[0])])
 
 
 def _id(body: bytes | None) -> str | None:
@@ -158,5 +158,5 @@ def _id(body: bytes | None) -> str | None:
     return None if found is None else str(found)
 
 
-def _shown(line: Command) -> str:
+def _describe(line: Command) -> str:
     return f"{line.method} {line.path} by {line.caller} with key {line.key}" + (f": {line.id}" if line.id else "")

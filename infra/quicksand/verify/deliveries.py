@@ -63,31 +63,31 @@ class Deliveries:
         known = {service: {event.id for event in found} for service, found in events.received.items()}
         due: dict[str, set[UUID]] = {service: set() for service in known}
         missing = []
-        listeners: dict[UUID, Collection[str]] = {}
+        subscribers: dict[UUID, Collection[str]] = {}
         for publisher, found in events.published.items():
             for event in found:
-                listeners[event.id] = self._subscribers[publisher].get(event.type, ())
-                for listener in listeners[event.id]:
-                    if event.id < self._joined[listener] and event.id not in known[listener]:
+                subscribers[event.id] = self._subscribers[publisher].get(event.type, ())
+                for subscriber in subscribers[event.id]:
+                    if event.id < self._joined[subscriber] and event.id not in known[subscriber]:
                         self.result.counts[OLDER] = self.result.counts.get(OLDER, 0) + 1
                         self.result.loud = True
                         continue
-                    due[listener].add(event.id)
-                    if event.id not in known[listener] and event.id not in self._parked[listener]:
-                        missing.append((listener, event))
-        self._judge(missing, known.keys() if drained is None else drained, later)
+                    due[subscriber].add(event.id)
+                    if event.id not in known[subscriber] and event.id not in self._parked[subscriber]:
+                        missing.append((subscriber, event))
+        self._record_missing(missing, known.keys() if drained is None else drained, later)
         for service, found in events.received.items():
-            strange = [one for one in found if one.id not in due[service] and one.type not in self._without_outbox]
+            unexpected = [one for one in found if one.id not in due[service] and one.type not in self._without_outbox]
             # Only a handler writes to the inbox, so an earlier version of the service has consumed these.
-            if ended := {one for one in strange if one.id in listeners and service not in listeners[one.id]}:
+            if ended := {one for one in unexpected if one.id in subscribers and service not in subscribers[one.id]}:
                 self.result.counts[ENDED] = self.result.counts.get(ENDED, 0) + len(ended)
-            self.result.blame(f"{service} handled an event that was never published for it", {*strange} - ended)
+            self.result.blame(f"{service} handled an event that was never published for it", {*unexpected} - ended)
         self.handled += sum(map(len, events.received.values()))
         self.result.counts["events"] += sum(map(len, events.published.values()))
         self.result.counts["deliveries due"] += sum(map(len, due.values()))
 
-    def _judge(self, missing: list[tuple[str, Event]], drained: Set[str], later: Set[object]) -> None:
-        published = [(listener, event) for listener, event in missing if event.id not in later]
+    def _record_missing(self, missing: list[tuple[str, Event]], drained: Set[str], later: Set[object]) -> None:
+        published = [(subscriber, event) for subscriber, event in missing if event.id not in later]
         lost = [(f"{name} {NEVER_RECEIVED} {event.type}", str(event)) for name, event in published if name in drained]
         self.result.blame_each(lost)
         self.result.counts["lost"] += len(lost)
@@ -98,5 +98,5 @@ class Deliveries:
     @property
     def losses(self) -> Result:
         """The result with only the lost events. While events flow, an inbox's snapshot may be ahead of an outbox's."""
-        lost = {words: names for words, names in self.result.findings.items() if NEVER_RECEIVED in words}
+        lost = {message: names for message, names in self.result.findings.items() if NEVER_RECEIVED in message}
         return replace(self.result, findings=defaultdict(list, lost))

@@ -10,7 +10,7 @@ from quicksand.clients.history import Command, Line, dump, parse
 from quicksand.verify.gaps import Waits, served, waiting
 from quicksand.verify.spool import Spool, scratch, spooling
 
-AT_A_TIME = 1_000  # lines
+BATCH_SIZE = 1_000  # lines
 COMMANDS = "CREATE TABLE commands (identity TEXT, line BLOB)"
 ACCEPTED = "accepted"  # the group in `Waits` of the commands
 
@@ -48,9 +48,9 @@ class History:
 def history(lines: Iterable[Line], store: Callable[[Sequence[Line], Spool], None]) -> Iterator[History]:
     """Copy the lines to disk in one pass, and yield the history. `store` is called with each batch of lines."""
     with spooling() as spool, waiting() as waits, scratch(COMMANDS) as database:
-        stored, remaining = History(spool, waits, database), iter(lines)
-        while batch := list(islice(remaining, AT_A_TIME)):
-            stored.add(batch)
+        client_history, remaining = History(spool, waits, database), iter(lines)
+        while batch := list(islice(remaining, BATCH_SIZE)):
+            client_history.add(batch)
             store(batch, spool)
         database.execute("CREATE INDEX identities ON commands (identity)")
-        yield stored
+        yield client_history

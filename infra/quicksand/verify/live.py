@@ -51,7 +51,7 @@ async def run(
     *,
     since: datetime,
     wait_seconds: float | None = 0,
-    overdue_seconds: float = quiescence.PATIENCE_SECONDS,
+    overdue_seconds: float = quiescence.DEFAULT_TIMEOUT_SECONDS,
     explained: Collection[str] = (),
     bounds: Bounds = COUNTED,
 ) -> Report:
@@ -66,7 +66,7 @@ async def run(
     earlier = (verdict.last(addresses.pushgateway) if addresses.pushgateway else None) or verdict.Verdict({}, {})
     since = datetime.fromtimestamp(carryover.start(earlier, since.timestamp()), UTC)
     async with AsyncExitStack() as stack:
-        told = record if isinstance(record, History) else stack.enter_context(history(record or (), project.store))
+        stored = record if isinstance(record, History) else stack.enter_context(history(record or (), project.store))
         databases = await stack.enter_async_context(primary.primary(addresses, SETTINGS, STATEMENT_SECONDS + 5))
         await see_all_rows(databases)
         now, services = datetime.now(UTC), own.load(databases)
@@ -75,7 +75,7 @@ async def run(
         window = Window(
             databases=databases,
             addresses=addresses,
-            history=told,
+            history=stored,
             recorded=record is not None,
             explained=frozenset(explained),
             bounds=bounds,
@@ -90,10 +90,10 @@ async def run(
             ),
         )
         await window.drain(wait_seconds)
-        results = await checks.added_up(_check(window, services, outside))
+        results = await checks.merge_results(_check(window, services, outside))
     _number_services(results)
-    unseen = (*_unseen(since, services), *window.unseen, *checks.unseen_of_broker(addresses))
-    report = await checks.concluded(results, time.monotonic() - started, unseen, addresses)
+    unseen = (*_unchecked(since, services), *window.unseen, *checks.unchecked_at_broker(addresses))
+    report = await checks.build_report(results, time.monotonic() - started, unseen, addresses)
     return _publish(report, window, since)
 
 
@@ -153,11 +153,11 @@ async def _check_twice(window: Window, check: own.Check, outside: dict[str, obje
             await check.run(window.databases, outside, result)
         if result.ok:
             return result
-    both = {words: [*{*names} & {*first.findings[words]}] for words, names in second.findings.items()}
+    both = {message: [*{*names} & {*first.findings[message]}] for message, names in second.findings.items()}
     if not any(both.values()):
         window.unseen.append(f"{check.name} is undecided, because its two calls found different violations")
         return Result(number, "", loud=True)
-    return replace(second, findings=defaultdict(list, {words: names for words, names in both.items() if names}))
+    return replace(second, findings=defaultdict(list, {message: names for message, names in both.items() if names}))
 
 
 def _number_services(results: list[Result]) -> None:
@@ -167,13 +167,13 @@ def _number_services(results: list[Result]) -> None:
             result.number += first - UNNUMBERED
 
 
-def _unseen(since: datetime, services: Checks) -> Iterator[str]:
+def _unchecked(since: datetime, services: Checks) -> Iterator[str]:
     start = f"{since.astimezone(UTC):%Y-%m-%d %H:%M:%S} UTC"
     yield f"{PROJECT.subjects} that ended before {start} were not checked, nor the delivery of older events"
     invariants = project.invariants()
     for complete, live in (("check", "check_live"), ("pending", "unfinished")):
         if getattr(invariants, complete) and not getattr(invariants, live):
-            yield f"{complete} in {project.PLACE} was not run, because it assumes quiescence: add {live}"
+            yield f"{complete} in {project.MODULE} was not run, because it assumes quiescence: add {live}"
     for service, found in services.items():
         if names := [check.name for check in found if not check.is_live and "fake" not in check.needs]:
             yield f"not run, because they take neither subjects nor since: {', '.join(names)} of {service}"
@@ -184,10 +184,10 @@ def _publish(report: Report, window: Window, since: datetime) -> Report:
     if not (gateway := window.addresses.pushgateway):
         return report
     if (earlier := verdict.last(gateway)) is None:
-        checks.say_unpublished(gateway)
+        checks.warn_unpublished(gateway)
         return report
     merged = carryover.Carryover(earlier, {each.number: each for each in report.results}, window, since.timestamp())
     new = merged.verdict
     if not verdict.tell(gateway, new.violations, report.seconds, new.marks):
-        checks.say_unpublished(gateway)
-    return replace(report, unseen=(*report.unseen, *merged.sentences))
+        checks.warn_unpublished(gateway)
+    return replace(report, unseen=(*report.unseen, *merged.messages))

@@ -58,7 +58,7 @@ async def check_leftovers(snapshot: Snapshot) -> Result:
         *(await snapshot.fetch(LEFTOVERS, PROJECT.subject, project.invariants().polls)).items(),
         *(await each_scoped(await with_timers(snapshot.databases), snapshot.subjects, UNFIRED)).items(),
     ]
-    left = [(f"{service}: {words}", name) for service, rows in found for words, name in rows]
+    left = [(f"{service}: {message}", name) for service, rows in found for message, name in rows]
     result.blame_each(left)
     parked = [(service, row) for service, rows in snapshot.parked.items() for row in rows]
     unexplained = [
@@ -106,7 +106,7 @@ async def check_duplicates(snapshot: Snapshot) -> Result:
     repeated = await snapshot.fetch(REPEATED, snapshot.since)
     result = Result(10, "deliveries", {"repeated": sum(row[0] for [row] in repeated.values())})
     for service, rows in (await snapshot.fetch(APPLIED_TWICE, snapshot.since)).items():
-        judged = (row for row in rows if not snapshot.is_explained(row))
-        names = [f"event {row['id']} of {PROJECT.subject} {row['subject']}" for row in judged]
+        unexplained = (row for row in rows if not snapshot.is_explained(row))
+        names = [f"event {row['id']} of {PROJECT.subject} {row['subject']}" for row in unexplained]
         result.blame(f"{service} applied an event twice", names)
     return result

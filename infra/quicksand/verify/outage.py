@@ -10,14 +10,14 @@ from quicksand.clients.addresses import Addresses
 from quicksand.verify.report import Report
 
 TIMEOUT = aiohttp.ClientTimeout(total=10.0)
-ATTEMPTS, PAUSE_SECONDS = 5, 0.2  # one 503 may be load shedding
+ATTEMPTS, BACKOFF_SECONDS = 5, 0.2  # one 503 may be load shedding
 
 
 async def conclude(report: Report, addresses: Addresses) -> Report:
     """Add the first unreachable service to the report. The probe is a GET without a token, which changes nothing."""
     if not addresses.edge:
-        sentence = "the availability of the services was not checked, because EDGE_URL is not set"
-        return replace(report, unseen=(*report.unseen, sentence))
+        message = "the availability of the services was not checked, because EDGE_URL is not set"
+        return replace(report, unseen=(*report.unseen, message))
     for path in (service.paths[0] for service in SERVICES.values() if service.paths):
         if closed := await reason(addresses.edge, "GET", path, f"GET {path}"):
             return replace(report, closed=closed)
@@ -37,7 +37,7 @@ async def _status(method: str, url: str) -> int:
     async with aiohttp.ClientSession(timeout=TIMEOUT) as client:
         for attempt in range(ATTEMPTS):
             if attempt:
-                await asyncio.sleep(PAUSE_SECONDS)
+                await asyncio.sleep(BACKOFF_SECONDS)
             async with client.request(method, url) as response:
                 if response.status != 503:
                     return response.status

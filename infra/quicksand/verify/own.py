@@ -49,7 +49,7 @@ class Check:
 
     async def run(self, databases: Node, arguments: Mapping[str, object], result: Result) -> None:
         """Run the check, and add its violations to `result`. Raises `StackError` if it cannot be run."""
-        with _naming(f"{self.name} in {self.file}"):
+        with _reporting_errors(f"{self.name} in {self.file}"):
             found = await self.function(databases, **{name: arguments[name] for name in self.needs})
             wrong = [shown(each) for each in found]
         result.blame((inspect.getdoc(self.function) or self.name).splitlines()[0].removesuffix("."), wrong)
@@ -76,18 +76,18 @@ def load(names: Iterable[str], services: Path = CHECKOUT / "services") -> dict[s
 
 
 def _read(file: Path) -> Iterator[Check]:
-    with _naming(str(file)):
+    with _reporting_errors(str(file)):
         defined = runpy.run_path(str(file))
     for name, function in defined.items():
         if name.startswith("check_"):
-            with _naming(f"{name} in {file}"):
+            with _reporting_errors(f"{name} in {file}"):
                 others = [*inspect.signature(function).parameters.values()][1:]
             required = {each.name for each in others if each.default is each.empty}
             yield Check(name, file, function, frozenset(required & {*OUTSIDE, *LIVE}))
 
 
 @contextmanager
-def _naming(what: str) -> Iterator[None]:
+def _reporting_errors(what: str) -> Iterator[None]:
     try:
         yield
     except Exception as error:

@@ -18,9 +18,9 @@ from quicksand.verify.report import Report, Result
 from quicksand.verify.snapshot import Snapshot
 from quicksand.verify.spool import Spool
 
-PLACE = f"loadtest/{PROJECT.package}/invariants"
+MODULE = f"loadtest/{PROJECT.package}/invariants"
 # Errors of the servers. They are not reported as bugs in the project's hooks.
-OUTAGES = (StackError, OSError, asyncpg.PostgresError, asyncpg.InterfaceError, asyncpg.InternalClientError)
+SERVER_ERRORS = (StackError, OSError, asyncpg.PostgresError, asyncpg.InterfaceError, asyncpg.InternalClientError)
 
 
 @dataclass(frozen=True)
@@ -49,18 +49,18 @@ def invariants() -> Invariants:
     found = {name: getattr(module, name) for name in names if callable(getattr(module, name, None))}
     if module and not found:
         raise DeclarationError(
-            f"{PLACE} has none of the functions {', '.join(names)}: see docs/reference/invariants.md"
+            f"{MODULE} has none of the functions {', '.join(names)}: see docs/reference/invariants.md"
         )
     polls = getattr(module, "POLLS", ())
     if not isinstance(polls, tuple | list) or not all(isinstance(kind, str) for kind in polls):
-        raise DeclarationError(f'{PLACE}: POLLS must be a tuple of kinds of timers and effects, such as ("poll",)')
+        raise DeclarationError(f'{MODULE}: POLLS must be a tuple of kinds of timers and effects, such as ("poll",)')
     return Invariants(**found, polls=tuple(polls))
 
 
 def store(lines: Sequence[Line], spool: Spool) -> None:
-    if own := invariants().store:
+    if hook := invariants().store:
         with running("store"):
-            own(lines, spool)
+            hook(lines, spool)
 
 
 async def results(function: str, check: Callable[..., AsyncIterator[Result]], given: object) -> AsyncIterator[Result]:
@@ -78,6 +78,6 @@ def running(function: str) -> Iterator[None]:
     try:
         yield
     except Exception as error:
-        if isinstance(error, OUTAGES) and not isinstance(error, asyncpg.SyntaxOrAccessError):
+        if isinstance(error, SERVER_ERRORS) and not isinstance(error, asyncpg.SyntaxOrAccessError):
             raise
-        raise StackError(f"{function} in {PLACE} could not be run: {type(error).__name__}: {error}") from error
+        raise StackError(f"{function} in {MODULE} could not be run: {type(error).__name__}: {error}") from error

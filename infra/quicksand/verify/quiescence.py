@@ -24,8 +24,8 @@ from quicksand.verify.backlog import Backlog, subscribers_of
 from quicksand.verify.report import Result
 
 INTERVAL_SECONDS = 1.0
-PATIENCE_SECONDS = 60.0  # the default timeout, counted from the backlog's last new minimum
-ENOUGH_SECONDS = 2 * STATISTICS_AGE_SECONDS  # a quiet system gets this long to confirm it, whatever the timeout
+DEFAULT_TIMEOUT_SECONDS = 60.0  # the default timeout, counted from the backlog's last new minimum
+CONFIRMATION_SECONDS = 2 * STATISTICS_AGE_SECONDS  # a quiet system gets this long to confirm it, whatever the timeout
 QUEUED = "messages in queues"
 
 # $1 has the kinds of the project's polling effects. An effect behind a parked one waits for an operator.
@@ -84,7 +84,7 @@ class Sample:
         return ", ".join(f"{what}: {count:,}" for what, count in parts.items() if count) or "a second equal sample"
 
 
-async def take(primary: Node, broker: Broker, explained: Collection[str] = ()) -> Sample:
+async def take_sample(primary: Node, broker: Broker, explained: Collection[str] = ()) -> Sample:
     """Sample the work in flight. The queues are read last, so that an event leaving an outbox is counted there."""
     since, subscribers = await kept_since(primary), declared()
     retried = await from_each(primary, RETRIED, list(explained))
@@ -99,10 +99,10 @@ async def take(primary: Node, broker: Broker, explained: Collection[str] = ()) -
     inboxes = await from_each(primary, RECEIVED, since)
     received = Counter({(service, row["type"]): row["count"] for service, rows in inboxes.items() for row in rows})
     undelivered = sum(
-        max(0, row["count"] - received[listener, row["type"]])
+        max(0, row["count"] - received[subscriber, row["type"]])
         for publisher, rows in outboxes.items()
         for row in rows
-        for listener in subscribers[publisher].get(row["type"], ())
+        for subscriber in subscribers[publisher].get(row["type"], ())
     )
     waiting = {
         f"pending {PROJECT.subjects}": pending,
@@ -124,14 +124,14 @@ async def wait(sampling: Callable[[], Awaitable[Sample]], seconds: float | None)
     Return the last sample, and the result of invariant 0.
     """
     started = since = counted_from = time.monotonic()
-    limit, progressed_at = PATIENCE_SECONDS if seconds is None else seconds, -math.inf
-    sample, told = await sampling(), ""
+    limit, progressed_at = DEFAULT_TIMEOUT_SECONDS if seconds is None else seconds, -math.inf
+    sample, last_printed = await sampling(), ""
     smallest = _sizes(sample)
-    while not (sample.quiet and time.monotonic() - since >= _needed(sample)):
-        if not sample.quiet and sample.waiting_for != told:
-            told = sample.waiting_for
-            say(f"waiting for quiescence: {told}")
-        if (now := time.monotonic()) - counted_from > (max(limit, ENOUGH_SECONDS) if sample.quiet else limit):
+    while not (sample.quiet and time.monotonic() - since >= _stable_seconds(sample)):
+        if not sample.quiet and sample.waiting_for != last_printed:
+            last_printed = sample.waiting_for
+            say(f"waiting for quiescence: {last_printed}")
+        if (now := time.monotonic()) - counted_from > (max(limit, CONFIRMATION_SECONDS) if sample.quiet else limit):
             is_working = sample.is_working or now - progressed_at < limit / 2
             return replace(sample, is_working=is_working), _result(sample, now - started, reached=False)
         await asyncio.sleep(INTERVAL_SECONDS)
@@ -159,7 +159,7 @@ def _sizes(sample: Sample) -> list[int]:
     return [sum(sample.waiting.values()), *sample.waiting.values()]
 
 
-def _needed(sample: Sample) -> float:
+def _stable_seconds(sample: Sample) -> float:
     return STATISTICS_AGE_SECONDS if sample.undelivered else INTERVAL_SECONDS
 
 

@@ -9,7 +9,7 @@ from quicksand.verify.report import Result
 
 REPLAY_SECONDS = 10.0
 POLL_SECONDS = 0.02
-AGAIN_SECONDS = 0.2  # Postgres' wal_writer_delay
+RECHECK_SECONDS = 0.2  # Postgres' wal_writer_delay
 
 TABLES = """
     SELECT relname FROM pg_class
@@ -27,18 +27,18 @@ async def check_replica(databases: Databases) -> Result:
     if not databases.replica:
         return Result(8, "replica", asked=False, remark="there is none")
     result = Result(8, "replica", {"tables": 0, "rows compared": 0, "behind": 0})
-    answers = await asyncio.gather(
+    results = await asyncio.gather(
         *(_compare(databases.primary[service], replica) for service, replica in databases.replica.items())
     )
-    for service, (ours, theirs) in zip(databases.replica, answers, strict=True):
+    for service, (on_primary, on_replica) in zip(databases.replica, results, strict=True):
         name = DATABASES[service]
-        result.counts["tables"] += len(ours)
-        result.counts["rows compared"] += sum(rows for rows, _ in ours.values())
-        if theirs is None:
+        result.counts["tables"] += len(on_primary)
+        result.counts["rows compared"] += sum(rows for rows, _ in on_primary.values())
+        if on_replica is None:
             result.counts["behind"] += 1
             result.blame(f"the replica has not replayed what was written {REPLAY_SECONDS:g} s ago", [name])
         else:
-            result.blame("primary and replica differ", differences(name, ours, theirs))
+            result.blame("primary and replica differ", differences(name, on_primary, on_replica))
     return result
 
 
@@ -61,20 +61,20 @@ async def _compare(primary: Connection, replica: Connection) -> tuple[Sums, Sums
     A quiescent stack still writes: partitions are rebalanced, and old days are dropped. Those commits are asynchronous,
     so the primary shows them before its WAL position has moved, and before the standby can have them.
     """
-    ours: Sums = {}
-    theirs: Sums = {}
+    on_primary: Sums = {}
+    on_replica: Sums = {}
     deadline = None
     while True:
         caught_up = await _caught_up(replica, await primary.fetchval(POSITION))
-        agreed = {name: sums for name, sums in ours.items() if theirs.get(name) == sums}
+        agreed = {name: sums for name, sums in on_primary.items() if on_replica.get(name) == sums}
         others = await asyncio.gather(_sums(primary, agreed), _sums(replica, agreed))
-        ours, theirs = agreed | others[0], agreed | others[1]
+        on_primary, on_replica = agreed | others[0], agreed | others[1]
         if not caught_up:
-            return ours, None
-        if ours == theirs or (deadline is not None and time.monotonic() > deadline):
-            return ours, theirs
+            return on_primary, None
+        if on_primary == on_replica or (deadline is not None and time.monotonic() > deadline):
+            return on_primary, on_replica
         deadline = deadline or time.monotonic() + REPLAY_SECONDS
-        await asyncio.sleep(AGAIN_SECONDS)
+        await asyncio.sleep(RECHECK_SECONDS)
 
 
 async def _caught_up(replica: Connection, position: int) -> bool:

@@ -47,24 +47,24 @@ class Result:
 
     def blame_each(self, found: Iterable[tuple[str, str]]) -> None:
         """Record violations, given as pairs of a message and a violator's name."""
-        for words, name in sorted(set(found)):
-            self.findings[words].append(name)
+        for message, name in sorted(set(found)):
+            self.findings[message].append(name)
 
     def judge(self, each: Iterable[T], faults: Callable[[T], Iterable[str]], shown: Callable[[T], str]) -> None:
         """Check the items in `each`: `faults(item)` yields a message per violation, and `shown(item)` is its name."""
-        self.blame_each((words, shown(one)) for one in each for words in faults(one))
+        self.blame_each((message, shown(one)) for one in each for message in faults(one))
 
     def include(self, part: "Result") -> None:
         """Add the counts and findings of another slice. Call `settle` after the last one."""
         for what, count in part.counts.items():
             self.counts[what] = self.counts.get(what, 0) + count
-        for words, names in part.findings.items():
-            self.findings[words] += names
+        for message, names in part.findings.items():
+            self.findings[message] += names
         self.loud |= part.loud
 
     def settle(self) -> None:
         """Sort the findings and remove duplicates, so that they do not depend on the slices."""
-        self.findings = defaultdict(list, {words: sorted({*self.findings[words]}) for words in sorted(self.findings)})
+        self.findings = defaultdict(list, {key: sorted({*self.findings[key]}) for key in sorted(self.findings)})
 
     @property
     def ok(self) -> bool:
@@ -75,11 +75,11 @@ class Result:
     def lines(self) -> Iterator[str]:
         mark = "RED " if not self.ok else "--  " if not self.asked else "!!  " if self.loud else "ok  "
         wording = self.wording or Wording(self.name)
-        said = ", ".join(f"{count:,} {wording.labels.get(what, what)}" for what, count in self.counts.items())
-        remark = f" ({self.remark})" if self.remark and said else self.remark
-        yield f"{mark} {self.number:>2}  {wording.guarantee}: {said}{remark}"
-        for words, names in self.findings.items():
-            yield f"{INDENT}{words}:"
+        counts = ", ".join(f"{count:,} {wording.labels.get(what, what)}" for what, count in self.counts.items())
+        remark = f" ({self.remark})" if self.remark and counts else self.remark
+        yield f"{mark} {self.number:>2}  {wording.guarantee}: {counts}{remark}"
+        for message, names in self.findings.items():
+            yield f"{INDENT}{message}:"
             yield from (f"{INDENT}  {name}" for name in names[:NAMES_SHOWN])
             if more := names[NAMES_SHOWN:]:
                 yield f"{INDENT}  +{len(more):,} more"
@@ -93,7 +93,7 @@ class Result:
             "checked": self.asked,
             "counts": self.counts,
             "remark": self.remark,
-            "findings": [{"words": words, "names": names} for words, names in self.findings.items()],
+            "findings": [{"words": message, "names": names} for message, names in self.findings.items()],
         }
 
 
@@ -131,7 +131,7 @@ class Report:
         )
         return [
             *(line for result in self.results for line in result.lines),
-            *(f"--       {sentence}" for sentence in self.unseen),
+            *(f"--       {message}" for message in self.unseen),
             *closed,
             f"{verdict} ({self.seconds:.1f} s)",
         ]

@@ -19,7 +19,7 @@ PERIOD = timedelta(minutes=5)  # the part of the window that one query reads
 ACTIVE = (
     "SELECT subject FROM outbox WHERE id >= $1 AND id < $2 UNION SELECT subject FROM inbox WHERE id >= $1 AND id < $2"
 )
-SET_ASIDE = "SELECT subject FROM parked WHERE subject IS NOT NULL UNION SELECT subject FROM quarantine"
+PARKED_SUBJECTS = "SELECT subject FROM parked WHERE subject IS NOT NULL UNION SELECT subject FROM quarantine"
 POLLING = "SELECT aggregate_id FROM timers WHERE kind = ANY($1)"
 
 # Work behind a dead letter waits for an operator, and is left out, as in `quiescence`. $1 has the explained ids.
@@ -81,7 +81,7 @@ async def in_window(primary: Node, start: datetime, now: datetime) -> set[UUID]:
 
 async def unfinished(primary: Node) -> set[UUID]:
     """Return the subjects that wait for a service or an operator. Events in queues are not detected."""
-    return await _subjects(primary, SET_ASIDE) | {subject for subject, _ in await _work(primary, None, ())}
+    return await _subjects(primary, PARKED_SUBJECTS) | {subject for subject, _ in await _work(primary, None, ())}
 
 
 @dataclass(frozen=True)
@@ -125,17 +125,17 @@ async def _subjects(node: Node, query: str, *arguments: object) -> set[UUID]:
 
 
 async def _work(primary: Node, subjects: Sequence[UUID] | None, explained: Collection[str]) -> list[tuple[UUID, Wait]]:
-    answers = (
+    results = (
         await each_scoped(primary, subjects, WORK, list(explained)),
         await each_scoped(await with_timers(primary), subjects, DUE),
         await each_scoped(
             {name: primary[name] for name in SIDECARS}, subjects, FIRST_OF_INTAKE if subjects is None else INTAKE
         ),
     )
-    work = [(row[0], Wait(name, row[1], row[2])) for answer in answers for name, rows in answer.items() for row in rows]
-    if own := project.invariants().unfinished:
+    work = [(row[0], Wait(name, row[1], row[2])) for each in results for name, rows in each.items() for row in rows]
+    if hook := project.invariants().unfinished:
         with project.running("unfinished"):
-            pending = await own(primary, subjects)
+            pending = await hook(primary, subjects)
             work += [(id_, Wait("its saga", "has not ended", since)) for id_, since in pending.items()]
     wanted = None if subjects is None else {*subjects}
     return [(subject, wait) for subject, wait in work if wanted is None or subject in wanted]

@@ -47,5 +47,5 @@ async def each_scoped(
     node: Node, subjects: Sequence[UUID] | None, query: str, *arguments: object
 ) -> dict[str, list[asyncpg.Record]]:
     """Run the query in all databases, limited to these subjects, and return the rows by service."""
-    answers = await asyncio.gather(*(Scoped(each, subjects).fetch(query, *arguments) for each in node.values()))
-    return dict(zip(node, answers, strict=True))
+    results = await asyncio.gather(*(Scoped(each, subjects).fetch(query, *arguments) for each in node.values()))
+    return dict(zip(node, results, strict=True))

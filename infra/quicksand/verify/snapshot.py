@@ -124,7 +124,7 @@ async def snapshots(primary: Node) -> AsyncIterator[datetime]:
 
 
 @asynccontextmanager
-async def taken(
+async def open_snapshot(
     primary: Node,
     broker: Broker,
     addresses: Addresses,

@@ -110,47 +110,48 @@ class Window:
         suspects: set[UUID] = set()
         slow: set[UUID] = set()
         for subjects in _batches(self.subjects):
-            for result in await self._screen(subjects, check, suspects, slow):
+            for result in await self._first_pass(subjects, check, suspects, slow):
                 yield result
         if slow:
             self._backlog = await quiescence.observe(self.databases, self.broker)
         elif suspects:
             await asyncio.sleep(quiescence.INTERVAL_SECONDS)
         for subjects in _batches(suspects | slow):
-            for result in await self._confirm(subjects, check):
+            for result in await self._second_pass(subjects, check):
                 yield result
         if self._behind and (queued := self._behind & subscribers_of(await self.broker.ready())):
             self.unseen.append(f"the events that {', '.join(sorted(queued))} never received may still be in a queue")
 
     async def drain(self, seconds: float | None) -> None:
         """Wait until the sagas are quiescent: for at most `seconds`, or with `None` while their number shrinks."""
-        busy, deadline = self.subjects, time.monotonic() + (quiescence.PATIENCE_SECONDS if seconds is None else seconds)
+        busy = self.subjects
+        deadline = time.monotonic() + (quiescence.DEFAULT_TIMEOUT_SECONDS if seconds is None else seconds)
         while time.monotonic() < deadline:
             left = {id_ for batch in _batches(busy) for id_, saga in (await self._reread(batch)).items() if saga.waits}
             if not left:
                 return
             if len(left) < len(busy):
                 quiescence.say(f"waiting for quiescence: {PROJECT.subjects} in flight: {len(left):,}")
-                deadline = time.monotonic() + quiescence.PATIENCE_SECONDS if seconds is None else deadline
+                deadline = time.monotonic() + quiescence.DEFAULT_TIMEOUT_SECONDS if seconds is None else deadline
             busy = left
             await asyncio.sleep(quiescence.INTERVAL_SECONDS)
 
-    async def _screen(
+    async def _first_pass(
         self, subjects: list[UUID], check: Check | None, suspects: set[UUID], slow: set[UUID]
     ) -> list[Result]:
         """First pass: return the clean subjects' results. Findings go to `suspects`, and late deliveries to `slow`."""
         while True:
             batch, found, results = await self._check(subjects, check, is_reread=False)
             late = batch.now - timedelta(seconds=STATISTICS_AGE_SECONDS)
-            flying = found.keys() - batch.subjects
-            slow.update(id_ for id_ in flying if any(wait.publisher and wait.since < late for wait in found[id_].waits))
-            blamed = {id_ for ids in _blamed(results, batch.subjects).values() for id_ in ids}
+            busy = found.keys() - batch.subjects
+            slow.update(id_ for id_ in busy if any(wait.publisher and wait.since < late for wait in found[id_].waits))
+            blamed = {id_ for ids in _subjects_by_finding(results, batch.subjects).values() for id_ in ids}
             if not blamed:
                 return self._accept(batch, results)
             suspects |= blamed
             subjects = [id_ for id_ in batch.subjects if id_ not in blamed]
 
-    async def _confirm(self, subjects: list[UUID], check: Check | None) -> list[Result]:
+    async def _second_pass(self, subjects: list[UUID], check: Check | None) -> list[Result]:
         """Second pass: return the results of the subjects that do not change while they are checked."""
         while True:
             batch, before, results = await self._check(subjects, check, is_reread=True)
@@ -162,7 +163,7 @@ class Window:
     def _accept(self, batch: Batch, results: list[Result]) -> list[Result]:
         batch.accept()
         self.judged.update(batch.subjects)
-        for name, ids in _blamed(results, batch.subjects).items():
+        for name, ids in _subjects_by_finding(results, batch.subjects).items():
             self.blamed.setdefault(name, set()).update(ids)
         return results
 
@@ -179,7 +180,7 @@ class Window:
             if not judged:
                 return batch, found, []
             results = [*await check(batch)] if check else []
-            results += [self._stuck(overdue, judged, now), *await self.services_checks(batch)]
+            results += [self._overdue_result(overdue, judged, now), *await self.services_checks(batch)]
             return batch, found, results + await messages.check_events(batch)
 
     async def batch(self, judged: dict[UUID, Saga], now: datetime) -> Batch:
@@ -196,8 +197,8 @@ class Window:
             Deliveries(self.reader.subscribers, parked_ids, self.reader.joined),
         )
         deliveries.add(events)
-        given = (self.databases, self.addresses, self.history, self.recorded, self.explained, self.bounds)
-        return Batch(*given, now, self.reader.since, parked, {}, deliveries, subjects=[*judged], events=events)
+        shared = (self.databases, self.addresses, self.history, self.recorded, self.explained, self.bounds)
+        return Batch(*shared, now, self.reader.since, parked, {}, deliveries, subjects=[*judged], events=events)
 
     def _is_overdue(self, wait: Wait, now: datetime) -> bool:
         """Whether a step has timed out. A delivery is overdue at once if its subscriber's queues have drained since."""
@@ -211,7 +212,7 @@ class Window:
             return True
         return now - wait.since > self.overdue
 
-    def _stuck(self, overdue: dict[UUID, list[Wait]], judged: dict[UUID, Saga], now: datetime) -> Result:
+    def _overdue_result(self, overdue: dict[UUID, list[Wait]], judged: dict[UUID, Saga], now: datetime) -> Result:
         """Invariant 0: report overdue steps. Deliveries are left to invariant 10: their event may still be queued."""
         self._behind.update(wait.service for waits in overdue.values() for wait in waits if wait.publisher)
         result = Result(0, "rest", {"judged": sum(saga != Saga() for saga in judged.values())})
@@ -231,15 +232,15 @@ class Window:
             return await self.reader.read(subjects)
 
 
-def named(name: str, among: Collection[UUID]) -> set[UUID]:
+def subjects_in(name: str, among: Collection[UUID]) -> set[UUID]:
     """Return the subjects from `among` whose id occurs in a finding's name."""
     return {id_ for id_ in map(UUID, UUIDS.findall(name)) if id_ in among}
 
 
-def _blamed(results: list[Result], subjects: Sequence[UUID]) -> dict[str, set[UUID]]:
+def _subjects_by_finding(results: list[Result], subjects: Sequence[UUID]) -> dict[str, set[UUID]]:
     among = {*subjects}
     names = (name for result in results for names in result.findings.values() for name in names)
-    return {name: named(name, among) or among for name in names}
+    return {name: subjects_in(name, among) or among for name in names}
 
 
 def _batches(subjects: Iterable[UUID]) -> Iterator[list[UUID]]:

@@ -107,7 +107,7 @@ async def test_a_full_queue_whose_leader_does_not_answer_is_not_taken_for_an_emp
     await publish(channel, "payment.p02.order.cancelled.v1")
     async with without_leader(stack, VHOST, "payment.p02"):
         with monkeypatch.context() as hasty, pytest.raises(StackError, match=f"{VHOST}/payment.p02 is"):
-            hasty.setattr(broker, "ANSWER_SECONDS", 0)
+            hasty.setattr(broker, "COUNT_TIMEOUT_SECONDS", 0)
             await queues.ready()
     assert await depths(queues) == {"payment.p02": 1}
     await empty(channel, "payment.p02")

@@ -71,7 +71,7 @@ def boards(project: Path = CHECKOUT) -> tuple[Board, ...]:
     for file in sorted(project.glob("services/*/panels.yml")):
         for panel in own_panels(file):
             _check_uids([panel.board, *panel.links.values()], found, file)
-            found[panel.board] = _with(found[panel.board], panel, file)
+            found[panel.board] = _with_panel(found[panel.board], panel, file)
     return tuple(found[uid] for uid in sorted(found))
 
 
@@ -119,7 +119,7 @@ def _panels(entries: Sequence[object], row: str, known: Mapping[str, Panel], fil
             raise StackError(f"{file}: no built-in panel has the title '{entry}': see {BUILT_IN}")
 
 
-def _with(board: Board, panel: OwnPanel, file: Path) -> Board:
+def _with_panel(board: Board, panel: OwnPanel, file: Path) -> Board:
     titles, named = [one.title for one in board.panels], panel.before or panel.replaces
     if panel.before and panel.replaces:
         raise StackError(f"{file}: '{panel.title}' has both before and replaces: remove one")

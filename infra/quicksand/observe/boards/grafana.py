@@ -20,7 +20,7 @@ STACKED = {"stacking": {"mode": "normal"}, "fillOpacity": 75, "lineWidth": 0}
 # The lowest maximum of an axis, by unit. Without one, Grafana draws a series of zeros on an axis from 0 to 100.
 SOFT_MAXIMA = {"s": 0.01, "percentunit": 0.01, "bytes": 1024}
 LEGEND_BESIDE_COLUMNS = 12  # a panel this wide has room for a table of values
-MOST_STATES_IN_LEGEND = 5
+MAX_STATES_IN_LEGEND = 5
 NAME_COLUMN_PIXELS = 200  # of a table's first column
 WITH_EXEMPLARS = "http_server_request_duration_seconds_bucket"
 # Where no series has this label, Grafana leaves the variable empty, which matches the series without it.
@@ -54,14 +54,14 @@ def _rows(declared: Sequence[Panel]) -> list[Json]:
     y = 0
     for number, row in enumerate(dict.fromkeys(["", *(panel.row for panel in declared)])):
         members = {id_: panel for id_, panel in enumerate(declared, start=1) if panel.row == row}
-        placed = list(_placed(members, y + bool(row)))
+        placed = list(_place(members, y + bool(row)))
         heading = {"id": FIRST_ROW_ID + number, "type": "row", "title": row, "collapsed": True, "panels": placed}
         entries += [heading | {"gridPos": {"x": 0, "y": y, "w": COLUMNS, "h": 1}}] if row else placed
         y = max((panel["gridPos"]["y"] + panel["gridPos"]["h"] for panel in placed), default=y)
     return entries
 
 
-def _placed(members: dict[int, Panel], y: int) -> Iterator[Json]:
+def _place(members: dict[int, Panel], y: int) -> Iterator[Json]:
     """Place the panels from left to right, starting at `y`. Each line is as high as its highest panel."""
     x = height = 0
     for id_, panel in members.items():
@@ -143,7 +143,7 @@ def _options(panel: Panel) -> Json:
         case "stat":
             return {"colorMode": "background_solid" if panel.limited else "none"}
         case "state-timeline":  # more names than `perPage` would overlap; the bars show their states' names
-            shown = len(panel.states) <= MOST_STATES_IN_LEGEND
+            shown = len(panel.states) <= MAX_STATES_IN_LEGEND
             return {"perPage": 2 * (height - 2), "legend": legend | {"showLegend": shown}}
         case "heatmap":
             return {"yAxis": {"unit": panel.unit}}
@@ -177,8 +177,8 @@ def _target(kind: str, legend: str, expr: str) -> Json:
     """Build a panel's query. A stat uses an instant query: a range's last value can be from before an outage."""
     instant, buckets = kind in ("table", "stat"), kind == "heatmap" and "_bucket" in expr
     shape = "table" if kind == "table" else "heatmap" if buckets else "time_series"
-    asked = {"format": shape, "instant": instant, "range": not instant}
+    query_type = {"format": shape, "instant": instant, "range": not instant}
     exemplars = {"exemplar": True} if WITH_EXEMPLARS in expr and not instant else {}
     if not re.search(r"\bnamespace\b", expr):  # a project's query may choose namespaces itself
         expr = restricted(expr, NAMESPACE)
-    return {"datasource": SOURCE, "expr": expr, "legendFormat": legend, **asked, **exemplars}
+    return {"datasource": SOURCE, "expr": expr, "legendFormat": legend, **query_type, **exemplars}

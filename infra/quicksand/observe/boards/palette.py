@@ -45,10 +45,10 @@ def rules(panel: Panel) -> list[Rule]:
     """Return the colour rules of a panel's series. If several rules match, the last one wins."""
     legends = list(panel.expressions)
     own = [Rule(_ending(re.escape(word)), colour(name)) for word, name in panel.colours.items()]
-    return [*_services(legends), *_objectives(legends), *_fixed(legends), *_meanings(legends), *own]
+    return [*_service_rules(legends), *_slo_rules(legends), *_fixed_rules(legends), *_meaning_rules(legends), *own]
 
 
-def _services(legends: list[str]) -> Iterator[Rule]:
+def _service_rules(legends: list[str]) -> Iterator[Rule]:
     named = [legend for legend in legends if (first := LABEL.match(legend)) and first[1] in SERVICE_LABELS]
     if named and len(SERVICES) <= len(IDENTITIES):  # Grafana's own palette tells more series apart
         several = len(named) > 1 or len(LABEL.findall(named[0])) > 1
@@ -56,19 +56,19 @@ def _services(legends: list[str]) -> Iterator[Rule]:
         yield from (Rule(f"{service}.*", shade, several) for service, shade in coloured)
 
 
-def _objectives(legends: list[str]) -> Iterator[Rule]:
+def _slo_rules(legends: list[str]) -> Iterator[Rule]:
     if "{{sloth_slo}}" in legends:
         yield from (Rule(slo.name, shade) for slo, shade in zip(OBJECTIVES, cycle(IDENTITIES)))
 
 
-def _fixed(legends: list[str]) -> Iterator[Rule]:
+def _fixed_rules(legends: list[str]) -> Iterator[Rule]:
     """Colour the legends without labels. Next to services' series, they take `IDENTITIES` from the end."""
     fixed = [legend for legend in legends if not LABEL.search(legend) and not _meaning(legend)]
-    identities = IDENTITIES[::-1] if any(_services(legends)) else IDENTITIES
+    identities = IDENTITIES[::-1] if any(_service_rules(legends)) else IDENTITIES
     return (Rule(re.escape(legend), shade) for legend, shade in zip(fixed, cycle(identities)))
 
 
-def _meanings(legends: list[str]) -> Iterator[Rule]:
+def _meaning_rules(legends: list[str]) -> Iterator[Rule]:
     by_result = any(legend.endswith(f"{{{{{label}}}}}") for legend in legends for label in RESULT_LABELS)
     meant = set(map(_meaning, legends))
     return (Rule(_ending(words), colour(name)) for name, words in MEANINGS.items() if by_result or name in meant)

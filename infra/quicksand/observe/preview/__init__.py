@@ -46,10 +46,10 @@ def draw_all(prometheus: Prometheus, minutes: float, out: Path) -> list[str]:
 def needs() -> dict[str, str]:
     """Return the placeholder text of each panel that may be empty by design, by "Dashboard: Panel"."""
     return {
-        f"{board['title']}: {panel['title']}": words
+        f"{board['title']}: {panel['title']}": placeholder
         for board in boards()
         for panel in grafana.panels(board)
-        if (words := panel["fieldConfig"]["defaults"].get("noValue"))
+        if (placeholder := panel["fieldConfig"]["defaults"].get("noValue"))
     }
 
 

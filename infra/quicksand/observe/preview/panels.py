@@ -132,7 +132,7 @@ def _lines(frame: Frame, lines: Lines) -> Iterator[str]:
     legend = _legend(lines, colours, frame.width - 2 * RIGHT)
     plot = frame.plot(high, low, below=LINE * len(legend))
     yield from _background(frame, plot)
-    yield from plot.scale(_steps(low, high, frame.defaults["unit"]))
+    yield from plot.scale(_ticks(low, high, frame.defaults["unit"]))
     times = lines[0][1].times
     points = [list(zip(times, curve, strict=True)) for curve in curves]
     for number, colour in enumerate(colours):
@@ -148,7 +148,7 @@ def _lines(frame: Frame, lines: Lines) -> Iterator[str]:
         yield f'<text x="6" y="{frame.height - 10 - LINE * row}">{"".join(keys)}</text>'
 
 
-def _steps(low: float, high: float, unit: str) -> dict[float, str]:
+def _ticks(low: float, high: float, unit: str) -> dict[float, str]:
     """Return the ticks of the value axis: round values from `low` to `high`, each with its label."""
     size = next((size for size, _ in words.BINARY if high >= size), 1) if unit == "bytes" else 1
     step = ceiling((high - low) / 5 / size) * size

@@ -20,7 +20,7 @@ from quicksand.stack import StackError
 
 WIDTH, COLUMN, ROW = 1520, 1520 / 24, 37  # pixels
 HEAD, LINE, LINE_CHARACTERS = 68, 16, 230  # of the small print below the title
-MOST_FAULTS = 12  # how many faults that text lists
+MAX_FAULTS = 12  # how many faults that text lists
 GAP = 4  # around a panel
 OWN_STYLE = Path(__file__).with_name("style.css").read_text()
 
@@ -99,8 +99,8 @@ def save(svg: str, file: Path, *, small: bool = True) -> None:
 def periods(faults: Lines) -> list[str]:
     """Describe the latest faults, each with its start and end in UTC."""
     found = sorted((run.start, run.end, name) for name, series in faults for run in runs(series))
-    earlier = [f"{len(found) - MOST_FAULTS} earlier"] if len(found) > MOST_FAULTS else []
-    return earlier + [f"{name} {_clock(start)}-{_clock(end)}" for start, end, name in found[-MOST_FAULTS:]]
+    earlier = [f"{len(found) - MAX_FAULTS} earlier"] if len(found) > MAX_FAULTS else []
+    return earlier + [f"{name} {_clock(start)}-{_clock(end)}" for start, end, name in found[-MAX_FAULTS:]]
 
 
 def _clock(time: float) -> str:

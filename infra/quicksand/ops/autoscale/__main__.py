@@ -21,7 +21,7 @@ from quicksand.runtimes.swarm import own
 from quicksand.stack import StackError
 
 EDGE_SLOTS = 10  # for each service, in infra/edge/compose.cfg
-ANSWER_SECONDS = 10.0
+TIMEOUT_SECONDS = 10.0
 ADDRESSES = ("PROMETHEUS_URL", "PUSHGATEWAY_URL")
 
 
@@ -34,10 +34,10 @@ def main() -> None:
     except StackError as error:
         sys.exit(str(error))
     except KeyboardInterrupt:
-        _say("ended: the instances stay as they are")
+        _log("ended: the instances stay as they are")
 
 
-def parse(words: list[str]) -> argparse.Namespace:
+def parse(argv: list[str]) -> argparse.Namespace:
     parser = Parser(prog="quicksand autoscale", description=__doc__)
     add = parser.add_argument
     add("services", nargs="*", metavar="SERVICE", help="services to scale (all)")
@@ -67,7 +67,7 @@ def parse(words: list[str]) -> argparse.Namespace:
     )
     machine = "a node of your Swarm cluster, such as ssh://root@10.0.0.1; repeat for each node"
     add("--manager", action="append", default=[], help=machine)
-    arguments = parser.parse_args(words)
+    arguments = parser.parse_args(argv)
     if unknown := [service for service in arguments.services if service not in SERVICES]:
         parser.error(f"there is no service '{unknown[0]}', only {', '.join(SERVICES)}")
     if not 1 <= (1 if arguments.min is None else arguments.min) <= arguments.max <= EDGE_SLOTS:
@@ -77,7 +77,7 @@ def parse(words: list[str]) -> argparse.Namespace:
 
 def _scaler(arguments: argparse.Namespace) -> Scaler:
     stack = own.find(arguments.stack, arguments.manager) if arguments.manager else runtimes.running(arguments.stack)
-    engine = engines.of(stack, _say)
+    engine = engines.for_stack(stack, _log)
     known = os.environ if arguments.manager else stack.addresses
     if missing := [name for name in ADDRESSES if not known.get(name)]:
         advice = "set that variable" if arguments.manager else "see quicksand status"
@@ -89,12 +89,13 @@ def _scaler(arguments: argparse.Namespace) -> Scaler:
             raise StackError(f"{service} is started with {fewest} instances: raise --max, or name a lower --min")
         policies[service] = Policy(fewest, arguments.max, arguments.backlog, arguments.pause, arguments.calm)
     bounds = (f"{service} at {one.min_instances} to {one.max_instances}" for service, one in policies.items())
-    _say(f"keeps {', '.join(bounds)} instances, until it is interrupted")
-    return Scaler(engine, Prometheus(known["PROMETHEUS_URL"], ANSWER_SECONDS), known["PUSHGATEWAY_URL"], policies, _say)
+    _log(f"keeps {', '.join(bounds)} instances, until it is interrupted")
+    prometheus = Prometheus(known["PROMETHEUS_URL"], TIMEOUT_SECONDS)
+    return Scaler(engine, prometheus, known["PUSHGATEWAY_URL"], policies, _log)
 
 
-def _say(words: str) -> None:
-    print(f"{time.strftime('%H:%M:%S')}  {words}", flush=True)
+def _log(argv: str) -> None:
+    print(f"{time.strftime('%H:%M:%S')}  {argv}", flush=True)
 
 
 if __name__ == "__main__":

@@ -65,14 +65,14 @@ class Decision(NamedTuple):
     reason: str = ""
 
 
-def is_calm(policy: Policy, reading: Reading) -> bool:
+def has_spare_capacity(policy: Policy, reading: Reading) -> bool:
     """Whether one instance fewer could do the work."""
     short = reading.backlog_seconds <= policy.backlog_seconds / 2
     return short and not reading.impaired and reading.busy <= MAX_BUSY * (reading.instances - 1)
 
 
 def decide(policy: Policy, reading: Reading, *, since_step_seconds: float, calm_for_seconds: float) -> Decision:
-    """Decide the next scaling step. `calm_for_seconds` is how long `is_calm` has held without a break."""
+    """Decide the next scaling step. `calm_for_seconds` is how long `has_spare_capacity` has held without a break."""
     if since_step_seconds < policy.pause_seconds:
         return Decision()
     if reading.ready < reading.instances:
@@ -80,7 +80,7 @@ def decide(policy: Policy, reading: Reading, *, since_step_seconds: float, calm_
     if reading.instances > policy.max_instances:
         return Decision(-1, f"at most {policy.max_instances} may run")
     if reading.instances < policy.min_instances:
-        return _one_more(policy, reading, f"at least {policy.min_instances} must run")
+        return _scale_up(policy, reading, f"at least {policy.min_instances} must run")
     return _within_bounds(policy, reading, calm_for_seconds)
 
 
@@ -88,13 +88,13 @@ def _within_bounds(policy: Policy, reading: Reading, calm_for_seconds: float) ->
     if reading.backlog_seconds > policy.backlog_seconds:
         if reading.impaired or math.isinf(reading.backlog_seconds):
             return Decision(0, "its backlog waits for a repair, not for instances: see quicksand doctor")
-        return _one_more(policy, reading, f"its backlog would take {reading.backlog_seconds:.0f} s")
+        return _scale_up(policy, reading, f"its backlog would take {reading.backlog_seconds:.0f} s")
     if reading.instances > policy.min_instances and calm_for_seconds >= policy.calm_seconds:
         return Decision(-1, f"fewer would have done for {policy.calm_seconds:.0f} s")
     return Decision()
 
 
-def _one_more(policy: Policy, reading: Reading, reason: str) -> Decision:
+def _scale_up(policy: Policy, reading: Reading, reason: str) -> Decision:
     if reading.instances >= policy.max_instances:
         return Decision(0, f"it has a backlog, and at most {policy.max_instances} may run")
     if reading.room < 1:

@@ -85,8 +85,8 @@ class Swarm:
     def _scale(self, service: str, instances: int) -> None:
         self._docker("service", "scale", f"{self._stack.name}_{service}={instances}")
 
-    def _docker(self, *words: str) -> str:
-        return docker.run(*self._stack.manager, *words, timeout_seconds=SCALE_SECONDS)
+    def _docker(self, *arguments: str) -> str:
+        return docker.run(*self._stack.manager, *arguments, timeout_seconds=SCALE_SECONDS)
 
 
 class Kubernetes:
@@ -107,7 +107,7 @@ class Kubernetes:
         self._stack.scale({service: instances})
 
 
-def of(stack: Stack, report: Report) -> Engine:
+def for_stack(stack: Stack, report: Report) -> Engine:
     """Return the engine of the stack's runtime. Raises `StackError` if that cannot be scaled."""
     if isinstance(stack, compose.ComposeStack):
         return Compose(stack, report)

@@ -14,7 +14,7 @@ from quicksand.base.services import HOSTED
 from quicksand.ops.backup import jobs, restore
 from quicksand.ops.backup.catalog import Survey, survey
 from quicksand.ops.backup.nodes import ask
-from quicksand.ops.backup.times import parse_moment, shown
+from quicksand.ops.backup.times import format_time, parse_moment
 from quicksand.runtimes.select import implementation
 from quicksand.stack import Stack, StackError
 
@@ -32,7 +32,7 @@ def main() -> None:
         sys.exit("interrupted")
 
 
-def _say(line: str) -> None:
+def _print_line(line: str) -> None:
     """Print a line. A closed terminal or pipe is ignored, because it must not abort a restore."""
     try:
         print(line, flush=True)
@@ -97,48 +97,48 @@ def _list(found: Survey) -> None:
         print(f"warning: backups that only this node has are left out: {failure}", file=sys.stderr)
     for cluster in found.clusters:
         state = "running" if cluster.id == found.running else "not running"
-        print(f"\ncluster {cluster.id}, created {shown(cluster.created)}, {state}\n{cluster.restorable}")
+        print(f"\ncluster {cluster.id}, created {format_time(cluster.created)}, {state}\n{cluster.restorable}")
         if cluster.backups:
             print(f"{'ENDED':<25}{'KIND':<6}{'TIMELINE':>8}{'DATABASES':>12}{'STORED':>12}")
         for one in cluster.backups:
             sizes = "".join(f"{int(one.row[size]) / MB:>9,.1f} MB" for size in ("database_bytes", "stored_bytes"))
-            print(f"{shown(one.ended):<25}{one.row['kind']:<6}{one.timeline:>8}{sizes}")
+            print(f"{format_time(one.ended):<25}{one.row['kind']:<6}{one.timeline:>8}{sizes}")
 
 
 def _restore(arguments: argparse.Namespace) -> None:
     moment, stack = parse_moment(arguments.to), _stack(arguments)
     target = restore.Target(moment, arguments.cluster)
-    when = f"at {shown(moment)}" if moment else "at the end of the archived WAL"
+    when = f"at {format_time(moment)}" if moment else "at the end of the archived WAL"
     if arguments.migrate and not arguments.in_place:
         raise StackError("--migrate needs --in-place: a copy has no services")
     if arguments.in_place:
         if moment and not arguments.migrate and (later := restore.migrated_since(stack, moment)):
-            _say(
+            _print_line(
                 f"warning: a migration of {', '.join(later)} came after that time, and the services do not start"
                 " without it: add --migrate, or deploy the earlier version after the restore"
             )
         for line in jobs.warnings(stack, moment):
-            _say(line)
+            _print_line(line)
         _confirm(stack, moment, arguments.confirm)
         began = time.monotonic()
-        restore.in_place(stack, target, _say, migrate=arguments.migrate)
-        _say(f"'{stack.name}' is as it was {when}, after {time.monotonic() - began:.0f} s")
+        restore.in_place(stack, target, _print_line, migrate=arguments.migrate)
+        _print_line(f"'{stack.name}' is as it was {when}, after {time.monotonic() - began:.0f} s")
         advice = "see quicksand reconcile" if PROJECT.module("reconcile") else "compare their records with yours"
-        _say(f"third parties know what happened since: {advice}")
+        _print_line(f"third parties know what happened since: {advice}")
         return
     name, began = arguments.into or f"{stack.name}-restored", time.monotonic()
     copy = implementation("native" if stack.runtime == "native" else "compose")(name, base_port=free_base())
-    restore.beside(stack, copy, target, _say)
-    _say(f"'{name}' has the databases as they were {when}, after {time.monotonic() - began:.0f} s")
+    restore.beside(stack, copy, target, _print_line)
+    _print_line(f"'{name}' has the databases as they were {when}, after {time.monotonic() - began:.0f} s")
     database = next((one.database for one in HOSTED.values()), "postgres")
     command = "quicksand" if copy.runtime == stack.runtime else f"RUNTIME={copy.runtime} quicksand"
-    _say(f"  look:    {command} admin --stack {name} primary -d {database} -c '\\dt'")
-    _say(f"  delete:  {command} down --stack {name} --volumes")
+    _print_line(f"  look:    {command} admin --stack {name} primary -d {database} -c '\\dt'")
+    _print_line(f"  delete:  {command} down --stack {name} --volumes")
 
 
 def _confirm(stack: Stack, moment: datetime | None, typed: str | None) -> None:
     """Raise `StackError` unless the user confirms with the stack's name, at a prompt or with `--confirm`."""
-    lost = f"everything since {shown(moment)}" if moment else "everything that is not archived"
+    lost = f"everything since {format_time(moment)}" if moment else "everything that is not archived"
     if typed is None and sys.stdin.isatty():
         typed = input(f"This stops the services, and the databases forget {lost}.\nType '{stack.name}' to go on: ")
     if (typed or "").strip() != stack.name:

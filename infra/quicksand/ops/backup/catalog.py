@@ -6,7 +6,7 @@ from dataclasses import dataclass
 from datetime import UTC, datetime
 
 from quicksand.ops.backup.nodes import ask
-from quicksand.ops.backup.times import shown
+from quicksand.ops.backup.times import format_time
 from quicksand.stack import Stack, StackError
 
 
@@ -58,7 +58,7 @@ class Cluster:
         if not self.backups:
             return f"unreadable: {self.error}" if self.error else "no backup yet"
         end = max(self.backups[-1].ended, self.archived or self.backups[-1].ended)
-        return f"restorable from {shown(self.backups[0].ended)} to {shown(end)}"
+        return f"restorable from {format_time(self.backups[0].ended)} to {format_time(end)}"
 
 
 @dataclass(frozen=True)
@@ -92,7 +92,7 @@ class Survey:
         if unreadable := [each for each in candidates if each.error]:
             raise StackError(f"the backups of cluster {unreadable[0].id} cannot be read: {unreadable[0].error}")
         if backups:
-            raise StackError(f"the backups begin at {shown(backups[0].ended)}: choose a later time")
+            raise StackError(f"the backups begin at {format_time(backups[0].ended)}: choose a later time")
         raise StackError(
             f"there is no backup in {self.repository}: the first one is taken half a minute after a stack's start"
         )
@@ -143,7 +143,7 @@ class Survey:
         if restored := [each for each in known[:-1] if each.id == self.running]:  # it has displaced a newer one
             return restored
         choices = "".join(
-            f"\n  --cluster {each.id}  created {shown(each.created)}{', running' * (each.id == self.running)};"
+            f"\n  --cluster {each.id}  created {format_time(each.created)}{', running' * (each.id == self.running)};"
             f" {each.restorable}"
             for each in known
         )
@@ -152,25 +152,25 @@ class Survey:
 
 def survey(stack: Stack) -> Survey:
     """Collect the backups of all nodes that respond. Raises `StackError` if none can read its repository."""
-    answers, failures = {}, []
+    responses, failures = {}, []
     for node in stack.postgres_nodes:
         try:
-            answers[node] = json.loads(ask(stack, node, "show"))
+            responses[node] = json.loads(ask(stack, node, "show"))
         except StackError as error:
             failures.append(str(error))
-    if not answers:
+    if not responses:
         raise StackError(failures[0])
-    if outdated := [node for node, answer in answers.items() if "stanzas" not in answer]:
+    if outdated := [node for node, response in responses.items() if "stanzas" not in response]:
         raise StackError(f"{outdated[0]} runs an earlier release than this command: first, quicksand up")
-    ranked = sorted(answers, key=lambda node: answers[node]["timeline"])  # of a shared repository, the primary wins
-    found = {(row["stanza"], row["label"]): Stored(node, row) for node in ranked for row in answers[node]["backups"]}
+    ranked = sorted(responses, key=lambda node: responses[node]["timeline"])  # of a shared repository, the primary wins
+    found = {(row["stanza"], row["label"]): Stored(node, row) for node in ranked for row in responses[node]["backups"]}
     backups, clusters = sorted(found.values(), key=lambda one: one.ended), []
-    for name in sorted({name for answer in answers.values() for name in answer["stanzas"]}, key=_identifier):
-        seen = [answer["stanzas"][name] for answer in answers.values() if name in answer["stanzas"]]
-        archived = datetime.fromtimestamp(max(each["archived"] for each in seen), UTC)
-        own = [one for one in backups if one.row["stanza"] == name]
-        clusters.append(Cluster(_identifier(name), own, archived, max(each["error"] for each in seen)))
-    last = answers[ranked[-1]]
+    for name in sorted({name for response in responses.values() for name in response["stanzas"]}, key=_identifier):
+        stanzas = [response["stanzas"][name] for response in responses.values() if name in response["stanzas"]]
+        archived = datetime.fromtimestamp(max(each["archived"] for each in stanzas), UTC)
+        cluster_backups = [one for one in backups if one.row["stanza"] == name]
+        clusters.append(Cluster(_identifier(name), cluster_backups, archived, max(each["error"] for each in stanzas)))
+    last = responses[ranked[-1]]
     leader, running = (ranked[-1], _identifier(last["running"])) if last["running"] else ("", None)
     return Survey(clusters, leader, last["timeline"], running, last["repository"], failures)
 

@@ -6,7 +6,7 @@ from datetime import UTC, datetime, timedelta
 
 from chassis.cron_times import Schedule
 from quicksand.base.services import HOSTED
-from quicksand.ops.backup.times import shown
+from quicksand.ops.backup.times import format_time
 from quicksand.stack import Stack, StackError
 
 HAS_TIMERS = "SELECT to_regclass('timers') IS NOT NULL"
@@ -24,7 +24,7 @@ def warnings(stack: Stack, moment: datetime | None) -> list[str]:
     for name, service in HOSTED.items():
         try:
             if stack.sql(HAS_TIMERS, service.database) == "t":
-                lines += repeated(name, json.loads(stack.sql(SCHEDULES, service.database)), moment or now, now)
+                lines += repeated_jobs(name, json.loads(stack.sql(SCHEDULES, service.database)), moment or now, now)
         except (StackError, ValueError):  # a restore must not depend on the live data
             unreadable.append(name)
     if unreadable:
@@ -32,11 +32,11 @@ def warnings(stack: Stack, moment: datetime | None) -> list[str]:
     return [f"warning: {line}" for line in [*lines, ADVICE]] if lines else []
 
 
-def repeated(service: str, schedules: dict[str, str], moment: datetime, now: datetime) -> Iterator[str]:
+def repeated_jobs(service: str, schedules: dict[str, str], moment: datetime, now: datetime) -> Iterator[str]:
     """Yield a message for each job that will run again. `schedules` has each job's cron expression and time zone."""
     for job, stored in schedules.items():
         schedule = Schedule(*stored.rsplit(" ", 1))
         if (first := schedule.after(moment - RUN_TIME)) <= now:
             due = schedule.latest(first, now)
             condition = "" if due > moment else ", unless that run had ended by then"
-            yield f"the job {job} of {service} will run again for {shown(due)}{condition}"
+            yield f"the job {job} of {service} will run again for {format_time(due)}{condition}"

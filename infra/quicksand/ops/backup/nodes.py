@@ -19,8 +19,8 @@ DETACHED: dict[str, Any] = {
 
 def ask(stack: Stack, node: str, command: str) -> str:
     """Run a command on the node, without a timeout, and return its output. Raises `StackError` with its message."""
-    words = stack.archive(node, command)
-    done = subprocess.run(words, input="", capture_output=True, errors="replace", check=False)  # noqa: S603  no shell
+    argv = stack.archive(node, command)
+    done = subprocess.run(argv, input="", capture_output=True, errors="replace", check=False)  # noqa: S603  no shell
     if done.returncode != 0:
         raise _failure(node, done.stderr)
     return done.stdout
@@ -51,9 +51,9 @@ class Attached:
 @contextmanager
 def attached(stack: Stack, node: str, command: str) -> Iterator[Attached]:
     """Start the command, out of reach of the terminal's signals. It ends with the block, or with this process."""
-    words, pipe = stack.archive(node, command), subprocess.PIPE
+    argv, pipe = stack.archive(node, command), subprocess.PIPE
     with tempfile.TemporaryFile("w+", errors="replace") as errors:
-        process = subprocess.Popen(words, stdin=pipe, stdout=pipe, stderr=errors, text=True, **DETACHED)  # noqa: S603  no shell
+        process = subprocess.Popen(argv, stdin=pipe, stdout=pipe, stderr=errors, text=True, **DETACHED)  # noqa: S603  no shell
         try:
             yield Attached(node, process, errors)
         finally:
@@ -94,6 +94,6 @@ class RestoreLock(ExitStack):
             self._holders[node] = holder
 
 
-def _failure(node: str, said: str) -> StackError:
-    said = re.sub(r"command terminated with exit code \d+", "", said)  # kubectl's line
-    return StackError(f"{node}: {(said.strip() or 'the command has failed without a message').splitlines()[-1]}")
+def _failure(node: str, stderr: str) -> StackError:
+    stderr = re.sub(r"command terminated with exit code \d+", "", stderr)  # kubectl's line
+    return StackError(f"{node}: {(stderr.strip() or 'the command has failed without a message').splitlines()[-1]}")

@@ -12,7 +12,7 @@ from quicksand.clients.broker import declared
 from quicksand.ops.backup.catalog import survey
 from quicksand.ops.backup.nodes import RestoreLock, ask, attached
 from quicksand.ops.backup.signals import Cancelled, Signals
-from quicksand.ops.backup.times import shown
+from quicksand.ops.backup.times import format_time
 from quicksand.stack import Report, Stack, StackError
 from quicksand.topology.files import is_marker
 
@@ -127,12 +127,12 @@ def in_place(stack: Stack, target: Target, report: Report, *, migrate: bool = Fa
                 for each in stack.postgres_nodes:  # or an abandoned restore would take effect at its next start
                     ask(stack, each, "stay")
                 reopen = stack.reopening()
-            node, leader = _recover_closed(stack, target, reopen, signals, report)
+            node, leader = _stop_and_recover(stack, target, reopen, signals, report)
             report(f"replacing the databases; if this command is killed from here on, {RESUME}")
             try:
                 _swap(stack, node, leader, signals, lock, report)
                 report("emptying the queues and the cache, which are of the time after")
-                signals.complete(_forget, stack)
+                signals.complete(_purge_queues_and_cache, stack)
             except (StackError, OSError) as error:
                 raise StackError(
                     f"{error}; the services are stopped, and the databases may be partly replaced: {RESUME}"
@@ -141,12 +141,12 @@ def in_place(stack: Stack, target: Target, report: Report, *, migrate: bool = Fa
                 report(f"warning: {name} is a sidecar, whose database is not restored: it may get replies twice")
             if migrate:
                 _migrate(stack, signals, report)
-            _open(reopen, "the databases are restored", signals, report)
+            _start_services(reopen, "the databases are restored", signals, report)
     except Cancelled:
         raise StackError(f"interrupted; {UNCHANGED}") from None
 
 
-def _recover_closed(
+def _stop_and_recover(
     stack: Stack, target: Target, reopen: Callable[[], None], signals: Signals, report: Report
 ) -> tuple[str, str]:
     """Stop the services and recover the backup. Return the node that has the recovered cluster, and the primary."""
@@ -157,7 +157,7 @@ def _recover_closed(
             return _recover(stack, target, report), survey(stack).leader
     except (StackError, OSError, Cancelled) as error:
         state = f"{str(error) or 'interrupted'}; {UNCHANGED}"
-        _open(reopen, state, signals, report)
+        _start_services(reopen, state, signals, report)
         raise StackError(f"{state}, and the services are up again") from None
 
 
@@ -171,7 +171,7 @@ def _migrate(stack: Stack, signals: Signals, report: Report) -> None:
             report(f"warning: {service} was not migrated: {error}")
 
 
-def _open(reopen: Callable[[], None], state: str, signals: Signals, report: Report) -> None:
+def _start_services(reopen: Callable[[], None], state: str, signals: Signals, report: Report) -> None:
     report("starting the services")
     try:
         signals.complete(reopen)
@@ -188,35 +188,35 @@ def _recover(stack: Stack, target: Target, report: Report) -> str:
             ask(stack, found.leader, "flush")
         except StackError as error:  # the target may lie before the missing WAL
             report(f"warning: the newest WAL could not be archived: {error}")
-    report(f"recovering cluster {base.cluster} on {base.node}, from the backup of {shown(base.ended)}")
+    report(f"recovering cluster {base.cluster} on {base.node}, from the backup of {format_time(base.ended)}")
     for warning in found.warnings(base):
         report(f"warning: {warning}")
-    asked = {
+    request = {
         "backup": base.row,
         "moment": target.moment.isoformat(" ") if target.moment else "",
         "timelines": found.timelines(base, target.moment),
         "newest": found.newest_timeline(base),
-        "script": "".join(_unpublishing()),
+        "script": "".join(_republish_scripts()),
         "copies": len(stack.postgres_nodes) if stack.runtime in ON_ONE_DISK else 1,
     }
     with attached(stack, base.node, "recover") as recovery:
-        recovered = json.loads(recovery.response(json.dumps(asked)))
+        recovered = json.loads(recovery.response(json.dumps(request)))
     if (used := datetime.fromtimestamp(recovered["backup_ended"], UTC)) != base.ended:
-        report(f"an earlier restore has undone that backup's timeline: the backup of {shown(used)} was used")
+        report(f"an earlier restore has undone that backup's timeline: the backup of {format_time(used)} was used")
     if last := recovered["last_commit"]:
-        report(f"the last recovered commit is of {shown(datetime.fromisoformat(last))}")
+        report(f"the last recovered commit is of {format_time(datetime.fromisoformat(last))}")
     for database in recovered["dropped"]:
         report(f"warning: the database {database} is lost, because it was being dropped: to get it, go further back")
     return base.node
 
 
-def _unpublishing() -> Iterator[str]:
+def _republish_scripts() -> Iterator[str]:
     yield from (FORGET_MARKER.format(forget=FORGET_RECOVERY, ours=service.database) for service in HOSTED.values())
-    for publisher, listeners in declared().items():
+    for publisher, subscribers in declared().items():
         if publisher in SIDECARS:
             continue
         for subscriber, service in HOSTED.items():
-            if types := sorted(type_ for type_, names in listeners.items() if subscriber in names):
+            if types := sorted(type_ for type_, names in subscribers.items() if subscriber in names):
                 ours = SERVICES[publisher].database
                 yield UNPUBLISH.format(ours=ours, theirs=service.database, types=",".join(types))
 
@@ -241,7 +241,7 @@ def _is_outdated(queue: str) -> bool:
     return is_marker(queue) == (queue.partition(".")[0] in SIDECARS)
 
 
-def _forget(stack: Stack) -> None:
+def _purge_queues_and_cache(stack: Stack) -> None:
     for vhost in (service.vhost for service in SERVICES.values()):
         rows = stack.control("rabbitmq", "list_queues", "--vhost", vhost, "--formatter", "json", "name", "messages")
         for row in json.loads(rows):

@@ -27,8 +27,8 @@ class Signals:
     @contextmanager
     def handled(self) -> Iterator[None]:
         """Install the handlers. A signal that is ignored, as under `nohup`, stays ignored."""
-        heard = (number for number in HANDLED if signal.getsignal(number) != signal.SIG_IGN)
-        before = {number: signal.signal(number, self._receive) for number in heard}
+        active = (number for number in HANDLED if signal.getsignal(number) != signal.SIG_IGN)
+        before = {number: signal.signal(number, self._receive) for number in active}
         try:
             yield
         finally:

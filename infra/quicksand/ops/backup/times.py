@@ -15,12 +15,12 @@ def parse_moment(text: str) -> datetime | None:
             moment = datetime.fromisoformat(text.strip().removesuffix("UTC").strip())
             if (moment := moment.replace(tzinfo=moment.tzinfo or UTC)) > (now := datetime.now(UTC)):
                 raise StackError(
-                    f"{shown(moment)} has not come yet, it is {shown(now)}: give a time in UTC, or with its zone,"
-                    " as in '2026-12-22 20:30:05+01:00'"
+                    f"{format_time(moment)} has not come yet, it is {format_time(now)}: give a time in UTC,"
+                    " or with its zone, as in '2026-12-22 20:30:05+01:00'"
                 )
             return moment.astimezone(UTC)
     raise StackError(f"'{text}' is no time: write it as '2026-12-22 19:30:05', which is UTC, or as latest")
 
 
-def shown(moment: datetime) -> str:
+def format_time(moment: datetime) -> str:
     return f"{moment.astimezone(UTC):%Y-%m-%d %H:%M:%S} UTC"

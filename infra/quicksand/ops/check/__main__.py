@@ -40,8 +40,8 @@ def main() -> int:
     try:
         statuses = [*map(_checker(name), services)] if services else []
         if arguments.observer or (own_servers.in_use() and not arguments.services):
-            statuses.append(_observer(name))
-        for warning in _simulated(name) if services else ():
+            statuses.append(_check_observer(name))
+        for warning in _simulator_warnings(name) if services else ():
             print(f"# WARNING {warning}")
     except StackError as error:
         print(error, file=sys.stderr)
@@ -49,7 +49,7 @@ def main() -> int:
     return CANNOT if CANNOT in statuses else int(any(statuses))
 
 
-def _simulated(name: str) -> list[str]:
+def _simulator_warnings(name: str) -> list[str]:
     """Return a warning for each simulator in production. For Compose it reads the files, so the stack need not run."""
     runtime, _ = select.for_up(name)
     if runtime == "kubernetes":
@@ -68,21 +68,21 @@ def _simulated(name: str) -> list[str]:
 def _checker(name: str) -> Callable[[str], int]:
     runtime, _ = select.for_up(name)
     if runtime == "native":
-        return _natively(name)
+        return _native_checker(name)
     if runtime == "compose":
-        return _in_containers(name)
+        return _compose_checker(name)
     if runtime == "kubernetes":
-        return _in_pods(name)
+        return _kubernetes_checker(name)
     raise StackError(f"with RUNTIME={runtime}, run this in a container of the service: python -m chassis check SERVICE")
 
 
-def _natively(name: str) -> Callable[[str], int]:
+def _native_checker(name: str) -> Callable[[str], int]:
     from quicksand.runtimes.native import NativeStack, jobs  # noqa: PLC0415  it needs Linux
 
     stack = NativeStack(name)
 
     def check(service: str) -> int:
-        command = [str(PYTHON), *_words(service, PLAIN_DEFINITIONS)]
+        command = [str(PYTHON), *_arguments(service, PLAIN_DEFINITIONS)]
         overridden = SERVICES[service].in_checkout(SERVICES[service].overridden())  # before the first `up`, too
         variables = jobs.environment(stack.layout) | stack.variables(service) | overridden | {"STACK": name}
         return subprocess.run(command, env=variables, check=False).returncode  # noqa: S603  our own program
@@ -90,19 +90,19 @@ def _natively(name: str) -> Callable[[str], int]:
     return check
 
 
-def _in_containers(name: str) -> Callable[[str], int]:
+def _compose_checker(name: str) -> Callable[[str], int]:
     run, definitions = _compose(name)
-    return lambda service: run("--env", f"STACK={name}", service, "python", *_words(service, definitions))
+    return lambda service: run("--env", f"STACK={name}", service, "python", *_arguments(service, definitions))
 
 
-def _in_pods(name: str) -> Callable[[str], int]:
+def _kubernetes_checker(name: str) -> Callable[[str], int]:
     from quicksand.runtimes.kubernetes import one_off, stack  # noqa: PLC0415  only where it is used
 
     cluster = stack.KubernetesStack(name).cluster
-    return lambda service: one_off.run(cluster, f"check-{service}", ["python", *_words(service, PLAIN_DEFINITIONS)])
+    return lambda service: one_off.run(cluster, f"check-{service}", ["python", *_arguments(service, PLAIN_DEFINITIONS)])
 
 
-def _observer(name: str) -> int:
+def _check_observer(name: str) -> int:
     """Check the observer where `verify` will run: in the container `tools` if Compose is set up for it, else here."""
     if COMPOSE_FILE in login.given("COMPOSE_FILE").get("COMPOSE_FILE", ""):
         run, definitions = _compose(name)
@@ -119,10 +119,10 @@ def _compose(name: str) -> tuple[Callable[..., int], str]:
     stack = ComposeStack(name)
     options, variables = stack.image_set.options, stack.environment()
     definitions = f"{shlex.join(['docker', 'compose', '-p', name, *options, *RUN])} secrets python {DEFINITIONS}"
-    return lambda *words: docker.show("compose", *options, *RUN, *words, environment=variables), definitions
+    return lambda *arguments: docker.show("compose", *options, *RUN, *arguments, environment=variables), definitions
 
 
-def _words(service: str, definitions: str) -> list[str]:
+def _arguments(service: str, definitions: str) -> list[str]:
     return ["-m", "chassis", "check", service, "--definitions", definitions]
 
 

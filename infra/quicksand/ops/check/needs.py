@@ -31,17 +31,17 @@ async def findings(addresses: Addresses, definitions: str) -> list[Finding]:
             "our servers have the observer already: name yours in OWN_SERVERS, see docs/how-to/external-servers.md"
         )
     trials: list[tuple[str, str, broker.Trial]] = [
-        (vhost, "count messages", partial(_counting, queue)) for vhost, queue in dict(declared_queues()).items()
+        (vhost, "count messages", partial(_try_counting, queue)) for vhost, queue in dict(declared_queues()).items()
     ]
     found = await asyncio.gather(
         *(database.check_reader(service, settings, FILES["verifier"]) for service, settings in own.databases.items()),
         broker.check_trials(own.broker, trials, definitions),
-        asyncio.to_thread(_management, addresses, broker.repair(own.broker, definitions)),
+        asyncio.to_thread(_check_management, addresses, broker.repair(own.broker, definitions)),
     )
     return [finding for each in found for finding in each]
 
 
-async def _counting(queue: str, link: Link) -> str:
+async def _try_counting(queue: str, link: Link) -> str:
     try:
         await (await link.channel(confirms=False)).get_queue(queue)
     except ChannelNotFoundEntity:
@@ -49,12 +49,12 @@ async def _counting(queue: str, link: Link) -> str:
     return ""
 
 
-def _management(addresses: Addresses, repair: str) -> list[Finding]:
+def _check_management(addresses: Addresses, repair: str) -> list[Finding]:
     if not addresses.management:
         return []
     server = f"the management API {addresses.management}"
     try:
-        with drift.monitoring(addresses) as management:
+        with drift.connect_management(addresses) as management:
             management.get("nodes")  # it needs the tag `monitoring`
     except ManagementError as error:
         advice = "correct MANAGEMENT_URL, or import the definitions below"

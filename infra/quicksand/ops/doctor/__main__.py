@@ -21,16 +21,16 @@ from quicksand.clients.prometheus import SCRAPE_SECONDS
 from quicksand.ops.doctor import drift
 from quicksand.ops.doctor.examination import Patient, Report, examine
 
-FINDINGS, SUBJECTS = 12, 3  # as many as fit on one screen
+MAX_FINDINGS, MAX_SUBJECTS = 12, 3  # as many as fit on one screen
 RETRIES = 3  # a scrape apart: Prometheus has no data in a stack's first seconds
 
 
 def lines(report: Report, *, everything: bool) -> Iterator[str]:
     if report.unmeasured and not report.broken:
         yield f"health unknown: there are no metrics of {', '.join(report.unmeasured)}"
-    shown = report.findings if everything else report.findings[:FINDINGS]
+    shown = report.findings if everything else report.findings[:MAX_FINDINGS]
     for finding in shown:
-        runbook = f" ({_page(finding.runbook).as_posix()})" if finding.runbook else ""
+        runbook = f" ({_runbook_path(finding.runbook).as_posix()})" if finding.runbook else ""
         yield f"{finding.severity:<8} {finding.where}: {finding.what}{runbook}"
     if len(shown) < len(report.findings):
         yield f"and {len(report.findings) - len(shown)} more: see --all"
@@ -38,14 +38,14 @@ def lines(report: Report, *, everything: bool) -> Iterator[str]:
         yield "nothing was found to be broken"
     if report.overdue is None:
         return
-    for id_, subject in islice(report.overdue.items(), None if everything else SUBJECTS):
+    for id_, subject in islice(report.overdue.items(), None if everything else MAX_SUBJECTS):
         yield f"{PROJECT.subject} {id_} {subject.status}, {subject.overdue_seconds:.0f} s past its deadline"
         yield from (f"  waits for {line}" for line in subject.waits)
-    more = ": see --all" if not everything and len(report.overdue) > SUBJECTS else ""
+    more = ": see --all" if not everything and len(report.overdue) > MAX_SUBJECTS else ""
     yield f"{len(report.overdue)} overdue {PROJECT.subjects} have something outstanding{more}"
 
 
-def _page(runbook: str) -> Path:
+def _runbook_path(runbook: str) -> Path:
     """Return a runbook's path relative to the project. The project's own runbook takes precedence."""
     own = Path("docs", "runbooks", f"{runbook}.md")
     return own if (CHECKOUT / own).exists() else KIT.relative_to(CHECKOUT) / own
@@ -66,7 +66,7 @@ def status(report: Report, *, monitored: bool) -> int:
     return CANNOT if report.unmeasured and monitored else 0
 
 
-async def _examined(patient: Patient) -> Report:
+async def _examine_with_retries(patient: Patient) -> Report:
     for _ in range(RETRIES if patient.prometheus else 0):
         report = await examine(patient)
         if report.broken or not report.unmeasured or any(one.where == "prometheus" for one in report.findings):
@@ -110,7 +110,7 @@ def main() -> None:
             export_drift(arguments.stack)
             return
         patient = Patient.load(arguments.stack)
-        report = asyncio.run(_examined(patient))
+        report = asyncio.run(_examine_with_retries(patient))
     everything = arguments.all or not sys.stdout.isatty()
     print(json.dumps(document(report), indent=2) if arguments.json else "\n".join(lines(report, everything=everything)))
     sys.exit(status(report, monitored=bool(patient.prometheus)))

@@ -21,7 +21,7 @@ def examine(prometheus: Prometheus) -> list[Symptom]:
     """Return one symptom if backups fail, or else none. Raises `StackError`."""
     now = time.time()
     what = ", and ".join(
-        words.format(series.values[0]) for query, words in FAILURES.items() for series in prometheus.at(query, now)
+        text.format(series.values[0]) for query, text in FAILURES.items() for series in prometheus.at(query, now)
     )
     if prometheus.at(FULL, now):
         return [Symptom("backups", what or "no backup can be taken", "BackupBehind", "the repository's disk is full")]

@@ -9,19 +9,19 @@ from quicksand.ops.doctor.losses import RUNBOOK
 from quicksand.stack.alarms import alarm_of
 from quicksand.topology.management import Management, ManagementError
 
-NAMED = 3  # how many differences are listed
+MAX_LISTED = 3  # how many differences are listed
 BLOCKING = {"disk space": "disk", "memory": "memory"}  # the alarms that block publishers
 
 
-def troubles(management: Management, vhosts: Mapping[str, str] | None = None) -> list[Finding]:
+def findings(management: Management, vhosts: Mapping[str, str] | None = None) -> list[Finding]:
     """Return the findings about alarms, lost data and topology drift. Raises `ManagementError`."""
     alarm = _alarm(management)
     lines = drift.differences(management, vhosts)
     if lines and not management.get("queues"):
-        repair = drift.IMPORT if vhosts else "run quicksand up"
+        repair = drift.IMPORT_ADVICE if vhosts else "run quicksand up"
         return [broken("rabbitmq", f"has no queues, so it is new or has lost its data: {repair}", RUNBOOK)]
-    if len(lines) > NAMED:
-        lines[NAMED:] = [f"{len(lines) - NAMED} more differences from its topology definition"]
+    if len(lines) > MAX_LISTED:
+        lines[MAX_LISTED:] = [f"{len(lines) - MAX_LISTED} more differences from its topology definition"]
     alarms = [broken("rabbitmq", alarm, "BrokerAlarm")] if alarm else []
     return alarms + [broken("rabbitmq", line, "BrokerDrift") for line in lines]
 
@@ -45,7 +45,7 @@ def empty_queues(addresses: Addresses) -> set[tuple[str, str]]:
         return set()
     ours = {theirs: vhost for vhost, theirs in addresses.own.vhosts.items()} if addresses.own else {}
     try:
-        with drift.monitoring(addresses) as management:
+        with drift.connect_management(addresses) as management:
             queues = management.get("queues")
     except ManagementError:
         return set()  # another finding reports it

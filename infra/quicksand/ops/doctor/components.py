@@ -12,10 +12,10 @@ RUNBOOKS = {
     "redis": "RedisAway",
 }
 ALIVE = {"running", "starting", "unhealthy"}  # states of a component that runs, but is not ready
-WATCHERS = {"prometheus", "alertmanager", "pushgateway", "grafana", "tempo", ROOM, "loadtest", "localhost"}
+MONITORING = {"prometheus", "alertmanager", "pushgateway", "grafana", "tempo", ROOM, "loadtest", "localhost"}
 
 
-def absent(stack: Stack) -> tuple[list[Finding], list[Finding]]:
+def down_and_unready(stack: Stack) -> tuple[list[Finding], list[Finding]]:
     """Return findings for the stopped or frozen components, and for the unready ones, whose cause is elsewhere."""
     gone, unready = [], []
     for one in sorted(stack.components(), key=lambda one: _rank(one.name)):
@@ -34,7 +34,7 @@ def absent(stack: Stack) -> tuple[list[Finding], list[Finding]]:
 
 def _finding(name: str, what: str, runbook: str) -> Finding:
     """Build a finding. For a monitoring component it is only a warning, because the services work without it."""
-    if kind_of(name) in WATCHERS or "exporter" in name:
+    if kind_of(name) in MONITORING or "exporter" in name:
         return warning(name, what, "TargetDown")
     return broken(name, what, runbook)
 

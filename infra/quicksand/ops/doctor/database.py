@@ -59,10 +59,10 @@ FAILING = f"""
     SELECT subject, type, reason, (SELECT count(DISTINCT subject) FROM failing) AS subjects
     FROM failing WHERE failing_since < now() - interval '3 seconds' ORDER BY position LIMIT 1
 """  # noqa: S608  a constant
-NAMED = 3  # how many tables are listed
+MAX_LISTED = 3  # how many tables are listed
 
 
-async def obstacles(service: str, connection: Connection, needed: int, name: str) -> AsyncIterator[Finding]:
+async def access_findings(service: str, connection: Connection, needed: int, name: str) -> AsyncIterator[Finding]:
     """Yield what keeps the role `name` from working. `needed` is the number of connections of all its instances."""
     role = await connection.fetchrow(ROLE, name)
     if role is None or not role["logs_in"]:
@@ -74,11 +74,11 @@ async def obstacles(service: str, connection: Connection, needed: int, name: str
     if role["read_only"]:
         yield broken(service, "its database is read-only: default_transaction_read_only is on", REFUSED)
     if lacking := [row[0] for row in await connection.fetch(LACKING, name)]:
-        more = f"; and privileges on {len(lacking) - NAMED} more tables" if len(lacking) > NAMED else ""
-        yield broken(service, f"{name} lacks {'; '.join(lacking[:NAMED])}{more}", REFUSED)
+        more = f"; and privileges on {len(lacking) - MAX_LISTED} more tables" if len(lacking) > MAX_LISTED else ""
+        yield broken(service, f"{name} lacks {'; '.join(lacking[:MAX_LISTED])}{more}", REFUSED)
     if role["connections"] < needed:
-        words = f"{name} may open {role['connections']} connections, and its pools need {needed}"
-        yield broken(service, words, "ConnectionLimitLow")
+        message = f"{name} may open {role['connections']} connections, and its pools need {needed}"
+        yield broken(service, message, "ConnectionLimitLow")
     for holder in await connection.fetch(BLOCKERS if service in SIDECARS else HOLDERS, name):
         yield broken(service, f"{_session(holder)} holds a lock in its database", "PoolExhausted")
     for holder in await connection.fetch(ROW_HOLDERS, name):

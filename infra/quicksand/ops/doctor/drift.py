@@ -24,27 +24,26 @@ from quicksand.topology.partitions import as_grown
 
 USER = "monitor"
 SECTIONS = ("exchanges", "queues", "bindings", "policies")
-ANSWER_SECONDS = 5.0
+TIMEOUT_SECONDS = 5.0
 EXPORT_SECONDS = 15.0
 GRACE_SECONDS = 180.0  # longer than a drill keeps the broker down
-IMPORT = (
-    "import the definitions again (docs/how-to/external-servers.md)"  # the topology job has no user on such a broker
-)
+# The remedy on an external broker, where the topology job has no user.
+IMPORT_ADVICE = "import the definitions again (docs/how-to/external-servers.md)"
 
 
 def monitor(url: str, password: str, tls: ssl.SSLContext | None = None) -> Management:
     management = Management(url, USER, password, tls)
-    management.timeout_seconds = ANSWER_SECONDS
+    management.timeout_seconds = TIMEOUT_SECONDS
     return management
 
 
 @contextmanager
-def monitoring(addresses: Addresses) -> Iterator[Management]:
+def connect_management(addresses: Addresses) -> Iterator[Management]:
     """Yield a management client for the stack's broker or an external one. A TLS error in the block gets advice."""
-    own = addresses.own
-    tls = own.management_tls(addresses.management) if own else None
+    is_built_in = addresses.own
+    tls = is_built_in.management_tls(addresses.management) if is_built_in else None
     try:
-        with own.broker.explaining_tls("it") if own and tls else nullcontext():
+        with is_built_in.broker.explaining_tls("it") if is_built_in and tls else nullcontext():
             yield monitor(addresses.management, addresses.monitor_password, tls)
     except ConnectionError as error:
         raise ManagementError(str(error)) from None
@@ -59,7 +58,7 @@ def differences(management: Management, vhosts: Mapping[str, str] | None = None)
     declared = as_grown(renamed(definitions, vhosts) if vhosts else definitions, management)
     live: Definitions = {section: management.get(section) for section in SECTIONS}
     limits: list[Row] = management.get("vhost-limits")
-    ours = _comparable(live, declared)
+    actual = _comparable(live, declared)
     lines: list[str] = []
     for vhost in vhosts_of(declared):
         lines += _operator_policies(vhost, live["queues"])
@@ -71,8 +70,8 @@ def differences(management: Management, vhosts: Mapping[str, str] | None = None)
         ]
         for section in SECTIONS:
             kind = KINDS[section]
-            lines += compare(kind, vhost, named(kind, vhost, declared[section]), named(kind, vhost, ours[section]))
-    return [line.replace(APPLY, IMPORT) for line in lines] if vhosts else lines
+            lines += compare(kind, vhost, named(kind, vhost, declared[section]), named(kind, vhost, actual[section]))
+    return [line.replace(APPLY, IMPORT_ADVICE) for line in lines] if vhosts else lines
 
 
 def export(connect: Callable[[], Management], gateway: str, failures: Failures | None = None) -> NoReturn:
@@ -95,8 +94,8 @@ def _comparable(live: Definitions, declared: Definitions) -> Definitions:
 
     def counts(row: Row) -> bool:
         name = row.get("source", row.get("name", ""))  # for a binding, the name of its exchange
-        own = not name or name.startswith("amq.")
-        return not own and row.get("destination", name) not in private and owner(row) not in gone
+        is_built_in = not name or name.startswith("amq.")
+        return not is_built_in and row.get("destination", name) not in private and owner(row) not in gone
 
     return {section: list(filter(counts, rows)) for section, rows in live.items()}
 

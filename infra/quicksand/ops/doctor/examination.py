@@ -34,14 +34,14 @@ from quicksand.ops.doctor import (
 )
 from quicksand.ops.doctor.findings import Finding, Severity, broken, hint, warning
 from quicksand.ops.doctor.overdue import Overdue
-from quicksand.ops.doctor.symptoms import Logged, Symptom
+from quicksand.ops.doctor.symptoms import LoggedException, Symptom
 from quicksand.stack import Stack, simulated
 from quicksand.topology.management import ManagementError
 
-ANSWER_SECONDS = 5.0
-ONE_INSTANCE = 34  # connections of one instance with default pools; assumed if no instance reports its need
+TIMEOUT_SECONDS = 5.0
+DEFAULT_CONNECTIONS = 34  # connections of one instance with default pools; assumed if no instance reports its need
 # Pairs of a cause and a misleading runbook: where the first applies, it replaces the second.
-INSTEAD = (
+RUNBOOK_OVERRIDES = (
     (disks.RUNBOOK, "NoSynchronousStandby"),
     ("EtcdAway", "NoSynchronousStandby"),
     ("NoPrimary", "NoSynchronousStandby"),
@@ -65,14 +65,14 @@ class Patient:
         addresses = Addresses.load(name)
         if addresses.own:
             return cls(addresses, addresses.own.prometheus, None)
-        told = "" if name else os.environ.get("PROMETHEUS_URL", "")
+        configured = "" if name else os.environ.get("PROMETHEUS_URL", "")
         with suppress(StackError):
             stack = runtimes.running(name)
             known = stack.addresses
             if known.get("EDGE_URL") == addresses.edge:  # else the environment describes another one
                 seen = None if stack.runtime in BY_ADDRESS else stack
-                return cls(addresses, told or known.get("PROMETHEUS_URL", ""), seen)
-        return cls(addresses, told, None)
+                return cls(addresses, configured or known.get("PROMETHEUS_URL", ""), seen)
+        return cls(addresses, configured, None)
 
 
 @dataclass(frozen=True)
@@ -97,45 +97,47 @@ async def examine(patient: Patient) -> Report:
 
     Raises `DeclarationError` if the project's module `doctor` is wrong.
     """
-    prometheus = Prometheus(patient.prometheus, ANSWER_SECONDS) if patient.prometheus else None
+    prometheus = Prometheus(patient.prometheus, TIMEOUT_SECONDS) if patient.prometheus else None
     own = patient.addresses.own
     known = (*signals.SIGNS, signals.PRESSURE._replace(runbook=project.declarations().slow_runbook))
 
-    def ask(question: Callable[[Prometheus], list[Finding]]) -> list[Finding]:
+    def run_query(check: Callable[[Prometheus], list[Finding]]) -> list[Finding]:
         try:
-            return question(prometheus) if prometheus else []
+            return check(prometheus) if prometheus else []
         except StackError:
             return [warning("prometheus", "does not respond: alerts and the services' state are unknown", "TargetDown")]
 
     def absent() -> tuple[list[Finding], list[Finding]]:
         if patient.stack:
-            return components.absent(patient.stack)
-        return ask(lambda each: signals.read(each, signals.UNSEEN_ON_OWN_SERVERS if own else signals.UNSEEN)), []
+            return components.down_and_unready(patient.stack)
+        checks = signals.EXTERNAL_COMPONENT_CHECKS if own else signals.UNSEEN
+        return run_query(lambda each: signals.read(each, checks)), []
 
-    (full, (gone, unready)), (stored, subjects), at_broker, signs, alerts, (measured, log) = await asyncio.gather(
+    (full, (gone, unready)), (in_db, subjects), at_broker, checked, alerts, (measured, log) = await asyncio.gather(
         asyncio.gather(asyncio.to_thread(disks.full, patient.stack, prometheus), asyncio.to_thread(absent)),
-        _databases(patient.addresses, prometheus),
-        asyncio.to_thread(_broker, patient.addresses),
-        asyncio.to_thread(ask, lambda each: [*signals.differing_settings(each), *signals.read(each, known)]),
-        asyncio.to_thread(ask, lambda each: signals.alerts(each, signals.OUR_SERVERS_JOBS if own else ())),
+        _check_databases(patient.addresses, prometheus),
+        asyncio.to_thread(_check_broker, patient.addresses),
+        asyncio.to_thread(run_query, lambda each: [*signals.differing_settings(each), *signals.read(each, known)]),
+        asyncio.to_thread(run_query, lambda each: signals.alerts(each, signals.BUNDLED_SERVER_JOBS if own else ())),
         asyncio.gather(
-            asyncio.to_thread(_measure, prometheus, with_backups=not own), asyncio.to_thread(_logged, prometheus)
+            asyncio.to_thread(_measure, prometheus, with_backups=not own),
+            asyncio.to_thread(_logged_exceptions, prometheus),
         ),
     )
-    explained = {(sign.where, sign.runbook) for sign in signs} | {(one.where, "NoSynchronousStandby") for one in full}
+    explained = {(one.where, one.runbook) for one in checked} | {(one.where, "NoSynchronousStandby") for one in full}
     unready = [finding for finding in unready if (finding.where, finding.runbook) not in explained]
-    unseen = [warning("not seen", sentence) for sentence in _unseen(patient)]
-    unseen += [hint("configuration", sentence) for sentence in await asyncio.to_thread(_simulated, patient)]
+    unseen = [warning("not seen", message) for message in _unchecked(patient)]
+    unseen += [hint("configuration", message) for message in await asyncio.to_thread(_simulator_warnings, patient)]
     # What was not checked comes before the other warnings, so that truncating the output does not hide it.
     seen: list[Symptom | Finding] = [
         *unseen,
         *full,
         *gone,
         *measured.get("requests", ()),
-        *stored,
+        *in_db,
         *at_broker,
         *unready,
-        *signs,
+        *checked,
     ]
     seen += [*measured.get("queues", ()), *progress.unfinished((subjects or {}).values()), *measured.get("backups", ())]
     findings = arranged([each for each in seen if isinstance(each, Finding)], alerts)
@@ -158,20 +160,20 @@ def _measure(prometheus: Prometheus | None, *, with_backups: bool) -> dict[str, 
     return found
 
 
-def _logged(prometheus: Prometheus | None) -> list[Logged]:
+def _logged_exceptions(prometheus: Prometheus | None) -> list[LoggedException]:
     with suppress(StackError):  # another finding says that Prometheus does not respond
         return signals.logged_exceptions(prometheus) if prometheus else []
     return []
 
 
-def _simulated(patient: Patient) -> list[str]:
+def _simulator_warnings(patient: Patient) -> list[str]:
     with suppress(StackError):  # the components' findings say that the runtime does not respond
         if patient.stack.in_production if patient.stack else login.is_production():
             return simulated.warnings(patient.addresses.simulators_in_use)
     return []
 
 
-def _unseen(patient: Patient) -> Iterator[str]:
+def _unchecked(patient: Patient) -> Iterator[str]:
     if patient.addresses.own:
         yield "failover, replication, backups and Redis itself, because these servers are external"
     if not patient.addresses.management:
@@ -184,14 +186,14 @@ def _unseen(patient: Patient) -> Iterator[str]:
 def arranged(found: list[Finding], alerts: list[Finding]) -> list[Finding]:
     """Sort the findings worst first, without duplicates. An alert is added only if no finding has its runbook."""
     named = {finding.runbook for finding in found if not finding.hint}
-    for cause, misleading in INSTEAD:
+    for cause, misleading in RUNBOOK_OVERRIDES:
         if cause in named:
             found = [replace(one, runbook=cause) if one.runbook == misleading else one for one in found]
-    news = [alert for alert in alerts if alert.runbook not in named]
-    return sorted(dict.fromkeys([*found, *news]), key=lambda one: (list(Severity).index(one.severity), one.hint))
+    new_alerts = [alert for alert in alerts if alert.runbook not in named]
+    return sorted(dict.fromkeys([*found, *new_alerts]), key=lambda one: (list(Severity).index(one.severity), one.hint))
 
 
-async def _databases(
+async def _check_databases(
     addresses: Addresses, prometheus: Prometheus | None
 ) -> tuple[list[Symptom | Finding], dict[UUID, Overdue] | None]:
     found: list[Symptom | Finding] = []
@@ -201,12 +203,12 @@ async def _databases(
             needed, ages = {}, {}
             with suppress(StackError):  # another finding says that Prometheus does not respond
                 if prometheus and node:
-                    needed = await asyncio.to_thread(signals.by_service, prometheus, signals.NEEDED)
+                    needed = await asyncio.to_thread(signals.by_service, prometheus, signals.CONNECTIONS)
                     ages = await asyncio.to_thread(signals.by_service, prometheus, signals.SNAPSHOT_AGE)
             for service, connection in node.items():
                 role = addresses.role_of(service)
-                obstacles = database.obstacles(service, connection, needed.get(service, ONE_INSTANCE), role)
-                found += [finding async for finding in obstacles]
+                connections = needed.get(service, DEFAULT_CONNECTIONS)
+                found += [each async for each in database.access_findings(service, connection, connections, role)]
             found += await snapshots.findings(addresses, node, ages)
             for check in (database.failing_events, progress.outbox, progress.effects):
                 for service, connection in node.items():
@@ -228,11 +230,11 @@ async def _databases(
     return found, None
 
 
-def _broker(addresses: Addresses) -> list[Finding]:
+def _check_broker(addresses: Addresses) -> list[Finding]:
     if not addresses.management:
         return []
     try:
-        with drift.monitoring(addresses) as management:
-            return broker.troubles(management, addresses.own.vhosts if addresses.own else None)
+        with drift.connect_management(addresses) as management:
+            return broker.findings(management, addresses.own.vhosts if addresses.own else None)
     except ManagementError as error:
         return [broken("rabbitmq", f"its management API cannot be used: {error}", "BrokerConnectionDown")]

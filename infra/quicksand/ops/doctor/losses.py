@@ -32,14 +32,14 @@ async def findings(node: Node, subjects: Collection[UUID], empty: Collection[tup
     found = []
     for service in SERVICES:
         for command, since in await node[service].fetch(BACKFILLS):
-            what = f"is paused for a backfill since {_shown(since)}. Unless that runs: quicksand {command} {service}"
+            what = f"is paused for a backfill since {_iso(since)}. Unless that runs: quicksand {command} {service}"
             found.append(broken(service, what, "PartitionWithoutHolder"))
     for publisher in SERVICES:
         if recovery := await node[publisher].fetchrow(RECOVERY):
             progress = (
                 "is republishing its outbox, newest first" if recovery["active"] else "has republished its outbox"
             )
-            what = f"noticed at {_shown(recovery['lost_at'])} that the broker had lost its data, and {progress}"
+            what = f"noticed at {_iso(recovery['lost_at'])} that the broker had lost its data, and {progress}"
             found.append((warning if recovery["active"] else hint)(publisher, what, RUNBOOK))
         if subjects and not (recovery and recovery["active"]):
             found += await _missing(node, publisher, list(subjects), empty)
@@ -49,27 +49,27 @@ async def findings(node: Node, subjects: Collection[UUID], empty: Collection[tup
 async def _missing(
     node: Node, publisher: str, subjects: list[UUID], empty: Collection[tuple[str, str]]
 ) -> list[Finding]:
-    vhost, listeners, found = SERVICES[publisher].vhost, declared()[publisher], []
+    vhost, subscribers, found = SERVICES[publisher].vhost, declared()[publisher], []
     events = await node[publisher].fetch(PUBLISHED, subjects)
-    for listener in sorted({name for names in listeners.values() for name in names}):
-        received = {row["id"] for row in await node[listener].fetch(RECEIVED, subjects)}
-        subscribed = await node[listener].fetchval(SUBSCRIBED)
+    for subscriber in sorted({name for names in subscribers.values() for name in names}):
+        received = {row["id"] for row in await node[subscriber].fetch(RECEIVED, subjects)}
+        subscribed = await node[subscriber].fetchval(SUBSCRIBED)
         times = [
             event["created_at"]
             for event in events
-            if listener in listeners.get(event["type"], ())
+            if subscriber in subscribers.get(event["type"], ())
             and event["created_at"] >= subscribed
             and event["id"] not in received
-            and all((vhost, f"{listener}.{queue}") in empty for queue in (f"p{event['shard']:02d}", "dead"))
+            and all((vhost, f"{subscriber}.{queue}") in empty for queue in (f"p{event['shard']:02d}", "dead"))
         ]
         if times:
             what = (
                 f"has not received {len(times)} events that {publisher} has published, and no queue has them: quicksand"
-                f" outbox republish {publisher} --to {listener} --since {_shown(times[0])}"
+                f" outbox republish {publisher} --to {subscriber} --since {_iso(times[0])}"
             )
-            found.append(broken(listener, what, RUNBOOK))
+            found.append(broken(subscriber, what, RUNBOOK))
     return found
 
 
-def _shown(time: datetime) -> str:
+def _iso(time: datetime) -> str:
     return f"{time.astimezone(UTC):%Y-%m-%dT%H:%M:%SZ}"

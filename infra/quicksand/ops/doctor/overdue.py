@@ -11,12 +11,12 @@ from quicksand.base.services import SERVICES
 from quicksand.clients.broker import declared
 from quicksand.clients.database import PARKED_ROWS, Connection, Node, from_each, joined, with_timers
 from quicksand.ops.doctor import unfinished
-from quicksand.ops.doctor.project import PLACE, declarations
+from quicksand.ops.doctor.project import FILE, declarations
 from quicksand.ops.story.steps import TRIES
 
-SLICE = 1_000  # subjects
+PAGE_SIZE = 1_000  # subjects
 DEADLINE_SECONDS = 60  # after a subject's last event, unless the project declares its own query
-QUIET = f"""
+INACTIVE = f"""
     SELECT subject AS id, 'unfinished' AS status,
            extract(epoch FROM now() - max(created_at))::float8 - {DEADLINE_SECONDS} AS overdue_seconds
     FROM outbox WHERE subject = ANY($1) AND (created_at > now() - interval '1 day' OR published_at IS NULL)
@@ -55,23 +55,24 @@ async def examine(node: Node) -> dict[UUID, Overdue]:
 
     Raises `DeclarationError` if the project's query is wrong.
     """
-    own = declarations()
+    project = declarations()
     found: dict[UUID, Overdue] = {}
-    async for rows in _declared(node[own.service], own.overdue) if own.overdue else _quiet(node):
-        found |= await _waiting(node, rows)
+    pages = _declared_pages(node[project.service], project.overdue) if project.overdue else _inactive_pages(node)
+    async for rows in pages:
+        found |= await _find_waits(node, rows)
     return dict(sorted(found.items()))
 
 
-async def _quiet(node: Node) -> AsyncIterator[list[asyncpg.Record]]:
+async def _inactive_pages(node: Node) -> AsyncIterator[list[asyncpg.Record]]:
     """Yield pages of the unfinished subjects that have had no event for `DEADLINE_SECONDS`."""
     subjects = sorted(await unfinished.subjects(node))
     for connection in node.values():
-        for start in range(0, len(subjects), SLICE):
-            if rows := await connection.fetch(QUIET, subjects[start : start + SLICE]):
+        for start in range(0, len(subjects), PAGE_SIZE):
+            if rows := await connection.fetch(INACTIVE, subjects[start : start + PAGE_SIZE]):
                 yield rows
 
 
-async def _declared(connection: Connection, query: str) -> AsyncIterator[list[asyncpg.Record]]:
+async def _declared_pages(connection: Connection, query: str) -> AsyncIterator[list[asyncpg.Record]]:
     after = UUID(int=0)
     while rows := await _page(connection, query, after):
         yield rows
@@ -80,29 +81,29 @@ async def _declared(connection: Connection, query: str) -> AsyncIterator[list[as
 
 async def _page(connection: Connection, query: str, after: UUID) -> list[asyncpg.Record]:
     try:
-        rows = await connection.fetch(PAGE.format(query), after, SLICE)
+        rows = await connection.fetch(PAGE.format(query), after, PAGE_SIZE)
     except asyncpg.SyntaxOrAccessError as error:
-        raise DeclarationError(f"{PLACE}: OVERDUE cannot be run: {error}") from None
+        raise DeclarationError(f"{FILE}: OVERDUE cannot be run: {error}") from None
     if rows and not {"status", "overdue_seconds"} <= {*rows[0].keys()}:
-        raise DeclarationError(f"{PLACE}: OVERDUE must select id, status and overdue_seconds")
+        raise DeclarationError(f"{FILE}: OVERDUE must select id, status and overdue_seconds")
     return rows
 
 
-async def _waiting(node: Node, subjects: list[asyncpg.Record]) -> dict[UUID, Overdue]:
+async def _find_waits(node: Node, subjects: list[asyncpg.Record]) -> dict[UUID, Overdue]:
     overdue = {row["id"]: Overdue(row["status"], float(row["overdue_seconds"])) for row in subjects}
     parked = {name: await node[name].fetch(PARKED, list(overdue)) for name in SERVICES}
-    await _events(node, overdue, parked)
+    await _add_events(node, overdue, parked)
     for name, rows in parked.items():
         for row in rows:
             reason = row["reason"].partition("\n")[0]
             if row["state"] == "retrying":
-                words = f"a repair: {name} retries {row['type']} ({reason})"
+                message = f"a repair: {name} retries {row['type']} ({reason})"
             elif row["state"] == "waiting":
-                words = f"{name} to handle {row['type']}, which {reason}"
+                message = f"{name} to handle {row['type']}, which {reason}"
             else:
-                words = f"an operator: {name} has parked {row['type']} ({reason})"
-            overdue[row["subject"]].waits.append(words)
-    await _effects(node, overdue)
+                message = f"an operator: {name} has parked {row['type']} ({reason})"
+            overdue[row["subject"]].waits.append(message)
+    await _add_effects(node, overdue)
     for name, rows in (await from_each(await with_timers(node), TIMERS, list(overdue))).items():
         for id_, kind, error in rows:
             failed = f" ({error.splitlines()[0]})" if error else ""
@@ -113,28 +114,28 @@ async def _waiting(node: Node, subjects: list[asyncpg.Record]) -> dict[UUID, Ove
     return {id_: subject for id_, subject in overdue.items() if subject.waits}
 
 
-async def _events(node: Node, overdue: dict[UUID, Overdue], parked: Mapping[str, list[asyncpg.Record]]) -> None:
+async def _add_events(node: Node, overdue: dict[UUID, Overdue], parked: Mapping[str, list[asyncpg.Record]]) -> None:
     """Add to each subject's waits its unpublished events, and those that a subscriber has not handled."""
     handled = {name: {row["id"] for row in await node[name].fetch(HANDLED, list(overdue))} for name in SERVICES}
-    listeners, since = declared(), await joined(node)
-    aside = {(name, row["id"]) for name, rows in parked.items() for row in rows}
+    subscribers, since = declared(), await joined(node)
+    parked_ids = {(name, row["id"]) for name, rows in parked.items() for row in rows}
     for publisher in SERVICES:
         for event in await node[publisher].fetch(EVENTS, list(overdue)):
             waits = overdue[event["subject"]].waits
             if not event["published"]:
-                refused = f" (refused {event['attempts']} times: {event['reason']})" if event["attempts"] else ""
-                waits.append(f"{publisher}'s relay to publish {event['type']}{refused}")
+                rejected = f" (refused {event['attempts']} times: {event['reason']})" if event["attempts"] else ""
+                waits.append(f"{publisher}'s relay to publish {event['type']}{rejected}")
                 continue
-            for listener in sorted(listeners[publisher].get(event["type"], ())):
-                due = event["id"] >= since[listener]
-                if due and event["id"] not in handled[listener] and (listener, event["id"]) not in aside:
-                    queue = f"{listener}.p{event['shard']:02d} in vhost {SERVICES[publisher].vhost}"
-                    waits.append(f"{listener} to handle {event['type']} (queue {queue})")
+            for subscriber in sorted(subscribers[publisher].get(event["type"], ())):
+                due = event["id"] >= since[subscriber]
+                if due and event["id"] not in handled[subscriber] and (subscriber, event["id"]) not in parked_ids:
+                    queue = f"{subscriber}.p{event['shard']:02d} in vhost {SERVICES[publisher].vhost}"
+                    waits.append(f"{subscriber} to handle {event['type']} (queue {queue})")
 
 
-async def _effects(node: Node, overdue: dict[UUID, Overdue]) -> None:
+async def _add_effects(node: Node, overdue: dict[UUID, Overdue]) -> None:
     for name in SERVICES:
         for row in await node[name].fetch(EFFECTS, list(overdue)):
             last = f", last: {row['outcome']}" if row["outcome"] else ""
-            words = f"{name}'s {row['kind']}: attempt {row['tries']}, next in {row['due_in_seconds']} s{last}"
-            overdue[row["subject"]].waits.append(words)
+            message = f"{name}'s {row['kind']}: attempt {row['tries']}, next in {row['due_in_seconds']} s{last}"
+            overdue[row["subject"]].waits.append(message)

@@ -12,7 +12,7 @@ from quicksand.base.services import SERVICES
 from quicksand.clients.database import Node
 from quicksand.ops.doctor.symptoms import Symptom
 
-PLACE = f"loadtest/{PROJECT.package}/doctor.py"
+FILE = f"loadtest/{PROJECT.package}/doctor.py"
 
 
 @dataclass(frozen=True)
@@ -32,10 +32,10 @@ def declarations() -> Declared:
     found = {field.name: getattr(module, field.name.upper(), field.default) for field in fields(Declared)}
     texts = {name: value for name, value in found.items() if isinstance(value, str)}
     if wrong := sorted(found.keys() - texts.keys()):
-        raise DeclarationError(f"{PLACE}: {wrong[0].upper()} must be a string")
+        raise DeclarationError(f"{FILE}: {wrong[0].upper()} must be a string")
     declared = Declared(**texts)
     if (declared.overdue or declared.pending) and declared.service not in SERVICES:
-        raise DeclarationError(f"{PLACE}: SERVICE must name whose database its queries read: {', '.join(SERVICES)}")
+        raise DeclarationError(f"{FILE}: SERVICE must name whose database its queries read: {', '.join(SERVICES)}")
     return declared
 
 
@@ -45,7 +45,7 @@ def symptom_queries() -> dict[str, str]:
     if not isinstance(queries, dict) or not all(
         key in SERVICES and isinstance(sql, str) for key, sql in queries.items()
     ):
-        raise DeclarationError(f"{PLACE}: SYMPTOMS must be a dict from a service ({', '.join(SERVICES)}) to a query")
+        raise DeclarationError(f"{FILE}: SYMPTOMS must be a dict from a service ({', '.join(SERVICES)}) to a query")
     return queries
 
 
@@ -55,9 +55,9 @@ async def symptoms(node: Node) -> AsyncIterator[Symptom]:
         try:
             rows = await node[service].fetch(query)
         except (asyncpg.SyntaxOrAccessError, asyncpg.DataError) as error:
-            raise DeclarationError(f"{PLACE}: SYMPTOMS of {service} cannot be run: {error}") from None
+            raise DeclarationError(f"{FILE}: SYMPTOMS of {service} cannot be run: {error}") from None
         for row in rows:
             what, runbook, cause = (str(row.get(column) or "") for column in ("what", "runbook", "cause"))
             if not what:
-                raise DeclarationError(f"{PLACE}: SYMPTOMS of {service} must select a sentence as the column what")
+                raise DeclarationError(f"{FILE}: SYMPTOMS of {service} must select a sentence as the column what")
             yield Symptom(service, what, runbook, cause)

@@ -96,12 +96,12 @@ def examine(prometheus: Prometheus) -> list[Symptom | Finding]:
     backed_up = {series.labels["service"] for series in prometheus.at(BACKED_UP, now)}
     outages = [each for source in SOURCES for each in _outages(prometheus, source, now)]
     found: dict[str, Symptom | Finding] = {}
-    for service, requests, seen in sorted(outages, key=lambda each: not each[2].current):
+    for service, requests, span in sorted(outages, key=lambda each: not each[2].current):
         if service in found or (service == "edge" and found):
             continue
-        what = f"{seen.failed:.0f} of the last {seen.total:.0f} {requests} failed with 5xx"
-        if not seen.current:
-            unknown = f"{what} until {seen.age_seconds:.0f} s ago, and too few have come since to show a recovery"
+        what = f"{span.failed:.0f} of the last {span.total:.0f} {requests} failed with 5xx"
+        if not span.current:
+            unknown = f"{what} until {span.age_seconds:.0f} s ago, and too few have come since to show a recovery"
             found[service] = warning("requests", unknown, RUNBOOK)
         elif service in backed_up:
             suspects, runbooks = {*SERVICES, *SIMULATORS}, FAILS_REQUESTS | STOPS_EVENTS | {"DependencyRateLimited"}
@@ -126,6 +126,6 @@ def _outages(prometheus: Prometheus, source: Source, now: int) -> list[tuple[str
     found = []
     for key, totals in counts(source.selector) if failures else ():
         failed, labels = failures.get(key, {}), dict(key)
-        if seen := outage([Step(age, failed.get(age, 0), total) for age, total in sorted(totals.items())]):
-            found.append((labels.get("service") or labels["proxy"], source.what.format_map(labels), seen))
+        if span := outage([Step(age, failed.get(age, 0), total) for age, total in sorted(totals.items())]):
+            found.append((labels.get("service") or labels["proxy"], source.what.format_map(labels), span))
     return sorted(found, key=lambda each: -each[2].failed)

@@ -13,9 +13,9 @@ from typing import NamedTuple
 from quicksand.base.simulators import SIMULATORS
 from quicksand.clients.prometheus import Prometheus
 from quicksand.ops.doctor.findings import Finding, broken, hint, warning
-from quicksand.ops.doctor.symptoms import Logged
+from quicksand.ops.doctor.symptoms import LoggedException
 
-NEEDED = "sum by (service) (database_pool_limit_connections) + count by (service) (database_connection_limit)"
+CONNECTIONS = "sum by (service) (database_pool_limit_connections) + count by (service) (database_connection_limit)"
 SNAPSHOT_AGE = "max by (service) (database_snapshot_age_seconds)"
 PROBLEMS = 'log_problems_total{job="services",event!="other"}'
 # A counter that is new has no increase yet: all of its value is recent.
@@ -24,7 +24,7 @@ RECENT = f"({PROBLEMS} unless {PROBLEMS} offset 2m) or increase({PROBLEMS}[2m])"
 DIFFERING = 'setting_value and on (service, setting) ALERTS{alertname="SettingsDiffer",alertstate="firing"}'
 
 
-class Sign(NamedTuple):
+class Check(NamedTuple):
     """A query of which each series is a finding. `where` and `what` are templates over its labels and its `value`."""
 
     finding: Callable[[str, str, str], Finding]
@@ -34,14 +34,14 @@ class Sign(NamedTuple):
     runbook: str = ""
 
 
-def _silent(*jobs: str) -> Sign:
+def _target_down(*jobs: str) -> Check:
     """Build a check for targets that Prometheus cannot scrape, in these jobs and those of the simulators."""
     names = "|".join([*jobs, *(name for name, simulator in SIMULATORS.items() if simulator.metrics)])
     query = f'max by (service, instance) (up{{job=~"{names}"}}) == 0'
-    return Sign(broken, query, "{instance}", "does not respond to Prometheus", "TargetDown")
+    return Check(broken, query, "{instance}", "does not respond to Prometheus", "TargetDown")
 
 
-def _open_breaker(selector: str, runbook: str) -> Sign:
+def _open_breaker(selector: str, runbook: str) -> Check:
     query = (
         f'max by (service, dependency) (circuit_breaker_state{{state!="closed",{selector}}}) > 0'
         " and sum by (service, dependency) (rate(guarded_calls_total[1m])) > 0"
@@ -50,17 +50,17 @@ def _open_breaker(selector: str, runbook: str) -> Sign:
         ' and sum by (service, dependency) (rate(circuit_breaker_transitions_total{to="open"}[20s])) == 0'
         ' and sum by (service, dependency) (rate(guarded_calls_total{result="ok"}[30s])) > 0)'
     )
-    return Sign(broken, query, "{service}", "{dependency} fails or is too slow: its circuit breaker is open", runbook)
+    return Check(broken, query, "{service}", "{dependency} fails or is too slow: its circuit breaker is open", runbook)
 
 
-WAITING = Sign(
+WAITING = Check(
     broken,
     "max by (service, instance, dependency) (startup_waiting) > 0",
     "{instance}",
     "waits to start, for the {dependency}: its log has the reason",
     "TargetDown",
 )
-NO_INSTANCE = Sign(
+NO_INSTANCE = Check(
     broken,
     'max by (service) (max_over_time(service:up:count[10m])) unless count by (service) (up{job="services"})',
     "{service}",
@@ -69,52 +69,52 @@ NO_INSTANCE = Sign(
 )
 # These replace the runtime's list of components where the doctor cannot read it.
 UNSEEN = (
-    Sign(
+    Check(
         broken,
         "min(timestamp(patroni_dcs_last_seen) - patroni_dcs_last_seen) > 10",
         "etcd",
         "has not responded to any Postgres node for {value:.0f} s",
         "EtcdAway",
     ),
-    _silent("services", "rabbitmq", "edge", "patroni"),
-    Sign(broken, "min(redis_up) == 0", "redis", "does not respond", "RedisAway"),
+    _target_down("services", "rabbitmq", "edge", "patroni"),
+    Check(broken, "min(redis_up) == 0", "redis", "does not respond", "RedisAway"),
     WAITING,
     NO_INSTANCE,
 )
 # With external servers, Prometheus still scrapes these jobs of the bundled servers, which do not run.
-OUR_SERVERS_JOBS = ("rabbitmq", "rabbitmq-queues", "postgres", "patroni", "backups", "redis")
-UNSEEN_ON_OWN_SERVERS = (_silent("services", "edge"), WAITING, NO_INSTANCE)
+BUNDLED_SERVER_JOBS = ("rabbitmq", "rabbitmq-queues", "postgres", "patroni", "backups", "redis")
+EXTERNAL_COMPONENT_CHECKS = (_target_down("services", "edge"), WAITING, NO_INSTANCE)
 # Causes before their consequences.
 SIGNS = (
-    Sign(
+    Check(
         warning,
         "max by (instance) (patroni_primary == 1 and changes(patroni_primary[30s]) > 0)",
         "{instance}",
         "has just become the primary",
         "NoPrimary",
     ),
-    Sign(
+    Check(
         broken,
         "max by (service, index, statement) (database_index_missing) > 0",
         "{service}",
         "its database lacks the index {index}: {statement}",
         "IndexMissing",
     ),
-    Sign(
+    Check(
         broken,
         "max by (service, cause) (systemic_fault) > 0",
         "{service}",
         "has paused, because its environment is broken ({cause}): its log has the server's error",
         "SystemicFault",
     ),
-    Sign(
+    Check(
         broken,
         "max by (service, instance, route, method) (max_over_time(http_route_failing[10s])) > 0",
         "{instance}",
         "responds 500 to {method} {route}: its log has the traceback",
         "InstanceFailing",
     ),
-    Sign(
+    Check(
         broken,
         'count by (service, check) (health_check_passing{needed="yes",check!="running"} == 0)',
         "{service}",
@@ -123,7 +123,7 @@ SIGNS = (
     ),
     _open_breaker('dependency!="redis"', "CircuitBreakerOpen"),
     _open_breaker('dependency="redis"', "RedisAway"),
-    Sign(
+    Check(
         warning,
         "max by (service, pool) (increase(database_pool_timeouts_total[30s]) > 0"
         " or min_over_time(database_pool_in_use_connections[15s]) >= (database_pool_limit_connections > 0))",
@@ -131,49 +131,49 @@ SIGNS = (
         "its connection pool '{pool}' is exhausted",
         "PoolExhausted",
     ),
-    Sign(
+    Check(
         warning,
         'count by (service, check) (health_check_passing{needed="no"} == 0)',
         "{service}",
         "its health check '{check}' fails in {value:.0f} of its instances, which are degraded",
         "BrokerConnectionDown",
     ),
-    Sign(
+    Check(
         warning,
         'max by (service, instance) (changes(process_start_time_seconds{job="services"}[30s])) > 0',
         "{instance}",
         "has just restarted",
         "TargetDown",
     ),
-    Sign(
+    Check(
         warning,
         "sum by (service, dependency) (rate(effect_rate_limited_total[40s])) > 0",
         "{service}",
         "is rate-limited by {dependency}",
         "DependencyRateLimited",
     ),
-    Sign(
+    Check(
         warning,
         'sum by (service, reason) (increase(http_requests_refused_total{reason!="rate"}[30s])) > 0',
         "{service}",
         "sheds load ({reason})",
         "LoadShed",
     ),
-    Sign(
+    Check(
         warning,
         "max by (service) (parked_messages) > 0",
         "{service}",
         "{value:.0f} events or effects are parked",
         "ParkedMessages",
     ),
-    Sign(
+    Check(
         hint,
         f"topk by (service) (1, sum by (service, event, error) ({RECENT}) >= 1)",
         "{service}",
         "most often in the last two minutes of its log ({value:.0f}): '{event}' {error}",
     ),
 )
-PRESSURE = Sign(
+PRESSURE = Check(
     hint,
     'max by (resource) (avg_over_time(machine_pressure_ratio{job="services"}[30s])) > 0.5',
     "machine",
@@ -181,13 +181,14 @@ PRESSURE = Sign(
 )
 
 
-def read(prometheus: Prometheus, signs: Iterable[Sign]) -> list[Finding]:
+def read(prometheus: Prometheus, checks: Iterable[Check]) -> list[Finding]:
     """Run the queries, and return a finding for each series."""
     found = []
-    for sign in signs:
-        for series in prometheus.at(sign.query, time.time()):
-            known = {"error": "", **series.labels, "value": series.values[0]}
-            finding = sign.finding(sign.where.format_map(known), sign.what.format_map(known).strip(), sign.runbook)
+    for check in checks:
+        for series in prometheus.at(check.query, time.time()):
+            fields = {"error": "", **series.labels, "value": series.values[0]}
+            where, what = check.where.format_map(fields), check.what.format_map(fields).strip()
+            finding = check.finding(where, what, check.runbook)
             found.append(replace(finding, service=series.labels.get("service", "")))
     return found
 
@@ -220,10 +221,10 @@ def _rank(labels: dict[str, str]) -> tuple[bool, bool, str]:
     return labels["alertname"].endswith("Burning"), labels.get("severity") != "page", labels["alertname"]
 
 
-def logged_exceptions(prometheus: Prometheus) -> list[Logged]:
+def logged_exceptions(prometheus: Prometheus) -> list[LoggedException]:
     """Return the exceptions in the last two minutes of the services' logs, the most frequent first."""
     found = prometheus.at(f"sort_desc(sum by (service, event, error) ({RECENT}) > 0)", time.time())
-    return [Logged(**series.labels) for series in found if "error" in series.labels]
+    return [LoggedException(**series.labels) for series in found if "error" in series.labels]
 
 
 def by_service(prometheus: Prometheus, query: str) -> dict[str, int]:

@@ -5,7 +5,7 @@ from contextlib import suppress
 
 from quicksand.clients.addresses import Addresses
 from quicksand.clients.database import Node, has_several_clusters, is_replica, log_in, nodes_of
-from quicksand.clients.primary import ANSWER_SECONDS, FAILURES, SETTINGS
+from quicksand.clients.primary import FAILURES, SETTINGS, TIMEOUT_SECONDS
 from quicksand.ops.doctor.findings import Finding, broken, warning
 
 WARNING_SECONDS, BROKEN_SECONDS = 60, 300  # the second is the threshold of the alert SnapshotHeld
@@ -55,7 +55,7 @@ async def _on_standby(addresses: Addresses, service: str, transactions: int) -> 
     """Return the holder of a snapshot at least `transactions` old on a standby; "" if no reachable standby has one."""
     for address in nodes_of(addresses, service):
         with suppress(*FAILURES):
-            connection = await log_in(addresses, address, service, SETTINGS, ANSWER_SECONDS)
+            connection = await log_in(addresses, address, service, SETTINGS, TIMEOUT_SECONDS)
             try:
                 if is_replica(connection) and (name := await connection.fetchval(OLDEST, transactions)):
                     return f"{name} on the standby {address}"

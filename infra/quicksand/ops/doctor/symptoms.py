@@ -41,7 +41,7 @@ REQUEST_FAILED = re.compile(r"a request failed")
 WORK_FAILED = re.compile(r"(an event|an effect|an outcome|a timer|relay|effects?|timers)\b.* failed, .*|parked")
 
 
-class Logged(NamedTuple):
+class LoggedException(NamedTuple):
     """An exception in a service's recent log: `event` is the log message, and `error` the exception's class."""
 
     service: str
@@ -65,7 +65,7 @@ class Symptom:
     runbooks: Collection[str] = ()
     events: re.Pattern[str] = WORK_FAILED
 
-    def explained(self, findings: Iterable[Finding], log: Iterable[Logged] = ()) -> Finding:
+    def explained(self, findings: Iterable[Finding], log: Iterable[LoggedException] = ()) -> Finding:
         """Return the symptom as a finding with its cause and that cause's runbook. `findings` has causes first."""
         if self.cause:
             return broken(self.where, f"{self.what}; cause: {self.cause.splitlines()[0]}", self.runbook)

@@ -19,16 +19,16 @@ EVENTS = "SELECT id, subject FROM {} WHERE id BETWEEN $1 AND $2 AND type = $3"
 
 async def subjects(node: Node) -> set[UUID]:
     """Return the subjects with an unpublished or parked event, open effect, due timer, or missing delivery of a day."""
-    answers = (await from_each(node, WAITING), await from_each(await with_timers(node), DUE))
-    found = {row[0] for answer in answers for rows in answer.values() for row in rows}
-    now, listeners, first = datetime.now(UTC), declared(), await joined(node)
+    results = (await from_each(node, WAITING), await from_each(await with_timers(node), DUE))
+    found = {row[0] for by_service in results for rows in by_service.values() for row in rows}
+    now, subscribers, first = datetime.now(UTC), declared(), await joined(node)
     for hours in range(-24, 1):  # one at a time, because a statement has a timeout
         period = (first_id(now + timedelta(hours=each)) for each in (hours, hours + 1))
-        found |= await _undelivered(node, listeners, first, *period)
+        found |= await _undelivered(node, subscribers, first, *period)
     return found
 
 
-async def _undelivered(node: Node, listeners: Subscribers, first: dict[str, UUID], *period: UUID) -> set[UUID]:
+async def _undelivered(node: Node, subscribers: Subscribers, first: dict[str, UUID], *period: UUID) -> set[UUID]:
     """Return the subjects with a missing delivery. Only the minutes whose checksums differ are read in full."""
     inboxes = await from_each(node, SUMS.format(INBOX_EVENTS), *period)
     received = {(name, *row) for name, rows in inboxes.items() for row in rows}
@@ -37,7 +37,7 @@ async def _undelivered(node: Node, listeners: Subscribers, first: dict[str, UUID
         for row in rows:
             type_, minute = row[:2]
             low, high = UUID(bytes=minute.ljust(16, b"\x00")), UUID(bytes=minute.ljust(16, b"\xff"))
-            for name in listeners[publisher].get(type_, ()):
+            for name in subscribers[publisher].get(type_, ()):
                 if (name, *row) not in received and high >= first[name]:
                     published = await node[publisher].fetch(EVENTS.format("outbox"), low, high, type_)
                     handled = {id_ for id_, _ in await node[name].fetch(EVENTS.format("inbox"), low, high, type_)}

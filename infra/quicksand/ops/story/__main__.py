@@ -24,7 +24,7 @@ from quicksand.ops.story.steps import History, Step, read, subjects_of, utc
 from quicksand.stack import Stack
 
 TRACEPARENT = re.compile(r"\w\w-(\w{32})-\w{16}-\w\w")
-CLOCKS = timedelta(hours=1)  # the largest expected difference between the hosts' clocks
+CLOCK_SKEW = timedelta(hours=1)  # the largest expected difference between the hosts' clocks
 UNPRINTABLE = re.compile(r"[\x00-\x1f\x7f-\x9f]")  # a reason may quote what a client has sent
 
 
@@ -39,20 +39,20 @@ def identifier(text: str) -> UUID:
         ) from None
 
 
-def told(stack: Stack | None, subject: UUID, rows: History) -> Iterator[str]:
+def story_lines(stack: Stack | None, subject: UUID, rows: History) -> Iterator[str]:
     emitted = {str(row["id"]): utc(row["at"]) for _, row in rows.events}
     correlations, traces, began = rows.values("correlation_id"), rows.values("trace"), min(emitted.values())
-    found = logs.search(stack, {str(subject), *correlations, *traces}, began - CLOCKS)
+    found = logs.search(stack, {str(subject), *correlations, *traces}, began - CLOCK_SKEW)
     yield f"{PROJECT.subject} {subject}, from {began:%Y-%m-%dT%H:%M:%SZ}"
     yield f"correlation {', '.join(correlations)}" + (f"; trace {', '.join(traces)}" if traces else "")
     yield from _timeline([*rows.steps(), *logs.steps(found or [], emitted)], began)
-    yield from (f"outstanding: {words}" for words in rows.outstanding())
+    yield from (f"outstanding: {message}" for message in rows.outstanding())
     if found is None:
         yield f"the logs cannot be read from here: docker compose logs | grep {subject}"
 
 
 def _timeline(steps: list[Step], began: datetime) -> Iterator[str]:
-    for step in sorted(steps, key=lambda step: (step.at, step.turn)):
+    for step in sorted(steps, key=lambda step: (step.at, step.phase)):
         yield f"{(step.at - began).total_seconds():+9.3f}  {step.who:<15} {step.words}"
 
 
@@ -67,12 +67,12 @@ async def run(name: str | None, id_: UUID) -> list[str]:
         stack = None  # the services run on other hosts, with their logs
     async with primary(addresses) as node:
 
-        async def ask(service: str, query: str, argument: UUID) -> list[asyncpg.Record]:
+        async def fetch(service: str, query: str, argument: UUID) -> list[asyncpg.Record]:
             return await node[service].fetch(query, argument)
 
-        subjects = {subject: await read(ask, subject) for subject in await subjects_of(ask, id_)}
+        subjects = {subject: await read(fetch, subject) for subject in await subjects_of(fetch, id_)}
     if subjects:
-        return [line for subject, rows in subjects.items() for line in told(stack, subject, rows)]
+        return [line for subject, rows in subjects.items() for line in story_lines(stack, subject, rows)]
     logged = list(logs.steps(logs.search(stack, {str(id_), id_.hex}, datetime.fromtimestamp(0, UTC)) or [], {}))
     if not logged:
         return []

@@ -8,7 +8,7 @@ from datetime import datetime
 from pathlib import Path
 
 from quicksand.base.services import SERVICES
-from quicksand.ops.story.steps import Step, Turn
+from quicksand.ops.story.steps import Phase, Step
 from quicksand.runtimes import docker
 from quicksand.runtimes.docker import container_stack
 from quicksand.runtimes.kubernetes.stack import KubernetesStack
@@ -32,7 +32,7 @@ def search(stack: Stack | None, ids: Collection[str], since: datetime) -> Lines 
 
     def of(name: str) -> Lines:
         text = docker.both(*ours[name].engine, "logs", "--since", f"{since.timestamp():.0f}", ours[name].id)
-        return _naming(name, text.splitlines(), ids)
+        return _matching(name, text.splitlines(), ids)
 
     with ThreadPoolExecutor() as pool:
         return [line for lines in pool.map(of, ours) for line in lines]
@@ -45,7 +45,7 @@ def _in_pods(stack: KubernetesStack, ids: Collection[str], since: datetime) -> L
             text = stack.cluster.run(
                 "logs", pod.name, f"--since-time={since.astimezone().isoformat(timespec='seconds')}"
             )
-            found += _naming(name, text.splitlines(), ids)
+            found += _matching(name, text.splitlines(), ids)
     return found
 
 
@@ -56,7 +56,7 @@ def in_files(directory: Path, ids: Collection[str]) -> Lines:
         instance = file.name.partition(".")[0]
         if instance.partition("-")[0] in SERVICES:
             with suppress(FileNotFoundError), file.open(errors="replace") as lines:  # it may be rotated now
-                found += _naming(instance, lines, ids)
+                found += _matching(instance, lines, ids)
     return found
 
 
@@ -65,15 +65,15 @@ def steps(lines: Lines, emitted: Mapping[str, datetime]) -> Iterator[Step]:
     for instance, line in lines:
         try:
             fields = json.loads(line)
-            at, words = datetime.fromisoformat(fields["time"]), f"{fields['level']}: {fields['event']}"
+            at, message = datetime.fromisoformat(fields["time"]), f"{fields['level']}: {fields['event']}"
         except (ValueError, LookupError, TypeError):  # a line in another format, or a partial one
             continue
         more = [f"{name}={_short(name, value)}" for name, value in fields.items() if name not in KNOWN]
         at = max(at, emitted.get(fields.get("event_id"), at))
-        yield Step(at, Turn.LOGGED, instance, "; ".join([words, *more]))
+        yield Step(at, Phase.LOGGED, instance, "; ".join([message, *more]))
 
 
-def _naming(instance: str, lines: Iterable[str], ids: Collection[str]) -> Lines:
+def _matching(instance: str, lines: Iterable[str], ids: Collection[str]) -> Lines:
     return [(instance, line) for line in lines if any(id_ in line for id_ in ids)]
 
 

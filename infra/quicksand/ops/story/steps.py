@@ -13,15 +13,15 @@ from quicksand.base.services import SERVICES
 from quicksand.clients.broker import declared
 from quicksand.clients.database import IS_WEBHOOK
 
-Ask = Callable[[str, str, UUID], Awaitable[Sequence[asyncpg.Record]]]  # runs a query: service, SQL, its argument
+Fetch = Callable[[str, str, UUID], Awaitable[Sequence[asyncpg.Record]]]  # runs a query: service, SQL, its argument
 Row = Mapping[str, Any]
 Rows = Sequence[tuple[str, Row]]  # each with its service
 
 # The number of an effect's calls. `attempt` also counts the leases that an open breaker returned, and giving up.
 TRIES = "attempt - untried - (done_at IS NOT NULL AND outcome IS NOT DISTINCT FROM 'given up')::int"
-ITSELF = "SELECT subject FROM outbox WHERE subject = $1 LIMIT 1"
+BY_SUBJECT = "SELECT subject FROM outbox WHERE subject = $1 LIMIT 1"
 # Neither column has an index, so this query runs only if the first finds nothing.
-CAUSED = """
+BY_CORRELATION = """
     SELECT subject FROM outbox WHERE correlation_id = $1 OR substr(traceparent, 4, 32) = replace($1::text, '-', '')
     GROUP BY subject ORDER BY min(seq)
 """
@@ -46,7 +46,7 @@ PARKED = """
 """
 
 
-class Turn(IntEnum):
+class Phase(IntEnum):
     """Orders the steps of one transaction, which all have the same time."""
 
     CAUSE = 0
@@ -57,7 +57,7 @@ class Turn(IntEnum):
 @dataclass(frozen=True)
 class Step:
     at: datetime
-    turn: Turn
+    phase: Phase
     who: str  # a service, or for a log line an instance
     words: str
 
@@ -84,31 +84,31 @@ class History:
         """Yield the steps that have happened, in no particular order."""
         for name, row in self.events:
             detail = f" ({row['detail']})" if row["detail"] else ""
-            yield Step(utc(row["at"]), Turn.RESULT, name, f"emitted {row['type']}{detail}")
+            yield Step(utc(row["at"]), Phase.RESULT, name, f"emitted {row['type']}{detail}")
         for name, row in self.deliveries:
             if not row["parked"]:
                 what = f"the webhook {row['type']}" if row["webhook"] else row["type"]
                 again = f", delivered {row['seen']} times" if row["seen"] > 1 else ""
-                yield Step(utc(row["at"]), Turn.CAUSE, name, f"handled {what}{again}")
+                yield Step(utc(row["at"]), Phase.CAUSE, name, f"handled {what}{again}")
         for name, row in self.effects:
-            yield Step(utc(row["at"]), Turn.RESULT, name, f"requested a {row['kind']}")
+            yield Step(utc(row["at"]), Phase.RESULT, name, f"requested a {row['kind']}")
             if row["done"]:
                 when = f"in attempt {row['tries']}" if row["tries"] else "without a call"
-                yield Step(utc(row["done"]), Turn.CAUSE, name, f"{row['kind']} ended {when}: {row['outcome']}")
+                yield Step(utc(row["done"]), Phase.CAUSE, name, f"{row['kind']} ended {when}: {row['outcome']}")
         for name, row in self.parked:
             reason = row["reason"].partition("\n")[0]
-            yield Step(utc(row["at"]), Turn.CAUSE, name, f"parked {row['type']}: {reason}")
+            yield Step(utc(row["at"]), Phase.CAUSE, name, f"parked {row['type']}: {reason}")
 
     def outstanding(self) -> Iterator[str]:
         """Yield a description of each step that is still pending."""
-        listeners, handled = declared(), self.handled
+        subscribers, handled = declared(), self.handled
         for name, row in self.events:
             if row["published"] is None:
                 yield f"{name} has not published {row['type']}"
                 continue
-            for listener in sorted(listeners[name].get(row["type"], ())):
-                if (listener, row["id"]) not in handled:
-                    yield f"{listener} has not handled {row['type']}"
+            for subscriber in sorted(subscribers[name].get(row["type"], ())):
+                if (subscriber, row["id"]) not in handled:
+                    yield f"{subscriber} has not handled {row['type']}"
         for name, row in self.effects:
             if row["done"] is None:
                 last = f": {row['outcome']}" if row["outcome"] else ""
@@ -119,19 +119,19 @@ def utc(unix_time: float) -> datetime:
     return datetime.fromtimestamp(unix_time, UTC)
 
 
-async def subjects_of(ask: Ask, id_: UUID) -> list[UUID]:
+async def subjects_of(fetch: Fetch, id_: UUID) -> list[UUID]:
     """Return the subject with this id, or else the subjects with events of this correlation id or trace."""
-    for query in (ITSELF, CAUSED):
-        if found := [row["subject"] for name in SERVICES for row in await ask(name, query, id_)]:
+    for query in (BY_SUBJECT, BY_CORRELATION):
+        if found := [row["subject"] for name in SERVICES for row in await fetch(name, query, id_)]:
             return list(dict.fromkeys(found))
     return []
 
 
-async def read(ask: Ask, subject: UUID) -> History:
+async def read(fetch: Fetch, subject: UUID) -> History:
     """Read the subject's rows in all services. Events are retained for seven days."""
 
     async def rows(query: str) -> Rows:
-        return [(name, dict(row)) for name in SERVICES for row in await ask(name, query, subject)]
+        return [(name, dict(row)) for name in SERVICES for row in await fetch(name, query, subject)]
 
     # Inboxes first: a delivery commits with its consequences, so the saga never seems complete too early.
     return History(await rows(DELIVERIES), await rows(EFFECTS), await rows(EVENTS), await rows(PARKED))
