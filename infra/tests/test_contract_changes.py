@@ -346,7 +346,7 @@ def up(repository, database_address, monkeypatch):
     stack.sql("DROP TABLE IF EXISTS deployed_contracts")
 
     def deploy(code, *accept, fails=False, replaces=True, stopped=False):
-        monkeypatch.setattr(deployed, "_of_code", lambda _: code)
+        monkeypatch.setattr(deployed, "_describe_code", lambda _: code)
         stack.running = not stopped
         with suppress(InterruptedError), deployed.checked(stack, accept, print, repository.root):
             stack.running = True
@@ -448,6 +448,6 @@ def test_up_takes_no_unreadable_contracts_for_missing_ones(repository, up, datab
 
 
 def test_up_finds_the_services_events_effects_and_timers():
-    code = deployed._of_code(pytest.fail)
+    code = deployed._describe_code(pytest.fail)
     assert code.payloads.keys() == committed.generated().payloads.keys()
     assert {each.kind for each in code.payloads.values()} == {"event", "effect", "timer"}

@@ -16,4 +16,4 @@ class Priced(Event, type="room.priced.v1"):
 
 def test_a_field_that_is_sent_as_a_string_gets_a_sample_of_its_type():
     [schema] = asyncapi.schemas(Priced).values()
-    assert Priced(subject=documents.ID, **documents._value(schema, {})).price == 1
+    assert Priced(subject=documents.ID, **documents._sample_value(schema, {})).price == 1

@@ -17,7 +17,7 @@ from quicksand.dev.generate import openapi, webhooks
 )
 def test_a_route_is_found_in_the_source_and_needs_no_token(tmp_path, source):
     (tmp_path / "app.py").write_text(source)
-    [(path, operation)] = webhooks.operations(tmp_path, openapi.REFUSED)
+    [(path, operation)] = webhooks.operations(tmp_path, openapi.ERROR_RESPONSE)
     assert (path, "security" in operation) == ("/parcels/hooks", False)
     assert list(operation["responses"]) == ["200", "400", "403", "413", "default"]
 
@@ -25,7 +25,7 @@ def test_a_route_is_found_in_the_source_and_needs_no_token(tmp_path, source):
 def test_a_computed_path_is_rejected_with_its_line(tmp_path):
     (tmp_path / "app.py").write_text("\nwebhook_router(settings.path, settings.webhook, sender, handle)")
     with pytest.raises(StackError, match=r"app\.py:2: write the path of webhook_router as a string literal"):
-        list(webhooks.operations(tmp_path, openapi.REFUSED))
+        list(webhooks.operations(tmp_path, openapi.ERROR_RESPONSE))
 
 
 @pytest.mark.parametrize(("own", "added"), [("", "/v1/depots/{depot}"), ("/v1/depots/{depot}", "")])

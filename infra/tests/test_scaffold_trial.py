@@ -55,11 +55,11 @@ def test_uncommitted_work_is_not_removed_wherever_the_repository_is(project, rep
     if repository:
         subprocess.run(["git", "init", "--quiet", project / repository], check=True)
     with Trial.begin() as copy, pytest.raises(StackError, match=r"^services/desk/mine\.py is not committed"):
-        commands._refuse_loss(copy, project / "services" / "desk")
+        commands._reject_uncommitted(copy, project / "services" / "desk")
 
 
 def test_a_service_with_a_repository_of_its_own_is_not_removed(project):
     for repository in (project, project / "services" / "desk"):
         subprocess.run(["git", "init", "--quiet", repository], check=True)
     with Trial.begin() as copy, pytest.raises(StackError, match=r"^services/desk is a repository of its own"):
-        commands._refuse_loss(copy, project / "services" / "desk")
+        commands._reject_uncommitted(copy, project / "services" / "desk")

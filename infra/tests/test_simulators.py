@@ -60,7 +60,7 @@ def test_a_mistake_in_an_external_services_declaration_is_named(tmp_path, line, 
 def test_a_service_depends_on_simulators_only(monkeypatch, name):
     monkeypatch.setattr(compose, "SERVICES", {"payment": replace(services.SERVICES["payment"], depends_on=[name])})
     with pytest.raises(SystemExit, match=rf"payment/service\.toml: depends_on names {name}, .*from mail, provider$"):
-        compose.refuse_unknown_dependencies(compose_files.HERE)
+        compose.check_dependencies(compose_files.HERE)
 
 
 def test_an_upgrade_moves_the_image_pins_on_and_keeps_the_users_values(tmp_path, monkeypatch):

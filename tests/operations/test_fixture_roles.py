@@ -17,7 +17,7 @@ from chassis.testing.provisioning import Logins, connected
 from outside.managed import open_directory, own_postgres, paste
 from quicksand.base.ports import HOST
 from quicksand.base.services import SERVICES
-from quicksand.dev.generate.services import _database
+from quicksand.dev.generate.services import _database_sql
 from quicksand.runtimes.native.postgres import CONFIGURATION
 from quicksand.system import storage
 
@@ -146,7 +146,7 @@ async def test_an_extension_that_cannot_be_created_is_named(diary, name, advice)
 
 async def test_production_has_the_same_privileges_and_extensions_and_keeps_its_passwords(diary, server, tmp_path):
     service = replace(SERVICES["order"], name="diary", database="diaries", extensions=["earthdistance", "uuid-ossp"])
-    script = "".join(map(_database, (service, service, replace(service, database="next", extensions=[]))))
+    script = "".join(map(_database_sql, (service, service, replace(service, database="next", extensions=[]))))
     for role in ("diary_owner", "diary_app"):
         (tmp_path / role).write_text("secret\n")
     psql = f'cd "$SQL" && psql -Xq -v ON_ERROR_STOP=1 {address(server)}/postgres <<"END"\n{script}END'

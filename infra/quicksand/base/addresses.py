@@ -44,16 +44,16 @@ def lines(places: Mapping[str, str], *, production: bool = False, https: str = "
 
     `https` is the edge's `host:port` for TLS, if it has one. `room` is whether the control room runs.
     """
-    found: dict[str, str] = {}
+    pages: dict[str, str] = {}
     for scheme, place in (("https", https), ("http", places.get("edge"))):
         if place:
-            found |= {f"{scheme}://{place}{one.path}": one.description for one in FRONTENDS.values()}
-            found |= (
+            pages |= {f"{scheme}://{place}{one.path}": one.description for one in FRONTENDS.values()}
+            pages |= (
                 {place: f"the API, over {scheme.upper()}"} if production else {f"{scheme}://{place}": URLS["edge"][1]}
             )
     if room and not production and "edge" in places and "grafana" not in places:
-        found[f"http://{places['edge']}{DASHBOARDS}"] = URLS["grafana"][1]
-    found |= {f"http://{places[name]}": what for name, (_, what) in URLS.items() if name in places and name != "edge"}
-    width = max(map(len, found), default=0)
-    for url, what in found.items():
-        yield f"  {url:<{width}}    {what}"
+        pages[f"http://{places['edge']}{DASHBOARDS}"] = URLS["grafana"][1]
+    pages |= {f"http://{places[name]}": title for name, (_, title) in URLS.items() if name in places and name != "edge"}
+    width = max(map(len, pages), default=0)
+    for url, title in pages.items():
+        yield f"  {url:<{width}}    {title}"

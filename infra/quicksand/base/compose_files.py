@@ -57,7 +57,7 @@ def merged(read: Read = HERE) -> Row:
         document = _document(read, path)
         services = document.get("services") or {}
         document["services"] = {name: _service(read, path, one) for name, one in services.items()}
-        found = _over(found, document)
+        found = _merge(found, document)
     return {key: found[key] for key in ("name", "services", "networks", "volumes", "secrets")}
 
 
@@ -88,39 +88,39 @@ def _included(read: Read) -> Iterator[str]:
         yield from entry["path"]
 
 
-def _service(read: Read, path: str, written: Row) -> Row:
+def _service(read: Read, path: str, definition: Row) -> Row:
     """Return a service's definition with its `extends` resolved."""
-    own = _from_root(directory_of(path), written)
+    own = _rebase_paths(directory_of(path), definition)
     if not (base := own.pop("extends", None)):
         return own
     file = normpath(join(directory_of(path), base["file"])) if "file" in base else path
-    return _over(_service(read, file, _document(read, file)["services"][base["service"]]), own)
+    return _merge(_service(read, file, _document(read, file)["services"][base["service"]]), own)
 
 
-def _from_root(directory: str, written: Row) -> Row:
+def _rebase_paths(directory: str, definition: Row) -> Row:
     """Rewrite a service's paths to be relative to the checkout instead of `directory`."""
 
-    def moved(path: str) -> str:
+    def rebase(path: str) -> str:
         return normpath(join(directory, path))
 
-    own = dict(written)
+    own = dict(definition)
     if "volumes" in own:
-        own["volumes"] = [f"./{moved(each)}" if str(each).startswith(".") else each for each in own["volumes"]]
+        own["volumes"] = [f"./{rebase(each)}" if str(each).startswith(".") else each for each in own["volumes"]]
     if isinstance(own.get("env_file"), str):
-        own["env_file"] = moved(own["env_file"])
+        own["env_file"] = rebase(own["env_file"])
     if isinstance(own.get("build"), dict) and "context" in own["build"]:
-        own["build"] = own["build"] | {"context": moved(own["build"]["context"])}
+        own["build"] = own["build"] | {"context": rebase(own["build"]["context"])}
     return own
 
 
-def _over(base: Row, own: Row) -> Row:
+def _merge(base: Row, own: Row) -> Row:
     """Merge two mappings recursively. On a conflict, `own` wins."""
     return base | {
-        key: _both(base[key], value) if key in base and key not in REPLACED else value for key, value in own.items()
+        key: _combine(base[key], value) if key in base and key not in REPLACED else value for key, value in own.items()
     }
 
 
-def _both(base: Any, own: Any) -> Any:
+def _combine(base: Any, own: Any) -> Any:
     if isinstance(base, dict) and isinstance(own, dict):
-        return _over(base, own)
+        return _merge(base, own)
     return [*base, *own] if isinstance(base, list) and isinstance(own, list) else own

@@ -59,30 +59,30 @@ def validated(model: type[T], document: object, file: Path, *, within: str = "",
     try:
         return adapter.validate_python(document)
     except ValidationError as error:
-        path, mistake = _likeliest(error.errors(include_url=False), document)
+        path, problem = _likeliest_error(error.errors(include_url=False), document)
         field = ".".join(filter(None, [within, *path]))
-        reason = REWORDED.get(mistake["type"], mistake["msg"].removeprefix("Value error, "))
+        reason = REWORDED.get(problem["type"], problem["msg"].removeprefix("Value error, "))
         raise StackError(": ".join(filter(None, [str(file), field, reason]))) from None
 
 
-def _likeliest(mistakes: list[ErrorDetails], document: object) -> tuple[list[str], ErrorDetails]:
+def _likeliest_error(problems: list[ErrorDetails], document: object) -> tuple[list[str], ErrorDetails]:
     """Pick the error to report. A union fails once per member; the member with the fewest errors was probably meant."""
     by_members: dict[tuple[str, ...], list[tuple[list[str], ErrorDetails]]] = defaultdict(list)
-    for mistake in mistakes:
-        path, members = _split(mistake, document)
-        by_members[tuple(members)].append((path, mistake))
+    for problem in problems:
+        path, members = _split_location(problem, document)
+        by_members[tuple(members)].append((path, problem))
     return min(by_members.values(), key=len)[0]
 
 
-def _split(mistake: ErrorDetails, document: Any) -> tuple[list[str], list[str]]:
+def _split_location(problem: ErrorDetails, document: Any) -> tuple[list[str], list[str]]:
     """Split an error's location into the document's keys and the names of union members, which pydantic interleaves."""
     path, members = [], []
-    for position, step in enumerate(mistake["loc"], start=1):
+    for position, step in enumerate(problem["loc"], start=1):
         keys = document if isinstance(document, dict) else range(len(document)) if isinstance(document, list) else ()
         if step in keys:
             document = document[step]
             path.append(str(step))
-        elif mistake["type"].startswith("missing") and position == len(mistake["loc"]):
+        elif problem["type"].startswith("missing") and position == len(problem["loc"]):
             path.append(str(step))
         else:
             members.append(str(step))

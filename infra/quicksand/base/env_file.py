@@ -48,7 +48,7 @@ def read(*files: Path, shell: Mapping[str, str] = os.environ) -> dict[str, str]:
                 elif name in shell:
                     found[name] = shell[name]
             except ValueError as error:
-                raise _rejected(file, statement.string, statement.start(), str(error)) from None
+                raise _line_error(file, statement.string, statement.start(), str(error)) from None
     return found
 
 
@@ -57,7 +57,7 @@ def statements(file: Path) -> Iterator[re.Match[str]]:
     content, position = _content(file), 0
     while (position := _skip(content, position)) < len(content):
         if not (statement := STATEMENT.match(content, position)):
-            raise _rejected(file, content, position, "write NAME=value, and close every quote")
+            raise _line_error(file, content, position, "write NAME=value, and close every quote")
         yield statement
         position = statement.end()
 
@@ -89,7 +89,7 @@ def path(value: str) -> Path:
     return home.expanded("~") / value[1:].lstrip("/\\") if value.startswith("~") else Path(value)
 
 
-def _rejected(file: Path, content: str, position: int, reason: str) -> StackError:
+def _line_error(file: Path, content: str, position: int, reason: str) -> StackError:
     line = content.count("\n", 0, position) + 1
     return StackError(f"{file}, line {line}: {reason}")
 
@@ -125,17 +125,17 @@ def _unescape(escape: re.Match[str]) -> str:
 
 def interpolate(value: str, known: Mapping[str, str]) -> str:
     """Expand `$NAME`, `${NAME:-default}` and `$$`. Raises `ValueError` for a value that Compose rejects."""
-    done = ""
+    result = ""
     while reference := REFERENCE.search(value):
-        done, value = done + value[: reference.start()], value[reference.end() :]
+        result, value = result + value[: reference.start()], value[reference.end() :]
         if reference["dollar"]:
-            done += "$"
+            result += "$"
         elif reference["name"]:
-            done += known.get(reference["name"], "")
+            result += known.get(reference["name"], "")
         else:
             end = _closing_brace(value)
-            done, value = done + _braced(value[:end], known), value[end + 1 :]
-    return done + value
+            result, value = result + _braced(value[:end], known), value[end + 1 :]
+    return result + value
 
 
 def _closing_brace(value: str) -> int:

@@ -15,10 +15,10 @@ def explained(what: str, cgroup: Path = CGROUP) -> str:
     """Explain why the process `what` was killed. After an OOM kill in the container, name its memory limit."""
     for events, limit in FILES:
         with suppress(OSError, ValueError):  # "max" is no limit
-            most = int((cgroup / limit).read_text())
-            if most < NO_LIMIT and re.search(r"^oom_kill [1-9]", (cgroup / events).read_text(), re.MULTILINE):
+            limit_bytes = int((cgroup / limit).read_text())
+            if limit_bytes < NO_LIMIT and re.search(r"^oom_kill [1-9]", (cgroup / events).read_text(), re.MULTILINE):
                 return (
-                    f"{what} was killed: out of memory at the container's limit of {most / 2**20:.0f} MiB;"
+                    f"{what} was killed: out of memory at the container's limit of {limit_bytes / 2**20:.0f} MiB;"
                     " raise its mem_limit in docker-compose.override.yml"
                 )
     return f"{what} was killed (SIGKILL), probably for lack of memory: see the kernel's log (dmesg)"

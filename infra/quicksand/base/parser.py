@@ -28,8 +28,8 @@ class Parser(argparse.ArgumentParser):
         found, unknown = super().parse_known_args(args, namespace)
         if unknown:
             near = nearest(unknown[0].partition("=")[0], OPTION.findall(self.format_usage()))
-            meant = f" (did you mean {near}?)" if near and unknown[0].startswith("-") else ""
-            self.error(f"unrecognized arguments: {' '.join(unknown)}{meant}")
+            suggestion = f" (did you mean {near}?)" if near and unknown[0].startswith("-") else ""
+            self.error(f"unrecognized arguments: {' '.join(unknown)}{suggestion}")
         return found, unknown
 
     def error(self, message: str) -> NoReturn:

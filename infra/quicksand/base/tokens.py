@@ -36,11 +36,11 @@ class Signer:
         self._issued: dict[tuple[str, str, str], tuple[float, str]] = {}
 
     def of(self, subject: str, scope: str = "", claims: Mapping[str, object] | None = None) -> str:
-        more = json.dumps(dict(claims), default=str) if claims else "{}"
-        issued_at, token = self._issued.get((subject, scope, more), (0.0, ""))
+        extra_claims = json.dumps(dict(claims), default=str) if claims else "{}"
+        issued_at, token = self._issued.get((subject, scope, extra_claims), (0.0, ""))
         if time.time() - issued_at > LIFETIME_SECONDS / 2:
-            token = self.sign({"sub": subject, **({"scope": scope} if scope else {}), **json.loads(more)})
-            self._issued[subject, scope, more] = time.time(), token
+            token = self.sign({"sub": subject, **({"scope": scope} if scope else {}), **json.loads(extra_claims)})
+            self._issued[subject, scope, extra_claims] = time.time(), token
         return token
 
     def header(self, subject: str, scope: str = "", claims: Mapping[str, object] | None = None) -> dict[str, str]:
@@ -52,8 +52,8 @@ class Signer:
         import jwt  # noqa: PLC0415  likewise
 
         now = time.time()
-        always = {"iat": int(now), "nbf": int(now), "exp": int(now + lifetime_seconds), "aud": AUDIENCE}
-        return jwt.encode({**always, **claims}, self._key, ALGORITHM, headers={"kid": self._kid})
+        standard = {"iat": int(now), "nbf": int(now), "exp": int(now + lifetime_seconds), "aud": AUDIENCE}
+        return jwt.encode({**standard, **claims}, self._key, ALGORITHM, headers={"kid": self._kid})
 
 
 def with_headers(defaults: Mapping[str, str], given: Mapping[str, str | None]) -> dict[str, str]:

@@ -9,12 +9,12 @@ from quicksand.base.parser import nearest
 from quicksand.cli import table
 from quicksand.cli.table import Command
 
-__all__ = ["COMMANDS", "COMPLETE", "MISTAKE", "MORE", "Command", "find", "listed", "next_words"]
+__all__ = ["COMMANDS", "COMPLETE", "NEEDS_DEV", "TABLE_ERROR", "Command", "find", "listed", "next_words"]
 
 TABLE = Path(__file__).with_name("commands.toml")
 PROJECT_TABLE = CHECKOUT / "loadtest" / "commands.toml"
 COMPLETE = "__complete"  # what the shells' completion scripts call
-MORE = "*"  # marks a command that needs more than `up` installs
+NEEDS_DEV = "*"  # marks a command that needs more than `up` installs
 
 
 def _read() -> tuple[Mapping[str, Command], str]:
@@ -29,7 +29,7 @@ def _read() -> tuple[Mapping[str, Command], str]:
     return found, ""
 
 
-COMMANDS, MISTAKE = _read()
+COMMANDS, TABLE_ERROR = _read()
 
 
 def find(words: Sequence[str]) -> tuple[Command, list[str]]:
@@ -37,8 +37,8 @@ def find(words: Sequence[str]) -> tuple[Command, list[str]]:
     for length in (2, 1):
         if command := COMMANDS.get(" ".join(words[:length])):
             return command, list(words[length:])
-    if MISTAKE:
-        raise StackError(f"there is no built-in command '{words[0]}', and {MISTAKE}")
+    if TABLE_ERROR:
+        raise StackError(f"there is no built-in command '{words[0]}', and {TABLE_ERROR}")
     if following := next_words(words[:1]):
         raise StackError(f"quicksand {words[0]} needs one of {', '.join(following)} after it")
     names = {name: name for name in COMMANDS} | {each.make: name for name, each in COMMANDS.items() if each.make}
@@ -65,4 +65,4 @@ def listed(commands: Collection[Command]) -> str:
 
 
 def _line(command: Command, width: int) -> str:
-    return f"  {command.synopsis:<{width}}{command.does}" + (f" {MORE}" if command.libraries == "dev" else "")
+    return f"  {command.synopsis:<{width}}{command.does}" + (f" {NEEDS_DEV}" if command.libraries == "dev" else "")

@@ -39,16 +39,16 @@ def main() -> None:
 
 def candidates(words: Sequence[str], run: Run) -> list[str]:
     """Return the completions of the last word. Nothing is installed, so there are fewer without the libraries."""
-    *before, begun = words or [""]
+    *before, prefix = words or [""]
     found = commands.next_words(before)
     if before:
         with suppress(StackError):
-            found += _of_command(*commands.find(before), begun, run)
-    return sorted({word for word in found if word.startswith(begun)})
+            found += _complete_arguments(*commands.find(before), prefix, run)
+    return sorted({word for word in found if word.startswith(prefix)})
 
 
-def _of_command(command: Command, typed: Sequence[str], begun: str, run: Run) -> Iterable[str]:
-    if begun.startswith("-"):
+def _complete_arguments(command: Command, typed: Sequence[str], prefix: str, run: Run) -> Iterable[str]:
+    if prefix.startswith("-"):
         return ["--help", *OPTION.findall(_help(command, run).partition("\n\n")[0])]
     takes = [word.strip("[]") for word in command.takes.split()]
     if len(typed) >= len(takes):
@@ -81,13 +81,13 @@ def _components() -> list[str]:
 
 def _help(command: Command, run: Run) -> str:
     """Capture a command's `--help`, because only its module knows its options."""
-    command.refuse_unfit()
+    command.check_requirements()
     if not environment.is_installed(command.libraries):
         return ""
     environment.enter(command.libraries)
-    with redirect_stdout(io.StringIO()) as said, suppress(SystemExit):
+    with redirect_stdout(io.StringIO()) as output, suppress(SystemExit):
         run(command, ["--help"])
-    return said.getvalue()
+    return output.getvalue()
 
 
 if __name__ == "__main__":

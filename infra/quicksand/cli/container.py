@@ -14,16 +14,16 @@ from quicksand.cli.watching import continue_as_child
 
 
 def main() -> None:
-    words = sys.argv[1:]
+    arguments = sys.argv[1:]
     if os.getpid() == 1:
-        continue_as_child(" ".join(words[:1]))
-    loads = words[:1] in (["load"], ["drill"]) and not {"list", *program.HELP} & {*words}
-    with _load() if loads else nullcontext():
+        continue_as_child(" ".join(arguments[:1]))
+    is_load_test = arguments[:1] in (["load"], ["drill"]) and not {"list", *program.HELP} & {*arguments}
+    with _load_test_context() if is_load_test else nullcontext():
         program.main(in_container=True)
 
 
 @contextmanager
-def _load() -> Iterator[None]:
+def _load_test_context() -> Iterator[None]:
     """Register the load generator with Prometheus in a target file: `docker compose run` gives it no DNS name."""
     host = socket.gethostname()
     targets = RUNS / f"targets-{host}.json"
@@ -31,8 +31,8 @@ def _load() -> Iterator[None]:
     targets.write_text(json.dumps([{"targets": [address]}]))
     try:
         yield
-    except SystemExit as end:
-        if end.code != CANNOT:
+    except SystemExit as exit_error:
+        if exit_error.code != CANNOT:
             print("to read it: docker compose run --rm tools report > report.html", file=sys.stderr)
         raise
     finally:

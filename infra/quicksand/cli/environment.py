@@ -33,13 +33,13 @@ LOCKS = {"tools": ("requirements.txt",), "dev": ("requirements-dev.txt", "requir
 GROUPS = {"requirements.txt": ("--no-default-groups",), "requirements-dev.txt": ()}  # the equivalent options of uv
 # Install only into this environment, whatever a pip.conf or PIP_USER says.
 INSTALL = "install --quiet --disable-pip-version-check --no-input --no-deps --require-hashes --no-user --target="
-FOREIGN = ("PYTHONHOME", "PYTHONPATH", "PYTHONINSPECT")  # a shell may set these for another Python
+FOREIGN_VARIABLES = ("PYTHONHOME", "PYTHONPATH", "PYTHONINSPECT")  # a shell may set these for another Python
 TEST_HELPERS = ("tests", "services/chassis/tests", "loadtest/tests")
 SCRIPT = f"""#!/bin/sh
-unset {" ".join(FOREIGN)}
+unset {" ".join(FOREIGN_VARIABLES)}
 exec "$(dirname "$0")/python" -P -m quicksand "$@"
 """
-TURN = VENV / "lock"
+INSTALL_LOCK = VENV / "lock"
 PATHS = "quicksand.pth"
 PROGRESS_SECONDS = 20.0
 SHOWN_LINES = 5
@@ -55,7 +55,7 @@ def enter(libraries: str) -> None:
     if libraries == "none":
         return
     if _follow_pin() or make(libraries) or Path(sys.prefix).resolve() != VENV.resolve():
-        _become([str(PYTHON), "-P", "-m", "quicksand", *sys.argv[1:]])
+        _exec([str(PYTHON), "-P", "-m", "quicksand", *sys.argv[1:]])
     _extend_path()  # this Python may have started before `make` found a new service, as after `git pull`
 
 
@@ -63,7 +63,7 @@ def _extend_path() -> None:
     sys.path += [path for folder in source_directories() if (path := str(CHECKOUT / folder)) not in sys.path]
 
 
-def enter_as_it_is(libraries: str) -> bool:
+def enter_without_installing(libraries: str) -> bool:
     """Like `enter`, but install nothing. Without a `.venv`, continue in this Python with the repository's packages.
 
     Returns whether the libraries are installed.
@@ -75,7 +75,7 @@ def enter_as_it_is(libraries: str) -> bool:
         and PYTHON.exists()
         and any(site.joinpath(PATHS).exists() for site in _sites())
     ):
-        _become([str(PYTHON), "-P", "-m", "quicksand", *sys.argv[1:]])
+        _exec([str(PYTHON), "-P", "-m", "quicksand", *sys.argv[1:]])
     _extend_path()
     try:
         return is_installed(libraries)
@@ -97,7 +97,7 @@ def follow_working_directory() -> None:
 
             # Exits if another user owns the project. A project's `.quicksand` has a lock too, but is not a project.
             if launcher.clone_around(place) == place:
-                _become([sys.executable, "-P", str(place / "infra" / "launcher.py"), *sys.argv[1:]])
+                _exec([sys.executable, "-P", str(place / "infra" / "launcher.py"), *sys.argv[1:]])
 
 
 def _follow_pin() -> bool:
@@ -117,15 +117,15 @@ def is_installed(libraries: str) -> bool:
     if libraries == "none":
         return True
     if libraries == "any":
-        return PYTHON.exists() and _stamp("requirements.txt").exists() and not _damaged("requirements.txt")
-    return PYTHON.exists() and all(_is_current(lock) and not _damaged(lock) for lock in LOCKS[libraries])
+        return PYTHON.exists() and _stamp("requirements.txt").exists() and not _damaged_packages("requirements.txt")
+    return PYTHON.exists() and all(_is_current(lock) and not _damaged_packages(lock) for lock in LOCKS[libraries])
 
 
 def make(libraries: str) -> bool:
     """Install what is missing, and return whether anything was. Raises `StackError`."""
     try:
         if missing := not is_installed(libraries) and not _can_resolve_merge():
-            with _alone():
+            with _install_lock():
                 if not is_installed(libraries):  # another process may have installed them meanwhile
                     _install(LOCKS.get(libraries, LOCKS["tools"]))
         find_packages()
@@ -189,7 +189,7 @@ def _install(locks: tuple[str, ...]) -> None:
     source = _source(locks[0])
     if _has_conflict():
         raise StackError(f"a merge has left conflicts in {source} or a pyproject.toml: run quicksand lock")
-    damaged = {package for lock in locks for package in _damaged(lock)}
+    damaged = {package for lock in locks for package in _damaged_packages(lock)}
     for site in _sites():
         for package in damaged:  # installers consider a package installed while its metadata exists
             shutil.rmtree(site / package, ignore_errors=True)
@@ -199,8 +199,8 @@ def _install(locks: tuple[str, ...]) -> None:
     repairing = bool(damaged) and _is_current(locks[0])
     silent = not (repairing or wanted)  # after `uv sync` everything is installed, and the installer only confirms it
     if not silent:
-        doing = "repairing" if repairing else "installing"
-        print(f"{doing} the Python environment {VENV} from {source}", file=sys.stderr, flush=True)
+        action = "repairing" if repairing else "installing"
+        print(f"{action} the Python environment {VENV} from {source}", file=sys.stderr, flush=True)
     with nullcontext() if silent else _progress(wanted, started):
         # uv downloads from the addresses in its lock, which a host behind a mirror may not reach.
         if not workspace.exists() or (wanted and {"index-url", "no-index"} & uv.pip_settings().keys()):
@@ -212,23 +212,23 @@ def _install(locks: tuple[str, ...]) -> None:
     for lock in locks:
         keys = [_key(name, version) for name, version, _ in PIN.findall(texts[lock])]
         keys += [_key(each.name, each.version) for each in others if each.is_shared or not each.path]
-        _write(_stamp(lock), "\n".join([hashes[lock], *(_contents(found[key]) for key in keys if key in found), ""]))
+        _write(_stamp(lock), "\n".join([hashes[lock], *(_stamp_line(found[key]) for key in keys if key in found), ""]))
     if not silent:
         print(f"installed it in {time.monotonic() - started:.0f} s", file=sys.stderr, flush=True)
 
 
 def _pip(requirements: str, what: str) -> None:
-    if not (PYTHON.exists() and any((site / "pip").exists() for site in _libraries())):
+    if not (PYTHON.exists() and any((site / "pip").exists() for site in _library_directories())):
         _create()
     command = [str(PYTHON), "-m", "pip", *INSTALL.split(), f"--prefix={VENV}", f"--root={VENV.anchor}"]
     with tempfile.TemporaryDirectory() as directory:
         (file := Path(directory, "requirements.txt")).write_text(requirements, encoding="utf-8")
         done = subprocess.run(  # noqa: S603  words, not a shell's line
-            [*command, "-r", file], env=_variables(), capture_output=True, errors="replace", check=False
+            [*command, "-r", file], env=_clean_environment(), capture_output=True, errors="replace", check=False
         )
     if done.returncode:
-        said = "\n".join((done.stdout + done.stderr).splitlines()[-SHOWN_LINES:])
-        raise StackError(f"{said}\npip could not install {what}: correct what it says, or check the network")
+        output = "\n".join((done.stdout + done.stderr).splitlines()[-SHOWN_LINES:])
+        raise StackError(f"{output}\npip could not install {what}: correct what it says, or check the network")
 
 
 def _provided() -> Iterator[str]:
@@ -291,10 +291,10 @@ def _key(*name_and_version: str) -> str:
 
 def _packages() -> dict[str, Path]:
     """The metadata directory of each installed package, by its name and version."""
-    return {_key(path.stem): path for site in _libraries() for path in site.glob("*.dist-info")}
+    return {_key(path.stem): path for site in _library_directories() for path in site.glob("*.dist-info")}
 
 
-def _contents(metadata: Path) -> str:
+def _stamp_line(metadata: Path) -> str:
     """Return a package's line for a stamp file: its metadata directory, then its other entries in site-packages."""
     record = metadata / "RECORD"
     lines = record.read_text(encoding="utf-8").splitlines() if record.exists() else []
@@ -303,13 +303,13 @@ def _contents(metadata: Path) -> str:
     return " ".join([metadata.name, *sorted(kept)])
 
 
-def _damaged(lock: str) -> list[str]:
+def _damaged_packages(lock: str) -> list[str]:
     """Return the metadata directories of this lock's installed packages that have lost files since."""
-    there = {path.name for site in _libraries() for path in site.iterdir()}
-    return [names[0] for names in map(str.split, _stamped(lock)[1:]) if not there.issuperset(names)]
+    present = {path.name for site in _library_directories() for path in site.iterdir()}
+    return [names[0] for names in map(str.split, _stamp_lines(lock)[1:]) if not present.issuperset(names)]
 
 
-def _libraries() -> list[Path]:
+def _library_directories() -> list[Path]:
     """Return `.venv`'s site-packages, and those that it borrows from another environment through `libraries.pth`."""
     files = (site / "libraries.pth" for site in _sites())
     borrowed = (Path(line) for file in files if file.exists() for line in file.read_text().splitlines())
@@ -320,11 +320,11 @@ def _create() -> None:
     """Create `.venv` with only pip. It uses the base Python, so it outlives the environment that runs this code."""
     import venv  # noqa: PLC0415  once, and not at every start
 
-    for left in set(VENV.iterdir()) - {TURN}:  # left by a removed Python or an interrupted creation
-        if left.is_dir() and not left.is_symlink():
-            shutil.rmtree(left)
+    for leftover in set(VENV.iterdir()) - {INSTALL_LOCK}:  # left by a removed Python or an interrupted creation
+        if leftover.is_dir() and not leftover.is_symlink():
+            shutil.rmtree(leftover)
         else:
-            left.unlink()
+            leftover.unlink()
     own = find_spec("pip") if find_spec("ensurepip") is None else None  # Debian's Python comes without ensurepip
     try:
         venv.create(VENV, symlinks=os.name == "posix", with_pip=own is None)
@@ -335,27 +335,27 @@ def _create() -> None:
 
 
 @contextmanager
-def _alone() -> Iterator[None]:
+def _install_lock() -> Iterator[None]:
     """Wait for the installation lock, so that two processes do not install into the same directory."""
     VENV.mkdir(exist_ok=True)
     while True:
-        with try_lock(TURN) as held:
+        with try_lock(INSTALL_LOCK) as held:
             if held:
                 yield
                 return
         time.sleep(0.2)
 
 
-def _become(command: list[str]) -> NoReturn:
-    variables = _variables() | {"PYTHONUTF8": "1"}  # our files are UTF-8, which Windows does not assume
+def _exec(command: list[str]) -> NoReturn:
+    variables = _clean_environment() | {"PYTHONUTF8": "1"}  # our files are UTF-8, which Windows does not assume
     if os.name == "posix":
         os.execve(command[0], command, variables)  # noqa: S606  needs no shell
     signal.signal(signal.SIGINT, lambda *_: None)  # Ctrl-C reaches both, and the command has to clean up
     sys.exit(subprocess.run(command, env=variables, check=False).returncode)  # noqa: S603  likewise
 
 
-def _variables() -> dict[str, str]:
-    return {name: value for name, value in os.environ.items() if name not in FOREIGN}
+def _clean_environment() -> dict[str, str]:
+    return {name: value for name, value in os.environ.items() if name not in FOREIGN_VARIABLES}
 
 
 def _sites() -> list[Path]:
@@ -373,10 +373,10 @@ def _hash(lock: str) -> str:
 
 
 def _is_current(lock: str) -> bool:
-    return _stamped(lock)[:1] == [_hash(lock)]
+    return _stamp_lines(lock)[:1] == [_hash(lock)]
 
 
-def _stamped(lock: str) -> list[str]:
+def _stamp_lines(lock: str) -> list[str]:
     return _stamp(lock).read_text().splitlines() if _stamp(lock).exists() else []
 
 

@@ -28,7 +28,7 @@ def for_make() -> str:
 
 
 @contextmanager
-def closing(hint: str, *, always: bool = False) -> Iterator[None]:
+def shown_on_exit(hint: str, *, always: bool = False) -> Iterator[None]:
     """Print the hint to standard error if the block fails; with `always`, also if it succeeds."""
     if not hint:
         yield
@@ -39,16 +39,16 @@ def closing(hint: str, *, always: bool = False) -> Iterator[None]:
         raise
     except StackError as error:
         raise StackError(f"{error}\n{hint}") from None
-    except SystemExit as end:
-        if isinstance(end.code, str):
-            sys.exit(f"{end.code}\n{hint}")
-        if end.code in FAILED or (always and not end.code):
-            _say(hint)
+    except SystemExit as exit_error:
+        if isinstance(exit_error.code, str):
+            sys.exit(f"{exit_error.code}\n{hint}")
+        if exit_error.code in FAILED or (always and not exit_error.code):
+            _print_hint(hint)
         raise
     if always:
-        _say(hint)
+        _print_hint(hint)
 
 
-def _say(hint: str) -> None:
+def _print_hint(hint: str) -> None:
     sys.stdout.flush()
     print(hint, file=sys.stderr)

@@ -19,49 +19,49 @@ HELP = {"help", "--help", "-h"}
 INSTALL = "--install"  # `help COMMAND --install` installs what the full help needs
 OWN_VERSION = {"init", "upgrade", "completion"}  # never delegated to a project's pinned version; see infra/launcher.py
 UNREADABLE = "the working directory cannot be read ({}): change to another one"
-FIRST = {"up", "demo"}  # a new user's first commands, which always print the hint
+FIRST_COMMANDS = {"up", "demo"}  # a new user's first commands, which always print the hint
 
 
 def main(*, in_container: bool = False) -> None:
     """Run the command and exit with its status, or with 2 if it does not exist or cannot run here."""
     try:
-        with output.may_close(), _blaming_closed_directory():
+        with output.may_close(), _explain_unreadable_directory():
             _dispatch(sys.argv[1:] or ["help"], in_container=in_container)
     except StackError as error:
         print(error, file=sys.stderr)
         sys.exit(CANNOT)
 
 
-def _dispatch(words: Sequence[str], *, in_container: bool) -> None:
-    if not (in_container or words[0] in OWN_VERSION):
+def _dispatch(arguments: Sequence[str], *, in_container: bool) -> None:
+    if not (in_container or arguments[0] in OWN_VERSION):
         environment.follow_working_directory()
-    if words[0] in HELP and all(word.startswith("-") for word in words[1:]):
-        print(_help(everything="--all" in words, in_container=in_container))
-        if commands.MISTAKE:
-            print(f"the project's commands are not listed: {commands.MISTAKE}", file=sys.stderr)
-    elif words[0] == "--version":
+    if arguments[0] in HELP and all(word.startswith("-") for word in arguments[1:]):
+        print(_help(everything="--all" in arguments, in_container=in_container))
+        if commands.TABLE_ERROR:
+            print(f"the project's commands are not listed: {commands.TABLE_ERROR}", file=sys.stderr)
+    elif arguments[0] == "--version":
         print(f"quicksand {version()}")
-    elif words[0] == commands.COMPLETE:
+    elif arguments[0] == commands.COMPLETE:
         from quicksand.cli.completion import candidates  # noqa: PLC0415  as a command, it must not be imported yet
 
-        print("\n".join(candidates(words[1:], run_module)))
-    elif words[0] in HELP:
-        named = [word for word in words[1:] if word != INSTALL]
-        _run([*named, "--help"], in_container=in_container, install=INSTALL in words)
+        print("\n".join(candidates(arguments[1:], run_module)))
+    elif arguments[0] in HELP:
+        named = [word for word in arguments[1:] if word != INSTALL]
+        _run([*named, "--help"], in_container=in_container, install=INSTALL in arguments)
     else:  # a `-h` before another word may be the host of `admin`
-        _run(words, in_container=in_container, install="--help" not in words and words[-1] != "-h")
+        _run(arguments, in_container=in_container, install="--help" not in arguments and arguments[-1] != "-h")
 
 
-def _run(words: Sequence[str], *, in_container: bool, install: bool) -> None:
-    command, rest = commands.find(words)
+def _run(arguments: Sequence[str], *, in_container: bool, install: bool) -> None:
+    command, rest = commands.find(arguments)
     _require_working_directory()
     installed = True
     if not in_container:
-        command.refuse_unfit()
+        command.check_requirements()
         if install:
             environment.enter(command.libraries)
         else:
-            installed = environment.enter_as_it_is(command.libraries)
+            installed = environment.enter_without_installing(command.libraries)
     elif not command.container:
         instead = hints.BESIDE_CONTAINER.get(command.name, f"quicksand {command.name}")
         raise StackError(f"'{command.name}' cannot be done from this container: on its host, use {instead}")
@@ -70,7 +70,7 @@ def _run(words: Sequence[str], *, in_container: bool, install: bool) -> None:
     hint = hints.WITH_DOCKER if in_container else hints.for_make()
     summary = f"usage: {program} {command.synopsis} [OPTION ..]\n\n{command.does}"
     try:
-        with hints.closing(hint, always=command.name in FIRST and install and not in_container):
+        with hints.shown_on_exit(hint, always=command.name in FIRST_COMMANDS and install and not in_container):
             run_module(command, rest, program)
     except (DeclarationError, StackError) as error:
         if not {"--help", "-h"} & {*rest}:
@@ -93,7 +93,7 @@ def _require_working_directory() -> None:
 
 
 @contextmanager
-def _blaming_closed_directory() -> Iterator[None]:
+def _explain_unreadable_directory() -> Iterator[None]:
     """Explain a `PermissionError` if the working directory is unreadable, as after `sudo -u`. Most commands work."""
     try:
         yield
@@ -103,12 +103,12 @@ def _blaming_closed_directory() -> Iterator[None]:
         raise StackError(UNREADABLE.format(error)) from None
 
 
-def run_module(command: Command, words: Sequence[str], program: str = hints.PROGRAM) -> None:
+def run_module(command: Command, arguments: Sequence[str], program: str = hints.PROGRAM) -> None:
     """Run the command's module as `python -m` does, with the command's name in its help and errors."""
     if not _exists(command.module):
         raise StackError(f"{program} {command.name} runs {command.module}, which does not exist or has no __main__.py")
     Parser.called = f"{program} {command.name}"
-    sys.argv = [*command.runs.split(), *words]
+    sys.argv = [*command.runs.split(), *arguments]
     runpy.run_module(command.module, run_name="__main__", alter_sys=True)
 
 
@@ -129,7 +129,7 @@ def _help(*, everything: bool, in_container: bool) -> str:
     if not in_container and not everything:
         lines[-1] += " `quicksand help --all` lists the rarer ones, too."
     if not in_container:
-        lines.append(f"{commands.MORE} first installs the developers' libraries (requirements-dev.txt)")
+        lines.append(f"{commands.NEEDS_DEV} first installs the developers' libraries (requirements-dev.txt)")
     if everything and not in_container:
         lines.append(f"The stack's files are in {CHECKOUT}")
     return "\n".join(lines)

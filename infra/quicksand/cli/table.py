@@ -47,7 +47,7 @@ class Command(NamedTuple):
     def synopsis(self) -> str:
         return f"{self.name} {self.takes}".strip()
 
-    def refuse_unfit(self) -> None:
+    def check_requirements(self) -> None:
         """Raise `StackError` if this host or checkout lacks something in `needs`."""
         for need in self.needs:
             if need == CLONE and UNPACKED.exists():
@@ -55,9 +55,9 @@ class Command(NamedTuple):
                     f"quicksand {self.name} works on source code: run it in a project (quicksand init) or in a clone"
                 )
             if need in SYSTEMS and sys.platform not in SYSTEMS[need]:
-                way = "WSL" if sys.platform == "win32" else "a virtual machine"
-                way = f"docker compose run --rm tools {self.name}" if self.container else way
-                raise StackError(f"quicksand {self.name} needs {need}: use {way}")
+                alternative = "WSL" if sys.platform == "win32" else "a virtual machine"
+                alternative = f"docker compose run --rm tools {self.name}" if self.container else alternative
+                raise StackError(f"quicksand {self.name} needs {need}: use {alternative}")
 
 
 def _matches(pattern: str) -> Callable[[Any], bool]:
@@ -106,20 +106,20 @@ def of_project(file: Path, taken: Collection[str]) -> dict[str, Command]:
                 ' seed = { does = "create sample data", runs = "scenarios.seed" }'
             )
         for name, fields in commands.items():
-            if mistake := _mistake(name, fields, {*taken, *found}):
-                raise StackError(f"{file}: the command '{name}' {mistake}")
+            if problem := _problem(name, fields, {*taken, *found}):
+                raise StackError(f"{file}: the command '{name}' {problem}")
             found[name] = Command(name, group, **fields)
     return found
 
 
-def _mistake(name: str, fields: dict[str, Any], taken: Collection[str]) -> str:
+def _problem(name: str, fields: dict[str, Any], taken: Collection[str]) -> str:
     if name in taken or name == "help":
         return "exists already: choose another name"
     if not NAME.fullmatch(name):
         return "needs another name: one or two words of a-z, 0-9 and -"
     if unknown := sorted(fields.keys() - FIELDS.keys()):
         return f"has an unknown field {unknown[0]}: choose from {', '.join(FIELDS)}"
-    for field, (wanted, fits) in FIELDS.items():
-        if (field in fields or field in REQUIRED) and not fits(fields.get(field)):
-            return f"must have {field} = {wanted}"
+    for field, (expected, accepts) in FIELDS.items():
+        if (field in fields or field in REQUIRED) and not accepts(fields.get(field)):
+            return f"must have {field} = {expected}"
     return ""

@@ -6,12 +6,12 @@ import sys
 
 from quicksand.base import killed
 
-PASSED_ON = {signal.SIGHUP, signal.SIGINT, signal.SIGQUIT, signal.SIGTERM}
+FORWARDED = {signal.SIGHUP, signal.SIGINT, signal.SIGQUIT, signal.SIGTERM}
 
 
 def continue_as_child(name: str) -> None:
     """Fork, and return in the child. The parent forwards signals, and exits with the child's status as a shell does."""
-    awaited = {*PASSED_ON, signal.SIGCHLD}
+    awaited = {*FORWARDED, signal.SIGCHLD}
     before = signal.pthread_sigmask(signal.SIG_BLOCK, awaited)
     if not (child := os.fork()):
         signal.pthread_sigmask(signal.SIG_SETMASK, before)
@@ -19,7 +19,7 @@ def continue_as_child(name: str) -> None:
     while not (ended := os.waitpid(child, os.WNOHANG))[0]:
         received = signal.sigwaitinfo(awaited)
         # `si_code` is positive if the kernel sent the signal. A terminal's Ctrl-C has reached the child already.
-        if received.si_signo in PASSED_ON and received.si_code <= 0:
+        if received.si_signo in FORWARDED and received.si_code <= 0:
             os.kill(child, received.si_signo)
     status = os.waitstatus_to_exitcode(ended[1])
     if status == killed.STATUS:

@@ -69,9 +69,9 @@ def baselines(root: Path = CHECKOUT) -> list[Snapshot]:
 
     Raises `StackError` if one of them is damaged: any other version would let some breaking changes pass.
     """
-    parents = [_at(commit, root) for commit in ("HEAD", "MERGE_HEAD")]
+    parents = [_snapshot_at(commit, root) for commit in ("HEAD", "MERGE_HEAD")]
     if not any(parents) and (deletion := _git(root, "rev-list", "-1", "HEAD", "--", FILE).decode().strip()):
-        parents = [_at(f"{deletion}^", root)]
+        parents = [_snapshot_at(f"{deletion}^", root)]
     return [*filter(None, parents if any(parents) else [intact(root)])]
 
 
@@ -83,7 +83,7 @@ def _came_by_merge(root: Path) -> bool:
     return bool(theirs and theirs == _blob("HEAD", root) and not _blob("HEAD^1", root))
 
 
-def _at(commit: str, root: Path) -> Snapshot | None:
+def _snapshot_at(commit: str, root: Path) -> Snapshot | None:
     if not (blob := _blob(commit, root)):
         return None
     content = _git(root, "cat-file", "blob", blob)
@@ -103,9 +103,9 @@ def _parse(content: bytes) -> Snapshot | None:
     return Snapshot.parse(content.decode(text.encoding(content), errors="replace"))
 
 
-def _git(root: Path, *words: str) -> bytes:
+def _git(root: Path, *arguments: str) -> bytes:
     try:
-        done = subprocess.run(["git", *words], cwd=os.environ.get(ORIGINAL, root), capture_output=True, check=False)  # noqa: S603, S607  no shell; the user's git
+        done = subprocess.run(["git", *arguments], cwd=os.environ.get(ORIGINAL, root), capture_output=True, check=False)  # noqa: S603, S607  no shell; the user's git
     except OSError:
         return b""
     return done.stdout

@@ -31,7 +31,7 @@ def checked(stack: Stack, accept: Collection[str], report: Report, root: Path = 
     contracts can only be checked after the block. Before it, the committed ones take their place.
     """
     generated = committed.generated(root)
-    if (code := _of_code(report) or committed.intact(root)) is None:
+    if (code := _describe_code(report) or committed.intact(root)) is None:
         yield
         return
     code = replace(code, accepted=generated.accepted if generated else [], known=[])
@@ -57,7 +57,7 @@ def checked(stack: Stack, accept: Collection[str], report: Report, root: Path = 
     latest = _load(stack)
     if latest and not stored:
         _check_started(stack, latest, code, accept)
-    record = _record(latest or old or Snapshot(), code, accept)
+    record = _snapshot_to_store(latest or old or Snapshot(), code, accept)
     if record != latest and not _store(stack, record) and old:
         report("warning: the deployed contracts cannot be stored in this Postgres: up checks only uncommitted changes")
 
@@ -83,7 +83,7 @@ def _check_started(stack: Stack, old: Snapshot, code: Snapshot, accept: Collecti
         raise StackError(f"'{stack.name}' was stopped and now runs the new code, but {error}") from None
 
 
-def _record(old: Snapshot, code: Snapshot, accept: Collection[str]) -> Snapshot:
+def _snapshot_to_store(old: Snapshot, code: Snapshot, accept: Collection[str]) -> Snapshot:
     """Return the code's contracts, plus the stack's history and the remaining problems that were accepted for it."""
     new = code.with_history([old])
     accepted = [each.key for each in rules.findings(new, new) if each.name in accept or each.is_in(old.accepted)]
@@ -102,7 +102,7 @@ def _instances(stack: Stack) -> set[tuple[str, float]]:
     return set()
 
 
-def _of_code(report: Report) -> Snapshot | None:
+def _describe_code(report: Report) -> Snapshot | None:
     """Describe the code's schemas in a subprocess: it may be broken, or need libraries that only its image has."""
     command = [sys.executable, "-P", "-m", "quicksand.contracts.describing"]
     done = subprocess.run(command, capture_output=True, text=True, errors="replace", check=False)  # noqa: S603  our own module

@@ -32,7 +32,7 @@ DECIMAL_LIMITS = {
 }
 
 
-class _Comparable(GenerateJsonSchema):
+class _ComparableSchema(GenerateJsonSchema):
     """Generates comparable schemas for writers and readers, including constraints that JSON Schema cannot express."""
 
     def decimal_schema(self, schema: Mapping[str, Any]) -> Json:
@@ -62,7 +62,7 @@ class _Comparable(GenerateJsonSchema):
         return {}
 
 
-class _Written(_Comparable, AsSent):
+class _WriterSchema(_ComparableSchema, AsSent):
     def generate_inner(self, schema: Any) -> Json:
         """Keep the format of a decimal or a UUID whose serializer is `str`."""
         if schema["type"] in ("decimal", "uuid") and schema.get("serialization", {}).get("function") is str:
@@ -75,7 +75,7 @@ class _Written(_Comparable, AsSent):
         return bool(always and not field.get("serialization_exclude_if"))
 
 
-class _Read(_Comparable):
+class _ReaderSchema(_ComparableSchema):
     def json_schema(self, schema: core_schema.JsonSchema) -> Json:
         """The chassis reads a `Json` field from its text, or from its parsed value."""
         return {"anyOf": [self.generate_inner(schema.get("schema") or core_schema.any_schema()), {"type": "string"}]}
@@ -91,12 +91,12 @@ class _Read(_Comparable):
 
 def written(model: type[BaseModel]) -> Raw:
     """The schema of the JSON that the chassis writes for this class."""
-    return _bare(model.model_json_schema(mode="serialization", schema_generator=_Written))
+    return _without_annotations(model.model_json_schema(mode="serialization", schema_generator=_WriterSchema))
 
 
 def expected(model: type[BaseModel]) -> Raw:
     """The schema of the JSON that the chassis can parse as this class."""
-    schema = _bare(model.model_json_schema(by_alias=False, schema_generator=_Read))
+    schema = _without_annotations(model.model_json_schema(by_alias=False, schema_generator=_ReaderSchema))
     if issubclass(model, Event):  # the subject comes from the envelope
         if reference := schema.pop("$ref", None):
             schema |= schema["$defs"][reference.rpartition("/")[2]]
@@ -105,16 +105,16 @@ def expected(model: type[BaseModel]) -> Raw:
     return schema
 
 
-def _bare(schema: Json) -> Json:
+def _without_annotations(schema: Json) -> Json:
     """Strip documentation from a schema, so that an edited docstring or a moved field is not a new version."""
     found = {key: value for key, value in schema.items() if key not in ANNOTATIONS}
     for key, value in found.items():
         if key in ("properties", "$defs"):
-            found[key] = {name: _bare(each) for name, each in value.items()}
+            found[key] = {name: _without_annotations(each) for name, each in value.items()}
         elif key in ("anyOf", "oneOf", "allOf", "prefixItems"):
-            found[key] = [*map(_bare, value)]
+            found[key] = [*map(_without_annotations, value)]
         elif key in ("items", "additionalProperties", "propertyNames") and isinstance(value, dict):
-            found[key] = _bare(value)
+            found[key] = _without_annotations(value)
         elif key == "required" and isinstance(value, list):
             found[key] = sorted(value)
     return found
@@ -146,10 +146,10 @@ def describe(
 
 def of_services(contracts: Sequence[Contract]) -> Snapshot:
     """Returns the project's snapshot. Imports the services' modules."""
-    return describe(contracts, {name: _stored(name) for name in SERVICES}, SIDECARS)
+    return describe(contracts, {name: _effects_and_timers(name) for name in SERVICES}, SIDECARS)
 
 
-def _stored(service: str) -> Iterator[Stored]:
+def _effects_and_timers(service: str) -> Iterator[Stored]:
     for member in members(service):
         is_model = isinstance(member, type(BaseModel))
         if is_model and issubclass(member, Effect | Timer) and not member.__module__.startswith("chassis."):

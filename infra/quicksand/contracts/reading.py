@@ -68,7 +68,7 @@ def _read(writer: Schema, reader: Schema, place: _Place) -> Reading:
         tag = _tag(written) if sum(bool(each.properties) for each in reader.variants) > 1 else None
         candidates = [each for each in reader.variants if _converts(written, each)]
         candidates = [each for each in candidates if tag is not None and _tag(each) == tag] or candidates
-        if readings := [_variant(written, each, place if tag is None else place.item(tag)) for each in candidates]:
+        if readings := [_read_variant(written, each, place if tag is None else place.item(tag)) for each in candidates]:
             result.add(min(readings, key=lambda each: (len(each.problems), -len(each.sources))))
         else:
             expected = " or ".join(sorted({_kind(each) for each in reader.variants}))
@@ -105,7 +105,7 @@ def _converts(writer: Schema, reader: Schema) -> bool:
     return expected in ("anything", written, writer.raw.get("type")) or (written, expected) in PROMOTIONS
 
 
-def _variant(writer: Schema, reader: Schema, place: _Place) -> Reading:
+def _read_variant(writer: Schema, reader: Schema, place: _Place) -> Reading:
     """Compare one alternative of the writer with one of the reader."""
     result, pair = Reading(), (writer.raw, reader.raw)
     if pair in place.within:
@@ -117,7 +117,7 @@ def _variant(writer: Schema, reader: Schema, place: _Place) -> Reading:
         if (value := json.dumps(writer.values[0])) not in map(json.dumps, reader.values):
             return place.problem(f"can be {value}, which the reader's enum lacks")
         return result
-    for constraint in _unmet(writer.raw, reader.raw):
+    for constraint in _unmet_constraints(writer.raw, reader.raw):
         result.add(place.problem(f"is read with {constraint} = {reader.raw[constraint]}, but not written with it"))
     parts = {"array": _items, "object": _members}.get(_kind(reader))
     for part in parts(writer, reader, place) if parts else ():
@@ -125,7 +125,7 @@ def _variant(writer: Schema, reader: Schema, place: _Place) -> Reading:
     return result
 
 
-def _unmet(writer: Mapping[str, Any], reader: Mapping[str, Any]) -> Iterator[str]:
+def _unmet_constraints(writer: Mapping[str, Any], reader: Mapping[str, Any]) -> Iterator[str]:
     """Yield the reader's constraints that the writer's do not imply."""
     implied = {"minLength": 0, "minItems": 0, "minProperties": len(writer.get("required", ()))}
     writer = {**implied, **({"decimalPlaces": 0} if writer.get("type") == "integer" else {}), **writer}
@@ -184,10 +184,10 @@ def _members(writer: Schema, reader: Schema, place: _Place) -> Iterator[Reading]
             yield place.member(name, name).problem(f"is required, but not {'always ' if present else ''}written")
         elif not present:
             yield Reading(defaulted={place.member(name, name).name})
-    yield from _others(others, writer, reader, place)
+    yield from _extra_keys(others, writer, reader, place)
 
 
-def _others(others: Mapping[str, Schema], writer: Schema, reader: Schema, place: _Place) -> Iterator[Reading]:
+def _extra_keys(others: Mapping[str, Schema], writer: Schema, reader: Schema, place: _Place) -> Iterator[Reading]:
     entries = [(place.member(name, name), {"const": name}, schema) for name, schema in others.items()]
     if (values := _values(writer)) is not None:
         entries.append((place.item(), writer.raw.get("propertyNames", {"type": "string"}), values))

@@ -61,7 +61,7 @@ class Snapshot:
 
     def dump(self) -> str:
         """Serialize as JSON, with one schema per line."""
-        return _text({key: value for key, value in asdict(self).items() if value or key not in OPTIONAL}, 0) + "\n"
+        return _indent({key: value for key, value in asdict(self).items() if value or key not in OPTIONAL}, 0) + "\n"
 
     def with_history(self, others: Iterable["Snapshot"]) -> Self:
         """Returns a copy that also has the schemas which these snapshots have written."""
@@ -69,23 +69,23 @@ class Snapshot:
         for other in others:
             for name in payloads.keys() & other.payloads.keys():
                 own = payloads[name]
-                versions = {_line(each): each for each in (*own.earlier, *other.payloads[name].versions)}
-                versions.pop(_line(own.writes), None)
+                versions = {_json(each): each for each in (*own.earlier, *other.payloads[name].versions)}
+                versions.pop(_json(own.writes), None)
                 payloads[name] = replace(own, earlier=[versions[key] for key in sorted(versions)])
         return replace(self, payloads=payloads)
 
 
-def _line(value: Any) -> str:
+def _json(value: Any) -> str:
     return json.dumps(value, sort_keys=True)
 
 
-def _text(value: Any, depth: int) -> str:
+def _indent(value: Any, depth: int) -> str:
     if not value or isinstance(value, str) or depth > 3:
-        return _line(value)
+        return _json(value)
     if isinstance(value, list):
-        brackets, lines = "[]", [*map(_line, value)]
+        brackets, lines = "[]", [*map(_json, value)]
     else:
-        texts = {key: _line(each) if key == "writes" else _text(each, depth + 1) for key, each in value.items()}
-        brackets, lines = "{}", [f"{_line(key)}: {text}" for key, text in texts.items()]
+        texts = {key: _json(each) if key == "writes" else _indent(each, depth + 1) for key, each in value.items()}
+        brackets, lines = "{}", [f"{_json(key)}: {text}" for key, text in texts.items()]
     indent = "\n" + "  " * depth
     return brackets[0] + ",".join(f"{indent}  {line}" for line in lines) + indent + brackets[1]

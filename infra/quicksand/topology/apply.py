@@ -9,7 +9,7 @@ from collections.abc import Sequence
 from chassis.runtime import crash_points
 from quicksand.topology import leftovers, members
 from quicksand.topology.drift import contains, differences
-from quicksand.topology.environment import refuse_unknown, secret
+from quicksand.topology.environment import reject_unknown_settings, secret
 from quicksand.topology.files import Definitions, Row, is_marker, users_of
 from quicksand.topology.management import Management, ManagementError
 from quicksand.topology.partitions import as_grown
@@ -32,14 +32,14 @@ def run(
     Leftovers of removed services only cause warnings. The `rendered` users that the broker lacks are added to it.
     `while_serving` omits new bindings of existing queues: a consumer that does not know the event yet would park it.
     """
-    refuse_unknown()
+    reject_unknown_settings()
     if not (url := os.environ.get("QS_MANAGEMENT_URL")):
         raise SystemExit("QS_MANAGEMENT_URL is not set: quicksand env topology prints it")
     management = Management(url, USER, secret(USER))
 
     def problem(api: Management) -> str:
         if change:
-            admit(rendered, api)
+            add_new_users(rendered, api)
         return missing_users(definitions, api) or members.missing(brokers, api)
 
     management.wait(problem, wait_seconds)
@@ -50,10 +50,10 @@ def run(
             definitions = bound_already(definitions, management.get("definitions"))
         lines = attempt(definitions, management) if change else []
         lines += differences(definitions, management)
-        gone = leftovers.left(definitions, management.get("definitions"))
+        gone = leftovers.removed_services(definitions, management.get("definitions"))
         if brokers > 1:
-            lines += members.lonely(definitions, brokers, management)
-            members.spread(brokers, management)
+            lines += members.under_replicated(definitions, brokers, management)
+            members.rebalance_leaders(brokers, management)
     except ManagementError as error:
         raise SystemExit(f"cannot compare with the broker at {management.url}: {error}") from None
     for line in [*map(leftovers.warning, gone), *lines]:
@@ -76,9 +76,9 @@ def attempt(definitions: Definitions, management: Management) -> list[str]:
         live: Definitions = management.get("definitions")
         for section, rows in (*first.items(), ("bindings", last)):
             if not contains(live, section, rows):
-                most = QUEUES_PER_REQUEST if section == "queues" else max(1, len(rows))
-                for start in range(0, len(rows), most):
-                    management.post("definitions", body={section: rows[start : start + most]})
+                batch_size = QUEUES_PER_REQUEST if section == "queues" else max(1, len(rows))
+                for start in range(0, len(rows), batch_size):
+                    management.post("definitions", body={section: rows[start : start + batch_size]})
             crash_points.reach("topology.after_first")
     except ManagementError as error:
         return [f"could not apply everything: {error}"]
@@ -101,23 +101,23 @@ def bound_already(definitions: Definitions, live: Definitions) -> Definitions:
     queues = {(row["vhost"], row["name"]) for row in live["queues"]}
     bound = set(map(named, live["bindings"]))
     new = [row for row in definitions["bindings"] if named(row) not in bound]
-    early = [row for row in new if (row["vhost"], row["destination"]) in queues]
-    unroutable = set(map(event, early)) - set(map(event, live["bindings"]))
-    now = [row for row in definitions["bindings"] if row not in early and event(row) not in unroutable]
+    premature = [row for row in new if (row["vhost"], row["destination"]) in queues]
+    unroutable = set(map(event, premature)) - set(map(event, live["bindings"]))
+    now = [row for row in definitions["bindings"] if row not in premature and event(row) not in unroutable]
     return {**definitions, "bindings": now}
 
 
-def admit(rendered: Sequence[Row], management: Management) -> None:
+def add_new_users(rendered: Sequence[Row], management: Management) -> None:
     """Add the users that the broker lacks. Existing users keep their passwords."""
-    there = {row["name"] for row in management.get("users")}
-    if new := [row for row in rendered if row["name"] not in there]:
+    existing = {row["name"] for row in management.get("users")}
+    if new := [row for row in rendered if row["name"] not in existing]:
         management.post("definitions", body={"users": new})
 
 
 def missing_users(definitions: Definitions, management: Management) -> str:
     """Describe the users that the broker lacks, if any. It responds before loading them, and may never load them."""
-    there = {row["name"] for row in management.get("users")}
-    missing = [user for user in users_of(definitions) if user not in there]
+    existing = {row["name"] for row in management.get("users")}
+    missing = [user for user in users_of(definitions) if user not in existing]
     if not missing:
         return ""
     return (

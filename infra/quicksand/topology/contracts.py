@@ -27,11 +27,11 @@ class Undescribed(Event, type=""):
 
 def load(services: Mapping[str, Service] = DECLARED) -> list[Contract]:
     """Return all contracts, sorted by service. Raises `ContractError` if one contradicts its service's manifest."""
-    found = {name: _imported(name, one) for name, one in sorted(services.items()) if not one.external}
+    found = {name: _import_contract(name, one) for name, one in sorted(services.items()) if not one.external}
     external = [one for one in services.values() if one.external]
     owners = {event.type: services[name] for name, contract in found.items() for event in contract.publishes}
     owners |= {type_: one for one in external for type_ in one.publishes}
-    found |= {one.name: _declared(one, owners) for one in external}
+    found |= {one.name: _external_contract(one, owners) for one in external}
     return [found[name] for name in sorted(found)]
 
 
@@ -42,7 +42,7 @@ def members(service: str) -> Iterator[Any]:
             yield from [*vars(importlib.import_module(module.name)).values()]
 
 
-def _imported(name: str, service: Service) -> Contract:
+def _import_contract(name: str, service: Service) -> Contract:
     try:
         contract: Contract = importlib.import_module(f"{name}.events").CONTRACT
     except ImportError as error:
@@ -55,7 +55,7 @@ def _imported(name: str, service: Service) -> Contract:
     return contract
 
 
-def _declared(service: Service, owners: Mapping[str, Service]) -> Contract:
+def _external_contract(service: Service, owners: Mapping[str, Service]) -> Contract:
     """Build an external service's contract from its manifest. `owners` maps each event type to its publisher."""
     if unknown := [type_ for type_ in service.consumes if type_ not in owners]:
         raise ContractError(
@@ -104,18 +104,18 @@ def _contradictions(contracts: Sequence[Contract]) -> Iterator[str]:
     for contract in contracts:
         for vhost, events in contract.consumes.items():
             for event in events:
-                yield from _deaf(contract, vhost, event, published)
+                yield from _consumer_errors(contract, vhost, event, published)
             if (named := contract.owner(vhost)) != owners[vhost]:
                 yield (
                     f"{contract.service} names {named} as the owner of vhost {vhost}, which is {owners[vhost]}: it"
                     " would believe nothing that is published there"
                 )
-    heard = {event.type for contract in contracts for events in contract.consumes.values() for event in events}
+    consumed = {event.type for contract in contracts for events in contract.consumes.values() for event in events}
     for contract in contracts:
-        yield from _unheard(contract, heard)
+        yield from _publisher_errors(contract, consumed)
 
 
-def _deaf(
+def _consumer_errors(
     contract: Contract, vhost: str, event: type[Event], published: dict[tuple[str, str], type[Event]]
 ) -> Iterator[str]:
     source = published.get((vhost, event.type))
@@ -135,14 +135,14 @@ def _deaf(
         )
 
 
-def _unheard(contract: Contract, heard: set[str]) -> Iterator[str]:
+def _publisher_errors(contract: Contract, consumed: set[str]) -> Iterator[str]:
     published = {event.type for event in contract.publishes}
     declared = {event.type for event in contract.without_subscribers}
-    mistakes = {
+    problems = {
         "publishes {}, which no service consumes: subscribe to it, or declare it in without_subscribers": (
-            published - heard - declared
+            published - consumed - declared
         ),
         "declares {} in without_subscribers but does not publish it": declared - published,
     }
-    for sentence, types in mistakes.items():
-        yield from (f"{contract.service} {sentence.format(type_)}" for type_ in sorted(types))
+    for message, types in problems.items():
+        yield from (f"{contract.service} {message.format(type_)}" for type_ in sorted(types))

@@ -32,15 +32,15 @@ def build(contracts: Sequence[Contract], partitions: int) -> Definitions:
     definitions: Definitions = {section: [] for section in SECTIONS}
     for owner in sorted(contracts, key=lambda contract: contract.vhost):
         vhost = owner.vhost
-        listeners = subscribers(contracts, vhost)
+        consumers = subscribers(contracts, vhost)
         definitions["vhosts"].append({"name": vhost})
-        definitions["permissions"] += permissions(owner, listeners)
+        definitions["permissions"] += permissions(owner, consumers)
         definitions["exchanges"] += [exchange(vhost, EXCHANGE, "topic"), exchange(vhost, DEAD_LETTERS, "direct")]
         definitions["topic_permissions"].append(topic_permission(owner))
-        definitions["policies"] += policies(vhost, listeners)
-        for listener in listeners:
-            definitions["queues"] += queues(vhost, listener, partitions)
-            definitions["bindings"] += bindings(vhost, listener, partitions)
+        definitions["policies"] += policies(vhost, consumers)
+        for subscriber in consumers:
+            definitions["queues"] += queues(vhost, subscriber, partitions)
+            definitions["bindings"] += bindings(vhost, subscriber, partitions)
     for owner in sorted(contracts, key=lambda contract: contract.vhost):
         # Last, because a publisher takes its marker's binding as the sign that its subscribers are bound.
         name = marker.queue(owner)
@@ -49,20 +49,20 @@ def build(contracts: Sequence[Contract], partitions: int) -> Definitions:
     return definitions
 
 
-def permissions(owner: Contract, listeners: Sequence[Contract]) -> Iterator[Row]:
+def permissions(owner: Contract, consumers: Sequence[Contract]) -> Iterator[Row]:
     """Yield the least-privilege permissions in the owner's vhost. The patterns are anchored, as RabbitMQ searches."""
 
-    def may(user: str, configure: str, write: str, read: str) -> Row:
+    def permission(user: str, configure: str, write: str, read: str) -> Row:
         return {"user": user, "vhost": owner.vhost, "configure": configure, "write": write, "read": read}
 
-    yield may(owner.service, NOTHING, f"^{EXCHANGE}$", own_queues(owner))
-    for listener in listeners:
-        if listener.service != owner.service:
-            yield may(listener.service, NOTHING, NOTHING, own_queues(listener))
+    yield permission(owner.service, NOTHING, f"^{EXCHANGE}$", own_queues(owner))
+    for subscriber in consumers:
+        if subscriber.service != owner.service:
+            yield permission(subscriber.service, NOTHING, NOTHING, own_queues(subscriber))
     # `monitor` counts messages by declaring queues passively, which needs any one permission from 4.2.7 on. Write
     # permission on a queue allows only binding it, and that also needs read permission on an exchange.
-    yield may("monitor", NOTHING, EVERY_QUEUE, NOTHING)
-    yield may("topology", ".*", ".*", ".*")
+    yield permission("monitor", NOTHING, EVERY_QUEUE, NOTHING)
+    yield permission("topology", ".*", ".*", ".*")
 
 
 def topic_permission(owner: Contract) -> Row:
@@ -89,17 +89,17 @@ def exchange(vhost: str, name: str, kind: str) -> Row:
     }
 
 
-def policies(vhost: str, listeners: Sequence[Contract]) -> Iterator[Row]:
+def policies(vhost: str, consumers: Sequence[Contract]) -> Iterator[Row]:
     """Yield the queue settings that can change in place. No max-length: a full queue would block every subscriber."""
-    for listener in listeners:
+    for subscriber in consumers:
         yield policy(
             vhost,
-            f"{listener.service}.partitions",
-            rf"^{listener.service}\.p[0-9]+$",
+            f"{subscriber.service}.partitions",
+            rf"^{subscriber.service}\.p[0-9]+$",
             {
                 "delivery-limit": DELIVERY_LIMIT,
                 "dead-letter-exchange": DEAD_LETTERS,
-                "dead-letter-routing-key": listener.dead_letter_queue,
+                "dead-letter-routing-key": subscriber.dead_letter_queue,
                 "dead-letter-strategy": "at-least-once",
                 "overflow": "reject-publish",
             },
@@ -119,10 +119,10 @@ def policy(vhost: str, name: str, pattern: str, definition: dict[str, Any]) -> R
     }
 
 
-def queues(vhost: str, listener: Contract, partitions: int) -> Iterator[Row]:
+def queues(vhost: str, subscriber: Contract, partitions: int) -> Iterator[Row]:
     """Yield a subscriber's partition queues and its dead-letter queue."""
-    names = [listener.queue(partition) for partition in range(partitions)]
-    for name in [*names, listener.dead_letter_queue]:
+    names = [subscriber.queue(partition) for partition in range(partitions)]
+    for name in [*names, subscriber.dead_letter_queue]:
         yield queue_row(vhost, name, QUEUE_ARGUMENTS)
 
 
@@ -130,15 +130,15 @@ def queue_row(vhost: str, name: str, arguments: Mapping[str, Any]) -> Row:
     return {"name": name, "vhost": vhost, "durable": True, "auto_delete": False, "arguments": arguments}
 
 
-def bindings(vhost: str, listener: Contract, partitions: int) -> Iterator[Row]:
+def bindings(vhost: str, subscriber: Contract, partitions: int) -> Iterator[Row]:
     """Bind each partition queue to its share of every event type, and to events republished for this subscriber."""
-    types = sorted(event.type for event in listener.consumes[vhost])
+    types = sorted(event.type for event in subscriber.consumes[vhost])
     for partition in range(partitions):
-        queue = listener.queue(partition)
+        queue = subscriber.queue(partition)
         for type_ in types:
             yield binding(vhost, EXCHANGE, queue, f"p{partition:02d}.{type_}")
         yield binding(vhost, EXCHANGE, queue, f"{queue}.#")
-    yield binding(vhost, DEAD_LETTERS, listener.dead_letter_queue, listener.dead_letter_queue)
+    yield binding(vhost, DEAD_LETTERS, subscriber.dead_letter_queue, subscriber.dead_letter_queue)
 
 
 def binding(vhost: str, source: str, queue: str, routing_key: str) -> Row:

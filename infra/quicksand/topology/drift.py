@@ -8,7 +8,7 @@ from collections.abc import Iterator
 from typing import Any, NamedTuple
 
 from quicksand.topology.files import Definitions, Row, users_of, vhosts_of
-from quicksand.topology.leftovers import left, owner
+from quicksand.topology.leftovers import owner, removed_services
 from quicksand.topology.management import Management
 from quicksand.topology.users import TAGS
 
@@ -48,13 +48,13 @@ def differences(definitions: Definitions, management: Management) -> list[str]:
     """Return a line for each difference, ignoring leftovers of removed services. Raises `ManagementError`."""
     live: Definitions = management.get("definitions")
     lines = list(tags(users_of(definitions), live["users"]))
-    gone = left(definitions, live)
+    removed = removed_services(definitions, live)
     for vhost in vhosts_of(definitions):
         if vhost not in vhosts_of(live):
             lines.append(f"missing vhost {vhost}: {APPLY}")
             continue
         for section, kind in KINDS.items():
-            here = [row for row in live.get(section, []) if owner(row) not in gone]
+            here = [row for row in live.get(section, []) if owner(row) not in removed]
             expected, found = (named(kind, vhost, rows) for rows in (definitions.get(section, []), here))
             lines += compare(kind, vhost, expected, found)
     return lines
@@ -88,12 +88,12 @@ def compare(kind: Kind, vhost: str, expected: dict[str, Row], found: dict[str, R
 
 def deviations(expected: Row, found: Row) -> str:
     """Describe the fields that differ between two rows. Empty if there are none."""
-    wanted, there = flat(expected), flat({field: found.get(field, DEFAULTS.get(field)) for field in expected})
+    wanted, actual = flat(expected), flat({field: found.get(field, DEFAULTS.get(field)) for field in expected})
     absent = "absent"
     return ", ".join(
-        f"{name} is {there.get(name, absent)} and should be {wanted.get(name, absent)}"
-        for name in sorted(wanted.keys() | there.keys())
-        if wanted.get(name, absent) != there.get(name, absent)
+        f"{name} is {actual.get(name, absent)} and should be {wanted.get(name, absent)}"
+        for name in sorted(wanted.keys() | actual.keys())
+        if wanted.get(name, absent) != actual.get(name, absent)
     )
 
 
@@ -111,6 +111,6 @@ def tags(users: list[str], live: list[Row]) -> Iterator[str]:
     for user in users:
         wanted = TAGS.get(user, [])
         if user in found and sorted(found[user]) != wanted:
-            is_, should = (" ".join(tags) or "none" for tags in (found[user], wanted))
+            actual_tags, expected_tags = (" ".join(tags) or "none" for tags in (found[user], wanted))
             command = f"rabbitmqctl set_user_tags {user} {' '.join(wanted)}".rstrip()
-            yield f"different tags of user {user}: they are {is_} and should be {should}; {command}"
+            yield f"different tags of user {user}: they are {actual_tags} and should be {expected_tags}; {command}"

@@ -8,7 +8,7 @@ from quicksand.base.secret_files import flaw
 KNOWN = {"QS_SECRETS_DIR", "QS_MANAGEMENT_URL"}
 
 
-def refuse_unknown() -> None:
+def reject_unknown_settings() -> None:
     """Raise `SystemExit` naming every `QS_` variable that no command here reads."""
     unknown = sorted(name for name in os.environ if name.startswith("QS_") and name not in KNOWN)
     if unknown:

@@ -6,7 +6,7 @@ The topology job only warns about them. `quicksand retire-service` shows their q
 from quicksand.topology.files import Definitions, Row
 
 
-def left(definitions: Definitions, live: Definitions) -> list[str]:
+def removed_services(definitions: Definitions, live: Definitions) -> list[str]:
     """Return the undeclared services in the broker: users whose read permission covers just their own name's queues."""
     declared = {owner(row) for rows in definitions.values() for row in rows}
     theirs = {row["user"] for row in live["permissions"] if row["read"] == rf"^{row['user']}\..*$"}

@@ -38,8 +38,8 @@ class Management:
         self.user = user
         token = base64.b64encode(f"{user}:{password}".encode()).decode()
         self._headers = {"Authorization": f"Basic {token}", "Content-Type": "application/json"}
-        trusting = [urllib.request.HTTPSHandler(context=tls)] if tls else []
-        self._opener = urllib.request.build_opener(urllib.request.ProxyHandler({}), *trusting)
+        tls_handlers = [urllib.request.HTTPSHandler(context=tls)] if tls else []
+        self._opener = urllib.request.build_opener(urllib.request.ProxyHandler({}), *tls_handlers)
 
     def get(self, *path: str, **query: str) -> Any:
         """Get a resource, escaping the path segments and the query. A 500 is retried. Raises `ManagementError`."""
@@ -81,8 +81,8 @@ class Management:
             data = json.dumps(body).encode() if body is not None else None
             request = urllib.request.Request(target, data, self._headers, method=method)  # noqa: S310  the broker's
             with self._opener.open(request, timeout=self.timeout_seconds) as response:
-                answer: bytes = response.read()
-                return answer
+                content: bytes = response.read()
+                return content
         except urllib.error.HTTPError as error:
             if error.code == accepted_error:
                 return error.read()
@@ -96,7 +96,7 @@ class Management:
     def wait(self, problem: Callable[["Management"], str], seconds: float) -> None:
         """Poll until `problem` returns "". Prints the first problem, and raises `SystemExit` after `seconds`."""
         deadline = time.monotonic() + seconds
-        told = False
+        reported = False
         while True:
             self.timeout_seconds = max(1.0, deadline - time.monotonic())  # a frozen broker must not extend the wait
             try:
@@ -108,32 +108,32 @@ class Management:
                 return
             if time.monotonic() >= deadline:
                 raise SystemExit(f"the broker's management API at {self.url} was not ready in {seconds:g} s: {fault}")
-            if not told:
+            if not reported:
                 print(f"waiting up to {seconds:g} s for the broker at {self.url}: {fault}", file=sys.stderr)
-                told = True
+                reported = True
             time.sleep(POLL_SECONDS)
 
 
-def _parsed(answer: bytes) -> Any:
+def _parsed(content: bytes) -> Any:
     try:
-        return json.loads(answer)
+        return json.loads(content)
     except ValueError:
         raise ManagementError("the server there is not RabbitMQ's management API") from None
 
 
-def reason(answer: bytes) -> str:
+def reason(content: bytes) -> str:
     """Extract the reason from the body of an error response."""
     try:
-        document = json.loads(answer)
+        document = json.loads(content)
     except ValueError:
-        return answer[:200].decode(errors="replace")
-    return " ".join(words(document.get("reason", document) if isinstance(document, dict) else document).split())
+        return content[:200].decode(errors="replace")
+    return " ".join(_erlang_text(document.get("reason", document) if isinstance(document, dict) else document).split())
 
 
-def words(value: object) -> str:
+def _erlang_text(value: object) -> str:
     """Convert a JSON-encoded Erlang term to text. A string may arrive as a list of character codes."""
     if isinstance(value, list):
         if value and all(isinstance(item, int) for item in value):
             return "".join(map(chr, value))
-        return " ".join(words(item) for item in value)
+        return " ".join(_erlang_text(item) for item in value)
     return str(value)

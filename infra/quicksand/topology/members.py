@@ -19,7 +19,7 @@ def missing(count: int, management: Management) -> str:
     return "" if len(running) >= count else f"{len(running)} of {count} members run: {', '.join(sorted(running))}"
 
 
-def lonely(definitions: Definitions, count: int, management: Management) -> Iterator[str]:
+def under_replicated(definitions: Definitions, count: int, management: Management) -> Iterator[str]:
     """Yield a line for each quorum queue that has fewer than `count` members, or no leader."""
     for vhost in vhosts_of(definitions):
         for queue in management.get("queues", vhost):
@@ -29,7 +29,7 @@ def lonely(definitions: Definitions, count: int, management: Management) -> Iter
                 yield f"queue {queue['name']} in vhost {vhost} has {state}: {RECONCILED}"
 
 
-def spread(count: int, management: Management) -> None:
+def rebalance_leaders(count: int, management: Management) -> None:
     """Rebalance the queues' leaders across the brokers.
 
     Rebalancing skips a broker that is not ready yet, so it is repeated until every broker leads a queue.

@@ -34,8 +34,8 @@ def as_grown(definitions: Definitions, management: Management) -> Definitions:
     """Extend the definitions to the number of partitions that the broker has. Raises `ManagementError`."""
     queues = management.get("queues", columns="vhost,name", disable_stats="true")
     own = [row for row in queues if row["vhost"] in vhosts_of(definitions)]
-    there = {name.partition(".")[2] for name in _names(own)}
-    return extended(definitions, next(n for n in count(declared(definitions)) if f"p{n:02d}" not in there))
+    existing = {name.partition(".")[2] for name in _names(own)}
+    return extended(definitions, next(n for n in count(declared(definitions)) if f"p{n:02d}" not in existing))
 
 
 def _names(queues: list[Row]) -> list[str]:

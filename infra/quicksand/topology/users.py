@@ -8,7 +8,7 @@ import hashlib
 import os
 import sys
 
-from quicksand.topology.environment import refuse_unknown, secret
+from quicksand.topology.environment import reject_unknown_settings, secret
 from quicksand.topology.files import Definitions, Row, dump_definitions, users_of
 
 TAGS: dict[str, list[str]] = {"monitor": ["monitoring"], "topology": ["administrator"]}
@@ -44,6 +44,6 @@ def boot_definitions(definitions: Definitions, users: list[Row] | None = None) -
 
 
 def run(definitions: Definitions) -> int:
-    refuse_unknown()
+    reject_unknown_settings()
     sys.stdout.write(dump_definitions(boot_definitions(definitions)))
     return 0

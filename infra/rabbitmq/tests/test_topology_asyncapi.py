@@ -14,7 +14,7 @@ from chassis.messaging.events import Contract, Envelope, Event
 from chassis.messaging.payloads import dump
 from chassis.messaging.publishing.message import Message, Stored
 from quicksand.topology.asyncapi import build, schemas
-from quicksand.topology.contracts import _deaf, load
+from quicksand.topology.contracts import _consumer_errors, load
 
 
 @pytest.fixture(scope="module")
@@ -118,5 +118,7 @@ def test_schemas_and_contracts_have_the_keys_that_are_sent() -> None:
 
     assert json.loads(dump(Sent(subject=uuid4()))) == {"front_door": {"pinCode": ""}}
     assert [[*each["properties"]] for each in schemas(Sent).values()] == [["front_door"], ["pinCode"]]
-    [mistake] = _deaf(Contract("courier", "couriers", (), {}), "parcels", Copy, {("parcels", Sent.type): Sent})
+    [mistake] = _consumer_errors(
+        Contract("courier", "couriers", (), {}), "parcels", Copy, {("parcels", Sent.type): Sent}
+    )
     assert "requires note, which" in mistake

@@ -11,7 +11,7 @@ from quicksand.topology.apply import bound_already
 from quicksand.topology.contracts import load
 from quicksand.topology.definitions import MARKER_ARGUMENTS, build
 from quicksand.topology.files import Definitions, dump_definitions, is_marker
-from quicksand.topology.leftovers import left
+from quicksand.topology.leftovers import removed_services
 
 NOTHING = "^$"
 
@@ -61,8 +61,8 @@ def test_each_publisher_has_a_marker_queue_whose_binding_comes_last(definitions:
 
 def test_a_service_that_only_the_broker_knows_is_one_that_is_gone(definitions: Definitions) -> None:
     others = [contract for contract in shop() if contract.service != "notification"]
-    assert left(build(others, partitions=4), definitions) == ["notification"]
-    assert left(definitions, definitions) == []
+    assert removed_services(build(others, partitions=4), definitions) == ["notification"]
+    assert removed_services(definitions, definitions) == []
 
 
 def test_while_services_run_only_new_queues_are_bound_to_more_events(definitions: Definitions) -> None:

@@ -120,16 +120,16 @@ class Service:
 
 def read(directory: Path) -> dict[str, Service]:
     """Return the services in `directory` by name, external ones last. Raises `DeclarationError` for a bad manifest."""
-    found = [_service(file) for file in sorted(directory.glob(f"*/{DECLARATION}"))]
-    _refuse_shared("vhost", (service.vhost for service in found))
+    found = [_read_service(file) for file in sorted(directory.glob(f"*/{DECLARATION}"))]
+    _require_unique("vhost", (service.vhost for service in found))
     for unique in ("database", "port_offset"):
-        _refuse_shared(unique, (getattr(service, unique) for service in found if not service.external))
-    _refuse_shared("path", (path for service in found for path in service.paths))
+        _require_unique(unique, (getattr(service, unique) for service in found if not service.external))
+    _require_unique("path", (path for service in found for path in service.paths))
     found.sort(key=lambda service: (service.external, service.port_offset))
     return {service.name: service for service in found}
 
 
-def _service(file: Path) -> Service:
+def _read_service(file: Path) -> Service:
     name = file.parent.name
     declared: dict[str, Any] = {"external": False} | toml_file.load(file)
     if reason := conflict(name):
@@ -145,12 +145,12 @@ def _service(file: Path) -> Service:
     toml_file.check(file, declared, SIDECAR_FIELDS if "sidecar" in declared else FIELDS)
     overrides = {key: value for key, value in declared["environment"].items() if isinstance(value, dict)}
     declared["environment"] = {key: value for key, value in declared["environment"].items() if key not in overrides}
-    service = Service(name=name, overrides=overrides, **_edge(file, edge, declared["paths"]), **declared)
-    _refuse_environment(file, service)
+    service = Service(name=name, overrides=overrides, **_read_edge_table(file, edge, declared["paths"]), **declared)
+    _validate_environment(file, service)
     return service
 
 
-def _edge(file: Path, table: object, paths: list[str]) -> dict[str, Any]:
+def _read_edge_table(file: Path, table: object, paths: list[str]) -> dict[str, Any]:
     if not isinstance(table, dict):
         raise DeclarationError(f"{file}: edge must be a table, below the line [edge]")
     edge: dict[str, Any] = {"shield": False, "cache": []} | table
@@ -161,7 +161,7 @@ def _edge(file: Path, table: object, paths: list[str]) -> dict[str, Any]:
     return edge
 
 
-def _refuse_environment(file: Path, service: Service) -> None:
+def _validate_environment(file: Path, service: Service) -> None:
     if unknown := sorted(service.overrides.keys() - HOSTS.keys()):
         raise DeclarationError(f"{file}: [environment.{unknown[0]}] is no runtime: choose one of {', '.join(HOSTS)}")
     if service.sidecar and "QS_DATABASE_HOSTS" not in service.environment:
@@ -181,7 +181,7 @@ def _refuse_environment(file: Path, service: Service) -> None:
                 ) from None
 
 
-def _refuse_shared(what: str, values: Iterable[object]) -> None:
+def _require_unique(what: str, values: Iterable[object]) -> None:
     for value, times in Counter(values).items():
         if times > 1:
             raise DeclarationError(f"{times} services declare the same {what}, {value}: give each its own")

@@ -45,6 +45,6 @@ def conflict(service: str) -> str:
     return ""
 
 
-def is_the_edges(path: str) -> bool:
+def is_edge_path(path: str) -> bool:
     """Whether the edge reserves this path for itself."""
     return any(f"{path}/".startswith(f"{own}/") for own in EDGE_PATHS)

@@ -1,7 +1,7 @@
 """The validation rules for the fields of a `service.toml`."""
 
 from quicksand.base.port_offsets import PORT_OFFSETS
-from quicksand.base.services.names import EDGE_PATHS, RESERVED_DATABASES, is_the_edges
+from quicksand.base.services.names import EDGE_PATHS, RESERVED_DATABASES, is_edge_path
 from quicksand.base.toml_file import FLAG, Rule, all_match, matches
 
 NAME = r"\w[\w.-]*"
@@ -17,7 +17,7 @@ FIELDS = COMMON | {
     ),
     "paths": Rule(
         f'a list such as ["/bookings"] (without a final /, and outside {", ".join(EDGE_PATHS)})',
-        lambda value: all_match(PATH, value) and not any(map(is_the_edges, value)),
+        lambda value: all_match(PATH, value) and not any(map(is_edge_path, value)),
     ),
     "port_offset": Rule(
         f"one of 20, 30, 40, or 60 to {PORT_OFFSETS[-1]} by tens (a stack has at most {len(PORT_OFFSETS)} services)",

@@ -44,11 +44,11 @@ def compare(releases: Sequence[Release], new: Path = CHECKOUT) -> dict[str, list
             tree.mkdir()
             unpack(release.commit, tree)
 
-        def of(kind: str) -> dict[Release, list[str]]:
+        def run_check(kind: str) -> dict[Release, list[str]]:
             return {each: [*KINDS[kind](tree, new)] for each, tree in trees.items() if kind not in each.without}
 
-        beside = pool.map(of, IN_THREADS)
-        found = [*(of(kind) for kind in KINDS if kind not in IN_THREADS), *beside]
+        threaded = pool.map(run_check, IN_THREADS)
+        found = [*(run_check(kind) for kind in KINDS if kind not in IN_THREADS), *threaded]
     return {release.name: [broken for kind in found for broken in kind.get(release, ())] for release in releases}
 
 
@@ -59,12 +59,12 @@ def judge(found: Mapping[str, Sequence[str]], corrections: Mapping[str, Mapping[
     """
     names = [release.name for release in RELEASES]
     yield from (f"corrections.yml names {name}, which is not in releases.toml" for name in corrections.keys() - names)
-    for name, sentences in found.items():
+    for name, messages in found.items():
         since = names[names.index(name) :] if name in names else names
-        corrected = {sentence for later in since for sentence in corrections.get(later, ())}
-        yield from (f"breaks {name}: {sentence}" for sentence in sentences if sentence not in corrected)
-        stale = (sentence for sentence in corrections.get(name, ()) if sentence not in sentences)
-        yield from (f"is no break of {name}, remove it from corrections.yml: {sentence}" for sentence in stale)
+        corrected = {message for later in since for message in corrections.get(later, ())}
+        yield from (f"breaks {name}: {message}" for message in messages if message not in corrected)
+        stale = (message for message in corrections.get(name, ()) if message not in messages)
+        yield from (f"is no break of {name}, remove it from corrections.yml: {message}" for message in stale)
 
 
 def main() -> None:
@@ -75,9 +75,9 @@ def main() -> None:
         found = compare([find(given)] if given else RELEASES)
     except StackError as error:
         sys.exit(str(error))
-    wrong = [*judge(found, yaml.safe_load(CORRECTIONS.read_text()) or {})]
-    print("\n".join(wrong) or f"what worked with {', '.join(found)} still works")
-    sys.exit(bool(wrong))
+    errors = [*judge(found, yaml.safe_load(CORRECTIONS.read_text()) or {})]
+    print("\n".join(errors) or f"what worked with {', '.join(found)} still works")
+    sys.exit(bool(errors))
 
 
 if __name__ == "__main__":

@@ -27,30 +27,28 @@ SUBPARSER = re.compile(r'(\w+) = \w+\.add_parser\("([\w-]+)"')
 def breaks(old: Path, new: Path) -> Iterator[str]:
     """Yield each command, argument or option that is gone or has become required."""
     before, now = entry_points(old), entry_points(new)
-    for command, words in before.items():
-        today = now.get(f"python -m {former.entry_point(command.split()[-1])}") or now.get(command)
-        if today is None:
+    for command, args in before.items():
+        current = now.get(f"python -m {former.entry_point(command.split()[-1])}") or now.get(command)
+        if current is None:
             yield f"{command}: the command is gone"
             continue
-        yield from (f"{command}: {word} is gone" for word in sorted(words.all - today.all))
-        required = {word for subcommand, word in today.required if subcommand in {"", *words.all}}
-        required -= {word for _, word in words.required}
-        yield from (f"{command}: {word} is required" for word in sorted(required))
+        yield from (f"{command}: {arg} is gone" for arg in sorted(args.all - current.all))
+        required = {arg for subcommand, arg in current.required if subcommand in {"", *args.all}}
+        required -= {arg for _, arg in args.required}
+        yield from (f"{command}: {arg} is required" for arg in sorted(required))
     yield from (f"docker compose run tools {name}: is gone" for name in sorted(_tools(old) - _tools(new)))
 
 
 def subcommands(old: Path, new: Path) -> Iterator[str]:
     """Yield the breaks of `quicksand`'s subcommands. Their parsers are run: the source does not map options to them."""
     known = _table(new)
-    for name, was in _table(old).items():
+    for name, previous in _table(old).items():
         if name not in known:
             yield f"quicksand {name}: is gone"
             continue
-        needs = [need for need in known[name].get("needs", ()) if need not in was.get("needs", ())]
+        needs = [need for need in known[name].get("needs", ()) if need not in previous.get("needs", ())]
         yield from (f"quicksand {name}: needs {need}" for need in needs)
-        yield from (
-            f"quicksand {name}: {word} is gone" for word in _options(old)[name] if word not in _options(new)[name]
-        )
+        yield from (f"quicksand {name}: {arg} is gone" for arg in _options(old)[name] if arg not in _options(new)[name])
 
 
 @cache
@@ -74,34 +72,34 @@ def _tools(tree: Path) -> set[str]:
 
 
 @dataclass
-class Words:
+class Arguments:
     """The options, arguments and subcommands of a command."""
 
     all: set[str] = field(default_factory=set)
     required: set[tuple[str, str]] = field(default_factory=set)  # (subcommand or "" if unknown, argument)
 
 
-def entry_points(tree: Path) -> dict[str, Words]:
+def entry_points(tree: Path) -> dict[str, Arguments]:
     """Find the modules that take arguments, keyed by their command line, such as `python -m quicksand.load`."""
-    found: defaultdict[str, Words] = defaultdict(Words)
+    found: defaultdict[str, Arguments] = defaultdict(Arguments)
     for source in (folder for pattern in SOURCES for folder in tree.glob(f"{pattern}/")):
         for file in sorted(source.rglob("*.py")):
             text = file.read_text()
             if NOT_OFFERED & {*file.relative_to(tree).parts} or "add_argument" not in text:
                 continue
-            words = found[f"python -m {_module(source, file)}"]
+            args = found[f"python -m {_module(source, file)}"]
             parsers = SUBPARSER.findall(text)
             for node in ast.walk(ast.parse(text)):
                 if isinstance(node, ast.Call) and isinstance(node.func, ast.Attribute):
                     owners = [name for variable, name in parsers if variable == getattr(node.func.value, "id", "")]
-                    _note(node, node.func.attr, words, owners or [""])
-    return {command: words for command, words in found.items() if words.all}
+                    _record_call(node, node.func.attr, args, owners or [""])
+    return {command: args for command, args in found.items() if args.all}
 
 
 def _module(source: Path, file: Path) -> str:
     """Return the runnable module for a file: the file itself, or the nearest enclosing package with a `__main__`."""
-    alone = file.stem != "__main__" and '__name__ == "__main__"' in file.read_text()
-    for package in () if alone else file.parents:
+    runnable = file.stem != "__main__" and '__name__ == "__main__"' in file.read_text()
+    for package in () if runnable else file.parents:
         if (package / "__main__.py").exists():
             return ".".join(package.relative_to(source).parts)
         if package == source:
@@ -116,12 +114,12 @@ def _name(node: ast.expr) -> str:
     return node.value if isinstance(node, ast.Constant) and isinstance(node.value, str) else ""
 
 
-def _note(call: ast.Call, method: str, words: Words, subcommands: list[str]) -> None:
+def _record_call(call: ast.Call, method: str, args: Arguments, subcommands: list[str]) -> None:
     if method not in ("add_argument", "add_parser"):
         return
     names = [name for name in map(_name, call.args) if name]
     given = {each.arg: each.value.value for each in call.keywords if isinstance(each.value, ast.Constant)}
-    words.all.update(names)
+    args.all.update(names)
     positional = method == "add_argument" and not any(name.startswith("-") for name in names)
     if given.get("required") or (positional and given.get("nargs") not in OPTIONAL):
-        words.required.update(product(subcommands, names))
+        args.required.update(product(subcommands, names))

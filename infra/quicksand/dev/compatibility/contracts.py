@@ -18,10 +18,10 @@ def breaks(old: Path, new: Path) -> Iterator[str]:
     for file in sorted((old / "docs" / "openapi").glob("*.json")):
         document = new / "docs" / "openapi" / file.name
         if document.exists():
-            yield from _api(_read(file), _read(document))
+            yield from _api_breaks(_read(file), _read(document))
         else:
             yield f"{file.stem}: the service is gone"
-    yield from _events(*(_read(tree / "docs" / "asyncapi.json") for tree in (old, new)))
+    yield from _event_breaks(*(_read(tree / "docs" / "asyncapi.json") for tree in (old, new)))
 
 
 def _read(file: Path) -> Document:
@@ -29,71 +29,71 @@ def _read(file: Path) -> Document:
     return document
 
 
-def _api(old: Document, new: Document) -> Iterator[str]:
+def _api_breaks(old: Document, new: Document) -> Iterator[str]:
     for path, operations in old["paths"].items():
         for method in operations.keys() & METHODS:
             name = f"{method.upper()} {path}"
             if (operation := new["paths"].get(path, {}).get(method)) is None:
                 yield f"{name}: the route is gone"
                 continue
-            yield from _asked(name, (old, operations[method]), (new, operation))
-            yield from _answered(name, (old, operations[method]), (new, operation))
+            yield from _request_breaks(name, (old, operations[method]), (new, operation))
+            yield from _response_breaks(name, (old, operations[method]), (new, operation))
 
 
-def _asked(name: str, old: tuple[Document, Document], new: tuple[Document, Document]) -> Iterator[str]:
+def _request_breaks(name: str, old: tuple[Document, Document], new: tuple[Document, Document]) -> Iterator[str]:
     """Yield the breaking changes of an operation's parameters and request body."""
     before, now = ({(each["in"], each["name"]): each for each in one.get("parameters", ())} for _, one in (old, new))
     for (place, parameter), each in before.items():
         where = f"{name}: {place} parameter {parameter}"
-        if (same := now.get((place, parameter))) is None:
+        if (current := now.get((place, parameter))) is None:
             yield f"{where} is gone"
             continue
-        if same.get("required") and not each.get("required"):
+        if current.get("required") and not each.get("required"):
             yield f"{where} is required"
-        yield from accepts_less(where, Schema(old[0], each["schema"]), Schema(new[0], same["schema"]))
+        yield from accepts_less(where, Schema(old[0], each["schema"]), Schema(new[0], current["schema"]))
     for (place, parameter), each in now.items():
         if each.get("required") and (place, parameter) not in before:
             yield f"{name}: {place} parameter {parameter} is new and required"
     for media_type, body in old[1].get("requestBody", {}).get("content", {}).items():
-        if (same := new[1].get("requestBody", {}).get("content", {}).get(media_type)) is None:
+        if (current := new[1].get("requestBody", {}).get("content", {}).get(media_type)) is None:
             yield f"{name}: takes no {media_type}"
         else:
-            yield from accepts_less(f"{name}: body", Schema(old[0], body["schema"]), Schema(new[0], same["schema"]))
+            yield from accepts_less(f"{name}: body", Schema(old[0], body["schema"]), Schema(new[0], current["schema"]))
     if new[1].get("requestBody", {}).get("required") and "requestBody" not in old[1]:
         yield f"{name}: needs a body"
 
 
-def _answered(name: str, old: tuple[Document, Document], new: tuple[Document, Document]) -> Iterator[str]:
+def _response_breaks(name: str, old: tuple[Document, Document], new: tuple[Document, Document]) -> Iterator[str]:
     """Yield the breaking changes of an operation's successful responses, including their headers."""
-    for status, answer in old[1]["responses"].items():
+    for status, response in old[1]["responses"].items():
         if not status.startswith("2"):
             continue
-        same = new[1]["responses"].get(status)
-        if same is None:
+        current = new[1]["responses"].get(status)
+        if current is None:
             yield f"{name}: does not respond with {status}"
             continue
         yield from (
             f"{name}: {status} without the header {header}"
-            for header in answer.get("headers", {})
-            if header not in same.get("headers", {})
+            for header in response.get("headers", {})
+            if header not in current.get("headers", {})
         )
-        for media_type, body in answer.get("content", {}).items():
+        for media_type, body in response.get("content", {}).items():
             where = f"{name}: {status}"
-            if media_type not in same.get("content", {}):
+            if media_type not in current.get("content", {}):
                 yield f"{where} is no {media_type}"
             elif "schema" in body:
-                schema = same["content"][media_type].get("schema", {})
+                schema = current["content"][media_type].get("schema", {})
                 yield from says_less(where, Schema(old[0], body["schema"]), Schema(new[0], schema))
 
 
-def _events(old: Document, new: Document) -> Iterator[str]:
+def _event_breaks(old: Document, new: Document) -> Iterator[str]:
     for name, channel in old["channels"].items():
         if new["channels"].get(name, {}).get("address") != channel.get("address"):
             yield f"event channel {name} ({channel.get('address')}) is gone"
     for name, message in old["components"]["messages"].items():
-        if (same := new["components"]["messages"].get(name)) is None:
+        if (current := new["components"]["messages"].get(name)) is None:
             yield f"event {name} is gone"
         else:
-            reading = read(Schema(new, same["payload"]), Schema(old, message["payload"]))
+            reading = read(Schema(new, current["payload"]), Schema(old, message["payload"]))
             yield from (f"event {name}: {problem}" for problem in sorted(reading.problems))
             yield from (f"event {name}: {field} is not written" for field in sorted(reading.defaulted))

@@ -50,5 +50,5 @@ def unpack(release: str, directory: Path, paths: Sequence[str] = ()) -> None:
     subprocess.run(["tar", "-x", "-C", directory], input=packed.stdout, check=True)  # noqa: S603, S607
 
 
-def _git(*words: str) -> subprocess.CompletedProcess[bytes]:
-    return subprocess.run(["git", *words], cwd=CHECKOUT, capture_output=True, check=False)  # noqa: S603, S607
+def _git(*arguments: str) -> subprocess.CompletedProcess[bytes]:
+    return subprocess.run(["git", *arguments], cwd=CHECKOUT, capture_output=True, check=False)  # noqa: S603, S607

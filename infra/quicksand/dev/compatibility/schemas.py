@@ -13,8 +13,8 @@ from hypothesis import strategies as st
 
 from quicksand.contracts.schema import Schema
 
-LEAST = ("minimum", "exclusiveMinimum", "minLength", "minItems", "minProperties")
-MOST = ("maximum", "exclusiveMaximum", "maxLength", "maxItems", "maxProperties")
+LOWER_LIMITS = ("minimum", "exclusiveMinimum", "minLength", "minItems", "minProperties")
+UPPER_LIMITS = ("maximum", "exclusiveMaximum", "maxLength", "maxItems", "maxProperties")
 SAMPLING = settings(  # for `counterexample`; deterministic
     max_examples=200,
     derandomize=True,
@@ -28,22 +28,22 @@ SAMPLING = settings(  # for `counterexample`; deterministic
 def accepts_less(where: str, old: Schema, new: Schema) -> Iterator[str]:
     """Yield a message for each input that the old schema accepts and the new one rejects."""
     for variant in old.variants:
-        reasons = [[*_refuses(where, variant, other)] for other in new.variants]
+        reasons = [[*_input_breaks(where, variant, other)] for other in new.variants]
         yield from min(reasons, key=len, default=[])
 
 
 def says_less(where: str, old: Schema, new: Schema) -> Iterator[str]:
     """Yield a message for each response field that is gone, has become optional, or may have another type."""
     for variant in new.variants:
-        reasons = [[*_lacks(where, other, variant)] for other in old.variants]
+        reasons = [[*_output_breaks(where, other, variant)] for other in old.variants]
         yield from min(reasons, key=len, default=[])
 
 
-def _refuses(where: str, old: Schema, new: Schema) -> Iterator[str]:
+def _input_breaks(where: str, old: Schema, new: Schema) -> Iterator[str]:
     if old.types and new.types and (gone := old.types - new.types):
         yield f"{where} must be {_listed(new.types)}, not {_listed(gone)}"
         return
-    yield from _refuses_value(where, old, new)
+    yield from _value_breaks(where, old, new)
     for name, schema in old.properties.items():
         if name in new.properties:
             yield from accepts_less(f"{where}.{name}", schema, new.properties[name])
@@ -54,14 +54,14 @@ def _refuses(where: str, old: Schema, new: Schema) -> Iterator[str]:
         yield from accepts_less(f"{where}[]", old.items, new.items)
 
 
-def _refuses_value(where: str, old: Schema, new: Schema) -> Iterator[str]:
+def _value_breaks(where: str, old: Schema, new: Schema) -> Iterator[str]:
     if new.values is not None:
         if old.values is None:
             yield f"{where} takes the listed values only"
         elif gone := [value for value in old.values if value not in new.values]:
             yield f"{where} does not take {_listed(gone)}"
         return
-    for limits, sign in ((LEAST, 1), (MOST, -1)):
+    for limits, sign in ((LOWER_LIMITS, 1), (UPPER_LIMITS, -1)):
         for limit in limits:
             before, now = old.raw.get(limit), new.raw.get(limit)
             if now is not None and (before is None or sign * now > sign * before) and not _trivial(limit, now):
@@ -69,16 +69,16 @@ def _refuses_value(where: str, old: Schema, new: Schema) -> Iterator[str]:
     if (form := new.raw.get("format")) not in (None, old.raw.get("format")):
         yield f"{where} must be a {form}"
     if (pattern := new.raw.get("pattern")) not in (None, old.raw.get("pattern")):
-        refused = "anything else" if "pattern" not in old.raw else counterexample(old.raw["pattern"], pattern)
-        if refused is not None:
-            yield f"{where} does not take {refused}"
+        rejected = "anything else" if "pattern" not in old.raw else counterexample(old.raw["pattern"], pattern)
+        if rejected is not None:
+            yield f"{where} does not take {rejected}"
 
 
 def _trivial(limit: str, value: float) -> bool:
     return limit.startswith("min") and limit != "minimum" and value == 0
 
 
-def _lacks(where: str, old: Schema, new: Schema) -> Iterator[str]:
+def _output_breaks(where: str, old: Schema, new: Schema) -> Iterator[str]:
     if old.types and (other := new.types - old.types):
         yield f"{where} can be {_listed(other)}, not only {_listed(old.types)}"
         return

@@ -10,11 +10,11 @@ from quicksand.base.checkout import PYTHON
 from quicksand.base.errors import StackError
 
 
-def read(what: str, tree: Path, *words: str) -> Any:
+def read(what: str, tree: Path, *arguments: str) -> Any:
     """Run `<what>.py` from this directory, and parse the JSON that it prints. Raises `StackError` if it fails."""
     paths = [tree / "infra", tree / "loadtest", *sorted((tree / "services").glob("*/"))]
     done = subprocess.run(  # noqa: S603  our own script
-        [PYTHON, "-P", Path(__file__).with_name(f"{what}.py"), *words],
+        [PYTHON, "-P", Path(__file__).with_name(f"{what}.py"), *arguments],
         env=os.environ | {"PYTHONPATH": os.pathsep.join(map(str, paths))},
         capture_output=True,
         text=True,

@@ -67,7 +67,7 @@ def main() -> None:
         _renew_topology()
         files, stale = generated()
     except Exception:
-        _refuse_conflicts()  # the likely cause
+        _reject_conflicts()  # the likely cause
         raise
     for path, content in files.items():
         _update(path, content)
@@ -75,7 +75,7 @@ def main() -> None:
         path.unlink()
         with suppress(OSError):  # the directory has other files
             os.removedirs(path.parent)
-    _refuse_conflicts()
+    _reject_conflicts()
     from quicksand.dev.generate import limits  # noqa: PLC0415  see above
 
     for warning in (*limits.of_checkout(), *dependencies.warnings()):
@@ -115,9 +115,9 @@ def _update(path: Path, content: bytes) -> None:
         path.write_bytes(content)  # in place: its mode stays, and a container that mounts it sees the change
 
 
-def _refuse_conflicts() -> None:
-    if left := ", ".join(str(file.relative_to(CHECKOUT)) for file in conflicts.unresolved(CHECKOUT)):
-        raise StackError(f"the merge has left conflicts in {left}: resolve those in your own text, then run {COMMAND}")
+def _reject_conflicts() -> None:
+    if names := ", ".join(str(file.relative_to(CHECKOUT)) for file in conflicts.unresolved(CHECKOUT)):
+        raise StackError(f"the merge has left conflicts in {names}: resolve those in your own text, then run {COMMAND}")
 
 
 def generated() -> tuple[dict[Path, bytes], set[Path]]:
@@ -126,24 +126,24 @@ def generated() -> tuple[dict[Path, bytes], set[Path]]:
 
     modules = [*filter(None, [*map(import_module, GENERATORS), PROJECT.module("generated")])]
     patterns = [pattern for module in (*modules, chart_files) for pattern in module.PATTERNS]
-    made = {
+    output = {
         str(path): content.encode() if isinstance(content, str) else content
         for module in modules
         for path, content in module.files().items()
     }
     static = project_files.static(patterns)
     if "kubernetes" in extras.chosen():
-        made |= chart_files.files(_written() | static | made, version())
+        output |= chart_files.files(_chart_sources() | static | output, version())
     if KIT == CHECKOUT:
         found = {path for pattern in patterns for path in CHECKOUT.glob(pattern) if path.is_file()}
     else:
-        made = project_files.complete(static | made)
+        output = project_files.complete(static | output)
         found = {*project_files.listed()}
-    files = {CHECKOUT / path: content for path, content in made.items()}
+    files = {CHECKOUT / path: content for path, content in output.items()}
     return files, found - set(files)
 
 
-def _written() -> dict[str, bytes]:
+def _chart_sources() -> dict[str, bytes]:
     """The project's own files that the chart is derived from."""
     from quicksand.base.frontends import FRONTENDS  # noqa: PLC0415  see `main`
 
@@ -156,9 +156,9 @@ def drift() -> Iterator[str]:
     """Yield a message for each outdated or stale file, with the first lines of its diff."""
     files, stale = generated()
     for path, content in files.items():
-        there = path.read_bytes() if path.is_file() else b""
-        lines = list(difflib.unified_diff(_lines(there), _lines(content), n=0, lineterm=""))[2:]
-        if there != content:
+        current = path.read_bytes() if path.is_file() else b""
+        lines = list(difflib.unified_diff(_lines(current), _lines(content), n=0, lineterm=""))[2:]
+        if current != content:
             yield f"{path.relative_to(CHECKOUT)} is out of date: {COMMAND}"
             yield from (f"  {line}" for line in lines[:SHOWN_LINES])
     for path in stale:

@@ -78,11 +78,11 @@ def regions() -> dict[str, dict[str, str]]:
     own = sorted(file.relative_to(CHECKOUT).as_posix() for file in CHECKOUT.glob(compose_files.OWN))
     image = f"    image: ${{COMPOSE_PROJECT_NAME}}-{ROOM}\n"
     owners = [f"{name}_owner" for name in HOSTED][:1]  # the control room's drills lock a table of the first service
-    secrets = {_secret(user): f"${{SECRETS}}/{file}" for user, file in FILES.items()}
+    secrets = {_secret_name(user): f"${{SECRETS}}/{file}" for user, file in FILES.items()}
     secrets |= {shared.source: shared.in_compose for shared in SHARED_SECRETS}
     return {
         compose_files.ROOT: {
-            "name": f"name: {_plain(PROJECT.name)}\n",
+            "name": f"name: {_yaml_string(PROJECT.name)}\n",
             "included": "".join(f"      - {path}\n" for path in own),
             "edge": _edge(),
             "services": "\n".join(map(_service, SERVICES.values())),
@@ -94,13 +94,13 @@ def regions() -> dict[str, dict[str, str]]:
             "simulators": "".join(
                 f"        {one.http.variable}: http://{one.http.address}\n" for one in SIMULATORS.values()
             ),
-            "owner": _mounted({user: FILES[user] for user in owners}),
+            "owner": _passwords({user: FILES[user] for user in owners}),
             "hands": image,
         },
     }
 
 
-def refuse_unknown_dependencies(read: compose_files.Read) -> None:
+def check_dependencies(read: compose_files.Read) -> None:
     """Raise `DeclarationError` for a `depends_on` that names no container with a network of the same name."""
     document = compose_files.merged(read)
     known = sorted(document["services"].keys() & document["networks"].keys() - {*NETWORKS, "hands"})
@@ -113,7 +113,7 @@ def refuse_unknown_dependencies(read: compose_files.Read) -> None:
             )
 
 
-def _plain(word: str) -> str:
+def _yaml_string(word: str) -> str:
     """Quote a word that YAML would not read as a string, such as `on`."""
     return word if yaml.safe_load(word) == word else json.dumps(word)
 
@@ -136,9 +136,9 @@ def _frontends(checkout: str, below: str = "") -> str:
     return f"    volumes: [{mounts}]\n" if mounts else ""
 
 
-def whole() -> str:
+def generated_yml() -> str:
     """The text of infra/compose/generated.yml."""
-    return GENERATED.format(migrations="\n".join(map(_migration, SERVICES)), holders=_holders())
+    return GENERATED.format(migrations="\n".join(map(_migration, SERVICES)), holders=_secret_mounts())
 
 
 def watch() -> str:
@@ -153,8 +153,8 @@ def own_servers(tools: str) -> str:
 
 
 def _tools_on_own_servers(tools: str) -> str:
-    usual = yaml.safe_load(tools)["services"]["tools"]["environment"]
-    kept = {key: value for key, value in usual.items() if key not in OUR_TOOLS_ADDRESSES}
+    defaults = yaml.safe_load(tools)["services"]["tools"]["environment"]
+    kept = {key: value for key, value in defaults.items() if key not in OUR_TOOLS_ADDRESSES}
     variables = "".join(f"      {key}: {json.dumps(str(value))}\n" for key, value in kept.items())
     return f"""
   # It reads the files itself, because it needs the settings of every service at once.
@@ -179,7 +179,7 @@ def _on_own_servers(one: Service) -> str:
     # A variable without a value would unset that of an `env_file`.
     variables = "".join(f"      {key}: {json.dumps(str(value))}\n" for key, value in kept.items() if value is not None)
     variables += "".join(f"      {key}:\n" for key in one.pass_env if kept.get(key, "") is None)
-    needed = [f"migrate-{name}: *done", *map(_started, one.depends_on)]
+    needed = [f"migrate-{name}: *done", *map(_started_condition, one.depends_on)]
     files = f'[*settings, {{path: "${{OWN_SERVERS}}/{name}.env", required: false}}]'
     database = {key: value for key, value in one.database_variables("compose").items() if key not in OUR_ADDRESSES}
     migrating = "".join(f", {key}: {json.dumps(value)}" for key, value in database.items())
@@ -208,7 +208,7 @@ def _watched(name: str) -> str:
 """
 
 
-def _holders() -> str:
+def _secret_mounts() -> str:
     """Return the part of generated.yml that mounts secrets into the servers', jobs' and tools' containers."""
     redis = {"redis": "redis", "redis_exporter": "redis_exporter"}
     broker = {user: f"{user}_password" for user in RABBITMQ_USERS}
@@ -218,19 +218,19 @@ def _holders() -> str:
     return "".join(
         [
             "  postgres-1:\n    secrets: &postgres\n",
-            _mounted({user: user for user in (*POSTGRES_ROLES, "patroni")}),
+            _passwords({user: user for user in (*POSTGRES_ROLES, "patroni")}),
             "      - {source: backup-conf, target: backup_conf}\n",
             "  postgres-2: {secrets: *postgres}\n",
             "  redis:\n    secrets:\n",
-            _mounted(redis | {redis_user(service): f"user-{service}" for service in SERVICES}),
+            _passwords(redis | {redis_user(service): f"user-{service}" for service in SERVICES}),
             f"  secrets:\n{_frontends('../..', '/sources')}    secrets:\n",  # it checks that they are readable
             "      - {source: grafana-admin, target: grafana_admin}\n",
-            _mounted({user: user for user in FILES} | broker),
+            _passwords({user: user for user in FILES} | broker),
             f"  {ROOM}:\n{to_sidecars}" if SIDECARS else "",
             f"  tools:\n{to_sidecars}    secrets:\n",
             "      - {source: signing-key, target: tokens/signing_key.json}\n",
-            _mounted({user: FILES[user] for user in ("verifier", "monitor")}),
-            *(_mounted({user: f"{name}/{file}" for file, user in of_service(name).items()}) for name in SERVICES),
+            _passwords({user: FILES[user] for user in ("verifier", "monitor")}),
+            *(_passwords({user: f"{name}/{file}" for file, user in of_service(name).items()}) for name in SERVICES),
             *(_simulator(one) for one in SIMULATORS.values() if one.secrets),
         ]
     )
@@ -238,8 +238,8 @@ def _holders() -> str:
 
 def _simulator(one: Simulator) -> str:
     shared = [each for each in SHARED_SECRETS if each.simulator is one]
-    environment = json.dumps({"ENVIRONMENT": "${ENVIRONMENT}"} | _paths(shared))
-    return f"  {one.container}:\n    environment: {environment}\n    secrets:\n{_shared(shared)}"
+    environment = json.dumps({"ENVIRONMENT": "${ENVIRONMENT}"} | _secret_path_variables(shared))
+    return f"  {one.container}:\n    environment: {environment}\n    secrets:\n{_shared_secret_mounts(shared)}"
 
 
 def _migration(name: str) -> str:
@@ -251,13 +251,13 @@ def _migration(name: str) -> str:
     image: ${{COMPOSE_PROJECT_NAME}}-{name}
     command: [python, -m, chassis, migrate, {name}]
     depends_on: *database
-{server}    secrets: [{{source: {_secret(f"{name}_owner")}, target: owner_password}}]
+{server}    secrets: [{{source: {_secret_name(f"{name}_owner")}, target: owner_password}}]
 """
 
 
 def _service(one: Service) -> str:
     name = one.name
-    needed = [f"migrate-{name}: *done", "topology: *done", *map(_started, one.depends_on)]
+    needed = [f"migrate-{name}: *done", "topology: *done", *map(_started_condition, one.depends_on)]
     variables = [
         f"{variable}: {json.dumps(value)}" for variable, value in (_variables(one) | _per_environment(one)).items()
     ]
@@ -276,7 +276,7 @@ def _service(one: Service) -> str:
     mem_limit: {one.memory}
     cpus: {one.cpus}
     secrets:
-{_mounted(passwords)}{_shared(_shared_with(one))}"""
+{_passwords(passwords)}{_shared_secret_mounts(_shared_with(one))}"""
 
 
 def _spools(one: Service) -> bool:
@@ -285,7 +285,7 @@ def _spools(one: Service) -> bool:
 
 def _variables(one: Service) -> dict[str, str | None]:
     """Return a service's environment. For a `None` value, Compose takes the variable from the shell or from .env."""
-    return dict.fromkeys(one.pass_env) | one.variables(**ADDRESSES) | _paths(_shared_with(one))
+    return dict.fromkeys(one.pass_env) | one.variables(**ADDRESSES) | _secret_path_variables(_shared_with(one))
 
 
 def _per_environment(one: Service) -> dict[str, str]:
@@ -300,25 +300,25 @@ def _shared_with(one: Service) -> list[SharedSecret]:
     return [each for each in SHARED_SECRETS if one.name in each.services]
 
 
-def _paths(shared: Iterable[SharedSecret]) -> dict[str, str]:
+def _secret_path_variables(shared: Iterable[SharedSecret]) -> dict[str, str]:
     """Return variables that no process reads. They make Compose replace a container when a secret's path changes."""
     return {each.variable: f"${{{each.variable}:-}}" for each in shared}
 
 
-def _shared(shared: Iterable[SharedSecret]) -> str:
+def _shared_secret_mounts(shared: Iterable[SharedSecret]) -> str:
     return "".join(f"      - {{source: {each.source}, target: {each.name}}}\n" for each in shared)
 
 
-def _started(component: str) -> str:
+def _started_condition(component: str) -> str:
     return f"{component}: {{condition: service_started}}"
 
 
-def _secret(user: str) -> str:
+def _secret_name(user: str) -> str:
     """Return the name of a user's password among Compose's secrets."""
     return FILES[user].replace("/", "-")
 
 
-def _mounted(passwords: Mapping[str, str]) -> str:
+def _passwords(passwords: Mapping[str, str]) -> str:
     """Return a container's `secrets` entries. `passwords` maps each user to the file's name in the container."""
-    lines: Iterable[str] = (f"- {{source: {_secret(user)}, target: {file}}}" for user, file in passwords.items())
+    lines: Iterable[str] = (f"- {{source: {_secret_name(user)}, target: {file}}}" for user, file in passwords.items())
     return "".join(f"      {line}\n" for line in lines)

@@ -29,27 +29,27 @@ def check(
     contracts: Sequence[Contract], code: Code, earlier: Sequence[Snapshot]
 ) -> tuple[dict[str, list[str]], list[str]]:
     """Return the names of each service's personal fields, and warnings. Raises `StackError` for a wrong declaration."""
-    taking_part = {name: each for name, found in code.items() for each in found if isinstance(each, Member)}
+    participants = {name: each for name, found in code.items() for each in found if isinstance(each, Member)}
     fields: dict[str, Any] = {}
     remembered = {name: {field for each in earlier for field in each.personal.get(name, ())} for name in code}
     known = None
     while known != fields:  # iterate to a fixed point, as an erasure's rounds do
         known = fields
-        for name, member in taking_part.items():
-            with _naming(name):
+        for name, member in participants.items():
+            with _errors_of_service(name):
                 fields = member.inventory.reported(fields) | fields
-    for name, member in taking_part.items():
-        with _naming(name):
+    for name, member in participants.items():
+        with _errors_of_service(name):
             member.inventory.replacements(fields)
-    for name, member in taking_part.items():  # last, because the errors above name the cause
-        with _naming(name):
+    for name, member in participants.items():  # last, because the errors above name the cause
+        with _errors_of_service(name):
             remembered[name] = _still_erased(member.inventory, fields, remembered[name])
-    warnings = [*_warnings(contracts, code, taking_part, fields)]
+    warnings = [*_warnings(contracts, code, participants, fields)]
     return {name: sorted(names) for name, names in sorted(remembered.items()) if names}, warnings
 
 
 @contextmanager
-def _naming(service: str) -> Iterator[None]:
+def _errors_of_service(service: str) -> Iterator[None]:
     try:
         yield
     except ValueError as error:
@@ -69,13 +69,13 @@ def _still_erased(inventory: Inventory, fields: Mapping[str, Any], before: set[s
 
 
 def _warnings(
-    contracts: Sequence[Contract], code: Code, taking_part: Mapping[str, Member], fields: Mapping[str, Any]
+    contracts: Sequence[Contract], code: Code, participants: Mapping[str, Member], fields: Mapping[str, Any]
 ) -> Iterator[str]:
-    coordinators = {name: each for name, each in taking_part.items() if isinstance(each, ErasureCoordinator)}
+    coordinators = {name: each for name, each in participants.items() if isinstance(each, ErasureCoordinator)}
     covered = {*coordinators, *(name for each in coordinators.values() for name in each.participants)}
     if coordinators and not fields:
         yield f"warning: no field is marked as personal, so an erasure changes no row: see {PAGE}"
-    for service, member in taking_part.items():
+    for service, member in participants.items():
         for entity in sorted(_unlisted_entities(member.inventory, fields)):
             yield (
                 f"warning: {service}: the events of {entity} have personal data, which is erased only in the sagas"

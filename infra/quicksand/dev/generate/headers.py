@@ -14,14 +14,14 @@ from chassis.http.middleware import MAX_BODY_BYTES
 
 TEXT = {"type": "string"}
 UUID = {"type": "string", "format": "uuid"}
-KEY = {
+KEY_HEADER = {
     "name": idempotency.HEADER,
     "in": "header",
     "required": True,
     "description": "Unique for each command. A retry with the same key and content gets the first response.",
     "schema": {"type": "string", "minLength": 1, "maxLength": idempotency.MAX_LENGTH},
 }
-SEEN = {
+TOKEN_HEADER = {
     "name": consistency.HEADER,
     "in": "header",
     "required": False,
@@ -35,7 +35,7 @@ BODY = "JSON in UTF-8, not compressed, at most {limit} bytes. No duplicate keys,
 
 def complete(operation: dict[str, Any], route: RouteContext) -> None:
     """Add the security requirements, the body's description, and the headers of the request and of its response."""
-    reads = is_query(route.methods, route.dependant)
+    is_read = is_query(route.methods, route.dependant)
     if "requestBody" in operation:
         limit = MAX_BODY_BYTES if route.max_body_size is None else route.max_body_size
         about = BODY if "application/json" in operation["requestBody"].get("content", ()) else "At most {limit} bytes."
@@ -45,16 +45,16 @@ def complete(operation: dict[str, Any], route: RouteContext) -> None:
     for parameter in operation.get("parameters", []):
         if parameter["in"] == "query" and not parameter["required"]:
             parameter["allowEmptyValue"] = True  # it counts as absent
-    added = [*([KEY] if getattr(route.endpoint, KEYED, None) else []), *([SEEN] if reads else [])]
+    added = [*([KEY_HEADER] if getattr(route.endpoint, KEYED, None) else []), *([TOKEN_HEADER] if is_read else [])]
     if added:
         operation["parameters"] = [*operation.get("parameters", []), *added]
-    answered = dict(CORRELATION)
-    if reads:
-        answered[SERVED_BY_HEADER] = {"description": "The database node or cache that served it.", "schema": TEXT}
+    headers = dict(CORRELATION)
+    if is_read:
+        headers[SERVED_BY_HEADER] = {"description": "The database node or cache that served it.", "schema": TEXT}
     else:
-        answered[consistency.HEADER] = {"description": "Send it with reads that need this write.", "schema": TEXT}
+        headers[consistency.HEADER] = {"description": "Send it with reads that need this write.", "schema": TEXT}
     success = next(iter(operation["responses"].values()))  # FastAPI lists it first
-    success["headers"] = {**success.get("headers", {}), **answered}
+    success["headers"] = {**success.get("headers", {}), **headers}
 
 
 def _security(route: RouteContext, declared: list[dict[str, list[str]]]) -> list[dict[str, list[str]]]:

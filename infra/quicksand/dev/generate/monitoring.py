@@ -35,9 +35,9 @@ def render(root: Path) -> None:
 
     Raises `StackError`.
     """
-    static = {name: content for name, content in _below(KIT).items() if not name.startswith("grafana/dashboards/")}
-    made = {name: text.encode() for name, text in (files() | generated.rendered()).items()}
-    wanted, before = static | made | _below(CHECKOUT), _below(root)
+    static = {name: content for name, content in _read_files(KIT).items() if not name.startswith("grafana/dashboards/")}
+    rendered = {name: text.encode() for name, text in (files() | generated.rendered()).items()}
+    wanted, before = static | rendered | _read_files(CHECKOUT), _read_files(root)
     for name, content in wanted.items() - before.items():
         (root / name).parent.mkdir(parents=True, exist_ok=True)
         (root / name).write_bytes(content)
@@ -45,7 +45,7 @@ def render(root: Path) -> None:
         (root / name).unlink()
 
 
-def _below(root: Path) -> dict[str, bytes]:
+def _read_files(root: Path) -> dict[str, bytes]:
     found = (file for folder in extras.PATHS["monitoring"] for file in (root / folder).rglob("*") if file.is_file())
     return {file.relative_to(root).as_posix(): file.read_bytes() for file in found}
 

@@ -43,7 +43,7 @@ PROBLEM = {
     "required": ["type", "title", "status", "detail"],
     "properties": {"type": TEXT, "title": TEXT, "status": {"type": "integer"}, "detail": TEXT},
 }
-REFUSED = {
+ERROR_RESPONSE = {
     "description": "The request was rejected, or failed.",
     "content": {"application/problem+json": {"schema": {"$ref": "#/components/schemas/Problem"}}},
 }
@@ -88,7 +88,7 @@ def merged(documents: dict[str, Document]) -> Document:
 def document(service: str) -> Document:
     package = importlib.import_module(service)
     routes = sorted(routes_of(service), key=lambda route: (route.path, route.name))
-    operations = [(route, method, _described(route, method)) for route in routes for method in _methods(route)]
+    operations = [(route, method, _for_method(route, method)) for route in routes for method in _methods(route)]
     described = [each for _, _, each in operations]
     found = get_openapi(title=service, version="1", description=package.__doc__, routes=described)
     schemas = found.setdefault("components", {}).setdefault("schemas", {})  # a service may have no routes
@@ -99,10 +99,10 @@ def document(service: str) -> Document:
     for route, method, _ in operations:
         operation = found["paths"][route.path_format][method.lower()]
         operation["responses"].pop("422", None)
-        operation["responses"]["default"] = REFUSED
+        operation["responses"]["default"] = ERROR_RESPONSE
         if isinstance(route.original_route, ServiceRoute):
             complete(operation, route)
-    for path, operation in webhooks.operations(Path(package.__path__[0]), REFUSED):
+    for path, operation in webhooks.operations(Path(package.__path__[0]), ERROR_RESPONSE):
         found["paths"].setdefault(path, {})["post"] = operation
     return found
 
@@ -116,7 +116,7 @@ def _methods(route: RouteContext) -> list[str]:
     return sorted((route.methods or set()) - {"HEAD"}) if route.include_in_schema else []
 
 
-def _described(route: RouteContext, method: str) -> APIRoute:
+def _for_method(route: RouteContext, method: str) -> APIRoute:
     """Copy the route with only this method. Otherwise FastAPI names schemas after an arbitrary one of its methods."""
     options = {name: getattr(route, name) for name in inspect.signature(APIRoute).parameters if hasattr(route, name)}
     if route.stream_item_type is not None:

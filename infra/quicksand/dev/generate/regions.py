@@ -15,7 +15,7 @@ def own_settings(name: str) -> str:
 
 def fill(template: str, regions: Mapping[str, str]) -> str:
     """Replace the content of each region. Raises `ValueError` unless the template has exactly these regions."""
-    there = [found["name"] for found in REGION.finditer(template)]
-    if sorted(there) != sorted(regions):
-        raise ValueError(f"the file has the generated parts {there}, and should have {list(regions)}")
+    names = [found["name"] for found in REGION.finditer(template)]
+    if sorted(names) != sorted(regions):
+        raise ValueError(f"the file has the generated parts {names}, and should have {list(regions)}")
     return REGION.sub(lambda found: found["begin"] + regions[found["name"]] + found["end"], template)

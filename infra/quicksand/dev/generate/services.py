@@ -28,44 +28,44 @@ def files() -> dict[str, str]:
             upload_rules=uploads.rules(routes),
         ),
         **{path: {"own": own_settings(PurePath(path).name)} for path in CONFIGURABLE},
-        "infra/postgres/pg_hba.conf": {"databases": "".join(map(_access, HOSTED.values()))},
+        "infra/postgres/pg_hba.conf": {"databases": "".join(map(_hba_lines, HOSTED.values()))},
     }
     for path, regions in sizing.regions(sizing.size()).items():
         parts.setdefault(path, {}).update(regions)
     if KIT == CHECKOUT:  # a project's pyproject.toml belongs to its user
-        parts["pyproject.toml"] = {"paths": _code(), "pins": _pins(), "editable": _editable()}
+        parts["pyproject.toml"] = {"paths": _mypy_path(), "pins": _pins(), "editable": _editable_paths()}
     filled = {path: fill((KIT / path).read_text(), regions) for path, regions in parts.items()}
     found = {
         **filled,
         **monitoring.files(),
-        "infra/compose/generated.yml": compose.whole(),
+        "infra/compose/generated.yml": compose.generated_yml(),
         "infra/compose/watch.yml": compose.watch(),
         "infra/compose/own-servers.yml": compose.own_servers(filled[compose.TOOLS]),
-        "infra/postgres/services.sql": "".join([DATABASES, *map(_database, HOSTED.values())]),
+        "infra/postgres/services.sql": "".join([DATABASES, *map(_database_sql, HOSTED.values())]),
         **{f"{SECRETS}/{place}": f"dev-only-{place.replace('/', '-').replace('_', '-')}\n" for place in FILES.values()},
     }
-    compose.refuse_unknown_dependencies(
+    compose.check_dependencies(
         lambda path: found.get(path) or text.read((KIT if path.startswith("infra/") else CHECKOUT) / path)
     )
     return found
 
 
-def _access(service: Service) -> str:
+def _hba_lines(service: Service) -> str:
     users = (f"{service.name}_app", f"{service.name}_owner", "verifier")
     return "".join(f"host    {service.database:<14} {user:<20} samenet   scram-sha-256\n" for user in users)
 
 
-def _database(service: Service) -> str:
+def _database_sql(service: Service) -> str:
     extensions = f"\\set extensions {','.join(service.extensions)}\n" if service.extensions else ""
     return f"\n\\set service {service.name}\n\\set database {service.database}\n{extensions}\\ir service.sql\n"
 
 
-def _code() -> str:
+def _mypy_path() -> str:
     """Return the `mypy_path` setting, with which mypy finds the repository's own packages."""
     return f"mypy_path = {json.dumps(sorted(source_directories()))}\n"
 
 
-def _editable() -> str:
+def _editable_paths() -> str:
     """Return the setting that lists the directories of an editable installation."""
     return f"dev-mode-dirs = {json.dumps(source_directories())}\n"
 

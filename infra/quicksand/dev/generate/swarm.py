@@ -21,7 +21,7 @@ OPENAPI = "edge-pages-openapi.json"
 PATTERNS = [STACK, PROMETHEUS]
 HEAD = "# Generated from {} by `quicksand generate`: see docs/how-to/docker-swarm.md.\n"
 # Secrets that only Swarm needs. quicksand.runtimes.swarm.broker_secrets creates the first two at deployment.
-OWN = {
+SWARM_SECRETS = {
     "broker-users": "${RENDERED}/users.json",
     "broker-cookie": "${RENDERED}/cookie",
     "etcd-key": "${SECRETS}/etcd/key.pem",
@@ -59,7 +59,7 @@ def stack(compose: Row) -> Row:
         volume.replace("infra/prometheus/compose.yml", PROMETHEUS) if isinstance(volume, str) else volume
         for volume in wanted["prometheus"]["volumes"]
     ]
-    wanted["volumes"] = _owner_of_volumes(wanted.pop("secrets"), wanted)
+    wanted["volumes"] = _volume_owner_job(wanted.pop("secrets"), wanted)
     del wanted["edge"]["environment"]["EDGE_SERVICES"]  # Swarm replaces it when its files change
     del wanted["edge"]["environment"]["EDGE_PROBE"]  # it has another health check here
     for name, declared in SERVICES.items():
@@ -79,19 +79,19 @@ def stack(compose: Row) -> Row:
         "volumes": {name: {} for name in _used(services, "volumes")},
         "configs": dict(sorted(sources.items())),
         "secrets": {
-            name: {"file": OWN[name]} if name in OWN else compose["secrets"][name]
+            name: {"file": SWARM_SECRETS[name]} if name in SWARM_SECRETS else compose["secrets"][name]
             for name in _used(services, "secrets")
         },
     }
 
 
-def _owner_of_volumes(job: Row, others: Row) -> Row:
+def _volume_owner_job(job: Row, others: Row) -> Row:
     """Reduce the job `secrets` to setting the owner of simulators' volumes. On Swarm, deploying checks passwords."""
     assert is_job(job)
-    left = {key: value for key, value in job.items() if key not in {"network_mode", "secrets", "environment"}}
+    kept = {key: value for key, value in job.items() if key not in {"network_mode", "secrets", "environment"}}
     owned = {name: volume for name in others for volume in job["volumes"] if str(volume).startswith(f"{name}-data:")}
     networks = [others[name]["networks"][0] for name in owned] or ["monitoring"]  # every Swarm task needs a network
-    return left | {"command": ["true"], "volumes": [*owned.values()], "networks": networks}
+    return kept | {"command": ["true"], "volumes": [*owned.values()], "networks": networks}
 
 
 def _used(services: Row, kind: str) -> list[str]:

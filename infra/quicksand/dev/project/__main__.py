@@ -52,9 +52,9 @@ def _init(arguments: argparse.Namespace) -> None:
     if not NAME.fullmatch(name) or name == "quicksand":
         raise StackError(f"'{name}' cannot name a stack: give --name up to 30 letters, digits and dashes, as in hotel")
     existed = project.exists()
-    _refuse_used(project)
+    _require_empty(project)
     pinned = pin.of(None, wheel=arguments.wheel)
-    _refuse_used(project)  # again: building the wheel takes a while
+    _require_empty(project)  # again: building the wheel takes a while
     print(f"writing {project} with Quicksand {pinned}", flush=True)
     try:
         for path, content in own_files(name, empty=arguments.empty):
@@ -76,7 +76,7 @@ def _init(arguments: argparse.Namespace) -> None:
     print(f"next:\n  cd {shlex.quote(arguments.directory)}\n  {first}\nIts README.md has the other commands.")
 
 
-def _refuse_used(project: Path) -> None:
+def _require_empty(project: Path) -> None:
     if project.exists() and (not project.is_dir() or any(path.name != ".git" for path in project.iterdir())):
         raise StackError(f"{project} is not an empty directory: name a new one")
 

@@ -58,11 +58,11 @@ def complete(files: Mapping[str, bytes]) -> dict[str, bytes]:
     found = {name: _adapted(name, content, pinned) for name, content in files.items()}
     found |= {name: lock.encode() for name, lock in dependencies.files().items()}
     names = sorted(found.keys() - set(USERS_OWN))
-    _refuse_overwriting({CHECKOUT / name: found[name] for name in names})
+    _reject_overwriting({CHECKOUT / name: found[name] for name in names})
     return found | {MANIFEST: "\n".join([f"# {NOTICE}", "# These files are generated, too:", *names, ""]).encode()}
 
 
-def _refuse_overwriting(files: Mapping[Path, bytes]) -> None:
+def _reject_overwriting(files: Mapping[Path, bytes]) -> None:
     known = {*listed()}
     for file, content in files.items() if known else ():
         is_lock = file.match("requirements*.txt")

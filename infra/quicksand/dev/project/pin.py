@@ -77,7 +77,7 @@ def of(source: str | None, *, wheel: bool) -> Pin:
         with tempfile.TemporaryDirectory() as directory:
             for name, content in _released_files():
                 write(Path(directory, name), content)
-            return _built(Path(directory))
+            return _build_wheel(Path(directory))
     if found := SOURCE.fullmatch(source):
         return _of_repository(found["url"], found["revision"] or "HEAD", wheel=wheel)
     if source.endswith(".whl"):
@@ -134,7 +134,7 @@ def _of_repository(url: str, revision: str, *, wheel: bool) -> Pin:
         if not (file := Path(directory, VERSION_FILE)).exists():
             raise PinError(f"the repository at {revision} is not Quicksand's: check its address")
         if wheel or not PUBLIC.fullmatch(url):
-            return _built(Path(directory))
+            return _build_wheel(Path(directory))
         commit = git("-C", directory, "rev-parse", "HEAD").decode().strip()
         return Pin({"version": _version(file.read_bytes()), "git": url, "commit": commit})
 
@@ -153,15 +153,15 @@ def _fetch(directory: str, url: str, revision: str) -> str:
         ) from None
 
 
-def _built(repository: Path) -> Pin:
+def _build_wheel(repository: Path) -> Pin:
     print("building Quicksand's wheel", file=sys.stderr, flush=True)
     with tempfile.TemporaryDirectory() as directory:
         options = ["--quiet", "--disable-pip-version-check", "--no-input", "--no-deps", "--wheel-dir", directory]
         command = [sys.executable, "-m", "pip", "wheel", *options, str(repository)]
         done = subprocess.run(command, capture_output=True, errors="replace", check=False)  # noqa: S603  no shell
         if done.returncode:
-            said = "\n".join(done.stderr.splitlines()[-5:])
-            raise PinError(f"{said}\npip could not build Quicksand's wheel: correct what it says, or check the network")
+            tail = "\n".join(done.stderr.splitlines()[-5:])
+            raise PinError(f"{tail}\npip could not build Quicksand's wheel: correct what it says, or check the network")
         return _of_wheel(next(Path(directory).glob("*.whl")))
 
 

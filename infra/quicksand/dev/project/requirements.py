@@ -46,8 +46,8 @@ def _satisfies(locked: str, requirement: str) -> bool:
     except InvalidRequirement:
         return False  # uv explains it
     versions = [version for name, version, _ in PIN.findall(locked) if name == members.name_of(requirement)]
-    is_there = wanted.url in locked if wanted.url else bool(versions)
-    return is_there and all(wanted.specifier.contains(version, prereleases=True) for version in versions)
+    is_locked = wanted.url in locked if wanted.url else bool(versions)
+    return is_locked and all(wanted.specifier.contains(version, prereleases=True) for version in versions)
 
 
 def copy_to_new_services() -> None:

@@ -34,7 +34,7 @@ def is_current() -> bool:
 
 def lock(options: Sequence[str] = (), *, at_least_tested: bool = False) -> None:
     """Run `uv lock`. Of the two sides of a merge conflict, the higher version is kept. Raises `StackError`."""
-    _refuse_undeclared_packages()
+    _reject_undeclared_packages()
     before, variables = workspace.content(workspace.LOCK), uv.lock_settings()
     sides = (workspace.CONFLICT.sub(side, before) for side in (r"\1", r"\2"))
     locked = {(entry[1], entry[2]): entry[0] for side in sides for entry in ENTRY.finditer(side)}
@@ -53,7 +53,7 @@ def lock(options: Sequence[str] = (), *, at_least_tested: bool = False) -> None:
     uv.run("lock", *options, advice=requirements.UNRESOLVED, variables=variables)
 
 
-def _refuse_undeclared_packages() -> None:
+def _reject_undeclared_packages() -> None:
     """Reject a local package without a uv source, because uv would fetch one of the same name from the index."""
     tables = (toml_file.load(folder / "pyproject.toml").get("tool", {}) for folder in members.folders())
     sources = {members.name_of(name) for table in tables for name in table.get("uv", {}).get("sources", ())}

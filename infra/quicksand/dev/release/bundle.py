@@ -20,9 +20,9 @@ HEAD = """\
 #   docker compose up --wait              starts everything
 #   docker compose run --rm tools demo    sends requests, and verifies the invariants
 """
-MADE = ("compose.yaml", ".env")
+GENERATED = ("compose.yaml", ".env")
 ALWAYS = ("LICENSE", "infra/compose")  # includes the passwords and the containers' common environment
-UNWANTED = (":(exclude)*/tests/*", ":(exclude)infra/compose/*.yml")  # compose.yaml replaces these Compose files
+EXCLUDED = (":(exclude)*/tests/*", ":(exclude)infra/compose/*.yml")  # compose.yaml replaces these Compose files
 
 
 def write(image: Callable[[str], str]) -> Path:
@@ -32,12 +32,12 @@ def write(image: Callable[[str], str]) -> Path:
     """
     name = f"quicksand-{version()}"
     document = merged()
-    with tempfile.TemporaryDirectory() as made, tarfile.open(file := Path(f"{name}.tar.gz"), "w:gz") as archive:
-        Path(made, "compose.yaml").write_text(HEAD.format(version()) + dump(released(document, image)))
-        Path(made, ".env").write_text(settings())
-        for directory, paths in ((made, MADE), (CHECKOUT, mounted(document))):
+    with tempfile.TemporaryDirectory() as temporary, tarfile.open(file := Path(f"{name}.tar.gz"), "w:gz") as archive:
+        Path(temporary, "compose.yaml").write_text(HEAD.format(version()) + dump(released(document, image)))
+        Path(temporary, ".env").write_text(settings())
+        for directory, paths in ((temporary, GENERATED), (CHECKOUT, mounted(document))):
             for path in paths:
-                archive.add(Path(directory, path), f"{name}/{path}", filter=_for_everybody)
+                archive.add(Path(directory, path), f"{name}/{path}", filter=_world_readable)
     return file
 
 
@@ -63,7 +63,7 @@ def settings() -> str:
 
 def mounted(document: Document) -> list[str]:
     """List the checkout's files that containers mount."""
-    paths = [*ALWAYS, *_sources(document), *UNWANTED]
+    paths = [*ALWAYS, *_sources(document), *EXCLUDED]
     command = ["git", "ls-files", "-z", "--cached", "--others", "--exclude-standard", "--", *paths]
     done = subprocess.run(command, cwd=CHECKOUT, capture_output=True, text=True, check=True)  # noqa: S603  no shell
     return done.stdout.split("\0")[:-1]
@@ -77,7 +77,7 @@ def _sources(document: Document) -> Iterator[str]:
                 yield source
 
 
-def _for_everybody(entry: tarfile.TarInfo) -> tarfile.TarInfo:
+def _world_readable(entry: tarfile.TarInfo) -> tarfile.TarInfo:
     """Make an entry world-readable, whatever the checkout's umask was: containers run as other users."""
     entry.mode = 0o755 if entry.mode & 0o100 else 0o644
     entry.uid = entry.gid = 0

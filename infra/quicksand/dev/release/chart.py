@@ -25,12 +25,12 @@ def write(registry: str) -> list[Path]:
     Needs Helm, and no cluster. Raises `StackError`.
     """
     package, manifests = Path(f"quicksand-{version()}.tgz"), Path(f"quicksand-{version()}-kubernetes.yaml")
-    with tempfile.TemporaryDirectory() as made:
-        chart = shutil.copytree(CHECKOUT / chart_files.CHART, Path(made, "chart"))
+    with tempfile.TemporaryDirectory() as temporary:
+        chart = shutil.copytree(CHECKOUT / chart_files.CHART, Path(temporary, "chart"))
         values = chart / "values.yaml"
         values.write_text(_with_images(values.read_text(), prefix=f"{registry.rstrip('/')}/", tag=version()))
-        _helm("package", str(chart), f"--app-version={version()}", f"--destination={made}")
-        shutil.move(next(Path(made).glob("*.tgz")), package)
+        _helm("package", str(chart), f"--app-version={version()}", f"--destination={temporary}")
+        shutil.move(next(Path(temporary).glob("*.tgz")), package)
     rendered = _helm("template", NAMESPACE, str(package), f"--namespace={NAMESPACE}", "--skip-tests")
     manifests.write_text(HEAD.format(version()) + rendered)
     return [package, manifests]
@@ -46,10 +46,10 @@ def _with_images(values: str, **fields: str) -> str:
     return values
 
 
-def _helm(*words: str) -> str:
+def _helm(*arguments: str) -> str:
     if not (helm := shutil.which("helm") or lab.program("helm")):
         raise StackError("there is no helm command here: install it, and put it on the PATH")
-    done = subprocess.run([helm, *words], capture_output=True, text=True, check=False)  # noqa: S603  no shell
+    done = subprocess.run([helm, *arguments], capture_output=True, text=True, check=False)  # noqa: S603  no shell
     if done.returncode:
-        raise StackError(f"helm {words[0]} failed: {' '.join(done.stderr.split())}")
+        raise StackError(f"helm {arguments[0]} failed: {' '.join(done.stderr.split())}")
     return done.stdout

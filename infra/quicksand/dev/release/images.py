@@ -12,9 +12,9 @@ from quicksand.runtimes.compose import ComposeStack
 from quicksand.runtimes.docker.images import BUILT, choose
 from quicksand.stack import StackError
 
-OWN = "${COMPOSE_PROJECT_NAME}-"  # the prefix of the images that docker-compose.yml builds
+BUILT_PREFIX = "${COMPOSE_PROJECT_NAME}-"  # the prefix of the images that docker-compose.yml builds
 PUSH_SECONDS = 1200.0
-PUSHED_AT_ONCE = 4  # the engine compresses each layer on one core
+CONCURRENT_PUSHES = 4  # the engine compresses each layer on one core
 
 
 def push(stack: str, registry: str) -> None:
@@ -31,7 +31,7 @@ def push(stack: str, registry: str) -> None:
         docker.run("push", "--quiet", image, timeout_seconds=PUSH_SECONDS)
         print(f"pushed {image}", flush=True)
 
-    with ThreadPoolExecutor(PUSHED_AT_ONCE) as pool:
+    with ThreadPoolExecutor(CONCURRENT_PUSHES) as pool:
         list(pool.map(push_one, BUILT))
 
 
@@ -44,8 +44,8 @@ def join(registry: str, architectures: Iterable[str]) -> None:
 
 def pinned(registry: str, named: str) -> str:
     """Return the pull reference for an image of docker-compose.yml, pinned to its multi-architecture digest."""
-    if named.startswith(OWN):
-        image = f"{registry}/{named.removeprefix(OWN)}:{version()}"
+    if named.startswith(BUILT_PREFIX):
+        image = f"{registry}/{named.removeprefix(BUILT_PREFIX)}:{version()}"
     else:
         image = Template(named).substitute({**choose().variables, **os.environ})
     if "@" in image:

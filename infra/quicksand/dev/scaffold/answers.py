@@ -15,7 +15,7 @@ from quicksand.base.errors import StackError
 from quicksand.base.port_offsets import first_free
 from quicksand.base.ports import OFFSETS
 from quicksand.base.services import DECLARED, ROOM, SERVICES
-from quicksand.base.services.names import RESERVED_DATABASES, conflict, is_the_edges
+from quicksand.base.services.names import RESERVED_DATABASES, conflict, is_edge_path
 from quicksand.dev.scaffold.words import forms
 from quicksand.topology.contracts import load
 
@@ -23,7 +23,7 @@ NAME = re.compile(r"[a-z][a-z0-9]{1,19}")
 TYPE = re.compile(r"(?P<thing>[a-z][a-z0-9]{1,19})\.(?P<done>[a-z][a-z_]{0,19}[a-z])(?P<version>\.v[1-9]\d*)?")
 PROXY = re.compile(r"^(?:backend|frontend|listen) (\S+)", re.MULTILINE)
 # Names that the template's own code uses for classes or variables.
-MEANT_OTHERWISE = {
+RESERVED_NAMES = {
     *("adapter", "attempt", "consumer", "contract", "database", "effect", "event", "model", "performer", "service"),
     *("session", "settings", "status", "table", "verdict", "outcome", "operation", "revision"),
 }
@@ -31,10 +31,10 @@ CLASSES = {"field", "query", "response", "transaction"}  # imported by the templ
 TABLES = {"effects", "heartbeat", "idempotency", "inbox", "outbox", "parked", "partitions", "quarantine", "suspects"}
 TABLES |= {"members", "timers"}
 GROUPS = {"broker", "rate", "redis", "shedding", "token"}  # settings groups: QS_<effect>_URL would collide with them
-OWN_NAMES = "say what one and several of its rows are called, as in --names grant,grants"
+NAMES_ADVICE = "say what one and several of its rows are called, as in --names grant,grants"
 
 
-class Heard(TypedDict):
+class PublishedEvent(TypedDict):
     """An event that the service consumes. `fields` are those that its publisher sends."""
 
     type: str
@@ -48,7 +48,7 @@ class Answers:
     """The answers to infra/templates/service/copier.yml. `thing` and `things` name a row, in singular and plural."""
 
     name: str
-    listens_to: list[Heard]
+    listens_to: list[PublishedEvent]
     emits: str
     effect: str
     thing: str
@@ -60,14 +60,14 @@ class Answers:
         cls, name: str, listens_to: str | None, emits: str | None, effect: str | None, names: str | None = None
     ) -> "Answers":
         """Validate the arguments. Raises `StackError` for an invalid or taken name, or an event without a publisher."""
-        refuse_name(name)
-        heard, told = heard_events(listens_to) if listens_to else [], new_event(emits or f"{name}.done")
-        thing, things = _names(names, told)
-        taken = {name, thing, told.partition(".")[0]}
-        return cls(name, heard, told, _effect(effect, taken), thing, things, free_ports())
+        check_service_name(name)
+        consumed, emitted = published_events(listens_to) if listens_to else [], new_event(emits or f"{name}.done")
+        thing, things = _names(names, emitted)
+        taken = {name, thing, emitted.partition(".")[0]}
+        return cls(name, consumed, emitted, _effect(effect, taken), thing, things, free_port_offset())
 
 
-def refuse_name(name: str) -> None:
+def check_service_name(name: str) -> None:
     if not NAME.fullmatch(name) or iskeyword(name):
         raise StackError(f"'{name}' cannot be a service's name: write small letters and digits, as in shipping")
     if (CHECKOUT / "services" / name).exists():
@@ -76,7 +76,7 @@ def refuse_name(name: str) -> None:
         raise StackError(f"a component of the stack is called {name} already: choose another name")
     if reason := conflict(name):
         raise StackError(f"{reason}: choose another name")
-    if name in MEANT_OTHERWISE or find_spec(name) is not None:
+    if name in RESERVED_NAMES or find_spec(name) is not None:
         raise StackError(f"'{name}' is a Python module, or a word that a service's code needs: choose another name")
 
 
@@ -93,42 +93,42 @@ def new_event(text: str) -> str:
     found = TYPE.fullmatch(text)
     if found is None or found["done"] == "waiting":
         raise StackError(f"'{text}' is no type of event: say what happened to what, as in shipment.dispatched")
-    told = text if found["version"] else f"{text}.v1"
-    if (published := _published().get(told)) is not None:
-        raise StackError(f"{published['publisher']} publishes {told} already: a type of event has one publisher")
-    return told
+    emitted = text if found["version"] else f"{text}.v1"
+    if (published := _published().get(emitted)) is not None:
+        raise StackError(f"{published['publisher']} publishes {emitted} already: a type of event has one publisher")
+    return emitted
 
 
-def _names(given: str | None, told: str) -> tuple[str, str]:
+def _names(given: str | None, emitted: str) -> tuple[str, str]:
     """Return a row's singular and plural name. The plural also names the table, database, vhost and path."""
-    words = listed(given or told.partition(".")[0])
+    words = listed(given or emitted.partition(".")[0])
     if len(words) not in (1, 2) or not all(map(NAME.fullmatch, words)):
-        raise StackError(f"'{given}' cannot be the names: {OWN_NAMES}")
+        raise StackError(f"'{given}' cannot be the names: {NAMES_ADVICE}")
     thing, things = forms(words[0]) if len(words) == 1 else words
-    if thing in MEANT_OTHERWISE | CLASSES or things in TABLES or iskeyword(thing) or iskeyword(things):
-        raise StackError(f"'{words[0]}' means something else in a service's code: {OWN_NAMES}")
-    if things in RESERVED_DATABASES or is_the_edges(f"/{things}"):
-        raise StackError(f"the stack has a database or a path called {things} already: {OWN_NAMES}")
+    if thing in RESERVED_NAMES | CLASSES or things in TABLES or iskeyword(thing) or iskeyword(things):
+        raise StackError(f"'{words[0]}' means something else in a service's code: {NAMES_ADVICE}")
+    if things in RESERVED_DATABASES or is_edge_path(f"/{things}"):
+        raise StackError(f"the stack has a database or a path called {things} already: {NAMES_ADVICE}")
     for other in DECLARED.values():
         if things in (other.vhost, other.database) or f"/{things}" in other.paths:
-            raise StackError(f"the service {other.name} has {things} already: {OWN_NAMES}")
+            raise StackError(f"the service {other.name} has {things} already: {NAMES_ADVICE}")
     return thing, things
 
 
 def _effect(effect: str | None, taken: set[str]) -> str:
     if not effect:
         return ""
-    if not NAME.fullmatch(effect) or iskeyword(effect) or effect in MEANT_OTHERWISE | GROUPS | taken:
+    if not NAME.fullmatch(effect) or iskeyword(effect) or effect in RESERVED_NAMES | GROUPS | taken:
         raise StackError(f"'{effect}' cannot be an effect's name: say whom the service calls, as in carrier")
     return effect
 
 
-def heard_events(text: str) -> list[Heard]:
-    heard = [_newest(each) for each in listed(text) or [text]]
-    for unversioned, times in Counter(each["type"].rpartition(".")[0] for each in heard).items():
+def published_events(text: str) -> list[PublishedEvent]:
+    consumed = [_newest(each) for each in listed(text) or [text]]
+    for unversioned, times in Counter(each["type"].rpartition(".")[0] for each in consumed).items():
         if times > 1:
             raise StackError(f"{unversioned} is named {times} times: name each event once")
-    return heard
+    return consumed
 
 
 def listed(text: str) -> list[str]:
@@ -136,7 +136,7 @@ def listed(text: str) -> list[str]:
     return text.replace(",", " ").split()
 
 
-def _newest(text: str) -> Heard:
+def _newest(text: str) -> PublishedEvent:
     """Look up a published event. Without a version suffix, return its newest version."""
     known = _published()
     versions = [type_ for type_ in known if text in {type_, type_.rpartition(".")[0]}]
@@ -146,9 +146,9 @@ def _newest(text: str) -> Heard:
     return known[max(versions, key=lambda type_: int(type_.rpartition(".v")[2]))]
 
 
-def _published() -> Mapping[str, Heard]:
+def _published() -> Mapping[str, PublishedEvent]:
     return {
-        event.type: Heard(
+        event.type: PublishedEvent(
             type=event.type,
             publisher=contract.service,
             vhost=contract.vhost,
@@ -159,5 +159,5 @@ def _published() -> Mapping[str, Heard]:
     }
 
 
-def free_ports() -> int:
+def free_port_offset() -> int:
     return first_free({service.port_offset for service in SERVICES.values()})

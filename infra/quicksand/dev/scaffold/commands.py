@@ -18,7 +18,7 @@ from quicksand.dev.scaffold.copies.plan import Plan
 from quicksand.dev.scaffold.trial import Changes, Trial, apply, files
 from quicksand.topology.contracts import load
 
-_say = partial(print, flush=True)
+_print = partial(print, flush=True)
 IN_PROJECT = KIT != CHECKOUT
 NEXT = """next:
   {test:<44} # its own tests
@@ -30,13 +30,13 @@ SHOWN_FILES = 8
 
 def new(answers: Answers, *, dry_run: bool) -> None:
     """Create a service from the template. Raises `StackError`."""
-    _say(f"making services/{answers.name} from {template.TEMPLATE}, in a copy of the repository")
+    _print(f"making services/{answers.name} from {template.TEMPLATE}, in a copy of the repository")
     add(answers.name, lambda trial: template.make(trial, answers), dry_run=dry_run)
 
 
 def copy(plan: Plan, *, dry_run: bool) -> None:
     """Create a service by copying one of the pinned version. Raises `StackError`."""
-    _say(f"making services/{plan.name} from Quicksand's {plan.recipe.name}, in a copy of the repository")
+    _print(f"making services/{plan.name} from Quicksand's {plan.recipe.name}, in a copy of the repository")
     try:
         add(plan.name, lambda trial: writing.make(trial.root, trial.python, plan), dry_run=dry_run, page="templates")
     except StackError as error:
@@ -46,68 +46,68 @@ def copy(plan: Plan, *, dry_run: bool) -> None:
         raise StackError(
             f"{plan.name} would need fields that the committed events lack: run quicksand generate and commit first"
         ) from None
-    _say(plan.advice)
+    _print(plan.advice)
     optional = {event.type for one in load() if one.service in SERVICES for event in one.without_subscribers}
     for event in (each for each in plan.events if each.type in optional):
-        _say(f"take {event.type} out of without_subscribers in {event.publisher}: a missing queue could lose it")
+        _print(f"take {event.type} out of without_subscribers in {event.publisher}: a missing queue could lose it")
 
 
 def add(name: str, write: Callable[[Trial], None], *, dry_run: bool, page: str = "services") -> None:
     """Add the service that `write` puts into a trial, and generate. `page` is its how-to guide. Raises `StackError`."""
     with Trial.begin() as trial:
         write(trial)
-        _say("generating what comes of it")
+        _print("generating what comes of it")
         trial.python("-m", "quicksand.dev.generate")
         changes = trial.changes()
-    _show(changes, [name])
+    _print_changes(changes, [name])
     if dry_run:
-        _say("nothing was written")
+        _print("nothing was written")
         return
     # In a project, generated files hold no text of the user's.
-    if not IN_PROJECT and (unsaved := _unsaved(path for path in changes if path.exists())):
+    if not IN_PROJECT and (uncommitted := _uncommitted(path for path in changes if path.exists())):
         raise StackError(
-            f"{unsaved[0].relative_to(CHECKOUT)} has changes that are not committed, and would get those of the new"
+            f"{uncommitted[0].relative_to(CHECKOUT)} has changes that are not committed, and would get those of the new"
             " service, too: commit them first"
         )
     apply(changes)
     find_packages()
     test = "quicksand test" if IN_PROJECT else ".venv/bin/python -m pytest"
-    _say(NEXT.format(test=f"{test} services/{name}", manual=template.MANUAL, page=page))
+    _print(NEXT.format(test=f"{test} services/{name}", manual=template.MANUAL, page=page))
 
 
 def remove(names: Sequence[str], *, dry_run: bool) -> None:
     """Delete services, all or none. Raises `StackError` if another one needs them, or if work would be lost."""
     names = list(dict.fromkeys(names))
     for name in names or [""]:
-        _refuse_unknown(name, DECLARED)
-    _refuse_needed(names)
+        _require_known(name, DECLARED)
+    _reject_if_consumed(names)
     with Trial.begin() as trial:
         for name in names:
-            _refuse_loss(trial, CHECKOUT / "services" / name)
+            _reject_uncommitted(trial, CHECKOUT / "services" / name)
         for name in names:
             shutil.rmtree(trial.root / "services" / name)
-        _say(f"generating everything without {', '.join(names)}")
+        _print(f"generating everything without {', '.join(names)}")
         try:
             trial.python("-m", "quicksand.dev.generate")
         except StackError as error:
             other = "" if IN_PROJECT else ", or start without these services: quicksand init NAME"
             raise StackError(f"{error}\nnothing was removed: change or delete that file first{other}") from None
         changes = trial.changes()
-    _show(changes, names)
+    _print_changes(changes, names)
     if dry_run:
-        _say("nothing was removed")
+        _print("nothing was removed")
         return
     apply(changes)
     find_packages()
     for name in names:
-        _say(f"{name} is gone. In a running stack quicksand up stops it,", end=" ")
-        _say(f"and quicksand retire-service {name} removes its queues")
+        _print(f"{name} is gone. In a running stack quicksand up stops it,", end=" ")
+        _print(f"and quicksand retire-service {name} removes its queues")
     if callers := _callers([path for name in names for path in DECLARED[name].paths]):
         more = f" and {len(callers) - SHOWN_FILES} more" if callers[SHOWN_FILES:] else ""
-        _say(f"rewrite or delete what still requests the removed paths: {', '.join(callers[:SHOWN_FILES])}{more}")
+        _print(f"rewrite or delete what still requests the removed paths: {', '.join(callers[:SHOWN_FILES])}{more}")
 
 
-def _refuse_needed(names: Sequence[str]) -> None:
+def _reject_if_consumed(names: Sequence[str]) -> None:
     """Reject the removal if another service consumes their events. Their own code may be broken, so is not imported."""
     vhosts = {DECLARED[name].vhost: name for name in names}
     for contract in load({name: service for name, service in DECLARED.items() if name not in names}):
@@ -133,14 +133,14 @@ def export(name: str, destination: Path, repository: str | None = None) -> None:
             "export-service works only in a clone of Quicksand: this project is a repository of its own already, with"
             " the chassis as a dependency, and quicksand init --empty starts another one"
         )
-    _refuse_unknown(name, SERVICES)
+    _require_known(name, SERVICES)
     if destination.exists():
         raise StackError(f"{destination} is there already: name a directory that is not")
     chassis = dependency.address(repository)
     with Trial.begin() as trial:
         for other in DECLARED.keys() - {name}:
             (trial.root / "services" / other / DECLARATION).unlink()
-        _say(f"writing {name} and what it needs to run")
+        _print(f"writing {name} and what it needs to run")
         made = trial.root.parent / name
         trial.python("-m", "quicksand.dev.scaffold.repository", name, str(made), chassis)
         wheel = ("--wheel", "--no-config", "--no-create-gitignore", "--out-dir", str(made / "wheels"))
@@ -151,39 +151,39 @@ def export(name: str, destination: Path, repository: str | None = None) -> None:
             partial.rename(destination)
         finally:
             shutil.rmtree(partial, ignore_errors=True)
-    _say(f"its chassis comes from {chassis}")
+    _print(f"its chassis comes from {chassis}")
     if dependency.is_changed():
-        _say(f"warning: {dependency.FOLDER} has changes that are not committed: its wheel has them, that address not")
-    _say(f"{destination} is a repository of its own: its README.md says how to start and test it")
+        _print(f"warning: {dependency.FOLDER} has changes that are not committed: its wheel has them, that address not")
+    _print(f"{destination} is a repository of its own: its README.md says how to start and test it")
 
 
-def _refuse_unknown(name: str, known: Mapping[str, Service]) -> None:
+def _require_known(name: str, known: Mapping[str, Service]) -> None:
     if name not in known:
         advice = f"choose one of {', '.join(known)}" if known else "this project has none"
         raise StackError(f"there is no service '{name}': {advice}")
 
 
-def _refuse_loss(trial: Trial, folder: Path) -> None:
+def _reject_uncommitted(trial: Trial, folder: Path) -> None:
     """Reject the removal if a file would be lost: one that is neither committed nor reproducible from the template."""
     if nested := next(folder.rglob(".git"), None):  # git reports none of its files
         raise StackError(f"{nested.parent.relative_to(CHECKOUT)} is a repository of its own: move it away first")
-    found = _unsaved([folder])
-    unsaved = [*files(folder).values()] if found is None else found
-    unsaved = [path for path in unsaved if path != folder / template.LOCK]  # the lock is generated
+    found = _uncommitted([folder])
+    uncommitted = [*files(folder).values()] if found is None else found
+    uncommitted = [path for path in uncommitted if path != folder / template.LOCK]  # the lock is generated
     answers = template.made_from(folder)
-    if unsaved and answers is not None:
+    if uncommitted and answers is not None:
         shutil.rmtree(trial.root / "services" / answers.name)
         template.make(trial, answers)
         made = {
             folder / name: path.read_bytes() for name, path in files(trial.root / "services" / answers.name).items()
         }
-        unsaved = [path for path in unsaved if path.is_file() and made.get(path) != path.read_bytes()]
-    if unsaved:
+        uncommitted = [path for path in uncommitted if path.is_file() and made.get(path) != path.read_bytes()]
+    if uncommitted:
         advice = "commit it first" if found is not None else "git finds no repository here, so move it away first"
-        raise StackError(f"{unsaved[0].relative_to(CHECKOUT)} is not committed, and would be lost: {advice}")
+        raise StackError(f"{uncommitted[0].relative_to(CHECKOUT)} is not committed, and would be lost: {advice}")
 
 
-def _unsaved(paths: Iterable[Path]) -> list[Path] | None:
+def _uncommitted(paths: Iterable[Path]) -> list[Path] | None:
     """Return the files under `paths` that differ from the last commit, or `None` if git cannot tell."""
     prefix = git(CHECKOUT, "rev-parse", "--show-prefix")  # a project may be below its repository's root
     status = git(CHECKOUT, "status", "--porcelain", "-z", "--no-renames", "--untracked-files=all", "--", *paths)
@@ -192,15 +192,15 @@ def _unsaved(paths: Iterable[Path]) -> list[Path] | None:
     return [CHECKOUT / line[3:].removeprefix(prefix.rstrip()) for line in status.split("\0") if line]
 
 
-def _show(changes: Changes, names: Sequence[str]) -> None:
+def _print_changes(changes: Changes, names: Sequence[str]) -> None:
     """Print the changed files: first the services' own, then the generated ones."""
     folders = [CHECKOUT / "services" / name for name in names]
     for folder in folders:
-        _say(f"services/{folder.name}/")
-        _say_each(path.relative_to(folder) for path in changes if path.is_relative_to(folder))
-    _say("generated:")
-    _say_each(path.relative_to(CHECKOUT) for path in changes if not any(map(path.is_relative_to, folders)))
+        _print(f"services/{folder.name}/")
+        _print_paths(path.relative_to(folder) for path in changes if path.is_relative_to(folder))
+    _print("generated:")
+    _print_paths(path.relative_to(CHECKOUT) for path in changes if not any(map(path.is_relative_to, folders)))
 
 
-def _say_each(paths: Iterable[Path]) -> None:
-    _say("\n".join(f"  {path}" for path in sorted(paths)))
+def _print_paths(paths: Iterable[Path]) -> None:
+    _print("\n".join(f"  {path}" for path in sorted(paths)))

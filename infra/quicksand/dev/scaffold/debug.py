@@ -27,7 +27,7 @@ STOP_SECONDS = 10.0  # then it is killed: a service stopped at a breakpoint does
 # A process at a breakpoint sends no heartbeat, and the broker would redeliver its events.
 FOR_BREAKPOINTS = {"QS_BREAKPOINTS": "true", "QS_BROKER_HEARTBEAT_SECONDS": "3600"}
 
-_say = partial(print, flush=True)
+_print = partial(print, flush=True)
 
 
 def debug(stack: Stack, name: str) -> None:
@@ -36,17 +36,17 @@ def debug(stack: Stack, name: str) -> None:
         raise StackError(f"there is no service '{name}': choose one of {', '.join(SERVICES)}")
     variables = _variables(stack, name) | FOR_BREAKPOINTS
     signal.signal(signal.SIGTERM, signal.default_int_handler)
-    with suppress(KeyboardInterrupt), ExitStack() as afterwards:
+    with suppress(KeyboardInterrupt), ExitStack() as cleanup:
         for instance in stack.instances(name):
             stack.stop(instance)
-            afterwards.callback(stack.start, instance)
-        afterwards.callback(_say, f"starting the stack's own {name} again")
-        _say(f"{name} runs here, at http://{HOST}:{variables['QS_HTTP_PORT']}, until Ctrl-C")
+            cleanup.callback(stack.start, instance)
+        cleanup.callback(_print, f"starting the stack's own {name} again")
+        _print(f"{name} runs here, at http://{HOST}:{variables['QS_HTTP_PORT']}, until Ctrl-C")
         while True:
-            seen = _saved(name)
+            mtimes = _modification_times(name)
             with _serving(name, variables) as process:
-                _wait_for_change(name, seen, process)
-                _say(f"a file was saved: starting {name} again")
+                _wait_for_change(name, mtimes, process)
+                _print(f"a file was saved: starting {name} again")
 
 
 def _variables(stack: Stack, name: str) -> dict[str, str]:
@@ -56,12 +56,12 @@ def _variables(stack: Stack, name: str) -> dict[str, str]:
     if stack.runtime != "compose" or containers.in_production(stack.name):
         raise StackError(f"'{stack.name}' is not a development stack on this host: start one with quicksand up")
     published, places = stack.published, stack.places
-    reached = {"edge": "edge", "edge_internal": "edge"}  # the internal port is not published
-    reached |= {one.container: one.served.name for one in SIMULATORS.values()}
-    if missing := sorted({*reached.values(), *stack.nodes, "rabbitmq", "redis"} - published.keys()):
+    port_names = {"edge": "edge", "edge_internal": "edge"}  # the internal port is not published
+    port_names |= {one.container: one.served.name for one in SIMULATORS.values()}
+    if missing := sorted({*port_names.values(), *stack.nodes, "rabbitmq", "redis"} - published.keys()):
         raise StackError(f"{missing[0]} does not run: quicksand up")
     ports, service = Ports(published["edge"]), SERVICES[name]
-    declared = service.variables("native", **{key: Address(HOST, published[port]) for key, port in reached.items()})
+    declared = service.variables("native", **{key: Address(HOST, published[port]) for key, port in port_names.items()})
     return {
         "QS_HTTP_PORT": str(ports[name]),
         "QS_INTERNAL_PORT": str(ports.internal(name)),
@@ -92,16 +92,16 @@ def _serving(name: str, variables: Mapping[str, str]) -> Iterator["subprocess.Po
                 process.kill()
 
 
-def _wait_for_change(name: str, seen: Mapping[Path, int], process: "subprocess.Popen[bytes]") -> None:
-    told = False
-    while _saved(name) == seen:
-        if not told and process.poll() is not None:
-            _say(f"{name} has ended with status {process.returncode}: it starts again when you save a file")
-            told = True
+def _wait_for_change(name: str, mtimes: Mapping[Path, int], process: "subprocess.Popen[bytes]") -> None:
+    reported = False
+    while _modification_times(name) == mtimes:
+        if not reported and process.poll() is not None:
+            _print(f"{name} has ended with status {process.returncode}: it starts again when you save a file")
+            reported = True
         time.sleep(POLL_SECONDS)
 
 
-def _saved(name: str) -> dict[Path, int]:
+def _modification_times(name: str) -> dict[Path, int]:
     """Return the modification time of each file of the service and the chassis, except bytecode and editor files."""
     found = {}
     for package in (CHECKOUT / "services" / name / name, CHASSIS / "chassis"):

@@ -62,7 +62,7 @@ def _url(repository: str) -> str:
     return folder.resolve().as_uri().replace("file://", "file://localhost", 1)  # Debian 12's pip requires a host
 
 
-def _git(checkout: Path, *words: str) -> str | None:
+def _git(checkout: Path, *arguments: str) -> str | None:
     """Return git's stripped output, or `None` if it fails or is not installed."""
-    output = git(checkout, *words)
+    output = git(checkout, *arguments)
     return output and output.strip()

@@ -59,31 +59,31 @@ class Differences:
         options = {
             "include_name": lambda name, kind, _: kind != "table" or name not in ignored,
             "include_object": lambda _, name, kind, *__: kind != "table" or name not in ignored,
-            "compare_type": lambda *asked: not column_types.holds(*asked[-2:]),
+            "compare_type": lambda *args: not column_types.holds(*args[-2:]),
         }
         with warnings.catch_warnings():  # SQLAlchemy warns when it reflects a CHECK that is NOT VALID
             warnings.filterwarnings("ignore", "Can't validate argument 'dialect_options'")
             found = produce_migrations(MigrationContext.configure(connection, opts=options), models).upgrade_ops
         assert found is not None
-        every = [each for group in found.ops for each in getattr(group, "ops", [group])]
-        every.sort(key=lambda each: isinstance(each, ops.DropTableOp))  # after the columns that refer to them
-        renames.reject_likely(connection, every, intent.new)
-        _reject_changed_indexes(every)
-        new = {each.table_name for each in every if isinstance(each, ops.CreateTableOp)}
+        proposed = [each for group in found.ops for each in getattr(group, "ops", [group])]
+        proposed.sort(key=lambda each: isinstance(each, ops.DropTableOp))  # after the columns that refer to them
+        renames.reject_likely(connection, proposed, intent.new)
+        _reject_changed_indexes(proposed)
+        new = {each.table_name for each in proposed if isinstance(each, ops.CreateTableOp)}
         differences = cls(renamed, contracts=bool(renamed))
         for operations, notes in (enums.changes(connection, models), constraints.changes(connection, models, ignored)):
             differences.operations += operations
             differences.notes += notes
         differences.operations += [*_new_sequences(connection, models), *_new_defaults(connection, models, ignored)]
-        for operation in every:
+        for operation in proposed:
             if isinstance(operation, ops.AlterColumnOp) and operation.modify_type is not None:
                 differences._retype(connection, operation)
-            differences._judge(operation, new, drop=intent.drop)
+            differences._add(operation, new, drop=intent.drop)
         if wrong := sorted({*intent.drop} - {*map(_dropped, differences.operations)}):
             raise StackError(f"--drop {wrong[0]}: name a TABLE or TABLE.COLUMN that exists, and is in no model")
         return differences
 
-    def _judge(self, operation: ops.MigrateOperation, new_tables: Collection[str], *, drop: Collection[str]) -> None:
+    def _add(self, operation: ops.MigrateOperation, new_tables: Collection[str], *, drop: Collection[str]) -> None:
         """Keep one of Alembic's operations, or replace it with a safe variant or a note."""
         match operation:
             case ops.CreateTableOp():
@@ -91,7 +91,7 @@ class Differences:
             case ops.CreateIndexOp():
                 self._index(operation, is_new=operation.table_name in new_tables)
             case ops.AddColumnOp():
-                self.operations.append(ops.AddColumnOp(operation.table_name, _addable(operation)))
+                self.operations.append(ops.AddColumnOp(operation.table_name, _column_to_add(operation)))
             case ops.AlterColumnOp():
                 self._alter(operation)
             case ops.DropTableOp() | ops.DropColumnOp() if _dropped(operation) in drop:
@@ -100,7 +100,7 @@ class Differences:
             case ops.DropTableOp():
                 self.notes.append(UNUSED.format(operation.table_name))
             case ops.DropColumnOp():
-                self._retire(operation.table_name, operation.to_column())
+                self._keep_unused_column(operation.table_name, operation.to_column())
             case ops.AddConstraintOp():
                 self.notes.append(UNCHECKED.format(operation.to_constraint().table.name))
 
@@ -149,7 +149,7 @@ class Differences:
                 " validate it in a later migration"
             )
 
-    def _retire(self, table: str, column: sa.Column[Any]) -> None:
+    def _keep_unused_column(self, table: str, column: sa.Column[Any]) -> None:
         """Keep a column that left the models, for older code. The new code must be able to insert without it."""
         if not column.nullable and column.server_default is None:
             self._allow_null(table, column.name)
@@ -174,7 +174,7 @@ def _dropped(operation: ops.MigrateOperation) -> str | None:
     return operation.table_name if isinstance(operation, ops.DropTableOp) else None
 
 
-def _addable(operation: ops.AddColumnOp) -> sa.Column[Any]:
+def _column_to_add(operation: ops.AddColumnOp) -> sa.Column[Any]:
     """Return the column with its constant default as a server default, for existing rows and older code's inserts."""
     column, name = operation.column, f"{operation.table_name}.{operation.column.name}"
     default = getattr(column.server_default, "arg", None)

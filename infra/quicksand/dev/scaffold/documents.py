@@ -12,8 +12,8 @@ Document = dict[str, Any]
 
 ID = "01900000-0000-7000-8000-000000000000"
 TIME = "2100-01-01T00:00:00Z"  # in the future, so that no deadline in a sample has passed
-OWN = PROJECT.module("export")  # it may have SAMPLES, values by field, and FIRST_STEPS, shell lines by service
-BY_NAME = {"customer": "me", **getattr(OWN, "SAMPLES", {})}
+CUSTOM = PROJECT.module("export")  # it may have SAMPLES, values by field, and FIRST_STEPS, shell lines by service
+BY_NAME = {"customer": "me", **getattr(CUSTOM, "SAMPLES", {})}
 BY_FORMAT = {"uuid": ID, "date-time": TIME, "date": TIME[:10], "time": "09:00:00", "duration": "PT1H", "decimal": "1"}
 BY_TYPE = {"string": "sample", "integer": 4500, "number": 1.5, "boolean": True, "array": [], "null": None}
 TOKENS = "`docker compose run --rm tools token me` prints one; with `--scope admin`, an administrator's."
@@ -35,7 +35,7 @@ def consumed(name: str) -> list[str]:
 
 def first_steps(name: str) -> str:
     """Return the project's shell lines for the first example in this service's README, or an empty string."""
-    return str(getattr(OWN, "FIRST_STEPS", {}).get(name, ""))
+    return str(getattr(CUSTOM, "FIRST_STEPS", {}).get(name, ""))
 
 
 def shown_at(name: str) -> str:
@@ -58,8 +58,10 @@ def _routes(name: str) -> Document:
 def _of_service(document: Document, name: str) -> Document:
     """Reduce the AsyncAPI document to the events that this service publishes or consumes."""
     operations = {key: each for key, each in document["operations"].items() if key.startswith(f"{name}.")}
-    channels = {type_: document["channels"][type_] for type_ in (_named(one["channel"]) for one in operations.values())}
-    servers = {_named(server) for channel in channels.values() for server in channel["servers"]}
+    channels = {
+        type_: document["channels"][type_] for type_ in (_ref_name(one["channel"]) for one in operations.values())
+    }
+    servers = {_ref_name(server) for channel in channels.values() for server in channel["servers"]}
     messages, schemas = document["components"]["messages"], document["components"]["schemas"]
     return document | {
         "servers": {vhost: server for vhost, server in document["servers"].items() if vhost in servers},
@@ -88,22 +90,22 @@ def _sample(document: Document, type_: str) -> Document:
         "correlationid": ID,
         "partition": 0,
         "sequence": 1,
-        "data": _value(own["data"], document["components"]["schemas"]),
+        "data": _sample_value(own["data"], document["components"]["schemas"]),
     }
 
 
-def _value(schema: Document, schemas: Document, name: str = "") -> Any:
+def _sample_value(schema: Document, schemas: Document, name: str = "") -> Any:
     """Return a sample value that satisfies the JSON schema."""
     if "$ref" in schema:
-        return _value(schemas[_named(schema)], schemas, name)
+        return _sample_value(schemas[_ref_name(schema)], schemas, name)
     if "anyOf" in schema:
-        return _value(schema["anyOf"][0], schemas, name)
+        return _sample_value(schema["anyOf"][0], schemas, name)
     if "enum" in schema or "const" in schema:
         return schema["enum"][0] if "enum" in schema else schema["const"]
     if schema.get("type") == "object":
-        return {field: _value(each, schemas, field) for field, each in schema.get("properties", {}).items()}
+        return {field: _sample_value(each, schemas, field) for field, each in schema.get("properties", {}).items()}
     return BY_NAME.get(name) or BY_FORMAT.get(schema.get("format", "")) or BY_TYPE[schema.get("type", "null")]
 
 
-def _named(reference: Document) -> str:
+def _ref_name(reference: Document) -> str:
     return str(reference["$ref"]).rpartition("/")[2]

@@ -17,7 +17,7 @@ HEAD = "# The service with its servers: docker compose up --wait. Images, ports 
 PORTS = '    ports: ["127.0.0.1:${HTTP_PORT}:8080"]\n'
 ENVIRONMENT = "# Settings for `docker compose`. A variable in the shell overrides a line.\n"
 
-REMARK = re.compile(r"^ *# (?:generated: |end of generated).*\n", re.MULTILINE)
+REGION_MARKER = re.compile(r"^ *# (?:generated: |end of generated).*\n", re.MULTILINE)
 SECTION = re.compile(r"^(?:#.*\n)*^([a-z][\w-]*):.*\n(?:^(?:[ ].*)?\n)*", re.MULTILINE)
 ENTRY = re.compile(r"(?:^(?:  #.*)?\n)*^  ([\w-]+):.*\n(?:^    .*\n)*", re.MULTILINE)  # including the comments above it
 MOUNTED = re.compile(r"^ +- (\.[^:]+):.*\n", re.MULTILINE)
@@ -40,10 +40,10 @@ def write_compose(generated: Mapping[str, str], name: str, out: Path) -> None:
     common = ours.pop(COMMON)
     files = {}
     for path, text in ours.items():
-        left = keeping(REMARK.sub("", text), services=kept, networks=networks, volumes=volumes)
-        if path not in unused and ENTRY.search(left):
-            left = without_missing(FRONTENDS, left, out / directory_of(path))
-            files[path] = without_missing(MOUNTED, left, out / directory_of(path))
+        pruned = keeping(REGION_MARKER.sub("", text), services=kept, networks=networks, volumes=volumes)
+        if path not in unused and ENTRY.search(pruned):
+            pruned = without_missing(FRONTENDS, pruned, out / directory_of(path))
+            files[path] = without_missing(MOUNTED, pruned, out / directory_of(path))
         else:
             (out / path).unlink(missing_ok=True)
     files[COMMON] = keeping(common, services=set(EXTENDED.findall("".join([common, *files.values()]))))
@@ -63,8 +63,8 @@ def keeping(text: str, **kept: set[str]) -> str:
 
 def entries(section: str, keep: Callable[[str], bool]) -> str:
     """Keep only the section's entries whose name satisfies `keep`."""
-    left = ENTRY.sub(lambda entry: entry[0] if keep(entry[1]) else "", section)
-    return left if ENTRY.search(left) else re.sub(r"^([\w-]+):$", r"\1: {}", left, flags=re.MULTILINE)  # not null
+    pruned = ENTRY.sub(lambda entry: entry[0] if keep(entry[1]) else "", section)
+    return pruned if ENTRY.search(pruned) else re.sub(r"^([\w-]+):$", r"\1: {}", pruned, flags=re.MULTILINE)  # not null
 
 
 def without_missing(line: re.Pattern[str], text: str, directory: Path) -> str:
@@ -92,11 +92,11 @@ def environment(text: str) -> str:
 def topology(definitions: Definitions, name: str) -> Definitions:
     """Reduce the broker's definitions to what this service needs to publish and consume."""
     vhosts = {row["vhost"] for row in definitions["permissions"] if row["user"] == name}
-    everybody = {*OPERATORS, *vhosts, "events", "dead-letters"}
+    shared = {*OPERATORS, *vhosts, "events", "dead-letters"}
 
-    def concerns(row: Row) -> bool:
+    def is_needed(row: Row) -> bool:
         """Whether the definition is shared, or belongs to this service."""
         owner: str = row.get("user") or row.get("destination") or row["name"]
-        return row.get("vhost", row.get("name")) in vhosts and (owner in everybody or owner.partition(".")[0] == name)
+        return row.get("vhost", row.get("name")) in vhosts and (owner in shared or owner.partition(".")[0] == name)
 
-    return {section: [row for row in rows if concerns(row)] for section, rows in definitions.items()}
+    return {section: [row for row in rows if is_needed(row)] for section, rows in definitions.items()}

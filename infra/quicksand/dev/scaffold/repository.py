@@ -46,8 +46,8 @@ def main() -> None:
         if path.startswith("infra/") and (out / path).parent.is_dir():
             (out / path).write_text(text)
     pruned.write_compose(files, name, out)
-    made = {out / path for path in files}
-    for stale in {file for pattern in services.PATTERNS for file in out.glob(pattern)} - made:
+    generated = {out / path for path in files}
+    for stale in {file for pattern in services.PATTERNS for file in out.glob(pattern)} - generated:
         stale.unlink()
     (out / "infra" / "rabbitmq" / "definitions.json").write_text(dump_definitions(definitions))
     (out / "requirements-test.txt").write_text("".join(locked(name)))
@@ -94,8 +94,8 @@ def without_dead_links(page: Path) -> str:
 
 def locked(name: str) -> Iterator[str]:
     """Yield the hashed requirements that the service's tests need in addition to its own."""
-    there = set(entries(CHECKOUT / "services" / name / "requirements.txt"))
-    wanted = set().union(*map(installed, TESTING)) - there
+    existing = set(entries(CHECKOUT / "services" / name / "requirements.txt"))
+    wanted = set().union(*map(installed, TESTING)) - existing
     yield from (text for each, text in entries(CHECKOUT / "requirements-dev.txt").items() if each in wanted)
 
 

@@ -36,8 +36,8 @@ def retire(stack: Stack, service: str, *, volumes: bool) -> None:
         found = [*_in_servers(stack, service, volumes=volumes), *_in_broker(broker, service)]
         if not found:
             raise StackError(f"nothing of '{service}' is left in '{stack.name}'")
-        print(f"'{stack.name}' still has of {service}:", *(f"  {what}" for what, _ in found), sep="\n", flush=True)
-        _ask(service)
+        print(f"'{stack.name}' still has of {service}:", *(f"  {label}" for label, _ in found), sep="\n", flush=True)
+        _confirm(service)
         for _, remove in found:
             remove()
     except ManagementError as error:
@@ -48,7 +48,7 @@ def retire(stack: Stack, service: str, *, volumes: bool) -> None:
 def _in_broker(broker: Management, service: str) -> Iterator[Leftover]:
     """Yield the leftovers in RabbitMQ. The user is last, because the other leftovers are identified through it."""
     declared, live = read_definitions(), broker.get("definitions")
-    if service not in leftovers.left(declared, live):
+    if service not in leftovers.removed_services(declared, live):
         return
     if not until(lambda: not _consumers(broker, service), STATISTICS_SECONDS):
         raise StackError(f"{service} still runs: quicksand up stops what is no longer declared")
@@ -64,10 +64,10 @@ def _in_broker(broker: Management, service: str) -> Iterator[Leftover]:
         vhost, name = policy["vhost"], policy["name"]
         if leftovers.owner(policy) == service:
             yield f"policy {name} in vhost {vhost}", partial(broker.delete, "policies", vhost, name)
-    for right in live["permissions"]:
-        has_published = right["user"] == service and right["write"] != "^$"
-        if has_published and right["vhost"] not in vhosts_of(declared):  # a successor may have taken it over
-            yield f"vhost {right['vhost']}", partial(broker.delete, "vhosts", right["vhost"])
+    for grant in live["permissions"]:
+        has_published = grant["user"] == service and grant["write"] != "^$"
+        if has_published and grant["vhost"] not in vhosts_of(declared):  # a successor may have taken it over
+            yield f"vhost {grant['vhost']}", partial(broker.delete, "vhosts", grant["vhost"])
     yield f"user {service} of RabbitMQ", partial(broker.delete, "users", service)
 
 
@@ -91,7 +91,7 @@ def _in_servers(stack: Stack, service: str, *, volumes: bool) -> Iterator[Leftov
         )
 
 
-def _ask(service: str) -> None:
+def _confirm(service: str) -> None:
     """Raise `StackError` unless the user types the service's name, or has set CONFIRM to it."""
     if os.environ.get("CONFIRM") == service:
         return

@@ -114,9 +114,14 @@ def main() -> None:
     arguments = parser.parse_args()
     name = arguments.name
     try:
-        answers.refuse_name(name)
+        answers.check_service_name(name)
         events = _events(arguments.emits)
-        given = {"name": name, "emits": events, "port_offset": answers.free_ports(), **server(name, arguments.database)}
+        given = {
+            "name": name,
+            "emits": events,
+            "port_offset": answers.free_port_offset(),
+            **server(name, arguments.database),
+        }
         write = partial(_write, name=name, given=given, certificates=tls(arguments.database)[1])
         commands.add(name, write, dry_run=arguments.dry_run, page="sidecars")
     except StackError as error:

@@ -24,15 +24,15 @@ def make(trial: Trial, answers: Answers) -> None:
 def fill(trial: Trial, source: str, answers: dict[str, object]) -> None:
     """Write the service's folder in the trial's copy. Ruff formats it, because line lengths depend on the names."""
     folder = f"services/{answers['name']}"
-    told = [f"--data={name}={_written(value)}" for name, value in (answers | {"manual": MANUAL}).items()]
-    trial.python("-m", "copier", "copy", "--defaults", "--quiet", "--overwrite", *told, source, folder)
+    options = [f"--data={name}={_as_argument(value)}" for name, value in (answers | {"manual": MANUAL}).items()]
+    trial.python("-m", "copier", "copy", "--defaults", "--quiet", "--overwrite", *options, source, folder)
     if KIT == CHECKOUT:  # in a project, `generate` locks it
         shutil.copy(CHASSIS / LOCK, trial.root / folder)
     trial.python("-m", "ruff", "check", "--quiet", "--fix-only", folder)
     trial.python("-m", "ruff", "format", "--quiet", folder)
 
 
-def _written(value: object) -> str:
+def _as_argument(value: object) -> str:
     return value if isinstance(value, str) else json.dumps(value)
 
 

@@ -40,7 +40,7 @@ class Trial:
             (root / ".venv").symlink_to(CHECKOUT / ".venv")
             yield cls(root, _hashes(root))
 
-    def python(self, *words: str) -> None:
+    def python(self, *arguments: str) -> None:
         """Run Python in the copy. On failure, raises `StackError` with its last message, without the copy's path."""
         # A new service is not on the environment's own path yet, and `uv sync` puts the checkout's tools there.
         services = (file.parent for file in self.root.glob("services/*/pyproject.toml"))
@@ -48,14 +48,14 @@ class Trial:
         packages = map(str, (*kit, self.root / "loadtest", *services))
         environment = {**os.environ, "PYTHONPATH": os.pathsep.join(packages), "PYTHONDONTWRITEBYTECODE": "1"}
         environment[committed.ORIGINAL] = str(CHECKOUT)
-        command = [str(self.root / ".venv" / "bin" / "python"), *words]
+        command = [str(self.root / ".venv" / "bin" / "python"), *arguments]
         done = subprocess.run(  # noqa: S603  our own programs
             command, cwd=self.root, env=environment, capture_output=True, text=True, check=False
         )
         if done.returncode:
-            said = (done.stderr.strip() or done.stdout.strip() or f"exit status {done.returncode}").splitlines()
-            first = next((index for index, line in enumerate(said) if line.startswith(rules.HEADING)), -1)
-            message = "\n".join(said[first:])
+            lines = (done.stderr.strip() or done.stdout.strip() or f"exit status {done.returncode}").splitlines()
+            first = next((index for index, line in enumerate(lines) if line.startswith(rules.HEADING)), -1)
+            message = "\n".join(lines[first:])
             raise StackError(message.replace(f"{self.root.resolve()}/", "").replace(f"{self.root}/", ""))
 
     def changes(self) -> Changes:
@@ -113,10 +113,10 @@ def _write(changes: Changes) -> None:
             write(path, content)  # containers must be able to read it, whatever the umask is
         elif path.is_file():
             path.unlink()
-            _forget_empty(path.parent)
+            _remove_empty_folders(path.parent)
 
 
-def _forget_empty(folder: Path) -> None:
+def _remove_empty_folders(folder: Path) -> None:
     """Remove the folder, and then its parents, while they contain nothing but caches."""
     while not files(folder):
         shutil.rmtree(folder)

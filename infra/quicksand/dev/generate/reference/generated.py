@@ -8,7 +8,7 @@ from chassis.runtime.crash_points import POINTS
 from quicksand.base.checkout import CHECKOUT, KIT
 from quicksand.base.errors import StackError
 from quicksand.base.services import SERVICES
-from quicksand.cli.commands import COMMANDS, MISTAKE, Command
+from quicksand.cli.commands import COMMANDS, TABLE_ERROR, Command
 from quicksand.dev.generate.reference.settings import SIMULATORS, Setting, of_processes, of_stack
 from quicksand.metrics.declared import FOREIGN, declared
 
@@ -37,8 +37,8 @@ def files() -> dict[str, str]:
 
 
 def _commands() -> dict[str, list[Command]]:
-    if MISTAKE:
-        raise StackError(MISTAKE)
+    if TABLE_ERROR:
+        raise StackError(TABLE_ERROR)
     groups: dict[str, list[Command]] = {}
     for command in COMMANDS.values():
         groups.setdefault(command.group, []).append(command)

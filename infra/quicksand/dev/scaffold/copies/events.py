@@ -10,7 +10,7 @@ from typing import Any, NamedTuple, get_args
 from uuid import UUID
 
 from chassis.messaging import Event
-from quicksand.dev.scaffold.answers import Heard
+from quicksand.dev.scaffold.answers import PublishedEvent
 from quicksand.dev.scaffold.copies.recipe import Recipe
 
 SAMPLES = {
@@ -47,26 +47,26 @@ class Consumed:
     mapped: list[str]  # the recipe's fields that the event has, matched by name and type
 
 
-def consumed(heard: Heard, source: type[Event], recipe: Recipe) -> Consumed:
+def consumed(event: PublishedEvent, source: type[Event], recipe: Recipe) -> Consumed:
     """Describe an event for a copy. `source` is the publisher's event class."""
     wanted = {**recipe.needs, **recipe.optional}
-    words = re.findall(r"[a-z0-9]+", heard["type"].rpartition(".")[0].lower())
+    words = re.findall(r"[a-z0-9]+", event["type"].rpartition(".")[0].lower())
     name = "".join(map(str.capitalize, words))
     schema = source.model_json_schema(mode="serialization")
-    types = {key: found for key in heard["fields"] if (found := _annotation(source, schema, key))}
+    types = {key: found for key in event["fields"] if (found := _annotation(source, schema, key))}
     mapped = [key for key, sample in wanted.items() if types.get(key) == type(sample).__name__]
     fields = {
         key: Field(annotation, repr(wanted[key]) if key in mapped else SAMPLES[annotation.split()[0]])
         for key, annotation in types.items()
     }
     return Consumed(
-        type=heard["type"],
-        publisher=heard["publisher"],
-        vhost=heard["vhost"],
+        type=event["type"],
+        publisher=event["publisher"],
+        vhost=event["vhost"],
         kind="_".join(words),
         class_name=f"Incoming{name}" if name in recipe.identifiers else name,
         fields=fields,
-        others=[key for key in heard["fields"] if key not in fields],
+        others=[key for key in event["fields"] if key not in fields],
         mapped=mapped,
     )
 

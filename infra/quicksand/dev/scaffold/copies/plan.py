@@ -8,7 +8,7 @@ from quicksand.base import toml_file
 from quicksand.base.checkout import CHECKOUT, KIT
 from quicksand.base.errors import StackError
 from quicksand.base.services import DECLARED, SERVICES
-from quicksand.base.services.names import RESERVED_DATABASES, is_the_edges
+from quicksand.base.services.names import RESERVED_DATABASES, is_edge_path
 from quicksand.base.simulators import DECLARATION, PORT_OFFSETS, PORTS, SIMULATORS
 from quicksand.cli.commands import COMMANDS
 from quicksand.dev.scaffold import answers, sources
@@ -31,14 +31,14 @@ class Plan:
         recipe = Recipe.load(source)
         if KIT == CHECKOUT:
             raise StackError(f"this repository has {source} itself: use --from in a project of quicksand init")
-        answers.refuse_name(name)
-        for obstacle in _obstacles(recipe, name):
-            raise StackError(obstacle)
+        answers.check_service_name(name)
+        for conflict in _conflicts(recipe, name):
+            raise StackError(conflict)
         if not listens_to:
             raise StackError(f"a copy of {source} reacts to an event: name it, as in --listens-to invoice.issued")
-        classes, heard = publishers(load()), answers.heard_events(listens_to)
-        events = [consumed(each, classes[each["vhost"], each["type"]], recipe) for each in heard]
-        return cls(recipe, name, events, answers.free_ports(), _simulator_offsets(recipe))
+        classes, published = publishers(load()), answers.published_events(listens_to)
+        events = [consumed(each, classes[each["vhost"], each["type"]], recipe) for each in published]
+        return cls(recipe, name, events, answers.free_port_offset(), _simulator_offsets(recipe))
 
     @property
     def advice(self) -> str:
@@ -53,8 +53,8 @@ class Plan:
         return "\n".join(meanings + (lines or [f"no field is missing: review {file}"]))
 
 
-def _obstacles(recipe: Recipe, name: str) -> Iterator[str]:
-    if name in RESERVED_DATABASES or is_the_edges(f"/{name}"):
+def _conflicts(recipe: Recipe, name: str) -> Iterator[str]:
+    if name in RESERVED_DATABASES or is_edge_path(f"/{name}"):
         yield f"the stack has a database or a path called {name} already: choose another name"
     for other in DECLARED.values():
         if name in (other.vhost, other.database) or f"/{name}" in other.paths:

@@ -19,28 +19,28 @@ class Renaming:
 
     def __init__(self, rules: Mapping[str, str]) -> None:
         self._pattern = re.compile("|".join(f"({rule})" for rule in rules), re.MULTILINE)
-        self._words = ["", *rules.values()]
+        self._replacements = ["", *rules.values()]
 
     def __call__(self, text: str) -> str:
-        return self._pattern.sub(lambda found: self._words[found.lastindex or 0], text)
+        return self._pattern.sub(lambda found: self._replacements[found.lastindex or 0], text)
 
 
 def of_service(recipe: Recipe, name: str) -> dict[str, str]:
     """Return the rules that rename the service's package, accounts, vhost, database and URL path to `name`."""
-    one, several = forms(recipe.name)
-    modules = "|".join(file.stem for file in (recipe.folder / one).iterdir())
-    published = "|".join(re.findall(rf'type="{one}\.([\w.]+)\.v\d+"', "".join(recipe.sources))) or "(?!)"
-    places = [
-        rf"(?<=from ){one}(?=(?:\.\w+)* import )|\b{one}(?=_ops\b)",
-        *(rf"(?<={before}){one}(?![a-z])" for before in BEFORE),
-        rf"\b{one}(?={'|'.join(AFTER)})",
-        rf"(?<=[\"`']){one}(?=\.(?:{modules}|{published})\b)",
-        rf'(?<="){one}(?="(?!:))',  # a whole string, but no key of a dict
-        rf"(?<=^  ){one}(?=:$)|(?<=\A# ){one}$",
-        *(rf"(?<={before}){several}\b" for before in BEFORE_PLURAL),
-        rf"(?<=/){several}\b(?!\.md)",
+    singular, plural = forms(recipe.name)
+    modules = "|".join(file.stem for file in (recipe.folder / singular).iterdir())
+    published = "|".join(re.findall(rf'type="{singular}\.([\w.]+)\.v\d+"', "".join(recipe.sources))) or "(?!)"
+    contexts = [
+        rf"(?<=from ){singular}(?=(?:\.\w+)* import )|\b{singular}(?=_ops\b)",
+        *(rf"(?<={before}){singular}(?![a-z])" for before in BEFORE),
+        rf"\b{singular}(?={'|'.join(AFTER)})",
+        rf"(?<=[\"`']){singular}(?=\.(?:{modules}|{published})\b)",
+        rf'(?<="){singular}(?="(?!:))',  # a whole string, but no key of a dict
+        rf"(?<=^  ){singular}(?=:$)|(?<=\A# ){singular}$",
+        *(rf"(?<={before}){plural}\b" for before in BEFORE_PLURAL),
+        rf"(?<=/){plural}\b(?!\.md)",
     ]
-    return dict.fromkeys(places, name)
+    return dict.fromkeys(contexts, name)
 
 
 def of_tokens(names: Mapping[str, str]) -> dict[str, str]:

@@ -11,24 +11,24 @@ COMMENT = re.compile(r"( *)(?:(\S.*?)  )?# (?!noqa|type:)(.+)")
 
 def wrapped(code: str) -> str:
     """Wrap the comments and triple-quoted strings of Python code to `WIDTH` columns."""
-    done, left, inside = list[str](), code.split("\n")[::-1], False
-    while left:
-        line = left.pop()
+    output, rest, in_docstring = list[str](), code.split("\n")[::-1], False
+    while rest:
+        line = rest.pop()
         indent = line[: len(line) - len(line.lstrip())]
-        inside ^= line.count(QUOTES) == 1
+        in_docstring ^= line.count(QUOTES) == 1
         if len(line) <= WIDTH:
-            done.append(line)
+            output.append(line)
         elif summary := SUMMARY.fullmatch(line):
-            done += [*_lines(QUOTES + summary[2], indent), indent + QUOTES]
-        elif inside:
-            while re.match(rf"{indent}[a-zA-Z`]", left[-1]) and QUOTES not in left[-1]:  # the rest of its paragraph
-                line += f" {left.pop().strip()}"
-            done += _lines(line.strip(), indent)
+            output += [*_lines(QUOTES + summary[2], indent), indent + QUOTES]
+        elif in_docstring:
+            while re.match(rf"{indent}[a-zA-Z`]", rest[-1]) and QUOTES not in rest[-1]:  # the rest of its paragraph
+                line += f" {rest.pop().strip()}"
+            output += _lines(line.strip(), indent)
         elif comment := COMMENT.fullmatch(line):
-            done += [*_lines(comment[3], f"{indent}# "), *([indent + comment[2]] if comment[2] else [])]
+            output += [*_lines(comment[3], f"{indent}# "), *([indent + comment[2]] if comment[2] else [])]
         else:
-            done.append(line)
-    return "\n".join(done)
+            output.append(line)
+    return "\n".join(output)
 
 
 def _lines(text: str, indent: str) -> list[str]:

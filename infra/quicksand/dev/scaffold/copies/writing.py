@@ -31,8 +31,8 @@ def make(root: Path, python: Callable[..., object], plan: Plan) -> None:
     for path, text in files(plan).items():
         if path.startswith("services/") or not (root / path).exists():
             write(root / path, (wrapped(text) if path.endswith(".py") else text).encode())
-    for words in (("check", "--fix-only", "--select=F401,I"), ("format",), ("check", "--add-noqa", "--select=E501")):
-        python("-m", "ruff", *words, "--quiet", f"services/{plan.name}")
+    for step in (("check", "--fix-only", "--select=F401,I"), ("format",), ("check", "--add-noqa", "--select=E501")):
+        python("-m", "ruff", *step, "--quiet", f"services/{plan.name}")
 
 
 def files(plan: Plan) -> dict[str, str]:
