@@ -23,12 +23,13 @@ def switch_over(nodes: Sequence[Node], password: str, report: Report, timeout_se
     old, new = leader.name(), standby.name()
     report(f"{old} is the primary; switching over to its synchronous standby {new}")
     started = time.monotonic()
+    deadline, too_late = started + timeout_seconds, f"after {timeout_seconds:.0f} s"
     with ThreadPoolExecutor(1) as thread:
         request = thread.submit(_request, leader, old, new, password, timeout_seconds)
-        _wait(standby.leads, request, started + timeout_seconds, f"{new} is not the primary")
+        _wait(standby.leads, request, deadline, f"{new} is not the primary {too_late}")
         report(f"{new} is the primary after {time.monotonic() - started:.1f} s")
         others = [node for node in nodes if node is not standby]  # the new primary may still report as a standby
-        _wait(lambda: bool(_standbys(others)), request, started + timeout_seconds, f"{new} has no synchronous standby")
+        _wait(lambda: bool(_standbys(others)), request, deadline, f"{new} has no synchronous standby {too_late}")
         report(f"a synchronous standby again after {time.monotonic() - started:.1f} s")
     return standby
 
@@ -65,5 +66,5 @@ def _wait(reached: Callable[[], bool], request: "Future[str]", deadline: float, 
         if request.done() and (rejection := request.result()):
             raise FailoverError(f"Patroni rejected the switchover: {rejection}")
         if time.monotonic() > deadline:
-            raise FailoverError(f"{message} after {TIMEOUT_SECONDS:.0f} s: read the logs of both nodes")
+            raise FailoverError(f"{message}: read the logs of both nodes")
         time.sleep(POLL_SECONDS)
