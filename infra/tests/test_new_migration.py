@@ -123,7 +123,7 @@ async def test_additions_are_compatible_and_fill_the_existing_rows(draft, databa
     ]
     assert 'server_default="new"' in file.read_text()
     assert migrations.revisions("inn")["0002"] == "0001"
-    assert "ix_guests_name" in {index.name for index in indexes.left_by(indexes.rendered("inn")[0])}
+    assert "ix_guests_name" in {index.name for index in indexes.indexes_created_by(indexes.rendered("inn")[0])}
 
     assert await asyncio.to_thread(draft, models) == (None, [])
     row = json.loads(await value_of(database_address, "SELECT to_json(rooms) FROM rooms"))

@@ -15,7 +15,7 @@ from chassis.data import Database
 from chassis.data.connect import ConnectError
 from chassis.messaging import Contract
 from chassis.messaging.broker import Publisher
-from chassis.messaging.link import BROKER_AWAY
+from chassis.messaging.link import BROKER_ERRORS
 from chassis.messaging.parked import replaying
 from chassis.messaging.publishing import dropping, republishing
 from chassis.messaging.publishing.barrier import StandbyTimeoutError
@@ -134,12 +134,12 @@ async def _pending(database: Database) -> None:
     async with database.query("primary") as query:
         rows = (await query.execute(PENDING)).all()
     for row in rows:
-        refused = (
+        rejected = (
             f"; rejected {row.attempts} times ({row.reason}), next attempt {row.next_attempt_at}"
             if row.attempts
             else ""
         )
-        print(f"subject {row.subject}: {row.events} since {row.since}, first {row.first}{refused}")
+        print(f"subject {row.subject}: {row.events} since {row.since}, first {row.first}{rejected}")
     print(f"{len(rows)} subjects have unpublished events")
 
 
@@ -164,7 +164,7 @@ async def _republish(arguments: argparse.Namespace, settings: ServiceSettings, d
         await publisher.open()
         try:
             await republishing.republish(rows, publisher, ours.service, theirs)
-        except BROKER_AWAY as error:
+        except BROKER_ERRORS as error:
             raise SystemExit(
                 f"not all events were republished ({error}): repeat the command, duplicates are ignored"
             ) from None

@@ -87,11 +87,11 @@ def _attach() -> bytes:
     return packed
 
 
-def _script(name: str, content: bytes, words: list[str]) -> Work:
+def _script(name: str, content: bytes, argv: list[str]) -> Work:
     source = decode_source(content)
     linecache.cache[name] = (len(source), None, source.splitlines(keepends=True), name)
     module = sys.modules["__script__"] = ModuleType("__script__")  # dataclasses and pydantic look a class' module up
-    sys.argv = [name, *words]
+    sys.argv = [name, *argv]
     exec(compile(source, name, "exec"), vars(module))  # noqa: S102  the operator's own script
     if not inspect.iscoroutinefunction(main := getattr(module, "main", None)):
         raise SystemExit(f"{name} has nothing to run: define `async def main(database)` in it")

@@ -71,7 +71,7 @@ async def test_the_first_subject_stays_the_only_victim_when_the_bug_is_renewed()
 async def test_a_handler_hangs_until_its_bug_expires():
     process, event = Process(kind="hang"), envelope(uuid7())
     call = asyncio.create_task(process.consumer.call(event, None))
-    await asyncio.wait([call], timeout=3 * bugs.LOOK_SECONDS)
+    await asyncio.wait([call], timeout=3 * bugs.POLL_SECONDS)
     assert (process.handled, process.shown("hang")) == ([], 1)
     process.bugs.inject(Bug(kind="hang", seconds=0.01))
     await call

@@ -132,7 +132,7 @@ async def test_who_asks_for_what_nobody_has_written_yet_hands_nobody_an_older_ro
     first = asyncio.create_task(things.read(key, Position(1, 2**60)))
     await loaded.wait()
     need = await things.change(key, "second")
-    second = asyncio.create_task(things.cache._share(key, need, away=False))
+    second = asyncio.create_task(things.cache._load_shared(key, need, without_redis=False))
     await asyncio.sleep(0)  # it waits for the load that is under way
     go_on.set()
     assert (await first)[0] == "first"
@@ -213,9 +213,9 @@ async def test_an_entry_of_an_older_timeline_serves_no_token_of_a_newer_one_and_
     assert await entries.put(key, new) is None
     assert new.serves(Position(1, 900)), "all that outlived the promotion is in it"
     assert await entries.put(key, old) == new
-    await entries.bury(key, 6, 1)
+    await entries.put_tombstone(key, 6, 1)
     assert await entries.get(key) == new
-    await entries.bury(key, 7, 2)
+    await entries.put_tombstone(key, 7, 2)
     assert await entries.get(key) == Entry(7, Position(2, 0), tombstone=True)
 
 
@@ -242,7 +242,7 @@ async def filled(things: Things) -> None:
 
 
 async def _is_whole(things: Things) -> bool:
-    return await things.cache.bloom.look("x") is not None
+    return await things.cache.bloom.may_contain("x") is not None
 
 
 async def test_a_thousand_made_up_keys_cost_less_than_ten_queries(things: Things) -> None:
@@ -253,7 +253,7 @@ async def test_a_thousand_made_up_keys_cost_less_than_ten_queries(things: Things
         found = await asyncio.gather(*(things.read(str(uuid7())) for _ in range(100)))
         assert set(found) == {(None, "cache")}
     assert things.loads < 10
-    assert await things.cache.bloom.look(keys[0]) is True
+    assert await things.cache.bloom.may_contain(keys[0]) is True
 
 
 async def test_a_token_passes_the_bloom_filter(things: Things) -> None:
@@ -273,7 +273,7 @@ async def test_a_filter_whose_bits_were_lost_while_it_was_filled_is_not_called_w
         return ["known"]
 
     assert not await things.cache.bloom.fill(read_keys)
-    assert await things.cache.bloom.look("known") is None
+    assert await things.cache.bloom.may_contain("known") is None
 
 
 async def test_the_filter_expires_although_keys_are_added_and_then_has_an_unannounced_row(things, redis) -> None:
@@ -292,7 +292,7 @@ async def test_the_filter_expires_although_keys_are_added_and_then_has_an_unanno
 async def test_a_filter_of_an_earlier_release_gets_an_expiry(things, redis) -> None:
     await filled(things)
     await redis.call(lambda client: client.persist(things.cache.bloom._bits))
-    await Bloom(redis, things.name).look("any")
+    await Bloom(redis, things.name).may_contain("any")
     assert await redis.call(lambda client: client.ttl(things.cache.bloom._bits)) > 0
 
 

@@ -13,7 +13,7 @@ from sqlalchemy.exc import IntegrityError
 from chassis.data import Changes
 from chassis.data.connect import NoNodeError
 from chassis.data.database import Database, Transaction, transient
-from chassis.data.errors import PASSES
+from chassis.data.errors import TRANSIENT_STATES
 from chassis.data.ids import uuid7
 from chassis.messaging.publishing.outbox import emit
 from quicksand.runtimes.native import Stack
@@ -102,7 +102,7 @@ def test_every_class_of_errors_was_decided() -> None:
     states = [str(each.sqlstate) for each in vars(asyncpg.exceptions).values() if getattr(each, "sqlstate", None)]
     classes = {state[:2] for state in states if state[:2] not in {"00", "01", "02"}}  # success and warnings
     assert len(classes) > 30
-    assert classes - {state[:2] for state in PASSES} - {*STAY.split()} == set()
+    assert classes - {state[:2] for state in TRANSIENT_STATES} - {*STAY.split()} == set()
 
 
 async def test_two_transactions_that_deadlock_both_end_well(database: Database, sql: Sql) -> None:

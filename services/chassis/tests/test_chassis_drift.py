@@ -11,7 +11,7 @@ from structlog.testing import capture_logs
 
 from chassis.data import Database
 from chassis.schema import branches, drift
-from chassis.schema.migrations import NotMigratedError, check_migrated, refuse_other_branch, upgrade
+from chassis.schema.migrations import NotMigratedError, check_branch, check_migrated, upgrade
 from chassis.testing.databases import create, settings_at
 
 MIGRATION = """
@@ -140,7 +140,7 @@ async def test_a_service_that_has_not_opted_in_is_only_warned(lodge, monkeypatch
 async def test_a_job_that_commits_between_two_reads_is_no_conflict(lodge):
     lodge.migration("0002_one", "CREATE TABLE one ()")
     await lodge.deploys()
-    refuse_other_branch("lodge", [], dict(map(tuple, await lodge.database.fetch(branches.FILES))))
+    check_branch("lodge", [], dict(map(tuple, await lodge.database.fetch(branches.FILES))))
 
 
 async def test_a_database_without_a_record_of_files_is_migrated(lodge):

@@ -12,7 +12,7 @@ from chassis_wire import Wire
 from sqlalchemy import text
 
 from chassis.data.database import Database, transient
-from chassis.data.errors import passes
+from chassis.data.errors import retryable
 from chassis.data.ids import uuid7
 
 NEVER_RAISED = {"ClusterError", "_NextHostSignal", "_RetryConnectSignal"}  # of asyncpg's own test servers; internal
@@ -44,7 +44,7 @@ async def test_every_error_of_the_driver_is_transient_exactly_if_its_state_or_a_
     errors = driver_errors()
     assert len(errors) > 200
     for kind in errors:
-        assert transient(await raised(database, kind)) is passes(kind("on purpose")), kind
+        assert transient(await raised(database, kind)) is retryable(kind("on purpose")), kind
         if not getattr(kind, "sqlstate", None):  # it comes from the driver itself
             assert transient(await raised(database, kind, lost=True)), kind
 

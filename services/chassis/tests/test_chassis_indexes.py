@@ -2,7 +2,7 @@
 
 import pytest
 
-from chassis.schema.indexes import left_by
+from chassis.schema.indexes import indexes_created_by
 
 MADE = "CREATE UNIQUE INDEX by_size ON things (size)\n  WHERE colour IS NOT NULL; -- not CREATE INDEX a ON b (c);\n"
 
@@ -20,7 +20,7 @@ MADE = "CREATE UNIQUE INDEX by_size ON things (size)\n  WHERE colour IS NOT NULL
     ],
 )
 def test_an_index_that_a_later_migration_may_have_removed_is_not_expected(later: str) -> None:
-    assert left_by(MADE + later) == []
+    assert indexes_created_by(MADE + later) == []
 
 
 @pytest.mark.parametrize(
@@ -34,5 +34,5 @@ def test_an_index_that_a_later_migration_may_have_removed_is_not_expected(later:
     ],
 )
 def test_other_changes_leave_it_expected(later: str) -> None:
-    statements = [index.statement for index in left_by(MADE + later)]
+    statements = [index.statement for index in indexes_created_by(MADE + later)]
     assert statements == ["CREATE UNIQUE INDEX by_size ON things (size) WHERE colour IS NOT NULL"]

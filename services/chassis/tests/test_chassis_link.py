@@ -5,7 +5,7 @@ import asyncio
 import pytest
 from aiormq.base import FutureStore
 
-from chassis.messaging.link import BROKER_AWAY, bounded
+from chassis.messaging.link import BROKER_ERRORS, bounded
 
 
 @pytest.mark.parametrize("reason", [None, ConnectionResetError(), asyncio.CancelledError()], ids=repr)
@@ -17,5 +17,5 @@ async def test_a_call_that_waits_while_its_connection_closes_does_not_crash_its_
         await calls.reject_all(reason)
         await written
 
-    with pytest.raises(BROKER_AWAY):
+    with pytest.raises(BROKER_ERRORS):
         await bounded(300, acknowledge())

@@ -64,9 +64,9 @@ async def test_only_a_database_that_stays_away_makes_a_service_unready(wired: Da
     with pytest.raises((NoNodeError, DBAPIError)):
         await upkeep._sample()
     seen.append(upkeep.reachable)
-    upkeep.away_seconds = 0
+    upkeep.unreachable_seconds = 0
     seen.append(upkeep.reachable)
-    upkeep.away_seconds = PATIENCE_SECONDS
+    upkeep.unreachable_seconds = PATIENCE_SECONDS
     async with wire:
         await upkeep._sample()
         seen.append(upkeep.reachable)

@@ -98,7 +98,7 @@ def test_a_service_exports_no_metrics_of_parts_that_it_does_not_have() -> None:
 
 def test_what_a_stranger_parks_is_counted_as_other() -> None:
     for known in (("field", Reaped.type), (OTHER, OTHER)):
-        metrics.know_parked(*known)
+        metrics.declare_parked(*known)
     before = parked(OTHER, OTHER)
     metrics.parked("field", Reaped.type)
     metrics.parked(f"nobody-{uuid4()}", "made.up.v1")

@@ -231,9 +231,9 @@ async def test_the_heartbeat_tells_a_replica_that_stands_still_from_a_primary_at
     await write(pair)
     await eventually(lambda: seen_as("lagging"))
     with monkeypatch.context() as patch:
-        patch.setattr(watch, "_beat", lambda _: asyncio.sleep(0))
+        patch.setattr(watch, "_update_heartbeat", lambda _: asyncio.sleep(0))
         assert await eventually(judged) == "lagging", "without the primary's response, the last result stands"
-        patch.setattr(watch, "_look", lambda: asyncio.sleep(0))
+        patch.setattr(watch, "_read_replica", lambda: asyncio.sleep(0))
         await watch._watch()
         assert (watch.avoid, REGISTRY.get_sample_value("replica_lag_seconds")) == ("away", 0)
     await replica.execute("SELECT pg_wal_replay_resume()")
@@ -251,8 +251,8 @@ async def test_a_replica_that_has_all_wal_needs_a_heartbeat_only_for_a_new_timel
         """Whether a check has written a heartbeat. Empty if others have written WAL meanwhile."""
         old = "UPDATE heartbeat SET at = '2000-01-01', timeline = $1 FROM set_config('synchronous_commit', 'on', true)"
         await sql.execute(old, timeline - promoted)
-        shown = await watch._look()
-        beaten = await watch._beat(shown)
+        shown = await watch._read_replica()
+        beaten = await watch._update_heartbeat(shown)
         written = await sql.fetchval("SELECT at > '2000-01-01' FROM heartbeat")
         return [written] if shown and beaten and shown.position == beaten.position else []
 

@@ -17,11 +17,11 @@ from chassis.data.ids import uuid7
 from chassis.data.isolation import isolating
 from chassis.effects.results import Result, Results
 from chassis.messaging.consuming.handling import put_aside
-from chassis.messaging.consuming.suspects import GROUP_SIZES, LETHAL
+from chassis.messaging.consuming.suspects import GROUP_SIZES, POISON_REASON
 from chassis.messaging.parked import replaying
 from chassis.messaging.parked.parking import BEHIND, outcome_of
 from chassis.messaging.parked.retries import Retries
-from chassis.messaging.parked.schedule import FEWEST
+from chassis.messaging.parked.schedule import MIN_SUBJECTS
 
 LEFT = "SELECT (SELECT count(*) FROM parked) + (SELECT count(*) FROM quarantine)"
 FORMER = "failed like others, and is tried again: "
@@ -139,8 +139,8 @@ async def test_failing_retries_have_a_budget_and_a_backlog_drains_in_growing_bat
     listening.calls.clear()
     for _ in range(3):
         assert not await retries.step()
-    assert listening.calls["raise"] == 3 * FEWEST
-    assert await lone_sql.fetchval("SELECT count(*) FROM suspects") == 3 * FEWEST, "each had its turn"
+    assert listening.calls["raise"] == 3 * MIN_SUBJECTS
+    assert await lone_sql.fetchval("SELECT count(*) FROM suspects") == 3 * MIN_SUBJECTS, "each had its turn"
 
     listening.repaired = True
     assert await drained(retries) <= 6
@@ -165,7 +165,7 @@ async def test_the_backoff_grows_with_the_age_of_a_failure_up_to_a_limit(lone, l
 
 
 async def test_old_failures_do_not_delay_the_retry_of_a_new_one(lone, lone_sql, listening, retries):
-    await listening.process(lone, said(*["raise"] * 5 * FEWEST))
+    await listening.process(lone, said(*["raise"] * 5 * MIN_SUBJECTS))
     await lone_sql.execute(AGED, 3600)
     for _ in range(5):
         await retries.step()
@@ -177,7 +177,7 @@ async def test_old_failures_do_not_delay_the_retry_of_a_new_one(lone, lone_sql, 
 
 async def test_a_frequent_bug_does_not_delay_the_retry_of_another_failure(lone, lone_sql, listening, retries):
     listening.transient_failures = 3
-    await listening.process(lone, said(*["raise"] * 5 * FEWEST, "transient", *["raise"] * 5 * FEWEST))
+    await listening.process(lone, said(*["raise"] * 5 * MIN_SUBJECTS, "transient", *["raise"] * 5 * MIN_SUBJECTS))
     assert await retries.step()
     assert await noted(lone_sql) == ["transient"]
 
@@ -214,14 +214,14 @@ async def test_a_thousand_hanging_subjects_do_not_starve_healthy_retries(
     await failed(lone, said(*["of another kind"] * 200), KeyError())
     await failed(lone, said(*["raise"] * 500, "of the same kind", "raise"), listening.error)
     await until_noted(retries, lone_sql, 201)
-    assert listening.calls["raise"] <= 2 * FEWEST
+    assert listening.calls["raise"] <= 2 * MIN_SUBJECTS
 
 
 async def test_new_failures_do_not_starve_an_old_one(lone, lone_sql, listening, retries):
     await failed(lone, said("raise", "raise", "old"), listening.error)
     await lone_sql.execute("UPDATE parked SET retries = 99")
     for _ in range(3):
-        await listening.process(lone, said(*["raise"] * 2 * FEWEST))
+        await listening.process(lone, said(*["raise"] * 2 * MIN_SUBJECTS))
         await retries.step()
     assert await noted(lone_sql) == ["old"]
 
@@ -231,7 +231,7 @@ async def test_a_grown_batch_ends_at_its_first_failures(lone, lone_sql, listenin
     await until_noted(retries, lone_sql, 14)
     await failed(lone, said(*["raise"] * 16), listening.error)
     await retries.step()
-    assert listening.calls["raise"] == FEWEST
+    assert listening.calls["raise"] == MIN_SUBJECTS
     tries = await lone_sql.fetchval("SELECT array_agg(tries) FROM suspects JOIN parked USING (id)")
     assert tries == [0] * 16, "none is suspected of killing the process"
 
@@ -339,7 +339,7 @@ async def test_an_event_whose_retry_kills_the_process_is_left_to_a_person(lone, 
         retrying.cancel()
         await asyncio.gather(retrying, return_exceptions=True)
     await retries.step()
-    assert await parked(lone_sql) == [(events[0].id, LETHAL)]
+    assert await parked(lone_sql) == [(events[0].id, POISON_REASON)]
 
 
 async def test_retries_that_the_process_survives_are_not_limited(lone, lone_sql, listening, retries):

@@ -14,7 +14,7 @@ from chassis.data import Database
 from chassis.messaging import Contract
 from chassis.messaging.publishing.dropping import drop
 from chassis.schema import chassis_migrations, metrics
-from chassis.schema.days import keep_days
+from chassis.schema.days import rotate_days
 from chassis.schema.migrations import UnreadableError, check_migrated, upgrade
 from chassis.schema.namespace import relocated
 from chassis.sidecar import key_of, subject_for
@@ -210,7 +210,7 @@ async def test_migrations_and_maintenance_share_no_lock_with_the_application(ser
         await owner.execute(f"DROP TABLE {today}")  # as after weeks without the sidecar
         await count(app, 1, 3)
         await server.migrate()
-        await keep_days(sidecar.database, outbox=7, inbox=30)
+        await rotate_days(sidecar.database, outbox=7, inbox=30)
 
     assert await owner.fetchval("SELECT to_regclass($1)", today)
     assert await sidecar.published() == [1, 2, 3]

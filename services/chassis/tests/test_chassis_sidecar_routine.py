@@ -19,7 +19,7 @@ from chassis.data.ids import first_id
 from chassis.data.systemic import systemic
 from chassis.messaging.consuming import inbox
 from chassis.personal import ErasureRequested, activity
-from chassis.schema.days import keep_days
+from chassis.schema.days import rotate_days
 from chassis.schema.maintenance import DrainedOutbox
 from chassis.sidecar.arrivals import QUIET_POLLS
 from chassis.testing.provisioning import connected
@@ -135,7 +135,7 @@ async def test_an_event_that_has_waited_ten_days_is_published_kept_and_awaited_b
         async with sidecar.database.transaction("test") as transaction:
             assert bool((await inbox.record(transaction, sidecar.events[:1])).fresh) == is_new
             report = await activity.read(transaction, request)
-        await keep_days(sidecar.database, outbox=7, inbox=30)
+        await rotate_days(sidecar.database, outbox=7, inbox=30)
         assert sidecar.events[0].id in report.sent.keys() & report.received.keys()
     assert await admin.fetchval("SELECT count(*) FROM outbox") == 2
 

@@ -22,7 +22,7 @@ from chassis.data import Database, SystemicError, Transaction
 from chassis.data.ids import uuid7
 from chassis.data.systemic import Activity, cause_of
 from chassis.messaging.broker import Publisher
-from chassis.messaging.link import BROKER_AWAY, BrokerSettings, Link
+from chassis.messaging.link import BROKER_ERRORS, BrokerSettings, Link
 from chassis.messaging.publishing.relay import Relay
 
 ROW_POLICY = """
@@ -212,6 +212,6 @@ async def test_a_broker_that_is_away_is_raised_and_not_logged_by_the_library(cap
     with socket.socket() as deaf:
         deaf.bind(("127.0.0.1", 0))
         settings = BrokerSettings(host="127.0.0.1", port=deaf.getsockname()[1], user="u", password=SecretStr("p"))
-        with pytest.raises(BROKER_AWAY):
+        with pytest.raises(BROKER_ERRORS):
             await Link.opened(settings, "away", "consume")
     assert caplog.messages == []

@@ -20,7 +20,7 @@ from pamqp.heartbeat import Heartbeat
 
 import chassis
 from chassis.messaging import underlay
-from chassis.messaging.link import BROKER_AWAY, Link
+from chassis.messaging.link import BROKER_ERRORS, Link
 
 MESSAGES = 200
 
@@ -105,7 +105,7 @@ async def test_only_the_chassis_connections_have_their_log_filtered(caplog):
         deaf.bind(("127.0.0.1", 0))
         url = make_url(host="127.0.0.1", port=deaf.getsockname()[1])
         for connection, levels in (underlay.Connection(url, "test", None), []), (aio_pika.Connection(url), ["ERROR"]):
-            with pytest.raises(BROKER_AWAY):
+            with pytest.raises(BROKER_ERRORS):
                 await connection.connect()
             await connection.close()
             assert [record.levelname for record in caplog.records] == levels

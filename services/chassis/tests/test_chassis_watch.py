@@ -55,7 +55,7 @@ async def hang_in_the_commit(_: Transaction, wire: Wire) -> None:
 async def test_a_transaction_on_a_node_that_hangs_is_run_again_on_the_one_that_leads(
     two_ways: Database, wire: Wire, sql: Sql, hang: Callable[[Transaction, Wire], Any]
 ) -> None:
-    two_ways.watch.answer_seconds = HANGS_SECONDS
+    two_ways.watch.timeout_seconds = HANGS_SECONDS
     attempts = 0
     idle = await driver_to(two_ways, "api")
 
@@ -84,7 +84,7 @@ async def test_a_transaction_on_a_node_that_hangs_is_run_again_on_the_one_that_l
 
 
 async def test_a_node_that_hangs_is_waited_for_where_no_other_leads(wired: Database, wire: Wire) -> None:
-    wired.watch.answer_seconds = HANGS_SECONDS
+    wired.watch.timeout_seconds = HANGS_SECONDS
     async with wired.query("primary") as query:
         await query.execute(text("SELECT 1"))
         wire.stop()
@@ -123,7 +123,7 @@ async def test_a_statement_whose_connection_is_terminated_at_any_turn_can_be_ret
 
 async def test_a_node_that_is_well_is_not_left(two_ways: Database, pair: Database) -> None:
     for database in (two_ways, pair):
-        database.watch.answer_seconds = PATIENCE_SECONDS  # however slow the machine is
+        database.watch.timeout_seconds = PATIENCE_SECONDS  # however slow the machine is
         drivers = [await driver_to(database, pool) for pool in ("api", "primary", "replica")]
         for _ in range(3):
             await database.watch.look()
@@ -137,7 +137,7 @@ async def test_a_replica_that_hangs_is_left(
     async with wire_to_postgres(tmp_path, Path(node("replica")[0]), node("replica")[1]) as to_replica:
         nodes = ((str(tmp_path), node("replica")[1]), node("primary"))
         database = Database(settings(database_hosts=",".join(f"{host}:{port}" for host, port in nodes)).database)
-        database.watch.answer_seconds = HANGS_SECONDS
+        database.watch.timeout_seconds = HANGS_SECONDS
         driver = await driver_to(database, "replica")
         to_replica.stop()
 

@@ -33,7 +33,7 @@ from chassis.http.middleware import MAX_BODY_BYTES
 from chassis.http.part import create_api
 from chassis.runtime import CheckedSettings, Shared
 from chassis.runtime.health import Health
-from chassis.schema.days import keep_days
+from chassis.schema.days import rotate_days
 from chassis.schema.tables import INBOX_RETENTION_DAYS, OUTBOX_RETENTION_DAYS
 from chassis.webhooks import Delivery, StandardSender, WebhookSettings, inbox, route, sign, webhook_router
 from quicksand.ops.story import steps
@@ -309,7 +309,7 @@ async def test_text_that_no_column_can_hold_is_no_failure(site: Site) -> None:
 async def test_the_oldest_accepted_delivery_is_still_recognized_after_maintenance(site: Site) -> None:
     body = body_of(days_ago=28.99)
     assert await site.post(body) == (200, "handled")
-    await keep_days(site.database, outbox=OUTBOX_RETENTION_DAYS, inbox=INBOX_RETENTION_DAYS)
+    await rotate_days(site.database, outbox=OUTBOX_RETENTION_DAYS, inbox=INBOX_RETENTION_DAYS)
     assert await site.post(body) == (200, "duplicate")
 
 

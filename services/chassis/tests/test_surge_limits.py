@@ -56,11 +56,11 @@ def test_reading_gives_way_to_placing() -> None:
     limit = AdaptiveLimit(TARGET_SECONDS)
     while limit.begin(reading=True):
         pass
-    assert limit.under_way < START
-    assert limit.under_way >= START * READING_SHARE
+    assert limit.in_flight < START
+    assert limit.in_flight >= START * READING_SHARE
     while limit.begin(reading=False):
         pass
-    assert limit.under_way == START
+    assert limit.in_flight == START
 
 
 @given(gaps=st.lists(st.floats(0, 3), max_size=200), rate=st.floats(0.5, 20), burst=st.integers(1, 20))

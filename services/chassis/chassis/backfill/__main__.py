@@ -60,8 +60,8 @@ def _create(arguments: argparse.Namespace) -> tuple[Backfill, Collection[Databas
     settings = importlib.import_module(f"{service}.settings").Settings.load()
     configure(service, "warning")
     consumer = importlib.import_module(f"{service}.handlers").consumer
-    given = dict(map(json.loads, os.environ.pop(VARIABLE, "").splitlines()))
-    publishers = {name: Database(DatabaseSettings(**values)) for name, values in given.items()}
+    publisher_settings = dict(map(json.loads, os.environ.pop(VARIABLE, "").splitlines()))
+    publishers = {name: Database(DatabaseSettings(**values)) for name, values in publisher_settings.items()}
     if arguments.pause or arguments.cancel:
         if options != Options():
             raise BackfillError("--pause and --cancel take no other option")

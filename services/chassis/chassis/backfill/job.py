@@ -34,7 +34,7 @@ COUNT_PARKED = text("SELECT count(*) FROM parked WHERE id = ANY(CAST(:ids AS uui
 class Backfill:
     """One run of the command `backfill`.
 
-    `publishers` maps each publisher that has an outbox to its database. The callback receives each line of output.
+    `publishers` maps each publisher that has an outbox to its database. `say` receives each line of output.
     `routes` names the subscriber's routes that write.
     """
 
@@ -159,10 +159,10 @@ class Backfill:
         if options.since:
             loss = f"what the events before {format_time(options.since)} have written is lost for good"
             if any(not each.type.endswith(".erasure_reported.v1") for each in contract.publishes):  # its rows stay
-                lower = f"{self._service} publishes events, whose sequences go backwards after --rebuild --since"
+                warning = f"{self._service} publishes events, whose sequences go backwards after --rebuild --since"
                 if not paused or paused.held.holder == BACKFILL:  # else its versions are already deleted
-                    raise BackfillError(f"{lower}: repair its rows with snapshot events (docs/how-to/backfill.md)")
-                self._say(lower)
+                    raise BackfillError(f"{warning}: repair its rows with snapshot events (docs/how-to/backfill.md)")
+                self._say(warning)
             if not options.force:
                 raise BackfillError(f"with --rebuild --since, {loss}: accept that with --force")
             self._say(loss)
@@ -190,16 +190,16 @@ class Backfill:
             )
 
     async def _survey(self, events: History, *, must_read: bool) -> Survey:
-        survey, remembered = Survey(), await self._remembered()
-        async for batch in self._pass(events, "counting"):
+        survey, complete_from = Survey(), await self._inbox_complete_from()
+        async for batch in self._scan(events, "counting"):
             survey.add(batch)
             if must_read:
-                rebuild.check_readable(self._consumer.contract, _to_replay(batch, remembered))
+                rebuild.check_readable(self._consumer.contract, _to_replay(batch, complete_from))
         self._say(str(survey))
         self._check_overtaken(survey.first_overtaken)
         return survey
 
-    async def _remembered(self) -> UUID:
+    async def _inbox_complete_from(self) -> UUID:
         """Return the smallest event id from which on the inbox is complete."""
         return first_id(await history.complete_since(self._database, "inbox"))
 
@@ -217,16 +217,16 @@ class Backfill:
 
     async def _replay(self, events: History, survey: Survey, paused: Pause) -> None:
         """Replay the events that were handled before. This comes first, because missing events may depend on them."""
-        remembered, count = await self._remembered(), 0
-        async for batch in self._pass(events, "replaying", survey):
-            due = await self._envelopes(_to_replay(batch, remembered, paused.since))
+        complete_from, count = await self._inbox_complete_from(), 0
+        async for batch in self._scan(events, "replaying", survey):
+            due = await self._envelopes(_to_replay(batch, complete_from, paused.since))
             await rebuild.replay(self._database, self._consumer, due, paused.since)
             count += len(due)
         self._say(f"{count} events replayed; suppressed: {self._take_outputs()}")
 
     async def _handle(self, events: History, survey: Survey, paused: Pause) -> int:
         processor, count, parked = Processor(self._consumer, self._database), 0, 0
-        async for batch in self._pass(events, "backfilling", survey):
+        async for batch in self._scan(events, "backfilling", survey):
             self._check_overtaken(next((event for event, found in batch if found.state == "overtaken"), None))
             due = await self._envelopes(event for event, found in batch if found.state in ("missing", "overtaken"))
             await processor.process(due)
@@ -244,15 +244,15 @@ class Backfill:
             self._say("no event was missing; to refill emptied tables, use --rebuild")
         return parked
 
-    async def _pass(self, events: History, activity: str, survey: Survey | None = None) -> AsyncIterator[Compared]:
+    async def _scan(self, events: History, activity: str, survey: Survey | None = None) -> AsyncIterator[Compared]:
         comparison = Comparison(self._database, in_sequence=bool(survey and survey.is_in_sequence))
-        done, said_at = 0, time.monotonic()
+        done, reported_at = 0, time.monotonic()
         async for batch in events.batches():
             yield await comparison.compare(batch)
             done += len(batch)
-            if time.monotonic() - said_at >= self.progress_seconds:
+            if time.monotonic() - reported_at >= self.progress_seconds:
                 self._say(f"{activity}: {done}" + (f" of {survey.counts.total()}" if survey else ""))
-                said_at = time.monotonic()
+                reported_at = time.monotonic()
 
     async def _envelopes(self, events: Iterable[Row[Any]]) -> list[Envelope]:
         """Return the events as the broker would deliver them. A malformed one is parked, as by a consumer."""
@@ -274,12 +274,12 @@ class Backfill:
         return ", ".join(f"{self._outputs.pop(kind, 0)} {kind}" for kind in ("events", "effects", "timers"))
 
 
-def _to_replay(batch: Compared, remembered: UUID, emptied_at: datetime | None = None) -> list[Row[Any]]:
+def _to_replay(batch: Compared, complete_from: UUID, emptied_at: datetime | None = None) -> list[Row[Any]]:
     """Select the events to replay. Overtaken ones count, because a later event may have caused their effects."""
     return [
         event
         for event, found in batch
         if found.state == "overtaken"
         or (found.handled_at and (emptied_at is None or found.handled_at < emptied_at))
-        or (found.state == "missing" and event.id < remembered)
+        or (found.state == "missing" and event.id < complete_from)
     ]

@@ -12,7 +12,7 @@ from sqlalchemy import text
 from chassis.data import Database, Transaction
 from chassis.messaging.consuming.handling import Consumer
 from chassis.messaging.consuming.processing import Processor
-from chassis.messaging.consuming.suspects import LETHAL
+from chassis.messaging.consuming.suspects import POISON_REASON
 from chassis.messaging.events import Envelope, MalformedEventError
 from chassis.messaging.parked.replaying import lift
 
@@ -36,7 +36,7 @@ DISCARD = text("DELETE FROM parked WHERE id = :id")
 async def withdraw(transaction: Transaction, by_subject: Mapping[UUID, Collection[UUID]]) -> None:
     """Make these parked events count as missing."""
     ids = [id_ for each in by_subject.values() for id_ in each]
-    await transaction.access.fetch(WITHDRAW, {"ids": ids, "lethal": LETHAL, "reason": REASON})
+    await transaction.access.fetch(WITHDRAW, {"ids": ids, "lethal": POISON_REASON, "reason": REASON})
     await lift(transaction, by_subject)
 
 

@@ -40,7 +40,7 @@ class Bloom:
         self._bits = f"{redis.prefix}:{name}!bloom"
         self._expires = False
 
-    async def look(self, key: str) -> bool | None:
+    async def may_contain(self, key: str) -> bool | None:
         """Return whether the key may exist, or `None` if the filter is not filled."""
         bits: list[tuple[str, int | str]] = [("u1", bit) for bit in (FILLED, *_bits(key))]
         filled, *found = await self._redis.call(lambda client: client.bitfield_ro(self._bits, *bits[0], items=bits[1:]))

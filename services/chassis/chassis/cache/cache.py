@@ -52,12 +52,12 @@ class CachedRows:
 
 
 @dataclass(frozen=True)
-class Found:
+class Lookup:
     """A row's body, and its source. The WAL was at least at the given position when the row was read."""
 
     body: bytes | None
     served_by: ServedBy
-    sees: Position = ANYTHING
+    position: Position = ANYTHING
 
 
 class CacheReader:
@@ -69,8 +69,8 @@ class CacheReader:
         self.bloom = Bloom(redis, cached.name)
         self._cached = cached
         self._reads = reads
-        self._looks: dict[str, asyncio.Task[Entry | None]] = {}
-        self._flights: dict[str, asyncio.Task[Found]] = {}
+        self._lookups: dict[str, asyncio.Task[Entry | None]] = {}
+        self._loads: dict[str, asyncio.Task[Lookup]] = {}
         self._filling: asyncio.Task[None] | None = None
 
     async def read(self, reading: Reading, key: str) -> bytes | None:
@@ -85,67 +85,67 @@ class CacheReader:
 
     async def announce(self, key: str, version: int, timeline: int) -> None:
         """Invalidate older entries of a changed row. Raises `RedisAwayError`; then it must be called again."""
-        await self.entries.bury(key, version, timeline)
-        self._looks.pop(key, None)
+        await self.entries.put_tombstone(key, version, timeline)
+        self._lookups.pop(key, None)
         await self.bloom.add(key)
 
-    async def _find(self, key: str, need: Position) -> Found:
+    async def _find(self, key: str, need: Position) -> Lookup:
         try:
-            entry = await self._look(key)
+            entry = await self._get_entry(key)
             if entry is not None and entry.serves(need):
                 self._count("negative" if entry.body is None else "hit")
-                return Found(entry.body, "cache")
+                return Lookup(entry.body, "cache")
             if entry is None and need == ANYTHING and await self._cannot_exist(key):
                 self._count("absent")
-                return Found(None, "cache")
+                return Lookup(None, "cache")
         except RedisAwayError:
             self._count("away")
-            return await self._share(key, need, away=True)
+            return await self._load_shared(key, need, without_redis=True)
         self._count("miss" if entry is None else "replaced" if entry.tombstone else "behind")
-        return await self._share(key, need, away=False)
+        return await self._load_shared(key, need, without_redis=False)
 
-    async def _look(self, key: str) -> Entry | None:
+    async def _get_entry(self, key: str) -> Entry | None:
         """Return the key's entry in Redis. Concurrent calls for a key share one request."""
-        look = self._looks.get(key)
-        if look is None:
-            look = self._looks[key] = asyncio.create_task(self.entries.get(key), name=f"look {self.name}")
-            look.add_done_callback(partial(_land, self._looks, key))
-        return await asyncio.shield(look)
+        lookup = self._lookups.get(key)
+        if lookup is None:
+            lookup = self._lookups[key] = asyncio.create_task(self.entries.get(key), name=f"look {self.name}")
+            lookup.add_done_callback(partial(_remove_finished, self._lookups, key))
+        return await asyncio.shield(lookup)
 
     async def _cannot_exist(self, key: str) -> bool:
-        may_exist = await self.bloom.look(key)
+        may_exist = await self.bloom.may_contain(key)
         if may_exist is None and (self._filling is None or self._filling.done()):
             self._filling = asyncio.create_task(self._fill())
         return may_exist is False
 
-    async def _share(self, key: str, need: Position, *, away: bool) -> Found:
+    async def _load_shared(self, key: str, need: Position, *, without_redis: bool) -> Lookup:
         """Load the row, or wait for a running load whose position is late enough."""
         if need == PRIMARY_ONLY:
-            return await self._load(key, need, away=away)  # a running load may have read older data
+            return await self._load(key, need, without_redis=without_redis)  # a running load may have read older data
         begun_later = False
-        while (flight := self._flights.get(key)) is not None and not flight.done():
+        while (flight := self._loads.get(key)) is not None and not flight.done():
             found = await asyncio.shield(flight)
-            if found.sees >= need or (begun_later and found.served_by == "primary"):
+            if found.position >= need or (begun_later and found.served_by == "primary"):
                 return found
             begun_later = True  # any later load from the primary sees all of the caller's writes
-        flight = asyncio.create_task(self._load(key, need, away=away), name=f"load {self.name}")
-        self._flights[key] = flight
-        flight.add_done_callback(partial(_land, self._flights, key))
+        flight = asyncio.create_task(self._load(key, need, without_redis=without_redis), name=f"load {self.name}")
+        self._loads[key] = flight
+        flight.add_done_callback(partial(_remove_finished, self._loads, key))
         return await asyncio.shield(flight)
 
-    async def _load(self, key: str, need: Position, *, away: bool) -> Found:
+    async def _load(self, key: str, need: Position, *, without_redis: bool) -> Lookup:
         """Load the row and cache it. A row that is known to be outdated is loaded again from the primary."""
-        if away:
+        if without_redis:
             entry, served_by = await self._query(key, need)
-            return Found(entry.body, served_by, entry.position)
+            return Lookup(entry.body, served_by, entry.position)
         try:
             known = await self.entries.get(key)
             if known is not None and known.serves(need):
-                return Found(known.body, "cache", known.position)  # another process has stored it meanwhile
+                return Lookup(known.body, "cache", known.position)  # another process has stored it meanwhile
         except RedisAwayError:
-            return await self._load(key, need, away=True)
+            return await self._load(key, need, without_redis=True)
         entry, served_by = await self._query(key, need)
-        if known is not None and entry.age < known.age:
+        if known is not None and entry.sort_key < known.sort_key:
             entry, served_by = await self._query(key, PRIMARY_ONLY)
         try:
             newer = await self.entries.put(key, entry)
@@ -153,10 +153,10 @@ class CacheReader:
                 entry, served_by = await self._query(key, PRIMARY_ONLY)
                 await self.entries.put(key, entry)
             elif newer is not None:
-                return Found(newer.body, "cache", entry.position)
+                return Lookup(newer.body, "cache", entry.position)
         except RedisAwayError as error:
             get_logger().info("an entry was not cached", cache=self.name, reason=str(error))
-        return Found(entry.body, served_by, entry.position)
+        return Lookup(entry.body, served_by, entry.position)
 
     async def _query(self, key: str, need: Position) -> tuple[Entry, ServedBy]:
         with metrics.CACHE_LOAD_DURATION.labels(self.name).time():
@@ -195,7 +195,7 @@ class CacheReader:
         metrics.CACHE_REQUESTS_TOTAL.labels(self.name, result).inc()
 
 
-def _land(tasks: dict[str, asyncio.Task[Any]], key: str, done: asyncio.Task[Any]) -> None:
+def _remove_finished(tasks: dict[str, asyncio.Task[Any]], key: str, done: asyncio.Task[Any]) -> None:
     if tasks.get(key) is done:
         del tasks[key]
     if not done.cancelled():

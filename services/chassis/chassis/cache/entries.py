@@ -55,7 +55,7 @@ class Entry:
         return not self.tombstone and self.position >= need
 
     @property
-    def age(self) -> tuple[int, int]:
+    def sort_key(self) -> tuple[int, int]:
         """Timeline and version, by which entries are compared."""
         return self.position.timeline, self.version
 
@@ -65,7 +65,7 @@ class Entry:
         return TOMBSTONE if self.tombstone else ABSENT if self.body is None else VALUE + self.body
 
     @property
-    def milliseconds(self) -> int:
+    def ttl_milliseconds(self) -> int:
         """The entry's TTL in Redis."""
         if self.tombstone:
             return TOMBSTONE_SECONDS * 1000
@@ -93,10 +93,10 @@ class Entries:
     async def put(self, key: str, entry: Entry) -> Entry | None:
         """Store an entry unless there is a newer one, which is returned."""
         timeline, lsn = entry.position
-        args: list[int | bytes] = [timeline, entry.version, lsn, entry.text, entry.milliseconds]
+        args: list[int | bytes] = [timeline, entry.version, lsn, entry.text, entry.ttl_milliseconds]
         newer = await self._redis.run(PUT, [self._prefix + key], args)
         return None if newer is None else Entry.parse(newer)
 
-    async def bury(self, key: str, version: int, timeline: int) -> None:
+    async def put_tombstone(self, key: str, version: int, timeline: int) -> None:
         """Store a tombstone, so that entries older than this version and timeline are neither returned nor stored."""
         await self.put(key, Entry(version, Position(timeline, 0), tombstone=True))

@@ -29,19 +29,19 @@ POLL_SECONDS = 1.0  # finds changes of processes that died before announcing the
 BATCH = 100
 PROBE = "!probe"  # a key for a tombstone that is older than every entry, and so invalidates nothing
 
-NOTE = text("""
+INSERT = text("""
     INSERT INTO invalidations (cache, key, version) VALUES (:cache, :key, :version)
     ON CONFLICT (cache, key) DO UPDATE SET version = excluded.version, created_at = excluded.created_at
 """)
 # Rows of unknown caches are left to the release that declares them. The newest come first, because old entries expire.
-NOTED = text(f"""
+PENDING = text(f"""
     SELECT cache, key, version, created_at, {TIMELINE} AS timeline FROM invalidations
     WHERE cache = ANY(CAST(:known AS text[])) AND (cache, key, version) NOT IN (
         SELECT * FROM unnest(CAST(:caches AS text[]), CAST(:keys AS text[]), CAST(:versions AS bigint[])))
     ORDER BY created_at DESC LIMIT :batch
 """)  # noqa: S608  a constant of the code
 # The deletion does not wait for the standby. If a failover loses it, the entry is merely invalidated twice.
-TOLD = text("""
+DELETE = text("""
     DELETE FROM invalidations AS noted USING set_config('synchronous_commit', 'off', true),
         unnest(CAST(:caches AS text[]), CAST(:keys AS text[]), CAST(:versions AS bigint[]))
             AS told (cache, key, version)
@@ -67,7 +67,7 @@ async def invalidate(session: Transaction, cache: str, key: str, version: int) -
     Call it whenever a row is created, changed or deleted, while the transaction holds the row's lock. `cache` is the
     name of its `CachedRows`, and `version` is the row's new version.
     """
-    await session.execute(NOTE, {"cache": cache, "key": key, "version": version})
+    await session.execute(INSERT, {"cache": cache, "key": key, "version": version})
     session.state(Invalidated).any = True
 
 
@@ -88,7 +88,7 @@ class Announcer:
     async def announce(self) -> bool:
         """Invalidate a batch of entries, and return whether there may be more. A `RedisAwayError` loses none."""
         failed = [*self._failed.values()]
-        new = await self._database.poll(NOTED, {"known": list(self._caches), "batch": BATCH, **_columns(failed)})
+        new = await self._database.poll(PENDING, {"known": list(self._caches), "batch": BATCH, **_columns(failed)})
         changed = {(row.cache, row.key) for row in new}
         announced = []
         for row in [*new, *(row for row in failed if (row.cache, row.key) not in changed)][:BATCH]:
@@ -97,7 +97,7 @@ class Announcer:
             announced.append(row)
         if announced:
             async with self._database.transaction("announcer", serializable=False) as transaction:
-                await transaction.execute(TOLD, _columns(announced))
+                await transaction.execute(DELETE, _columns(announced))
         return len(announced) < len(new) or len(announced) == BATCH
 
     async def _attempt(self, row: Row[Any]) -> bool:
@@ -106,7 +106,7 @@ class Announcer:
         try:
             await cache.announce(row.key, row.version, row.timeline)
         except RedisAwayError as error:
-            await cache.entries.bury(PROBE, 0, 0)  # its success also keeps the circuit breaker closed
+            await cache.entries.put_tombstone(PROBE, 0, 0)  # its success also keeps the circuit breaker closed
             self._failed[row.cache, row.key] = row
             if before is None:
                 fields = {"cache": row.cache, "key": row.key, "error": str(error)}

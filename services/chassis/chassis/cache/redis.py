@@ -99,9 +99,9 @@ class Redis:
     def __init__(self, settings: RedisSettings) -> None:
         self.prefix = settings.user
         self.guard = Guard("redis", policy(settings.timeout_seconds))
-        self.guard.breaker.listeners.append(self._forget_idle)
-        self._told = ""  # the last TLS error that was logged
-        secured: dict[str, Any] = {"connection_class": _TlsConnection, "settings": settings} if settings.tls else {}
+        self.guard.breaker.listeners.append(self._close_idle)
+        self._logged_error = ""  # the last TLS error that was logged
+        tls_options: dict[str, Any] = {"connection_class": _TlsConnection, "settings": settings} if settings.tls else {}
         self._client = Client(
             connection_pool=ConnectionPool(
                 host=settings.host,
@@ -112,7 +112,7 @@ class Redis:
                 retry=Retry(NoBackoff(), 0),
                 protocol=2,
                 driver_info=None,
-                **secured,
+                **tls_options,
             )
         )
 
@@ -125,17 +125,17 @@ class Redis:
             return await self.guard.call(lambda: command(self._client))
         except (RefusedError, TimeoutError, OSError, RedisError) as error:
             metrics.REDIS_AWAY_TOTAL.inc()
-            if isinstance(error, TlsError) and str(error) != self._told:  # callers catch it without logging
-                self._told = str(error)
-                get_logger().warning("going on without Redis", error=self._told)
+            if isinstance(error, TlsError) and str(error) != self._logged_error:  # callers catch it without logging
+                self._logged_error = str(error)
+                get_logger().warning("going on without Redis", error=self._logged_error)
             raise RedisAwayError(f"{type(error).__name__}: {error}") from error
 
-    def _forget_idle(self, state: State) -> None:
+    def _close_idle(self, state: State) -> None:
         """Close idle connections when the breaker opens, because a probe on a stale one would time out."""
         if state is not State.OPEN:
             return
-        self._forgetting = asyncio.ensure_future(self._client.connection_pool.disconnect(inuse_connections=False))
-        self._forgetting.add_done_callback(lambda task: task.cancelled() or task.exception())
+        self._closing_idle = asyncio.ensure_future(self._client.connection_pool.disconnect(inuse_connections=False))
+        self._closing_idle.add_done_callback(lambda task: task.cancelled() or task.exception())
 
     async def run(self, script: Script, keys: Sequence[str], args: Sequence[str | int | float | bytes]) -> Any:
         """Run a script. Raises `RedisAwayError`."""
@@ -146,13 +146,13 @@ class Redis:
         await self._client.aclose(close_connection_pool=True)
 
 
-async def _run(client: "Client", script: Script, words: Sequence[Any], keys: int) -> Any:
+async def _run(client: "Client", script: Script, arguments: Sequence[Any], keys: int) -> Any:
     try:
-        return await client.fcall(script.function, keys, *words)
+        return await client.fcall(script.function, keys, *arguments)
     except ResponseError as error:
         if str(error) != "Function not found":
             raise
     try:
-        return await client.evalsha(script.sha, keys, *words)
+        return await client.evalsha(script.sha, keys, *arguments)
     except NoScriptError:
-        return await client.eval(script.lua, keys, *words)
+        return await client.eval(script.lua, keys, *arguments)

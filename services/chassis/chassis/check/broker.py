@@ -11,10 +11,10 @@ from functools import partial
 
 from aio_pika.exceptions import ChannelNotFoundEntity, ConnectionClosed, InvalidFrameError, ProbableAuthenticationError
 
-from chassis.check.findings import ANSWER_SECONDS, Finding, how, unreachable
+from chassis.check.findings import TIMEOUT_SECONDS, Finding, tls_label, unreachable
 from chassis.messaging import BrokerSettings, Contract
 from chassis.messaging.broker import EXCHANGE
-from chassis.messaging.link import BROKER_AWAY, Link
+from chassis.messaging.link import BROKER_ERRORS, Link
 from chassis.messaging.publishing import marker, rights
 from chassis.messaging.underlay import ChannelAccessRefused
 from chassis.schema.tables import PARTITIONS
@@ -24,8 +24,8 @@ Trial = Callable[[Link], Awaitable[str]]  # returns what is missing, or an empty
 
 
 async def check(settings: BrokerSettings, contract: Contract, definitions: str = DEFINITIONS) -> list[Finding]:
-    trials: list[tuple[str, str, Trial]] = [(contract.vhost, "publish", partial(_publishing, contract))]
-    trials += [(vhost, "consume", partial(_consuming, contract)) for vhost in contract.consumes]
+    trials: list[tuple[str, str, Trial]] = [(contract.vhost, "publish", partial(_check_publish, contract))]
+    trials += [(vhost, "consume", partial(_check_consume, contract)) for vhost in contract.consumes]
     return await check_trials(settings, trials, definitions)
 
 
@@ -35,29 +35,31 @@ async def check_trials(
     """Run each check of a list of (vhost, purpose, check), on a connection to its vhost."""
     server = f"broker {settings.host}:{settings.port}"
 
-    def missing(lack: str) -> Finding:
-        return Finding(ok=False, sentence=f"{lack}: import the definitions below", repair=repair(settings, definitions))
+    def missing(issue: str) -> Finding:
+        return Finding(
+            ok=False, sentence=f"{issue}: import the definitions below", repair=repair(settings, definitions)
+        )
 
     findings: list[Finding] = []
     for vhost, purpose, trial in trials:
         where = f"vhost '{settings.name_of(vhost)}'"
         try:
-            lack = await _tried(settings, vhost, trial)
+            issue = await _run_trial(settings, vhost, trial)
         except ProbableAuthenticationError:
             return [missing(f"{server} rejects user {settings.user} with this password")]
         except (InvalidFrameError, ConnectionClosed):
-            lack = f"it does not exist, is closed to user {settings.user}, is down, or has too many connections"
-        except BROKER_AWAY as error:
+            issue = f"it does not exist, is closed to user {settings.user}, is down, or has too many connections"
+        except BROKER_ERRORS as error:
             return [*findings, unreachable(server, settings, error)]
-        allowed = f"{server} lets {settings.user} {purpose} in {where} {how(settings)}"
-        findings.append(missing(f"{where} of {server}: {lack}") if lack else Finding(ok=True, sentence=allowed))
+        allowed = f"{server} lets {settings.user} {purpose} in {where} {tls_label(settings)}"
+        findings.append(missing(f"{where} of {server}: {issue}") if issue else Finding(ok=True, sentence=allowed))
     return findings
 
 
-async def _tried(settings: BrokerSettings, vhost: str, trial: Trial) -> str:
+async def _run_trial(settings: BrokerSettings, vhost: str, trial: Trial) -> str:
     link = await Link.opened(settings, vhost, "check")
     try:
-        async with asyncio.timeout(ANSWER_SECONDS):
+        async with asyncio.timeout(TIMEOUT_SECONDS):
             return await trial(link)
     except ChannelAccessRefused as error:
         return f"a permission is missing ({error})"
@@ -65,7 +67,7 @@ async def _tried(settings: BrokerSettings, vhost: str, trial: Trial) -> str:
         await link.close()
 
 
-async def _publishing(contract: Contract, link: Link) -> str:
+async def _check_publish(contract: Contract, link: Link) -> str:
     try:
         await (await link.channel(confirms=False)).get_exchange(EXCHANGE)
     except ChannelNotFoundEntity:
@@ -74,11 +76,11 @@ async def _publishing(contract: Contract, link: Link) -> str:
         await (await link.channel(confirms=False)).get_queue(marker.queue(contract))
     except ChannelNotFoundEntity:
         return f"queue '{marker.queue(contract)}' is missing, so a loss of the broker's data would not be noticed"
-    refused = await rights.first_refused(link, [event.type for event in contract.publishes])
-    return refused and f"user {contract.service} may not publish {refused}"
+    rejected = await rights.first_rejected(link, [event.type for event in contract.publishes])
+    return rejected and f"user {contract.service} may not publish {rejected}"
 
 
-async def _consuming(contract: Contract, link: Link) -> str:
+async def _check_consume(contract: Contract, link: Link) -> str:
     channel = await link.channel(confirms=False)
     for queue in (*map(contract.queue, range(PARTITIONS)), contract.dead_letter_queue):
         try:

@@ -9,7 +9,7 @@ from typing import Any, ClassVar
 import requests
 from pydantic import ValidationError
 
-from chassis.check.findings import Finding, how, unreachable
+from chassis.check.findings import Finding, tls_label, unreachable
 from chassis.runtime.tls import TlsSettings, Variables
 from chassis.telemetry import log_export, tracing
 
@@ -57,8 +57,8 @@ async def check(signal: str, endpoint: str) -> list[Finding]:
     try:
         settings = _Settings(tls=True, **files) if secure else _Settings()
     except ValidationError as error:
-        said = error.errors()[0]["msg"].removeprefix("Value error, ")
-        return [Finding(ok=False, sentence=f"a variable {PREFIX}_* {said}")]
+        message = error.errors()[0]["msg"].removeprefix("Value error, ")
+        return [Finding(ok=False, sentence=f"a variable {PREFIX}_* {message}")]
     try:
         with settings.explaining_tls(server):
             await asyncio.to_thread(_export_nothing, signal, endpoint)
@@ -66,7 +66,7 @@ async def check(signal: str, endpoint: str) -> list[Finding]:
         return [Finding(ok=False, sentence=f"{server} responds with {error}: check its URL, and {PREFIX}_HEADERS")]
     except (OSError, ValueError) as error:
         return [unreachable(server, settings, error)]
-    return [Finding(ok=True, sentence=f"{server} responds {how(settings)}")]
+    return [Finding(ok=True, sentence=f"{server} responds {tls_label(settings)}")]
 
 
 def _export_nothing(signal: str, endpoint: str) -> None:

@@ -10,7 +10,7 @@ from typing import Any, TypeAlias
 import asyncpg
 
 from chassis.check import psql, sidecar
-from chassis.check.findings import ANSWER_SECONDS, Finding, how, unreachable
+from chassis.check.findings import TIMEOUT_SECONDS, Finding, tls_label, unreachable
 from chassis.check.psql import TIME_LIMITS
 from chassis.data import DatabaseSettings
 from chassis.data.cluster import STATE, Cluster
@@ -24,7 +24,7 @@ from chassis.schema import branches, chassis_migrations, drift, migrations, name
 Session: TypeAlias = "asyncpg.Connection[Any]"
 
 # Returns a message for each thing that the service's role or the owner lacks. $1 is the owner, and $2 the schema.
-LACKS = """
+PROBLEMS = """
     WITH owner AS (SELECT oid, rolcanlogin FROM pg_roles WHERE rolname = $1),
     home AS (SELECT oid FROM pg_namespace WHERE nspname = $2),
     needed (kind, what, rights) AS (VALUES
@@ -61,7 +61,7 @@ LACKS = """
     HAVING count(*) > 0
 """
 # Returns a message for each thing that a read-only role lacks. $1 is the owner.
-READER_LACKS = """
+READER_PROBLEMS = """
     SELECT format('%s may not use schema public', current_user) WHERE NOT has_schema_privilege('public', 'USAGE')
     UNION ALL
     SELECT format('%s does not find the stand-ins for the WAL functions', current_user)
@@ -92,14 +92,18 @@ WITHOUT_POSITIONS = "reads after a write go to the primary"
 # Amazon Aurora rejects the WAL functions, so these stubs replace them: position 0 gives no consistency token, and the
 # timeline is always 1. They shadow the functions through the search path, because released migrations call them, too.
 NO_WAL = "no_wal_positions"
-STAND_INS = {
+WAL_STUBS = {
     "pg_current_wal_lsn() RETURNS pg_lsn": "CAST('0/0' AS pg_lsn)",
     "pg_last_wal_replay_lsn() RETURNS pg_lsn": "CAST('0/0' AS pg_lsn)",
     "pg_walfile_name(pg_lsn) RETURNS text": "'000000010000000000000000'",
 }
 SEARCH_PATH = f"SET search_path = public, {NO_WAL}, pg_catalog"
 # The errors that a pooler causes in prepared statements or transactions if it shares sessions among clients.
-SHARED = (asyncpg.DuplicatePreparedStatementError, asyncpg.InvalidSQLStatementNameError, asyncpg.ProtocolViolationError)
+POOLER_ERRORS = (
+    asyncpg.DuplicatePreparedStatementError,
+    asyncpg.InvalidSQLStatementNameError,
+    asyncpg.ProtocolViolationError,
+)
 
 
 async def check(service: str, settings: DatabaseSettings) -> list[Finding]:
@@ -127,7 +131,7 @@ async def check_reader(service: str, settings: DatabaseSettings, password_file: 
 
 def _connector(settings: DatabaseSettings) -> Connector:
     connector = Connector(settings, "primary", Cluster())
-    connector.connect_seconds = ANSWER_SECONDS / 2
+    connector.connect_seconds = TIMEOUT_SECONDS / 2
     return connector
 
 
@@ -156,15 +160,15 @@ class _Check:
 
     async def run(self) -> list[Finding]:
         try:
-            async with asyncio.timeout(ANSWER_SECONDS), self._session() as session:
+            async with asyncio.timeout(TIMEOUT_SECONDS), self._session() as session:
                 return [finding async for finding in self._findings(session)]
         except DENIALS as error:
             sentence = f"{self._server} does not let {self._settings.user} into {self._settings.name} ({error})"
             if "pg_hba.conf" in str(error):
                 return [Finding(ok=False, sentence=f"{sentence}: allow it there, or set QS_DATABASE_TLS=true")]
-            return [self._made_by_sql(sentence)]
+            return [self._repairable(sentence)]
         except asyncpg.InsufficientPrivilegeError as error:
-            return [self._made_by_sql(f"{self._server} refuses {self._settings.user} ({error})")]
+            return [self._repairable(f"{self._server} refuses {self._settings.user} ({error})")]
         except DRIVER_ERRORS as error:
             return [unreachable(self._server, self._settings, error)]
 
@@ -184,9 +188,9 @@ class _Check:
             yield Finding(ok=False, sentence=f"{self._server} is a pooler that shares sessions among clients: {advice}")
             return
         yield Finding(
-            ok=True, sentence=f"{self._server}, a {role}, lets {self._settings.user} in {how(self._settings)}"
+            ok=True, sentence=f"{self._server}, a {role}, lets {self._settings.user} in {tls_label(self._settings)}"
         )
-        if finding := await self._positions(session):
+        if finding := await self._check_wal_positions(session):
             yield finding
         if not self.primary:
             return
@@ -195,20 +199,20 @@ class _Check:
             advice = "raise the limit, or lower QS_DATABASE_POOL_SIZE"
             sentence = f"{self._server} allows {limit} connections, and an instance opens up to {needed}: {advice}"
             yield Finding(ok=False, sentence=sentence)
-        lacks = await self._lacks(session)
-        for lack in lacks:
-            yield self._made_by_sql(lack)
+        problems = await self._missing(session)
+        for problem in problems:
+            yield self._repairable(problem)
         installed = [row[0] for row in await session.fetch(migrations.EXTENSIONS.text)]
         if missing := migrations.missing_extensions(self._settings, installed):
-            yield self._made_by_sql(f"{self._settings.name} lacks the extension {' and '.join(missing)}")
-        elif not lacks:
-            yield await self._schema(session)
+            yield self._repairable(f"{self._settings.name} lacks the extension {' and '.join(missing)}")
+        elif not problems:
+            yield await self._check_schema(session)
 
-    async def _lacks(self, session: Session) -> list[str]:
-        rows = await session.fetch(LACKS, self._settings.owner_of(self._service), namespace.schema_of(self._service))
-        return [*(row[0] for row in rows), *await self._unset(session)]
+    async def _missing(self, session: Session) -> list[str]:
+        rows = await session.fetch(PROBLEMS, self._settings.owner_of(self._service), namespace.schema_of(self._service))
+        return [*(row[0] for row in rows), *await self._wrong_settings(session)]
 
-    async def _positions(self, session: Session) -> Finding | None:
+    async def _check_wal_positions(self, session: Session) -> Finding | None:
         """Check that the node reports its timeline and WAL position. The service reads both after each command."""
         try:
             await session.fetchrow(STATE)
@@ -234,27 +238,27 @@ class _Check:
                     return True
                 async with session.transaction():
                     return bool(await session.fetchval("SELECT pg_backend_pid() AS again") != first)
-        except SHARED:
+        except POOLER_ERRORS:
             return True
         except (asyncpg.InterfaceError, asyncpg.ConnectionDoesNotExistError) as error:
             if "pooling mode" in str(error):  # it has closed the connection, too
                 return True
             raise
 
-    async def _unset(self, session: Session) -> list[str]:
+    async def _wrong_settings(self, session: Session) -> list[str]:
         """Return a message if a timeout is 0, or if a pooler has ignored the planner's settings."""
         now = {name: await session.fetchval("SELECT current_setting($1)", name) for name in TIME_LIMITS | PLANNER}
         wrong = [name for name in TIME_LIMITS if now[name] == "0"]
         wrong += [name for name, value in PLANNER.items() if now[name] != value]
         return [f"{self._settings.user} has {', '.join(f'{name} = {now[name]}' for name in wrong)}"] if wrong else []
 
-    async def _schema(self, session: Session) -> Finding:
+    async def _check_schema(self, session: Session) -> Finding:
         applied = await _applied(session, namespace.of_service(migrations.APPLIED, self._service).text)
         of_chassis = dict(await _applied(session, namespace.of_service(chassis_migrations.APPLIED, self._service).text))
         files = dict(await _applied(session, namespace.of_service(branches.FILES, self._service).text))
         catalog = dict(await _applied(session, drift.CATALOG.text))
         try:
-            migrations.refuse_other_branch(self._service, dict(applied), files)
+            migrations.check_branch(self._service, dict(applied), files)
             waiting = migrations.waits_for(self._service, applied, of_chassis)
             warnings = [] if waiting else migrations.check_drift(self._service, dict(applied), files, catalog)
         except migrations.NotMigratedError as error:
@@ -263,8 +267,8 @@ class _Check:
         state += "".join(f"; warning: {each}" for each in warnings)
         return Finding(ok=True, sentence=f"both roles have their privileges in {self._settings.name}, and {state}")
 
-    def _made_by_sql(self, lack: str) -> Finding:
-        return Finding(ok=False, sentence=f"{lack}: run the SQL below", repair=self._repair())
+    def _repairable(self, problem: str) -> Finding:
+        return Finding(ok=False, sentence=f"{problem}: run the SQL below", repair=self._repair())
 
     def _repair(self) -> str:
         return repair(self._service, self._settings)
@@ -275,21 +279,21 @@ class _SidecarCheck(_Check):
         super().__init__(service, settings, connector, node)
         self._application_role = role
 
-    async def _schema(self, session: Session) -> Finding:
+    async def _check_schema(self, session: Session) -> Finding:
         if obstacles := await sidecar.obstacles(session, self._service, self._settings.user):
             return Finding(ok=False, sentence="; ".join(obstacles))
-        finding = await super()._schema(session)
+        finding = await super()._check_schema(session)
         if await sidecar.breaks_dumps(session, self._service, self._application_role):
             advice = f"run the output of quicksand sidecar-sql {self._service} again"
             warning = f"pg_dump fails for {self._application_role}, which cannot read the schema: {advice}"
             return replace(finding, sentence=f"{finding.sentence}; warning: {warning}")
         return finding
 
-    async def _lacks(self, session: Session) -> list[str]:
-        return [*await sidecar.lacks(session, self._service, self._application_role), *await super()._lacks(session)]
+    async def _missing(self, session: Session) -> list[str]:
+        return [*await sidecar.lacks(session, self._service, self._application_role), *await super()._missing(session)]
 
-    async def _positions(self, session: Session) -> Finding | None:
-        finding = await super()._positions(session)
+    async def _check_wal_positions(self, session: Session) -> Finding | None:
+        finding = await super()._check_wal_positions(session)
         if finding and finding.repair:  # the stubs would put `public` first in the search path
             return Finding(ok=False, sentence=f"{self._server} does not report WAL positions: set wal_level = logical")
         return finding
@@ -308,11 +312,11 @@ class _ReaderCheck(_Check):
     async def _findings(self, session: Session) -> AsyncIterator[Finding]:
         settings, role = self._settings, role_of(session)
         self.primary = role == "primary"
-        lacks = await session.fetch(READER_LACKS, settings.owner_of(self._service)) if self.primary else []
-        for lack in lacks:
-            yield self._made_by_sql(f"in {settings.name}, {lack[0]}")
-        if not lacks:
-            sentence = f"{self._server}, a {role}, lets {settings.user} read {settings.name} {how(settings)}"
+        problems = await session.fetch(READER_PROBLEMS, settings.owner_of(self._service)) if self.primary else []
+        for problem in problems:
+            yield self._repairable(f"in {settings.name}, {problem[0]}")
+        if not problems:
+            sentence = f"{self._server}, a {role}, lets {settings.user} read {settings.name} {tls_label(settings)}"
             yield Finding(ok=True, sentence=sentence)
 
     def _repair(self) -> str:
@@ -363,14 +367,14 @@ def repair(service: str, settings: DatabaseSettings) -> str:
         f"GRANT USAGE, CREATE ON SCHEMA public TO {owner};",
         f"GRANT USAGE ON SCHEMA public TO {app};",
     ]
-    for things, rights in {
+    for objects, privileges in {
         "TABLES": "SELECT, INSERT, UPDATE, DELETE",
         "SEQUENCES": "USAGE",
         "FUNCTIONS": "EXECUTE",
     }.items():
         statements += [
-            f"ALTER DEFAULT PRIVILEGES FOR ROLE {owner} IN SCHEMA public GRANT {rights} ON {things} TO {app};",
-            f"GRANT {rights} ON ALL {things} IN SCHEMA public TO {app};",
+            f"ALTER DEFAULT PRIVILEGES FOR ROLE {owner} IN SCHEMA public GRANT {privileges} ON {objects} TO {app};",
+            f"GRANT {privileges} ON ALL {objects} IN SCHEMA public TO {app};",
         ]
     statements.append(f"ALTER DEFAULT PRIVILEGES FOR ROLE {owner} REVOKE EXECUTE ON FUNCTIONS FROM PUBLIC;")
     for extension in migrations.missing_extensions(settings, installed=()):
@@ -386,7 +390,7 @@ def _without_positions(service: str, settings: DatabaseSettings) -> str:
         f"SELECT 'CREATE SCHEMA {NO_WAL}' WHERE to_regnamespace('{NO_WAL}') IS NULL \\gexec",
         *(
             f"CREATE OR REPLACE FUNCTION {NO_WAL}.{signature} LANGUAGE sql RETURN {value};"
-            for signature, value in STAND_INS.items()
+            for signature, value in WAL_STUBS.items()
         ),
         f"GRANT USAGE ON SCHEMA {NO_WAL} TO PUBLIC;",
         f"GRANT EXECUTE ON ALL FUNCTIONS IN SCHEMA {NO_WAL} TO PUBLIC;",

@@ -6,7 +6,7 @@ from dataclasses import dataclass
 from chassis.runtime.tls import TlsError, TlsSettings
 from chassis.values import printable
 
-ANSWER_SECONDS = 10.0  # the timeout for one server
+TIMEOUT_SECONDS = 10.0  # the timeout for one server
 
 
 @dataclass(frozen=True)
@@ -22,12 +22,12 @@ def unreachable(server: str, settings: TlsSettings, error: BaseException) -> Fin
     """Return the finding for a server to which no connection could be opened."""
     if isinstance(error, TlsError):
         return Finding(ok=False, sentence=str(error))
-    said = str(error) or type(error).__name__
+    message = str(error) or type(error).__name__
     advice = f"check its address and port, and whether {settings.variables.tls} is as the server wants it"
-    return Finding(ok=False, sentence=f"{server} cannot be used ({said}): {advice}")
+    return Finding(ok=False, sentence=f"{server} cannot be used ({message}): {advice}")
 
 
-def how(settings: TlsSettings) -> str:
+def tls_label(settings: TlsSettings) -> str:
     return "with TLS" if settings.tls else "without TLS"
 
 

@@ -15,27 +15,29 @@ from redis.exceptions import (
 )
 
 from chassis.cache.redis import Redis, RedisAwayError, RedisSettings
-from chassis.check.findings import Finding, how, unreachable
+from chassis.check.findings import Finding, tls_label, unreachable
 from chassis.overload.rate_limit import take_shared
 from chassis.runtime import tls
 
 # The ACL of the stack's own Redis, plus EVAL and EVALSHA, because an external Redis lacks our functions.
 RIGHTS = "+@read +@write +fcall +@connection +time -@dangerous -scan -randomkey +eval +evalsha"
 CLUSTERED = (ClusterCrossSlotError, ClusterDownError, AskError)  # MOVED is a kind of ASK
-PATIENCE_SECONDS = 3.0
+MAX_WAIT_SECONDS = 3.0
 TRIES = 5  # to meet the service's timeout, because this process may be slow itself
 
 
 async def check(service: str, settings: RedisSettings) -> list[Finding]:
     server = f"Redis {settings.host}:{settings.port}"
     try:
-        await _try(settings.model_copy(update={"timeout_seconds": max(PATIENCE_SECONDS, settings.timeout_seconds)}))
+        await _probe(settings.model_copy(update={"timeout_seconds": max(MAX_WAIT_SECONDS, settings.timeout_seconds)}))
     except RedisAwayError as error:
         return [await _failure(service, server, settings, error.__cause__ or error)]
     for _ in range(TRIES):
         with suppress(RedisAwayError):
-            await _try(settings)
-            return [Finding(ok=True, sentence=f"{server} lets {settings.user} use keys and scripts {how(settings)}")]
+            await _probe(settings)
+            return [
+                Finding(ok=True, sentence=f"{server} lets {settings.user} use keys and scripts {tls_label(settings)}")
+            ]
     slow = f"takes longer than {settings.timeout_seconds:g} s to connect and respond"
     return [Finding(ok=False, sentence=f"{server} {slow}: raise QS_REDIS_TIMEOUT_SECONDS")]
 
@@ -50,13 +52,13 @@ async def _failure(service: str, server: str, settings: RedisSettings, cause: Ba
     if isinstance(cause, ResponseError):
         advice = "it must be a primary that has free memory or evicts keys, of version 7 or newer"
         return Finding(ok=False, sentence=f"{server} rejects a command of the service ({cause}): {advice}")
-    if settings.tls and isinstance(cause, TimeoutError) and await _listens(settings):
+    if settings.tls and isinstance(cause, TimeoutError) and await _accepts_connections(settings):
         # A Redis without TLS reads the handshake as the start of a command, and waits for the rest.
         return Finding(ok=False, sentence=f"{server} {tls.plain(settings.variables)}")
     return unreachable(server, settings, cause)
 
 
-async def _try(settings: RedisSettings) -> None:
+async def _probe(settings: RedisSettings) -> None:
     """Read as the cache does, and write as the rate limiter does. The two test buckets expire after a second."""
     redis, caller = Redis(settings), f"check-{uuid4()}"
     try:
@@ -68,9 +70,9 @@ async def _try(settings: RedisSettings) -> None:
             await redis.close()
 
 
-async def _listens(settings: RedisSettings) -> bool:
+async def _accepts_connections(settings: RedisSettings) -> bool:
     try:
-        async with asyncio.timeout(PATIENCE_SECONDS):
+        async with asyncio.timeout(MAX_WAIT_SECONDS):
             _, writer = await asyncio.open_connection(settings.host, settings.port)
     except OSError:
         return False

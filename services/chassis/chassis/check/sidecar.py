@@ -16,7 +16,7 @@ from chassis.schema.namespace import application_reads, application_tables, side
 SESSION = psql.TIME_LIMITS | {"default_transaction_isolation": "read committed", "timezone": "UTC"}
 SESSION |= {"synchronous_commit": "on"}
 # $1 is the schema, and $2 the application's role.
-LACKS = """
+PROBLEMS = """
     SELECT format('the schema %s is missing, or not first in the search_path of %s', $1::text, current_user)
     WHERE current_schema() IS DISTINCT FROM $1
     UNION ALL
@@ -39,7 +39,9 @@ HIDES_ROWS = """
 """
 # A subscriber of this would stop at the first row of a table that it lacks, and its slot would fill the disk.
 PUBLISHES_ALL = "SELECT pubname FROM pg_publication WHERE puballtables"
-NARROW_IT = "a publication FOR ALL TABLES would replicate the sidecar's tables: recreate it FOR TABLES IN SCHEMA public"
+ALL_TABLES_ADVICE = (
+    "a publication FOR ALL TABLES would replicate the sidecar's tables: recreate it FOR TABLES IN SCHEMA public"
+)
 THIS_HOST = re.compile(r"localhost|127(\.\d+){3}|\[?::1\]?|host\.docker\.internal|/.*")  # or a socket
 UNREADABLE = """
     SELECT true FROM pg_class JOIN pg_namespace ON pg_namespace.oid = relnamespace
@@ -68,7 +70,7 @@ WHERE pronamespace = CAST('{schema}' AS regnamespace) AND proname IN ('emit_even
 
 
 async def lacks(session: "asyncpg.Connection[Any]", service: str, application_role: str) -> list[str]:
-    found = [row[0] for row in await session.fetch(LACKS, sidecar_schema(service), application_role)]
+    found = [row[0] for row in await session.fetch(PROBLEMS, sidecar_schema(service), application_role)]
     for table, privilege in sidecar_grants.needed(service):
         if (granted := await session.fetchval(HAS_PRIVILEGE, table, privilege)) is None:
             found.append(f"the table {table} does not exist; after the application's migrations")
@@ -79,7 +81,7 @@ async def lacks(session: "asyncpg.Connection[Any]", service: str, application_ro
 
 async def obstacles(session: "asyncpg.Connection[Any]", service: str, role: str) -> list[str]:
     """Return the problems that only the application's owners may fix. The script does not repair them."""
-    found = [NARROW_IT] if await session.fetchval(PUBLISHES_ALL) else []
+    found = [ALL_TABLES_ADVICE] if await session.fetchval(PUBLISHES_ALL) else []
     for table in application_tables(service):
         if await session.fetchval(HIDES_ROWS, table):
             policy = f"CREATE POLICY sidecar ON {table} TO {role} USING (true)"
@@ -127,10 +129,10 @@ def script(
     paths = {owner: schema, app: f"{schema}, public", reader: schema}
     return [
         *map(psql.needs_file, logins.values()),
-        *_enter(service, settings, stack, from_any=from_any_database),
+        *_switch_database(service, settings, stack, from_any=from_any_database),
         "BEGIN;",
         "SET LOCAL client_min_messages = warning;",
-        _reject(PUBLISHES_ALL, NARROW_IT),
+        _reject(PUBLISHES_ALL, ALL_TABLES_ADVICE),
         *(line for role in roles for line in claim(role, service, settings.name, stack, take_over=take_over)),
         *(line for role, file in logins.items() for line in psql.password(role, file)),
         *(f"ALTER ROLE {role} SET search_path = {path};" for role, path in paths.items()),
@@ -153,7 +155,7 @@ def script(
     ]
 
 
-def _enter(service: str, settings: DatabaseSettings, stack: str, *, from_any: bool) -> list[str]:
+def _switch_database(service: str, settings: DatabaseSettings, stack: str, *, from_any: bool) -> list[str]:
     """Return psql lines that switch from a maintenance database to the application's database.
 
     They fail in any other database, which probably belongs to another environment. A maintenance database's URL does

@@ -59,24 +59,24 @@ class Cluster:
             self.timeline = 0
         self.identifier = state.identifier
         self.timeline = max(self.timeline, state.timeline)
-        if self.leads(state):
+        if self.is_current_primary(state):
             least, most = state.ahead_seconds
             self.clock.offset_seconds = min(max(self.clock.offset_seconds, least), most)
 
-    def leads(self, state: State | None) -> bool:
+    def is_current_primary(self, state: State | None) -> bool:
         """Whether this node is the current primary, as far as is known, and not one that was replaced."""
         if state is None or not state.primary:
             return False
         return state.timeline >= self.timeline or state.identifier != self.identifier
 
 
-async def ask(connection: "asyncpg.Connection[Any]", seconds: float) -> State:
+async def query_state(connection: "asyncpg.Connection[Any]", seconds: float) -> State:
     """Query a node's state. Terminates the connection if the node does not respond in time.
 
     Raises `asyncpg.PostgresError` or `asyncpg.InterfaceError`. The driver's timeouts and asyncio's are not used,
     because they open another connection to send a cancel request, and wait for it.
     """
-    limit, asked = FairTimer(seconds, connection.terminate), time.time()
+    limit, sent_at = FairTimer(seconds, connection.terminate), time.time()
     try:
         row = await connection.fetchrow(STATE)
     except BaseException:
@@ -85,4 +85,4 @@ async def ask(connection: "asyncpg.Connection[Any]", seconds: float) -> State:
     finally:
         limit.cancel()
     assert row is not None
-    return State(row["identifier"], row["timeline"], (row["clock"] - time.time(), row["clock"] - asked))
+    return State(row["identifier"], row["timeline"], (row["clock"] - time.time(), row["clock"] - sent_at))

@@ -22,7 +22,7 @@ from sqlalchemy.ext import asyncio as sqlalchemy_asyncio
 from sqlalchemy.ext.asyncio import AsyncEngine
 from sqlalchemy.pool import ConnectionPoolEntry
 
-from chassis.data.cluster import Cluster, ask
+from chassis.data.cluster import Cluster, query_state
 from chassis.data.driver.access import failed_connections
 from chassis.data.driver.compiled import dump_json
 from chassis.data.driver.internals import Connection, socket_of
@@ -37,7 +37,7 @@ from chassis.runtime.settings import authenticated
 Node = tuple[str, int]  # a host, or a Unix socket's directory, and its port
 Role = Literal["primary", "replica"]
 
-LEADER_TIMEOUT_SECONDS = 5.0  # for a known primary: after a failover all processes connect to it at the same time
+PRIMARY_TIMEOUT_SECONDS = 5.0  # for a known primary: after a failover all processes connect to it at the same time
 READER_ON_PRIMARY_SECONDS = 5.0  # then a read pool looks for a replica again; else it would stay on a promoted node
 # These options detect a lost host. Without them the kernel retries for 15 minutes. They do not detect a frozen process,
 # whose kernel still acknowledges packets: `watch` does.
@@ -51,12 +51,12 @@ TCP_OPTIONS = {
 KERNEL_LIMITS = {getattr(socket, name): value for name, value in TCP_OPTIONS.items() if hasattr(socket, name)}
 AT_BREAKPOINTS = {"idle_in_transaction_session_timeout": "0"}
 # PgBouncer uses one SQLSTATE for all rejections. This maps its messages to the errors that Postgres would have raised.
-POOLER_REFUSALS = {
+POOLER_ERRORS = {
     "authentication failed": asyncpg.InvalidPasswordError,
     "no such user": asyncpg.InvalidPasswordError,
     "no such database": asyncpg.InvalidCatalogNameError,
 }
-NOT_OUR_ROLE = ("25006", "57P01", "57P02", "57P03")  # read-only transaction, shutdowns, not ready yet
+WRONG_ROLE_STATES = ("25006", "57P01", "57P02", "57P03")  # read-only transaction, shutdowns, not ready yet
 
 
 class ConnectError(Exception):
@@ -92,10 +92,10 @@ class Connector:
         self.cluster = cluster
         self._settings = settings
         self._nodes = settings.nodes  # the last good one first
-        self.leading: Sequence[Node] = ()  # the current primary; `watch` sets it
+        self.primaries: Sequence[Node] = ()  # the current primary; `watch` sets it
         self._opened: dict[Node, WeakSet[asyncpg.Connection[Any]]] = defaultdict(WeakSet)
         self._poolers: set[Node] = set()  # nodes that reject the planner's settings as startup parameters
-        self._turn = asyncio.Lock()
+        self._connecting = asyncio.Lock()
         self._failed: tuple[float, ConnectError] | None = None
 
     async def connect(self) -> "asyncpg.Connection[Any]":
@@ -105,9 +105,9 @@ class Connector:
         systemic, the message begins with it. Callers that were waiting while a search failed get its error, without
         searching again.
         """
-        asked = time.monotonic()
-        async with self._turn:
-            if self._failed is not None and self._failed[0] > asked:
+        requested_at = time.monotonic()
+        async with self._connecting:
+            if self._failed is not None and self._failed[0] > requested_at:
                 raise type(self._failed[1])(*self._failed[1].args) from self._failed[1].__cause__
             try:
                 with ExitStack() as unused:
@@ -124,10 +124,10 @@ class Connector:
         for node in list(self._nodes):
             try:
                 connection = await self.open(node)
-                mismatch = await self._mismatch(connection, self._limit(node))
+                mismatch = await self._mismatch(connection, self._timeout(node))
             except DRIVER_ERRORS as error:
-                said = f"{node[0]}:{node[1]} {type(error).__name__}: {error}"
-                failures.append(str(error) if isinstance(error, TlsError) else said)
+                message = f"{node[0]}:{node[1]} {type(error).__name__}: {error}"
+                failures.append(str(error) if isinstance(error, TlsError) else message)
                 errors.append(error)
                 continue
             if mismatch is None:
@@ -144,12 +144,12 @@ class Connector:
             unused.pop_all()
             return self._keep(*spare)
         refusal = next(filter(systemic_cause, errors), None)
-        name, answers = self._settings.name, "; ".join(failures)
+        name, details = self._settings.name, "; ".join(failures)
         if sum(isinstance(error, DENIALS) for error in errors) == len(self._nodes):
-            raise AccessDeniedError(f"user {self._settings.user} may not use database {name}: {answers}") from refusal
+            raise AccessDeniedError(f"user {self._settings.user} may not use database {name}: {details}") from refusal
         if refusal is not None:
-            raise NoNodeError(f"{refusal}, so database {name} cannot be used: {answers}") from refusal
-        raise NoNodeError(f"no {self.role} for database {name}: {answers}")
+            raise NoNodeError(f"{refusal}, so database {name} cannot be used: {details}") from refusal
+        raise NoNodeError(f"no {self.role} for database {name}: {details}")
 
     async def open(self, node: Node) -> "asyncpg.Connection[Any]":
         """Open a connection to this node, whatever its role. Raises `OSError`, `TimeoutError` or the server's error."""
@@ -170,7 +170,7 @@ class Connector:
             if "unsupported startup parameter" in str(error) and not pooler:
                 self._poolers.add(node)
                 return await self._open(node, password)
-            if refusal := next((kind for words, kind in POOLER_REFUSALS.items() if words in str(error)), None):
+            if refusal := next((kind for message, kind in POOLER_ERRORS.items() if message in str(error)), None):
                 raise refusal(str(error)) from error
             raise
 
@@ -183,7 +183,7 @@ class Connector:
                 raise NotOfferedError from error
             raise
         if pooler:
-            await _set_planner(connection, self._limit(node))
+            await _set_planner(connection, self._timeout(node))
         return connection
 
     async def _connect(self, node: Node, password: str, parameters: dict[str, str]) -> "asyncpg.Connection[Any]":
@@ -191,7 +191,7 @@ class Connector:
         connection: asyncpg.Connection[Any] = await asyncpg.connect(
             host=host,
             port=port,
-            timeout=self._limit(node),
+            timeout=self._timeout(node),
             connection_class=Connection,
             ssl=self._settings.tls_context() or False,
             target_session_attrs=SessionAttribute.any,  # the role is checked afterwards; ignores PGTARGETSESSIONATTRS
@@ -200,23 +200,23 @@ class Connector:
             user=self._settings.user,
             password=password,
         )
-        _limit_silence(connection)
+        _set_tcp_timeouts(connection)
         return connection
 
-    def _limit(self, node: Node) -> float:
-        return LEADER_TIMEOUT_SECONDS if node in self.leading else self.connect_seconds
+    def _timeout(self, node: Node) -> float:
+        return PRIMARY_TIMEOUT_SECONDS if node in self.primaries else self.connect_seconds
 
     async def _mismatch(self, connection: "asyncpg.Connection[Any]", seconds: float) -> str | None:
         """Return why this connection cannot be used, or `None` if it can."""
-        state = await ask(connection, seconds)
+        state = await query_state(connection, seconds)
         if role_of(connection) != self.role:
             return f"is not the {self.role}"
-        if state.primary and not self.cluster.leads(state):
+        if state.primary and not self.cluster.is_current_primary(state):
             return f"was the primary until timeline {self.cluster.timeline} began"
         self.cluster.learn(state)
         return None
 
-    def leave(self, node: Node) -> int:
+    def disconnect(self, node: Node) -> int:
         """Terminate all connections to this node, in use or idle, and try it last from now on. Returns their number.
 
         Their statements are not cancelled: a COMMIT that is cancelled while it waits for the standby is committed on
@@ -246,14 +246,14 @@ async def _set_planner(connection: "asyncpg.Connection[Any]", seconds: float) ->
         limit.cancel()
 
 
-def _limit_silence(connection: Any) -> None:
+def _set_tcp_timeouts(connection: Any) -> None:
     """Let the kernel close the connection when the host is lost."""
-    end = socket_of(connection)
-    if end.family == socket.AF_UNIX:
+    sock = socket_of(connection)
+    if sock.family == socket.AF_UNIX:
         return
-    end.setsockopt(socket.SOL_SOCKET, socket.SO_KEEPALIVE, 1)
+    sock.setsockopt(socket.SOL_SOCKET, socket.SO_KEEPALIVE, 1)
     for option, value in KERNEL_LIMITS.items():
-        end.setsockopt(socket.IPPROTO_TCP, option, value)
+        sock.setsockopt(socket.IPPROTO_TCP, option, value)
 
 
 def role_of(connection: Any) -> Role:
@@ -284,7 +284,7 @@ def create_engine(connector: Connector, size: int, name: str) -> AsyncEngine:
         hide_parameters=True,  # errors are logged, and parameters may be personal data
     )
     own_listeners = len(engine.pool.dispatch.connect.listeners)  # SQLAlchemy's
-    _watch(engine, connector.role)
+    _add_listeners(engine, connector.role)
     event.listen(engine.sync_engine, "do_execute", execute_report)
     return engine
 
@@ -300,7 +300,7 @@ def _reason_to_replace(record: ConnectionPoolEntry, role: Role) -> str | None:
     return "looking for a replica again" if time.monotonic() - since > READER_ON_PRIMARY_SECONDS else None
 
 
-def _watch(engine: AsyncEngine, role: Role) -> None:
+def _add_listeners(engine: AsyncEngine, role: Role) -> None:
     @event.listens_for(engine.sync_engine, "checkout")
     def check(adapter: Any, record: ConnectionPoolEntry, __: object) -> None:
         if reason := _reason_to_replace(record, role):
@@ -308,8 +308,8 @@ def _watch(engine: AsyncEngine, role: Role) -> None:
         adapter.driver_connection.needs_reset = True
 
     @event.listens_for(engine.sync_engine, "handle_error")
-    def judge(context: Any) -> None:
+    def classify_error(context: Any) -> None:
         if context.connection is not None:
             failed_connections.add(context.connection)
-        if getattr(context.original_exception, "sqlstate", None) in NOT_OUR_ROLE:
+        if getattr(context.original_exception, "sqlstate", None) in WRONG_ROLE_STATES:
             context.is_disconnect = True

@@ -27,7 +27,7 @@ from chassis.data.consistency import token_of
 from chassis.data.driver.access import SESSION_OPTIONS, DriverAccess, SessionAccess
 from chassis.data.driver.compiled import Statement, compiled
 from chassis.data.driver.listeners import has_listeners
-from chassis.data.errors import DRIVER_ERRORS, DomainError, RowLockedError, is_conflict, lock_timed_out, passes
+from chassis.data.errors import DRIVER_ERRORS, DomainError, RowLockedError, is_conflict, lock_timed_out, retryable
 from chassis.data.group import CommandTransaction
 from chassis.data.orm.session import Contended
 from chassis.data.polls import Ages, Polls, Rows
@@ -248,10 +248,10 @@ class Database:
         """
         until = time.monotonic() + systemic_seconds
 
-        def may_pass(error: BaseException) -> bool:
+        def may_retry(error: BaseException) -> bool:
             return transient(error) and (time.monotonic() < until or not (systemic(error) or lock_timed_out(error)))
 
-        return retrying(self.retry_seconds, when=may_pass)
+        return retrying(self.retry_seconds, when=may_retry)
 
     async def writable(self) -> bool:
         """Whether the primary commits a heartbeat. Blocks as long as a COMMIT waits for the standby."""
@@ -279,7 +279,7 @@ class Database:
         except TimeoutError:  # a frozen node never closes its end
             for connector in self._connectors.values():
                 for node in self.nodes:
-                    connector.leave(node)
+                    connector.disconnect(node)
             await self._dispose()
 
     async def _dispose(self) -> None:
@@ -290,9 +290,9 @@ class Database:
 def transient(error: BaseException) -> bool:
     """Whether the transaction may succeed if it is repeated as a whole."""
     if isinstance(error, DBAPIError):
-        return error.connection_invalidated or passes(error.orig)
+        return error.connection_invalidated or retryable(error.orig)
     if isinstance(error, asyncpg.PostgresError):  # from direct calls of the driver, which SQLAlchemy does not wrap
-        return passes(error)
+        return retryable(error)
     if isinstance(error, RowLockedError):
         return not error.lasting
     return isinstance(error, NoNodeError | ConnectionError | StaleDataError)

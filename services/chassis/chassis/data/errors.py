@@ -25,7 +25,7 @@ DRIVER_ERRORS = (
 )
 
 # The transient errors, by SQLSTATE or its class (PostgreSQL's appendix A).
-PASSES = {
+TRANSIENT_STATES = {
     "08": "the connection is lost, or could not be opened",
     "25006": "read only: the node is a standby now",
     "25P03": "the server ended a session that was idle in its transaction for too long: this process was frozen",
@@ -121,14 +121,14 @@ def is_conflict(error: BaseException) -> bool:
     return isinstance(error, StaleDataError) or getattr(getattr(error, "orig", None), "sqlstate", None) == "40001"
 
 
-def passes(error: BaseException | None) -> bool:
+def retryable(error: BaseException | None) -> bool:
     """Whether this error of the server or the driver is transient."""
     if isinstance(error, InvalidCachedStatementError) or isinstance(
         getattr(error, "__cause__", None), InvalidCachedStatementError
     ):
         return True  # the plan is older than an ALTER TABLE; the next attempt makes a new plan
     state: str = getattr(error, "sqlstate", None) or ""
-    return state in PASSES or (state[:2] in PASSES and state != DEFERRED)
+    return state in TRANSIENT_STATES or (state[:2] in TRANSIENT_STATES and state != DEFERRED)
 
 
 def systemic_cause(error: BaseException) -> str | None:

@@ -21,7 +21,7 @@ from chassis.data.transaction import Transaction
 from chassis.data.writes import Write
 from chassis.runtime import crash_points
 
-Refused = dict[Changes, Exception]
+Rejected = dict[Changes, Exception]
 
 
 class CommandTransaction(Transaction):
@@ -47,7 +47,7 @@ class CommandTransaction(Transaction):
             member.seal()
         await self._loader.close()
 
-    async def write_members(self, members: Sequence[Changes]) -> Refused:
+    async def write_members(self, members: Sequence[Changes]) -> Rejected:
         """Write the members' changes without a commit. Returns the errors of rejected members, which write nothing.
 
         It first waits for a read whose commands have timed out, and raises that read's error.
@@ -55,24 +55,24 @@ class CommandTransaction(Transaction):
         await self._loader.wait()
         writes: dict[Changes, list[Write]] = {}
         rules: dict[Rule, list[Changes]] = {}
-        refused: Refused = {}
+        rejected: Rejected = {}
         for member in members:
             try:
-                writes[member], asked = await member.collect()
+                writes[member], requested = await member.collect()
             except Exception as error:  # noqa: BLE001  it fails only this member's command
-                refused[member] = error
+                rejected[member] = error
                 continue
-            for rule in asked:
+            for rule in requested:
                 rules.setdefault(rule, []).append(member)
         for rule, concerned in rules.items():
-            refused |= await rule(self, [member for member in concerned if member not in refused])
-        for member in {member for concerned in rules.values() for member in concerned} - refused.keys():
+            rejected |= await rule(self, [member for member in concerned if member not in rejected])
+        for member in {member for concerned in rules.values() for member in concerned} - rejected.keys():
             if member.is_pending:  # a rule has changed more
-                refused[member] = member.unconnected()
-        self._members = [member for member in members if member not in refused]
+                rejected[member] = member.unconnected()
+        self._members = [member for member in members if member not in rejected]
         self.rows.staged = [write for member in self._members for write in writes[member]]
         await self.rows.write()
-        return refused
+        return rejected
 
     @property
     def committed(self) -> Sequence[Changes]:
@@ -100,7 +100,7 @@ class Loader:
     def __init__(self, transaction: Transaction) -> None:
         self._transaction = transaction
         self._connection = asyncio.Lock()
-        self._asked: dict[type[Base], set[Any]] = {}
+        self._requested: dict[type[Base], set[Any]] = {}
         self._next: asyncio.Task[dict[type[Base], dict[Any, Row[Any]]]] | None = None
         self._reads: list[asyncio.Task[Any]] = []
         self.catalog = transaction.access.catalog
@@ -108,7 +108,7 @@ class Loader:
     async def find(self, model: type[Base], keys: Iterable[Any]) -> dict[Any, Row[Any]]:
         """The rows that exist, by key."""
         wanted = list(keys)
-        self._asked.setdefault(model, set()).update(wanted)
+        self._requested.setdefault(model, set()).update(wanted)
         if self._next is None:
             self._next = asyncio.create_task(self._read())
             self._reads.append(self._next)
@@ -128,8 +128,8 @@ class Loader:
 
     async def _read(self) -> dict[type[Base], dict[Any, Row[Any]]]:
         async with self._connection:
-            asked, self._asked, self._next = self._asked, {}, None
-            return {model: await self._transaction.find(model, keys) for model, keys in asked.items()}
+            requested, self._requested, self._next = self._requested, {}, None
+            return {model: await self._transaction.find(model, keys) for model, keys in requested.items()}
 
 
 class Member(Changes, FormerSession):

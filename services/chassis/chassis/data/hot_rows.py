@@ -22,7 +22,7 @@ from chassis.data.transaction import Transaction
 
 
 @dataclass
-class Suspicion:
+class LockedRow:
     """The monotonic times at which a row was first and last found locked, and its last known values."""
 
     first: float
@@ -43,7 +43,7 @@ class HotRows:
     def __init__(self, model: type[Base]) -> None:
         self._model = model
         self._rejections = metrics.ROW_LOCKED_TOTAL.labels(model.__tablename__)
-        self._suspects: dict[Any, Suspicion] = {}
+        self._suspects: dict[Any, LockedRow] = {}
 
     def suspects_any(self, keys: Collection[Any]) -> bool:
         """Whether one of these rows has had a lock timeout, so that a plain UPDATE of it may block."""
@@ -59,7 +59,7 @@ class HotRows:
         transient. That short timeout applies to the rest of the transaction.
         """
         suspects = [key for key in keys if key in self._suspects]
-        rows = await self._await(transaction, [key for key in keys if key not in self._suspects])
+        rows = await self._lock_waiting(transaction, [key for key in keys if key not in self._suspects])
         if not suspects:
             return rows, {}
         rows |= await lock_free(await transaction.reader(self._model, suspects), self._model, suspects)
@@ -68,27 +68,27 @@ class HotRows:
             self._suspects.pop(key, None)
         return rows, {key: self._error(key, row) for key, row in held.items()}
 
-    async def _await(self, transaction: Transaction, keys: Collection[Any]) -> dict[Any, Row[Any]]:
+    async def _lock_waiting(self, transaction: Transaction, keys: Collection[Any]) -> dict[Any, Row[Any]]:
         access = await transaction.reader(self._model, keys)
         try:
             return await lock(access, self._model, keys, LOCK_SECONDS) if keys else {}
         except DBAPIError as error:
             if lock_timed_out(error):
                 for key in keys:
-                    self._note(key, None)
+                    self._record_locked(key, None)
             raise
 
-    def _note(self, key: Any, row: Row[Any] | None) -> float:
+    def _record_locked(self, key: Any, row: Row[Any] | None) -> float:
         """Record that the row is locked, and return for how many seconds this process has found it locked."""
         now, known = time.monotonic(), self._suspects.pop(key, None)
         if known and known.row and row and known.row != row:
             return 0  # the row is busy, not stuck: only waiting in its lock queue can get it
         first = now if known is None or now - known.last > self.retry_seconds else known.first
-        self._suspects[key] = Suspicion(first, now, row)
+        self._suspects[key] = LockedRow(first, now, row)
         return now - first
 
     def _error(self, key: Any, row: Row[Any]) -> RowLockedError:
         detail = f"{self._model.__tablename__} of {key} is locked by another transaction; try again"
-        if lasting := self._note(key, row) >= self.retry_seconds:
+        if lasting := self._record_locked(key, row) >= self.retry_seconds:
             self._rejections.inc()
         return RowLockedError(detail, lasting=lasting)

@@ -54,20 +54,22 @@ class SystemicFault:
     def __init__(self, activity: Activity) -> None:
         self._activity = activity
         self.cause: str | None = None
-        self._words = ""
+        self._message = ""
         self._expiry: asyncio.TimerHandle | None = None
         preset(metrics.SYSTEMIC_FAULT, [activity], CAUSES)
 
     def describe(self) -> str | None:
         """Return the cause and the error's first line, or `None` without a fault."""
-        return self.cause and f"{self.cause}: {self._words}"
+        return self.cause and f"{self.cause}: {self._message}"
 
     def report(self, error: BaseException, seconds: float | None = None) -> None:
         """Record a systemic error. The fault lasts until `end`, or for `seconds`."""
-        cause, self._words = cause_of(error), printable(str(_original(error))).partition("\n")[0]
+        cause, self._message = cause_of(error), printable(str(_original(error))).partition("\n")[0]
         if cause != self.cause:
             self._show(cause)
-            get_logger().error(f"{self._words}: a systemic fault", activity=self._activity, cause=cause, exc_info=error)
+            get_logger().error(
+                f"{self._message}: a systemic fault", activity=self._activity, cause=cause, exc_info=error
+            )
         if self._expiry is not None:
             self._expiry.cancel()
         if seconds is not None:

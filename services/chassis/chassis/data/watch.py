@@ -2,7 +2,7 @@
 
 A frozen server keeps its connections open, and its kernel acknowledges data, so clients wait without an error. So each
 node's state is queried over a separate connection, with a timeout. When another node responds as the primary, the
-connections to the hanging one are terminated (`Connector.leave`).
+connections to the hanging one are terminated (`Connector.disconnect`).
 """
 
 import asyncio
@@ -14,7 +14,7 @@ from typing import Any
 import asyncpg
 
 from chassis.data import metrics
-from chassis.data.cluster import Cluster, State, ask
+from chassis.data.cluster import Cluster, State, query_state
 from chassis.data.connect import Connector, Node
 from chassis.data.errors import DRIVER_ERRORS
 from chassis.runtime import Loop
@@ -27,7 +27,7 @@ MISSED = 2  # missed responses in a row that mark a replica as down; one may be 
 class Watch:
     """Terminates connections of these connectors when their node is replaced or hangs."""
 
-    answer_seconds = 1.0  # the timeout for a node's response
+    timeout_seconds = 1.0  # the timeout for a node's response
 
     def __init__(self, nodes: Sequence[Node], connectors: Sequence[Connector], cluster: Cluster) -> None:
         self._nodes = nodes
@@ -36,33 +36,33 @@ class Watch:
         self._probes: dict[Node, asyncpg.Connection[Any]] = {}
         self._states: dict[Node, State | None] = {}  # the last responses
         self._missed: Counter[Node] = Counter()
-        self.loops = [Loop("node watch", partial(self._look_at, node), WATCH_SECONDS) for node in nodes]
+        self.loops = [Loop("node watch", partial(self._check_node, node), WATCH_SECONDS) for node in nodes]
         for connector in connectors:
             metrics.CONNECTIONS_LEFT_TOTAL.labels(connector.role)  # 0 until there are any
 
     async def look(self) -> None:
-        await asyncio.gather(*map(self._look_at, self._nodes))
+        await asyncio.gather(*map(self._check_node, self._nodes))
 
-    async def _look_at(self, node: Node) -> None:
+    async def _check_node(self, node: Node) -> None:
         """Check one node. Each node has its own loop, so that a hanging node does not delay the others."""
-        state = self._states[node] = await self._ask(node)
+        state = self._states[node] = await self._probe(node)
         self._missed[node] = 0 if state is not None else self._missed[node] + 1
         if state is not None:
             self._cluster.learn(state)
-        leading = [each for each, found in self._states.items() if self._cluster.leads(found)]
+        primaries = [each for each, found in self._states.items() if self._cluster.is_current_primary(found)]
         for connector in self._connectors:
-            connector.leading = leading
-        if state is not None and leading:  # without a primary, waiting for a response is the better choice
-            self._leave_others(leading)
+            connector.primaries = primaries
+        if state is not None and primaries:  # without a primary, waiting for a response is the better choice
+            self._disconnect_others(primaries)
 
-    def _leave_others(self, leading: Sequence[Node]) -> None:
-        away = {
-            "primary": [node for node in self._states if node not in leading],
+    def _disconnect_others(self, primaries: Sequence[Node]) -> None:
+        to_disconnect = {
+            "primary": [node for node in self._states if node not in primaries],
             "replica": [node for node in self._states if self._missed[node] >= MISSED],
         }
         for connector in self._connectors:
-            for node in away[connector.role]:
-                if ended := connector.leave(node):
+            for node in to_disconnect[connector.role]:
+                if ended := connector.disconnect(node):
                     metrics.CONNECTIONS_LEFT_TOTAL.labels(connector.role).inc(ended)
                     get_logger().warning(
                         "closed the connections to a database node that was replaced or hangs",
@@ -76,13 +76,13 @@ class Watch:
             probe.terminate()
         self._probes.clear()
 
-    async def _ask(self, node: Node) -> State | None:
+    async def _probe(self, node: Node) -> State | None:
         """Return the node's state, or `None` if it does not respond in time."""
         try:
             probe = self._probes.get(node)
             if probe is None or probe.is_closed():
-                async with asyncio.timeout(self.answer_seconds):
+                async with asyncio.timeout(self.timeout_seconds):
                     probe = self._probes[node] = await self._connectors[0].open(node)
-            return await ask(probe, self.answer_seconds)
+            return await query_state(probe, self.timeout_seconds)
         except DRIVER_ERRORS:
             return None

@@ -66,17 +66,17 @@ async def _execute(access: Access, writes: Sequence[Write]) -> None:
     by_name: dict[str, list[Write]] = {}
     for write in writes:
         by_name.setdefault(write.name, []).append(write)
-    asked = tuple((name, same[0].sql, same[0].returned is not _ignore) for name, same in by_name.items())
-    parameters = {f"{name}_{key}": value for name, same in by_name.items() for key, value in _joined(same).items()}
-    (row,) = await access.fetch(_together(asked), parameters)
-    for name, _, returning in asked:
+    statements = tuple((name, same[0].sql, same[0].returned is not _ignore) for name, same in by_name.items())
+    parameters = {f"{name}_{key}": value for name, same in by_name.items() for key, value in _merged(same).items()}
+    (row,) = await access.fetch(_combined(statements), parameters)
+    for name, _, returning in statements:
         if returning:
             rows = from_json(getattr(row, name))
             for write in by_name[name]:
                 write.returned(rows)
 
 
-def _joined(writes: Sequence[Write]) -> Mapping[str, Any]:
+def _merged(writes: Sequence[Write]) -> Mapping[str, Any]:
     """Merge the parameters of writes with the same name."""
     first, *others = (write.parameters for write in writes)
     if not others:
@@ -92,12 +92,12 @@ def _joined(writes: Sequence[Write]) -> Mapping[str, Any]:
 
 
 @lru_cache(maxsize=500)
-def _together(asked: tuple[tuple[str, str, bool], ...]) -> TextClause:
+def _combined(statements: tuple[tuple[str, str, bool], ...]) -> TextClause:
     """Build the combined statement from each write's name, its SQL, and whether its rows are returned."""
-    parts = ", ".join(f"wrote_{name} AS ({sql})" for name, sql, _ in asked)
-    shown = [
+    parts = ", ".join(f"wrote_{name} AS ({sql})" for name, sql, _ in statements)
+    returned = [
         f"(SELECT CAST(coalesce(json_agg(wrote_{name}), '[]') AS text) FROM wrote_{name}) AS {name}"  # noqa: S608  names from the code
-        for name, _, returning in asked
+        for name, _, returning in statements
         if returning
     ]
-    return text(f"WITH {parts} SELECT {', '.join(shown) or 'NULL'}")
+    return text(f"WITH {parts} SELECT {', '.join(returned) or 'NULL'}")

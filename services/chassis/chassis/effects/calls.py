@@ -87,9 +87,9 @@ class Calls:
 
     def _end(self, lane: Lane, task: asyncio.Task[None]) -> None:
         self._in_flight[self._dependencies[self.running.pop(task).kind], lane] -= 1
-        self._tell()
+        self._notify()
 
-    def _tell(self) -> None:
+    def _notify(self) -> None:
         for listener in self.listeners:
             listener()
 
@@ -175,15 +175,15 @@ class Calls:
     async def _wait(self, attempt: Attempt, lane: tuple[Dependency, Lane], unanswered: Unanswered[Any]) -> Result:
         """Extend the lease, and wait for a late response."""
         self._unanswered[lane] += 1
-        self._tell()  # its slot is free
-        answer = asyncio.ensure_future(unanswered.answer)
+        self._notify()  # its slot is free
+        response = asyncio.ensure_future(unanswered.answer)
         try:
             try:
                 await self._renewals.written()
                 await self._results.extend([attempt], unanswered.seconds + self._lease_seconds)
             except asyncio.CancelledError:
-                answer.cancel()  # the call must end, too; its own error then says when it may be retried
-            return await result_of(attempt, answer)
+                response.cancel()  # the call must end, too; its own error then says when it may be retried
+            return await result_of(attempt, response)
         finally:
             self._unanswered[lane] -= 1
 
@@ -195,10 +195,10 @@ def _cancel_outdated(task: "asyncio.Task[Any] | None", attempt: Attempt, invocat
         task.cancel()
 
 
-async def result_of(attempt: Attempt, answer: Awaitable[Any]) -> Result:
+async def result_of(attempt: Attempt, response: Awaitable[Any]) -> Result:
     """Await the call, and return its outcome, or its error as a reason to retry. Raises only `RefusedError`."""
     try:
-        outcome = await answer
+        outcome = await response
         if not isinstance(outcome, Unanswered):
             crash_points.reach("effects.after_answer")
         return Result(attempt, outcome, traceparent=tracing.current())

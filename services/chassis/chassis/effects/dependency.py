@@ -87,7 +87,7 @@ class Dependency:
             self.throttle.discount(began)
             raise
         except Exception as error:
-            if self._note_error(attempt, began, error) and budget:
+            if self._record_error(attempt, began, error) and budget:
                 budget.record(failed=True)
             raise
         if waited:
@@ -99,7 +99,7 @@ class Dependency:
             budget.record(failed=False)
         return outcome
 
-    def _note_error(self, attempt: Attempt, began: float, error: Exception) -> bool:
+    def _record_error(self, attempt: Attempt, began: float, error: Exception) -> bool:
         """Record a failed call, and return whether it counts against its lane's budget."""
         if isinstance(error, RateLimitedError):
             self._rate_limited.inc()
@@ -127,5 +127,5 @@ def dependencies(performers: Performers) -> dict[str, Dependency]:
     kinds: dict[Guard, list[str]] = {}
     for performer in performers:
         kinds.setdefault(performer.guard, []).append(performer.kind)
-    found = [Dependency(guard, its_kinds) for guard, its_kinds in kinds.items()]
+    found = [Dependency(guard, guard_kinds) for guard, guard_kinds in kinds.items()]
     return {kind: dependency for dependency in found for kind in dependency.kinds}

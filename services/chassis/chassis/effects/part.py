@@ -13,7 +13,7 @@ from chassis.effects.leases import BUSY_SUBJECTS
 from chassis.effects.performer import EffectSettings, Performer
 from chassis.effects.runner import Runner
 from chassis.messaging import Consumer
-from chassis.messaging.metrics import know_parked
+from chassis.messaging.metrics import declare_parked
 from chassis.runtime import Loop, Looping, Shared, Stage
 from chassis.telemetry.metrics import preset
 
@@ -66,7 +66,7 @@ class Effects(Looping):
         preset(metrics.EFFECT_CALLS_TOTAL, kinds, ("done", "retry", "stale"))
         preset(metrics.EFFECTS_GIVEN_UP_TOTAL, kinds)
         for kind in kinds:
-            know_parked("effect", kind)
+            declare_parked("effect", kind)
 
     async def stop(self) -> None:
         """Wait for running calls, write their results, and release the other leases."""

@@ -70,7 +70,7 @@ class Polling:
         for dependency in dependencies:
             dependency.guard.breaker.listeners.append(partial(self._breaker_changed, dependency))
         calls.listeners.append(self._refill)
-        results.listeners.append(self._look_again)
+        results.listeners.append(self._after_results)
 
     def expect_more(self) -> None:
         """Report that effects wait for an earlier effect of their subject, or were not handed over."""
@@ -215,7 +215,7 @@ class Polling:
             without_ids=self._calls.unfinished,
         )
 
-    def _look_again(self) -> None:
+    def _after_results(self) -> None:
         """Poll again if needed after results were written, because later effects may be due now."""
         if self._more:
             self._more = False

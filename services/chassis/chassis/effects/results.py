@@ -81,7 +81,7 @@ class Results:
         self._failures: Counter[str] = Counter()  # by kind: results that were held since its last success
         self._unwritable = False  # whether a systemic fault prevents writing the table `effects`
         self._retry_at = 0.0
-        self._refused: list[Attempt] = []
+        self._to_release: list[Attempt] = []
         window_seconds = min((performer.outcome_window_seconds for performer in performers.values()), default=0)
         pacing = Linger(self.results_per_transaction)
         self.loop = Loop("effect results", self.step, IDLE_SECONDS, window_seconds=window_seconds, pacing=pacing)
@@ -106,7 +106,7 @@ class Results:
 
     def release(self, attempt: Attempt) -> None:
         """Release the lease of an attempt without a call. It is tried once; if that fails, the lease expires."""
-        self._refused.append(attempt)
+        self._to_release.append(attempt)
         self.loop.wake()
 
     async def extend(self, attempts: Sequence[Attempt], seconds: float) -> None:
@@ -118,17 +118,17 @@ class Results:
                 raise
 
     async def _extend(self, attempts: Sequence[Attempt], seconds: float) -> None:
-        async for trial in retrying():
-            with trial:
+        async for retry in retrying():
+            with retry:
                 async with self._database.upkeep.transaction("effects") as transaction:
                     await extend(transaction, attempts, seconds)
 
     async def step(self) -> float:
         """Write a batch, and retry some held results. Returns how full the batch was, from 0 to 1."""
-        refused, self._refused = self._refused, []
+        to_release, self._to_release = self._to_release, []
         batch = self._waiting[: self.results_per_transaction]
         try:
-            await self._release(refused, untried=True)
+            await self._release(to_release, untried=True)
             await self.write_all(batch)
             del self._waiting[: len(batch)]
             await self._retry_held()
@@ -204,8 +204,8 @@ class Results:
         passed_over = (
             sum(each.attempt.kind == attempt.kind for each in self._held.values()) - self._failures[attempt.kind]
         )
-        may_pass = transient(error) or systemic(error) or lock_timed_out(error)
-        if not may_pass or (is_new and passed_over >= self.max_held):
+        is_temporary = transient(error) or systemic(error) or lock_timed_out(error)
+        if not is_temporary or (is_new and passed_over >= self.max_held):
             await self._park(attempt, error)
             self._held.pop(attempt.token, None)
             return
@@ -231,8 +231,8 @@ class Results:
                 await performer.apply_outcome(attempt, result.outcome, transaction)
 
     async def _park(self, attempt: Attempt, error: Exception) -> None:
-        async for trial in retrying():
-            with trial:
+        async for retry in retrying():
+            with retry:
                 async with self._database.transaction("parking", attempt.cause) as transaction:
                     if await finish(transaction, [(attempt, "parked")]):
                         body = attempt.payload.encode()

@@ -12,13 +12,13 @@ class Admission:
     """The service's admission checks. Optional parts (rate limit, load shedding) register here.
 
     `checks` are called in order, with the caller and whether the request begins new work. Each may raise `ProblemError`
-    (429, 503). `places` limits the concurrent transactions of commands that begin new work.
+    (429, 503). `slots` limits the concurrent transactions of commands that begin new work.
     """
 
     def __init__(self) -> None:
         self.middleware: list[Middleware] = []
         self.checks: list[Callable[[Caller, bool], Awaitable[None]]] = []
-        self.places: AbstractAsyncContextManager[None] = nullcontext()
+        self.slots: AbstractAsyncContextManager[None] = nullcontext()
 
     async def admit(self, caller: Caller, *, begins_work: bool) -> None:
         """Run all checks. Raises the `ProblemError` of the first that rejects the request."""

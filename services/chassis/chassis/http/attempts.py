@@ -95,10 +95,10 @@ async def run_query(endpoint: Endpoint, request: JsonRequest, *, yields: bool, l
     """Run a query endpoint. With `late`, its queries hold a connection only during each read."""
     reads = shared_of(request).get(Reads)
     need = consistency.needed(request.headers.get(consistency.HEADER), reads.database.cluster.identifier)
-    return await reads.run(need, partial(_answer, request, endpoint, yields=yields, late=late))
+    return await reads.run(need, partial(_attempt, request, endpoint, yields=yields, late=late))
 
 
-async def _answer(request: JsonRequest, endpoint: Endpoint, reading: Reading, *, yields: bool, late: bool) -> Response:
+async def _attempt(request: JsonRequest, endpoint: Endpoint, reading: Reading, *, yields: bool, late: bool) -> Response:
     if late:
         reading.end_attempt()
     request = await request.attempt()

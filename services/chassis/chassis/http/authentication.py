@@ -24,7 +24,7 @@ MAX_TOKEN_LENGTH = 16_384  # issuers list a user's roles and groups in it
 MAX_PRINCIPAL_LENGTH = 255  # OpenID Connect Core 1.0, section 2
 PRINCIPAL = re.compile(rf"[^\x00-\x1f\ud800-\udfff]{{1,{MAX_PRINCIPAL_LENGTH}}}")  # what columns and log lines can hold
 
-WRONG: dict[type[Exception], str] = {
+ERROR_MESSAGES: dict[type[Exception], str] = {
     jwt.ExpiredSignatureError: "has expired; get a new one",
     jwt.ImmatureSignatureError: "is not valid yet",
     jwt.InvalidAlgorithmError: "is not signed with the algorithm of its key",
@@ -128,7 +128,7 @@ class Authenticator:
         except jwt.MissingRequiredClaimError as error:
             raise _rejected(f"lacks the claim {error.claim}") from None
         except (jwt.InvalidTokenError, ValueError, TypeError, ArithmeticError, RecursionError) as error:
-            raise _rejected(WRONG.get(type(error), "cannot be read as a JWT")) from None
+            raise _rejected(ERROR_MESSAGES.get(type(error), "cannot be read as a JWT")) from None
         if len(self._known) > self.known_tokens:
             self._known.popitem(last=False)
         return checked.caller

@@ -22,7 +22,7 @@ SAFE_DIGITS = 16  # integers with fewer characters are within the limit, those w
 MAX_DEPTH = 128  # of arrays and objects; validation, the idempotency fingerprint and error responses all recurse
 TOO_DEEP = f"the body is nested too deeply: at most {MAX_DEPTH} levels of arrays and objects are accepted"
 UNPARSED = object()
-NOWHERE = -1  # the position of an error whose position is unknown
+NO_POSITION = -1  # the position of an error whose position is unknown
 UTF_8 = ("", "utf-8", "utf8", "us-ascii")  # the accepted charsets; the empty one is a body that declares none
 
 
@@ -90,11 +90,11 @@ class JsonRequest(Request):
             return error
         if (charset := _charset(self.headers.get("Content-Type", ""))) not in UTF_8:
             return UnreadableError(415, f"Content-Type: the charset {shortened(charset)} is not supported; send UTF-8")
-        place, byte = error.start, error.object[error.start]
-        return UnreadableError(400, f"the body is not in UTF-8: it has the byte 0x{byte:02X} at position {place}")
+        position, byte = error.start, error.object[error.start]
+        return UnreadableError(400, f"the body is not in UTF-8: it has the byte 0x{byte:02X} at position {position}")
 
 
-def once(pairs: list[tuple[str, Any]]) -> dict[str, Any]:
+def unique_members(pairs: list[tuple[str, Any]]) -> dict[str, Any]:
     """Build an object from its members. Raises `json.JSONDecodeError` for a duplicate name."""
     members: dict[str, Any] = {}
     for name, value in pairs:
@@ -135,7 +135,7 @@ def _depth(content: Any) -> int:
 
 
 def _error(what: str) -> json.JSONDecodeError:
-    return json.JSONDecodeError(what, "", NOWHERE)
+    return json.JSONDecodeError(what, "", NO_POSITION)
 
 
 def _charset(content_type: str) -> str:
@@ -143,4 +143,6 @@ def _charset(content_type: str) -> str:
     return match[1].lower() if match else ""
 
 
-READER = json.JSONDecoder(parse_int=integer, parse_float=number, parse_constant=constant, object_pairs_hook=once)
+READER = json.JSONDecoder(
+    parse_int=integer, parse_float=number, parse_constant=constant, object_pairs_hook=unique_members
+)

@@ -52,11 +52,11 @@ class Command:
         self._deadline = asyncio.get_running_loop().time() + MAX_BUSY_SECONDS
 
     @property
-    def waits(self) -> bool:
+    def is_waiting(self) -> bool:
         """Whether its request still waits for the response."""
         return not self.response.done()
 
-    def gives_up(self) -> bool:
+    def fail_if_expired(self) -> bool:
         """Fail the command with 503 if its key has been in use for too long. Returns whether it has failed."""
         if late := asyncio.get_running_loop().time() > self._deadline:
             self.end(
@@ -73,7 +73,7 @@ class Command:
 
     def end(self, outcome: Outcome) -> None:
         """Pass the outcome to the request, if it still waits."""
-        if not self.waits:
+        if not self.is_waiting:
             return
         if isinstance(outcome, Response):
             self.response.set_result(outcome)
@@ -115,13 +115,13 @@ class Commands:
         try:
             while self._waiting:
                 await self.pacing.wait(full=len(self._waiting) >= BATCH)
-                async with self._shared.get(Admission).places:
+                async with self._shared.get(Admission).slots:
                     commands = self._take()
                     work = transact(self._shared.get(Database), commands)
                     busy = await in_own_context(work, self._shared.new_context())  # it runs the commands' rules
                 self.pacing.end(len(commands))
                 for command in busy:
-                    if not command.gives_up():
+                    if not command.fail_if_expired():
                         asyncio.get_running_loop().call_later(BUSY_SECONDS, self._add, command)
         finally:
             self._working = None
@@ -134,7 +134,7 @@ class Commands:
             command = self._waiting.popleft()
             if command.key.identity in taken:
                 later.append(command)
-            elif command.waits:
+            elif command.is_waiting:
                 taken[command.key.identity] = command
         self._waiting.extendleft(reversed(later))
         return [*taken.values()]
@@ -167,10 +167,10 @@ async def _commit(database: Database, commands: Sequence[Command]) -> dict[Comma
         members = dict(zip(new, transaction.members([command.cause for command in new]), strict=True))
         try:
             outcomes |= await _run(members, rows)
-            refused = await transaction.write_members([members[each] for each in new if _succeeded(outcomes[each])])
+            rejected = await transaction.write_members([members[each] for each in new if _succeeded(outcomes[each])])
         finally:
             await transaction.end_reads()
-        outcomes |= {command: refused[changes] for command, changes in members.items() if changes in refused}
+        outcomes |= {command: rejected[changes] for command, changes in members.items() if changes in rejected}
         if any(map(_succeeded, outcomes.values())):
             await release(transaction, [rows[command] for command in new if not _succeeded(outcomes[command])])
         else:

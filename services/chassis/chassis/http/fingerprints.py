@@ -24,18 +24,20 @@ async def fingerprints(request: Request, query: str | None, meaning: Callable[[s
     kind, path = request.headers.get("Content-Type", "application/json"), request.scope["path"].encode()
     spool = request.spool if isinstance(request, JsonRequest) and request.spool.is_on_disk else None
     raw: Iterable[bytes] = spool or [await request.body()]
-    meant = plain = raw
+    normalized = plain = raw
     if not spool or kind.partition(";")[0].strip().lower().endswith(("/json", "+json")):
         with suppress(ValueError, UnreadableError):
             document = await request.json()
             plain = [_canonical(document)]
-            meant = [_canonical(_meant(document, meaning))] if meaning else plain
+            normalized = [_canonical(_normalize(document, meaning))] if meaning else plain
     if plain is raw and (boundary := BOUNDARY.match(kind)):
         separator = f"--{boundary[1]}".encode("latin-1")
-        meant = plain = [await asyncio.to_thread(hash_parts, raw, separator) if spool else hash_parts(raw, separator)]
-    texts = [(path, meant), (path, plain), (path, raw)]
+        normalized = plain = [
+            await asyncio.to_thread(hash_parts, raw, separator) if spool else hash_parts(raw, separator)
+        ]
+    texts = [(path, normalized), (path, plain), (path, raw)]
     # Both forms are accepted, because another release of the route may declare parameters, or none.
-    texts.insert(len(texts) if query is None else 0, (path + b"?" + (query or "").encode(), meant))
+    texts.insert(len(texts) if query is None else 0, (path + b"?" + (query or "").encode(), normalized))
     hashes = (_hash(*text) for text in texts)
     return await asyncio.to_thread(list, hashes) if spool else list(hashes)
 
@@ -66,9 +68,9 @@ def _canonical(document: Any) -> bytes:
     return json.dumps(document, sort_keys=True, separators=(",", ":")).encode()
 
 
-def _meant(value: Any, meaning: Callable[[str], str]) -> Any:
+def _normalize(value: Any, meaning: Callable[[str], str]) -> Any:
     if isinstance(value, str):
         return meaning(value)
     if isinstance(value, list):
-        return [_meant(each, meaning) for each in value]
-    return {name: _meant(each, meaning) for name, each in value.items()} if isinstance(value, dict) else value
+        return [_normalize(each, meaning) for each in value]
+    return {name: _normalize(each, meaning) for name, each in value.items()} if isinstance(value, dict) else value

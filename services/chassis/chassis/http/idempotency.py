@@ -101,9 +101,9 @@ class Key:
         if len(key) > MAX_LENGTH:
             raise ProblemError(400, f"{HEADER}: at most {MAX_LENGTH} characters are allowed")
         route = request.scope["route"]
-        meant, *others = await fingerprints(request, query, getattr(route.endpoint, MEANING, None))
+        request_hash, *others = await fingerprints(request, query, getattr(route.endpoint, MEANING, None))
         mark = tenant and hashlib.blake2b(tenant.encode(), digest_size=16).hexdigest()
-        return cls(caller, f"{request.method} {route.path}", key, command_id, meant, others, mark)
+        return cls(caller, f"{request.method} {route.path}", key, command_id, request_hash, others, mark)
 
     @property
     def identity(self) -> tuple[str, str, str]:
@@ -129,7 +129,7 @@ class Key:
             get_logger().warning(
                 "replayed a response between a tenant and none: give every caller one", route=self.route
             )
-        return _answer(claimed, replayed=claimed.command_id != self.command_id)
+        return _response_of(claimed, replayed=claimed.command_id != self.command_id)
 
     def store(self, changes: Changes, response: Response, claimed: Row[Any]) -> None:
         """Store the response in the claimed row, with these changes. Raises `TypeError` for a stream or a file."""
@@ -181,17 +181,17 @@ async def _claim(transaction: Transaction, keys: Sequence[Key], *, waits: bool) 
     """Claim the keys, and return the rows by identity. A tenant that is not a key's first gets its qualified row."""
     rows = await _insert(transaction, keys, waits=waits)
     scoped = [(key, rows[key.identity]) for key in keys if key.tenant and key.identity in rows]
-    further = [key for key, row in scoped if (row.headers or {}).get(TENANT, key.tenant) != key.tenant]
+    other_tenants = [key for key, row in scoped if (row.headers or {}).get(TENANT, key.tenant) != key.tenant]
     # The first tenant's row expires before another tenant's, and may have been inserted again since.
     if unmarked := [key for key, row in scoped if TENANT not in (row.headers or {})]:
         found = await transaction.access.fetch(EXISTING, _columns([key.qualified for key in unmarked]))
         existing = {(row.caller, row.route, row.key) for row in found}
         outliving = [key for key in unmarked if key.qualified.identity in existing]
         await release(transaction, [row for key, row in scoped if key in outliving and row.status is None])
-        further += outliving
-    if further:
-        qualified = await _insert(transaction, [key.qualified for key in further], waits=True)
-        rows |= {key.identity: qualified[key.qualified.identity] for key in further}
+        other_tenants += outliving
+    if other_tenants:
+        qualified = await _insert(transaction, [key.qualified for key in other_tenants], waits=True)
+        rows |= {key.identity: qualified[key.qualified.identity] for key in other_tenants}
     return rows
 
 
@@ -227,7 +227,7 @@ def _headers(response: Response) -> dict[str, str]:
     return headers
 
 
-def _answer(row: Row[Any], *, replayed: bool) -> Response:
+def _response_of(row: Row[Any], *, replayed: bool) -> Response:
     headers = {name: value for name, value in row.headers.items() if name != TENANT}
     if replayed:
         headers[REPLAYED] = "true"

@@ -107,32 +107,32 @@ class KeyFile:
         self._path = path
         self._production = production
         self._algorithms = algorithms
-        self._looked_at = time.monotonic()
+        self._checked_at = time.monotonic()
         try:
-            self._seen = self._mark()
+            self._loaded_stamp = self._stamp()
             self._keys = self._read()
         except (OSError, KeySetError) as error:
             raise SettingsError(f"wrong settings: token_keys_file {path}: {error}") from None
 
     def find(self, kid: object) -> jwt.PyJWK | None:
         """The key with this `kid`, or `None`. Checks the file for changes once a second."""
-        if time.monotonic() - self._looked_at >= self.look_seconds:
-            self._looked_at = time.monotonic()
-            self._look()
+        if time.monotonic() - self._checked_at >= self.look_seconds:
+            self._checked_at = time.monotonic()
+            self._reload_if_changed()
         return self._keys.get(kid) if isinstance(kid, str) else None
 
-    def _look(self) -> None:
+    def _reload_if_changed(self) -> None:
         try:
-            if (mark := self._mark()) != self._seen:
+            if (stamp := self._stamp()) != self._loaded_stamp:
                 self._keys = self._read()
-                self._seen = mark  # after the read, so that a failed read is retried
+                self._loaded_stamp = stamp  # after the read, so that a failed read is retried
                 get_logger().info("reloaded the token keys", kids=sorted(self._keys))
         except (OSError, KeySetError) as error:
             get_logger().error(
                 "the token keys cannot be read; the old ones stay valid", file=str(self._path), error=str(error)
             )
 
-    def _mark(self) -> tuple[int, int, int]:
+    def _stamp(self) -> tuple[int, int, int]:
         stat = os.stat(self._path)  # noqa: PTH116  follows a secret mount's links, as reading does
         return stat.st_mtime_ns, stat.st_size, stat.st_ino
 

@@ -20,12 +20,12 @@ from starlette.types import ASGIApp, Message, Receive, Scope, Send
 from chassis.data.ids import uuid7
 from chassis.http import metrics
 from chassis.http.failures import Failures
-from chassis.http.problems import LATER, of_bug, problem
+from chassis.http.problems import LATER, problem, unexpected_error_response
 from chassis.telemetry import bound, get_logger, tracing
 from chassis.telemetry.metrics import child
 
 CORRELATION_HEADER = b"x-correlation-id"
-CLIENT_LEFT = 499  # nginx's status for a disconnected client; only metrics and traces show it
+CLIENT_DISCONNECTED = 499  # nginx's status for a disconnected client; only metrics and traces show it
 
 MAX_BODY_BYTES = 64 * 1024
 TOO_LONG = "a request body may have at most {limit} bytes"
@@ -67,10 +67,10 @@ class Telemetry:
             except Exception as error:
                 if exchange.responded:  # the server would close the connection, which may serve another request by now
                     get_logger().error("a request failed after its response was sent", exc_info=error)
-                elif exchange.status and not exchange.left:
+                elif exchange.status and not exchange.disconnected:
                     raise
-                elif not exchange.left:
-                    await (await of_bug(Request(scope), error))(scope, receive, exchange.send)
+                elif not exchange.disconnected:
+                    await (await unexpected_error_response(Request(scope), error))(scope, receive, exchange.send)
             finally:
                 exchange.end()
 
@@ -81,7 +81,7 @@ class Exchange:
     def __init__(self, scope: Scope, receive: Receive, send: Send, correlation_id: UUID, failures: Failures) -> None:
         self.method = metrics.method(scope["method"])
         self.status = 0
-        self.left = False  # whether the client disconnected before its request was complete
+        self.disconnected = False  # whether the client disconnected before its request was complete
         self.responded = False  # whether the response is complete
         self._scope, self._receive, self._send = scope, receive, send
         self._correlation_id = correlation_id
@@ -94,7 +94,7 @@ class Exchange:
     async def receive(self) -> Message:
         message = await self._receive()
         if message["type"] == "http.disconnect":
-            self.left = not self._received
+            self.disconnected = not self._received
         elif not message.get("more_body", False):
             self._received = True
         return message
@@ -115,8 +115,8 @@ class Exchange:
         tracing.annotate(found, name=f"{self.method} {self._route}", error=failure)
 
     def _measure(self, status: int) -> None:
-        if self.left:  # no client reads the response, and the error is not the service's
-            status = CLIENT_LEFT
+        if self.disconnected:  # no client reads the response, and the error is not the service's
+            status = CLIENT_DISCONNECTED
             get_logger().info("the client disconnected before its request was complete")
         self.status, self._route = status, _template(self._scope)
         seconds = time.perf_counter() - self._started

@@ -38,15 +38,17 @@ class Parameters:
 
     def __init__(self, dependant: Dependant, response_model: Any) -> None:
         self._lists = {name: _is_list(info.annotation) for name, info in _fields(dependant)}
-        self._meant: dict[str, str | None] = {}  # maps each rejected name to the parameter to suggest, if any
+        self._rejected: dict[str, str | None] = {}  # maps each rejected name to the parameter to suggest, if any
         self._misspelt: dict[str, str] = {}
-        if _takes_others(dependant, declared=bool(self._lists)):
+        if _reads_undeclared(dependant, declared=bool(self._lists)):
             return
-        self._meant = dict.fromkeys(map(_plain, _members(response_model)))
+        self._rejected = dict.fromkeys(map(_normalized, _members(response_model)))
         for names in SYNONYMS:
-            self._meant |= dict.fromkeys(names, next((name for name in self._lists if _plain(name) in names), None))
-        self._meant |= {_plain(name): name for name in self._lists}
-        self._misspelt = {part: name for name in self._lists for part in _parts(_plain(name))}
+            self._rejected |= dict.fromkeys(
+                names, next((name for name in self._lists if _normalized(name) in names), None)
+            )
+        self._rejected |= {_normalized(name): name for name in self._lists}
+        self._misspelt = {part: name for name in self._lists for part in _typo_variants(_normalized(name))}
 
     def checked(self, given: QueryParams) -> QueryParams:
         """Validate the parameters, and drop empty ones, which count as absent. Raises `RequestValidationError`."""
@@ -55,13 +57,13 @@ class Parameters:
         wrong: dict[str, str] = {}
         for name, value in kept:
             if name not in self._lists:
-                if value and (why := self._refusal(name)):
-                    wrong[name] = why
+                if value and (reason := self._rejection(name)):
+                    wrong[name] = reason
             elif first.setdefault(name, value) != value and not self._lists[name]:
                 wrong[name] = f"`{name}` has two different values: send one"
         if wrong:
-            mistake = {"type": "value_error", "input": None}  # the form of pydantic's errors
-            raise RequestValidationError([{**mistake, "loc": ("query", name), "msg": wrong[name]} for name in wrong])
+            error = {"type": "value_error", "input": None}  # the form of pydantic's errors
+            raise RequestValidationError([{**error, "loc": ("query", name), "msg": wrong[name]} for name in wrong])
         return QueryParams(kept)
 
     def canonical(self, request: Request) -> str | None:
@@ -72,23 +74,25 @@ class Parameters:
             [(name, value) for name in sorted(self._lists) for value in request.query_params.getlist(name)]
         )
 
-    def _refusal(self, name: str) -> str | None:
-        plain = _plain(name)
-        meant = self._meant.get(plain) or next(filter(None, map(self._misspelt.get, _parts(plain))), None)
-        if meant is not None:
-            return f"there is no `{shortened(name)}`: did you mean `{meant}`?"
-        if plain not in self._meant:
+    def _rejection(self, name: str) -> str | None:
+        normalized = _normalized(name)
+        suggestion = self._rejected.get(normalized) or next(
+            filter(None, map(self._misspelt.get, _typo_variants(normalized))), None
+        )
+        if suggestion is not None:
+            return f"there is no `{shortened(name)}`: did you mean `{suggestion}`?"
+        if normalized not in self._rejected:
             return None
         known = ", ".join(f"`{each}`" for each in self._lists)
         return f"there is no `{shortened(name)}`: this path takes {known or 'no parameters'}"
 
 
-def _plain(name: str) -> str:
+def _normalized(name: str) -> str:
     """Normalize a name for comparison. `filter[status]` and `$filter` become `filter`."""
     return re.sub(r"[^a-z0-9]", "", name.partition("[")[0].lower())
 
 
-def _parts(name: str) -> Iterator[str]:
+def _typo_variants(name: str) -> Iterator[str]:
     """Yield the name, and each variant that lacks one letter. Names that differ in one letter share a variant."""
     if len(name) in MISSPELT_LETTERS:
         yield name
@@ -107,7 +111,7 @@ def _fields(dependant: Dependant) -> Iterator[tuple[str, FieldInfo]]:
         yield from _fields(dependency)
 
 
-def _takes_others(dependant: Dependant, *, declared: bool) -> bool:
+def _reads_undeclared(dependant: Dependant, *, declared: bool) -> bool:
     """Whether the endpoint may read undeclared parameters: from the `Request`, or as extras of a model."""
     models = (model for field in dependant.query_params for model in _models(field.field_info.annotation))
     if any(model.model_config.get("extra") == "allow" for model in models):
@@ -116,7 +120,7 @@ def _takes_others(dependant: Dependant, *, declared: bool) -> bool:
     names = getattr(getattr(function, "__code__", None), "co_names", ())
     own = dependant.request_param_name is not None and not getattr(function, "__module__", "").startswith("chassis.")
     reads = own and (not declared or "query_params" in names)
-    return reads or any(_takes_others(each, declared=declared) for each in dependant.dependencies)
+    return reads or any(_reads_undeclared(each, declared=declared) for each in dependant.dependencies)
 
 
 def _models(annotation: Any) -> Iterator[type[BaseModel]]:

@@ -25,7 +25,7 @@ from chassis.runtime.health import Health
 from chassis.telemetry import get_logger
 from chassis.telemetry.metrics import preset
 
-REFUSED = (429, 500, 503)  # each route's metric starts at 0 for these statuses, and for its success status
+ERROR_STATUSES = (429, 500, 503)  # each route's metric starts at 0 for these statuses, and for its success status
 
 Handlers = Mapping[Any, Callable[..., Any]]  # by class of exception or by status
 
@@ -152,7 +152,7 @@ def _preset(routers: Sequence[APIRouter]) -> None:
     QUERIES_TOTAL.labels("primary", "primary", "fresh")
     for route in _routes(routers):
         methods = (route.methods or set()) - {"HEAD"}  # too rare for 16 series each
-        for method, status in product(methods, (route.status_code or 200, *REFUSED)):
+        for method, status in product(methods, (route.status_code or 200, *ERROR_STATUSES)):
             metrics.HTTP_DURATION.labels(route.path, method, status)
             metrics.ROUTE_FAILING.labels(route.path, method)
 

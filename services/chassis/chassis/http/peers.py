@@ -17,7 +17,7 @@ from chassis.telemetry import tracing
 
 CORRELATION_HEADER = "X-Correlation-Id"
 
-KEPT_SECONDS = 10.0  # keep-alive of idle connections: after the peer's outage, each stale one fails a call
+KEEPALIVE_SECONDS = 10.0  # keep-alive of idle connections: after the peer's outage, each stale one fails a call
 # A response takes milliseconds. There are two attempts, because one of several instances may have just stopped.
 POLICY = Policy(
     timeout_seconds=0.3,
@@ -53,7 +53,7 @@ class Peer:
 
     async def __aenter__(self) -> Self:
         """Create the client. Connections are opened when they are needed."""
-        connector = aiohttp.TCPConnector(limit=POLICY.concurrency, keepalive_timeout=KEPT_SECONDS)
+        connector = aiohttp.TCPConnector(limit=POLICY.concurrency, keepalive_timeout=KEEPALIVE_SECONDS)
         self._http = aiohttp.ClientSession(self._url, connector=connector)
         return self
 
@@ -67,7 +67,7 @@ class Peer:
         Raises `RefusedError` or `TimeoutError`, or `aiohttp.ClientError` for a network error or a status other than
         200.
         """
-        headers = _passed_on(request)
+        headers = _forwarded_headers(request)
         if Peer.transport is not None:
             return await Peer.transport(self.name, path, headers)
         return await self.guard.call(lambda: self._get(path, headers))
@@ -76,14 +76,14 @@ class Peer:
         assert self._http is not None
         attributes = {"http.request.method": "GET", "url.path": path.partition("?")[0], "peer.service": self.name}
         with tracing.span("GET", SpanKind.CLIENT, tracing.current(), attributes):
-            async with self._http.get(path, headers={**headers, **tracing.headers()}) as answer:
-                tracing.annotate({"http.response.status_code": answer.status})
-                if answer.status != 200:
-                    raise PeerError(self.name, answer.status)
-                return await answer.json()
+            async with self._http.get(path, headers={**headers, **tracing.headers()}) as response:
+                tracing.annotate({"http.response.status_code": response.status})
+                if response.status != 200:
+                    raise PeerError(self.name, response.status)
+                return await response.json()
 
 
-def _passed_on(request: Request) -> dict[str, str]:
+def _forwarded_headers(request: Request) -> dict[str, str]:
     names = (authentication.HEADER, consistency.HEADER)
     known = {name: request.headers[name] for name in names if name in request.headers}
     return {CORRELATION_HEADER: str(request.state.correlation_id), **known}

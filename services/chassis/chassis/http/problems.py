@@ -24,7 +24,7 @@ MEDIA_TYPE = "application/problem+json"
 LATER = {"Retry-After": "2"}  # the headers of a response after which the same request may succeed
 SYSTEMIC_ERROR = "systemic_error"  # the key in a request's state under which `chassis.http.failures` finds the error
 JSON = "application/json"
-MAX_MISTAKES = 20  # validation errors that one response lists
+MAX_ERRORS = 20  # validation errors that one response lists
 MAX_MESSAGE = 500  # characters
 MAX_SHOWN = 100  # characters of a name or a value that the client has sent
 METHODS = ("GET", "HEAD", "POST", "PUT", "PATCH", "DELETE")
@@ -61,20 +61,20 @@ def problem(status: int, detail: str, *, headers: Mapping[str, str] | None = Non
 
 def install(app: FastAPI) -> None:
     """Register the handlers that turn every error into a problem document."""
-    app.add_exception_handler(DomainError, _of_domain)
-    app.add_exception_handler(RequestValidationError, _of_validation)
-    app.add_exception_handler(HTTPException, _of_http)
-    app.add_exception_handler(IntegrityError, _of_constraint)
+    app.add_exception_handler(DomainError, _handle_domain_error)
+    app.add_exception_handler(RequestValidationError, _handle_validation_error)
+    app.add_exception_handler(HTTPException, _handle_http_error)
+    app.add_exception_handler(IntegrityError, _handle_integrity_error)
     for unavailable in (OSError, PoolTimeoutError):
-        app.add_exception_handler(unavailable, _of_unavailable)
+        app.add_exception_handler(unavailable, _handle_unavailable)
 
 
-async def _of_domain(_: Request, error: Exception) -> JSONResponse:
+async def _handle_domain_error(_: Request, error: Exception) -> JSONResponse:
     assert isinstance(error, DomainError)
     return problem(error.status, str(error), headers=error.headers, **error.members)
 
 
-async def _of_constraint(_: Request, error: Exception) -> JSONResponse:
+async def _handle_integrity_error(_: Request, error: Exception) -> JSONResponse:
     """Respond with 409 to a violated constraint. Postgres' message has another row's values, so it is omitted."""
     assert isinstance(error, IntegrityError)
     if (detail := CONFLICTS.get(getattr(error.orig, "sqlstate", ""))) is None:
@@ -84,31 +84,31 @@ async def _of_constraint(_: Request, error: Exception) -> JSONResponse:
     return problem(409, detail)
 
 
-async def _of_validation(request: Request, error: Exception) -> JSONResponse:
+async def _handle_validation_error(request: Request, error: Exception) -> JSONResponse:
     assert isinstance(error, RequestValidationError)
-    mistakes = error.errors()
-    if any(each["loc"] == ("body",) and isinstance(each.get("input"), bytes) for each in mistakes):
-        return _of_media_type(request)  # FastAPI has not parsed the body, because of its media type
-    errors = [{"field": _field(each["loc"]), "message": _message(each)} for each in mistakes[:MAX_MISTAKES]]
-    told = [f"{each['field']}: {each['message']}" for each in errors]
-    if len(mistakes) > MAX_MISTAKES:
-        told.append(f"and {len(mistakes) - MAX_MISTAKES} more")
-    return problem(422, "; ".join(told), errors=errors)
+    details = error.errors()
+    if any(each["loc"] == ("body",) and isinstance(each.get("input"), bytes) for each in details):
+        return _media_type_response(request)  # FastAPI has not parsed the body, because of its media type
+    errors = [{"field": _field(each["loc"]), "message": _message(each)} for each in details[:MAX_ERRORS]]
+    lines = [f"{each['field']}: {each['message']}" for each in errors]
+    if len(details) > MAX_ERRORS:
+        lines.append(f"and {len(details) - MAX_ERRORS} more")
+    return problem(422, "; ".join(lines), errors=errors)
 
 
-def _of_media_type(request: Request) -> JSONResponse:
+def _media_type_response(request: Request) -> JSONResponse:
     sent = request.headers.get("Content-Type")
     what = f"{shortened(sent)} is not supported" if sent else "this header is missing"
     return problem(415, f"Content-Type: {what}; send JSON as {JSON}", headers={"Accept": JSON})
 
 
-def _field(place: tuple[Any, ...]) -> str:
+def _field(location: tuple[Any, ...]) -> str:
     """The name of a field: `body.items.0.quantity` becomes `items.0.quantity`. An invalid body is `body`."""
-    if place[:1] == ("body",) and len(place) > 1 and not isinstance(place[1], int):
-        place = place[1:]
-    elif place[:1] == ("body",):
-        place = ("body",)
-    return shortened(".".join(str(part) for part in place))
+    if location[:1] == ("body",) and len(location) > 1 and not isinstance(location[1], int):
+        location = location[1:]
+    elif location[:1] == ("body",):
+        location = ("body",)
+    return shortened(".".join(str(part) for part in location))
 
 
 def _message(error: Any) -> str:
@@ -128,10 +128,10 @@ def shortened(text: str, length: int = MAX_SHOWN) -> str:
     return text if len(text) <= length else f"{text[:length]}..."
 
 
-async def _of_http(request: Request, error: Exception) -> Response:
+async def _handle_http_error(request: Request, error: Exception) -> Response:
     assert isinstance(error, HTTPException)
     if error.status_code == http.HTTPStatus.METHOD_NOT_ALLOWED:
-        served = {method for method in METHODS if _answers(request, method)}
+        served = {method for method in METHODS if _has_route(request, method)}
         allowed = ", ".join(method for method in METHODS if method in served or (method == "HEAD" and "GET" in served))
         return problem(error.status_code, f"this path allows {allowed}", headers={"Allow": allowed})
     if not is_body_allowed_for_status_code(error.status_code):
@@ -141,23 +141,23 @@ async def _of_http(request: Request, error: Exception) -> Response:
     return problem(error.status_code, str(detail), headers=error.headers, **members)
 
 
-def _answers(request: Request, method: str) -> bool:
+def _has_route(request: Request, method: str) -> bool:
     """Whether a route has this path and method. The methods of a path may belong to several routes."""
     scope = {name: request.scope[name] for name in ("type", "path", "root_path", "headers")} | {"method": method}
     return any(route.matches(scope)[0] is Match.FULL for route in request.app.routes)
 
 
-async def _of_unavailable(request: Request, error: Exception) -> JSONResponse:
+async def _handle_unavailable(request: Request, error: Exception) -> JSONResponse:
     if systemic(error):
-        return _of_systemic(request, error)
+        return _systemic_response(request, error)
     get_logger().warning("unavailable", error=repr(error))
     return _unavailable()
 
 
-async def of_bug(request: Request, error: Exception) -> JSONResponse:
+async def unexpected_error_response(request: Request, error: Exception) -> JSONResponse:
     """Respond to an unexpected error: 503 if the database is unavailable or the fault is systemic, else 500."""
     if systemic(error):
-        return _of_systemic(request, error)
+        return _systemic_response(request, error)
     if lock_timed_out(error):
         return problem(503, "a row or table is locked by another transaction; try again", headers=LATER)
     if transient(error):
@@ -166,7 +166,7 @@ async def of_bug(request: Request, error: Exception) -> JSONResponse:
     return problem(500, "the service has an internal error; nothing was changed")
 
 
-def _of_systemic(request: Request, error: Exception) -> JSONResponse:
+def _systemic_response(request: Request, error: Exception) -> JSONResponse:
     request.scope.setdefault("state", {})[SYSTEMIC_ERROR] = error
     return _unavailable()
 

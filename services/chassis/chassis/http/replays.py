@@ -107,9 +107,9 @@ class Replays:
                 **body,
             )
             if solved.errors:  # FastAPI has skipped the check, so a client could evade it by omitting a header
-                place = solved.errors[0]["loc"]
-                name = shortened(".".join(map(str, place)))
-                if place[0] not in ("header", "cookie"):  # the client has sent the same as before
+                location = solved.errors[0]["loc"]
+                name = shortened(".".join(map(str, location)))
+                if location[0] not in ("header", "cookie"):  # the client has sent the same as before
                     raise _UndecidedError(503, f"{UNDECIDED}: {name} is no longer valid")
                 raise ProblemError(403, f"{name} is missing or invalid: a retry needs it to be authorized")
 

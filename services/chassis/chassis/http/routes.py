@@ -145,8 +145,8 @@ class ServiceRoute(APIRoute):
             shared = shared_of(request)
             request.state.command_id = id_ = uuid7()
             cause = Cause.new(request.state.correlation_id)
-            asked, caller = parameters.canonical(request), request.scope["state"].get("caller")
-            key = await Key.of(request, caller.principal, id_, asked, caller.tenant) if keyed else None
+            query, caller = parameters.canonical(request), request.scope["state"].get("caller")
+            key = await Key.of(request, caller.principal, id_, query, caller.tenant) if keyed else None
             database = shared.get(Database)
             async for attempt in database.retrying(database.systemic_seconds):
                 with attempt:
@@ -156,8 +156,8 @@ class ServiceRoute(APIRoute):
                         run = partial(run_command, request, endpoint)
                         with suppress(NeedsOwnTransactionError):
                             return await shared.get(Commands).answer(Command(key, cause, run))
-                    places = shared.get(Admission).places if keyed else nullcontext()
-                    async with own_dependencies(request) if yields else nullcontext(), places:
+                    slots = shared.get(Admission).slots if keyed else nullcontext()
+                    async with own_dependencies(request) if yields else nullcontext(), slots:
                         return await run_alone(request, endpoint, cause, key)
             raise AssertionError("retrying() returns or raises")
 
@@ -168,7 +168,7 @@ class ServiceRoute(APIRoute):
         attempts = partial(replays.authorized, attempts) if keyed and replays.checks else attempts
         subclassed = type(self) is not ServiceRoute  # it may read or decode any body, before or after this handler
 
-        async def admitted(received: Request) -> Response:
+        async def handle(received: Request) -> Response:
             spool = Spool(received, None if subclassed else included.max_body_size)
             received.scope[OUTER_STACK].callback(spool.close)
             request = JsonRequest(received.scope, received.receive, spool)
@@ -185,7 +185,7 @@ class ServiceRoute(APIRoute):
                 _prepare_stream(request, response, committed=not reads_only)
             return response
 
-        return admitted
+        return handle
 
     def _included(self) -> Any:
         """Return this route with the prefix and the dependencies that `include_router` adds."""

@@ -23,7 +23,14 @@ from aio_pika.exceptions import (
 )
 
 from chassis.messaging import metrics
-from chassis.messaging.link import ANSWER_SECONDS, BROKER_AWAY, BrokerSettings, Link, bounded, naming_closure
+from chassis.messaging.link import (
+    ANSWER_SECONDS,
+    BROKER_ERRORS,
+    BrokerSettings,
+    Link,
+    bounded,
+    translating_closed_error,
+)
 from chassis.messaging.publishing.message import MESSAGE_BYTES, Message
 from chassis.messaging.underlay import ChannelAccessRefused, publish_pipelined
 from chassis.runtime import NotYetError, TlsError, crash_points
@@ -72,9 +79,9 @@ async def connect(settings: BrokerSettings, vhost: str, purpose: str) -> Link:
     except TlsError as error:
         raise NoBrokerError(str(error)) from None
     except InvalidFrameError:  # the library drops the reason that the broker has given
-        refusal = f"{where} does not open vhost '{settings.name_of(vhost)}' for user {settings.user}"
+        problem = f"{where} does not open vhost '{settings.name_of(vhost)}' for user {settings.user}"
         advice = f"unless the broker's log names a connection limit or a vhost that is down, {APPLY}"
-        raise NoBrokerError(f"{refusal}: {advice}") from None
+        raise NoBrokerError(f"{problem}: {advice}") from None
     except ProbableAuthenticationError as error:
         advice = "check QS_BROKER_USER, and the password in 'broker_password'"
         raise NoBrokerError(f"{where} rejects user {settings.user} ({error}): {advice}") from None
@@ -91,7 +98,7 @@ def starting(settings: BrokerSettings) -> Iterator[None]:
         yield
     except ChannelAccessRefused as error:
         raise TopologyError(f"{where} denies user {settings.user} access ({error}): {APPLY}") from None
-    except BROKER_AWAY as error:
+    except BROKER_ERRORS as error:
         raise NoBrokerError(f"{where} is unavailable ({str(error) or type(error).__name__})") from None
     except asyncio.CancelledError:
         if cancellation_is_ours():
@@ -136,7 +143,7 @@ class Publisher:
     async def ready(self) -> None:
         """Wait until events can be published. Replaces the connection if it can no longer be used.
 
-        Raises one of `BROKER_AWAY`; the next call tries again. While the broker blocks publishers nothing is sent,
+        Raises one of `BROKER_ERRORS`; the next call tries again. While the broker blocks publishers nothing is sent,
         because the data would pile up in this process.
         """
         if self._link is not None and not self._link.over.is_set():
@@ -249,7 +256,7 @@ class Publisher:
 async def _publish(channel: AbstractChannel, message: Message, routing_key: str, *, mandatory: bool) -> None:
     publishing = publish_pipelined(channel, EXCHANGE, message, routing_key, mandatory=mandatory)
     try:
-        with naming_closure():
+        with translating_closed_error():
             await (_until_sent(publishing) if crash_points.armed_at("relay.after_send") else publishing)
     except asyncio.CancelledError:
         if cancellation_is_ours():

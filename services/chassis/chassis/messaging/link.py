@@ -23,7 +23,7 @@ from chassis.runtime.settings import authenticated
 
 ANSWER_SECONDS = 5.0  # the timeout for connecting, and for each response
 CLOSE_SECONDS = 1.0  # for a clean close
-BROKER_AWAY = CONNECTION_EXCEPTIONS  # raised while the broker is unavailable; includes timeouts
+BROKER_ERRORS = CONNECTION_EXCEPTIONS  # raised while the broker is unavailable; includes timeouts
 REASONS = ("unreachable", "closed", "channel", "cancelled", "unanswered", "blocked")
 T = TypeVar("T")
 
@@ -87,7 +87,7 @@ class Link:
 
     @classmethod
     async def opened(cls, settings: BrokerSettings, vhost: str, purpose: str) -> Self:
-        """Connect within `ANSWER_SECONDS`. Raises one of `BROKER_AWAY`."""
+        """Connect within `ANSWER_SECONDS`. Raises one of `BROKER_ERRORS`."""
         refusal = ProbableAuthenticationError
         return await authenticated(settings.password, refusal, partial(cls._opened, settings, vhost, purpose))
 
@@ -108,7 +108,7 @@ class Link:
         self._connection.close_callbacks.add(lambda *_: self.end("closed"))
 
     async def channel(self, *, confirms: bool, expendable: bool = False) -> AbstractChannel:
-        """Open a channel. With `confirms`, events that cannot be routed raise an error. Raises one of `BROKER_AWAY`.
+        """Open a channel. With `confirms`, events that cannot be routed raise an error. Raises one of `BROKER_ERRORS`.
 
         If the broker closes an `expendable` channel, the connection stays in use.
         """
@@ -125,7 +125,7 @@ class Link:
     async def leave(self, channel: AbstractChannel) -> None:
         """Close one channel. The connection stays in use, unless the broker does not respond."""
         channel.close_callbacks.discard(self._on_channel_close)
-        with contextlib.suppress(*BROKER_AWAY):
+        with contextlib.suppress(*BROKER_ERRORS):
             await bounded(ANSWER_SECONDS, channel.close())
         if not channel.is_closed:
             self.end("unanswered")
@@ -140,7 +140,7 @@ class Link:
 
     async def is_over(self, seconds: float) -> bool:
         """Wait up to `seconds` for the connection to end. Returns whether it is over."""
-        (over,) = await _ended(seconds, self.over.wait())
+        (over,) = await _wait_for_first(seconds, self.over.wait())
         return over
 
     async def unblocked(self, seconds: float) -> bool:
@@ -149,7 +149,7 @@ class Link:
             return False
         if not await self.blocked():  # the usual case, which needs no tasks
             return True
-        ready, over = await _ended(seconds, self.ready(), self.over.wait())
+        ready, over = await _wait_for_first(seconds, self.ready(), self.over.wait())
         return ready and not over
 
     async def blocked(self) -> bool:
@@ -170,7 +170,7 @@ class Link:
         self.end("")
         try:
             await bounded(CLOSE_SECONDS, self._connection.close())
-        except BROKER_AWAY:
+        except BROKER_ERRORS:
             pass  # the broker notices the closed socket
         finally:
             await self._connection.abort()
@@ -192,12 +192,12 @@ async def bounded(seconds: float, action: Awaitable[T]) -> T:
         raise TimeoutError(f"the broker did not respond within {seconds:g} s")
     if task.cancelled():
         raise ConnectionError("the connection was stuck")
-    with naming_closure():
+    with translating_closed_error():
         return task.result()
 
 
 @contextlib.contextmanager
-def naming_closure() -> Iterator[None]:
+def translating_closed_error() -> Iterator[None]:
     """Raise `ConnectionError` for the bare `Exception` with which the library ends calls on a closed connection."""
     try:
         yield
@@ -207,7 +207,7 @@ def naming_closure() -> Iterator[None]:
         raise
 
 
-async def _ended(seconds: float, *actions: Coroutine[Any, Any, Any]) -> list[bool]:
+async def _wait_for_first(seconds: float, *actions: Coroutine[Any, Any, Any]) -> list[bool]:
     """Wait until one of the actions ends, or the time is up. Returns for each whether it has ended."""
     tasks = [asyncio.ensure_future(action) for action in actions]
     try:

@@ -6,7 +6,7 @@ from prometheus_client import Counter, Gauge, Histogram
 
 from chassis.telemetry.metrics import AGE_BUCKETS, OTHER, age_seconds, child
 
-KNOWN_TO_PARK: set[tuple[str, str]] = set()  # (source, type), filled when the parts join
+PARKED_LABELS: set[tuple[str, str]] = set()  # (source, type), filled when the parts join
 
 PUBLISHED_TOTAL = Counter(
     "messages_published_total",
@@ -90,13 +90,13 @@ def processed(vhost: str, type_: str, partition: int, result: str, emitted_at: d
         child(MESSAGE_AGE, vhost, type_).observe(age_seconds(emitted_at))
 
 
-def know_parked(source: str, type_: str) -> None:
+def declare_parked(source: str, type_: str) -> None:
     """Declare a source and type that this service may park, so that the counter has these labels and starts at 0."""
-    KNOWN_TO_PARK.add((source, type_))
+    PARKED_LABELS.add((source, type_))
     PARKED_TOTAL.labels(source, type_)
 
 
 def parked(source: str, type_: str) -> None:
     """Count a parked event or effect. Undeclared sources and types are counted as `other`."""
-    known = (source, type_) in KNOWN_TO_PARK
+    known = (source, type_) in PARKED_LABELS
     PARKED_TOTAL.labels(*((source, type_) if known else (OTHER, OTHER))).inc()

@@ -12,7 +12,7 @@ from chassis.messaging.consuming.worker import Worker
 from chassis.messaging.events import Contract
 from chassis.messaging.link import REASONS, BrokerSettings
 from chassis.messaging.partitions import ownership
-from chassis.messaging.partitions.sharing import Queues, Sharing
+from chassis.messaging.partitions.sharing import Queues, Rebalancer
 from chassis.messaging.publishing import rights
 from chassis.messaging.publishing.marker import Marker
 from chassis.messaging.publishing.outbox import Declared
@@ -97,7 +97,7 @@ class Consumers(Part):
             self._worker.add(receiver)
         name = f"{socket.gethostname()}:{shared.get(BaseProcessSettings).http_port}"
         queues = Queues(self._consumer.contract, self._worker, self._receivers)
-        self._sharing = Sharing(self._database.upkeep, name, queues)
+        self._sharing = Rebalancer(self._database.upkeep, name, queues)
         shared.get(Health).prefers("consuming", lambda: all(receiver.connected for receiver in self._receivers))
         self._preset()
 
@@ -138,5 +138,5 @@ class Consumers(Part):
             preset(metrics.BATCH_SIZE, [vhost])
             preset(metrics.BROKER_FAILURES_TOTAL, [vhost], ["consume"], REASONS)
             for type_ in types:
-                metrics.know_parked(self._consumer.contract.owner(vhost), type_)
-        metrics.know_parked(OTHER, OTHER)
+                metrics.declare_parked(self._consumer.contract.owner(vhost), type_)
+        metrics.declare_parked(OTHER, OTHER)

@@ -26,7 +26,7 @@ class Batch:
         """Make the message's span current while it is handled."""
         return use_span(self._spans[position]) if self._spans else NOTHING
 
-    def tell(self, results: Sequence[str]) -> None:
+    def set_results(self, results: Sequence[str]) -> None:
         """Record each message's result: ok, duplicate or parked."""
         for one, result in zip(self._spans, results, strict=False):
             one.set_attribute("quicksand.result", result)
@@ -49,12 +49,12 @@ NO_BATCH = Batch()
 
 def processing(contract: Contract, envelopes: Sequence[Envelope]) -> Batch:
     """Begin a span for each message, as a child of the span that emitted it."""
-    if (making := tracer()) is None:
+    if (active_tracer := tracer()) is None:
         return NO_BATCH
-    return Batch([_consume(making, contract, envelope, len(envelopes)) for envelope in envelopes])
+    return Batch([_consume(active_tracer, contract, envelope, len(envelopes)) for envelope in envelopes])
 
 
-def _consume(making: Tracer, contract: Contract, envelope: Envelope, count: int) -> Span:
+def _consume(active_tracer: Tracer, contract: Contract, envelope: Envelope, count: int) -> Span:
     attributes: Attributes = {
         **_message("process", envelope.type, str(envelope.id), str(envelope.subject)),
         "messaging.rabbitmq.destination.routing_key": envelope.routing_key,
@@ -62,21 +62,21 @@ def _consume(making: Tracer, contract: Contract, envelope: Envelope, count: int)
         "messaging.message.conversation_id": str(envelope.correlationid),
         "messaging.batch.message_count": count,
     }
-    return making.start_span(
+    return active_tracer.start_span(
         f"process {envelope.type}", context_of(envelope.traceparent), SpanKind.CONSUMER, attributes
     )
 
 
 def publishing(rows: Sequence[OutboxRow]) -> Batch:
     """Begin a span for each outbox row of a message, as a child of the span that emitted the event."""
-    if (making := tracer()) is None:
+    if (active_tracer := tracer()) is None:
         return NO_BATCH
-    return Batch([_publish(making, row) for row in rows if row.traceparent])
+    return Batch([_publish(active_tracer, row) for row in rows if row.traceparent])
 
 
-def _publish(making: Tracer, row: OutboxRow) -> Span:
+def _publish(active_tracer: Tracer, row: OutboxRow) -> Span:
     attributes = _message("send", row.type, str(row.id), str(row.subject))
-    return making.start_span(f"send {row.type}", context_of(row.traceparent), SpanKind.PRODUCER, attributes)
+    return active_tracer.start_span(f"send {row.type}", context_of(row.traceparent), SpanKind.PRODUCER, attributes)
 
 
 def _message(operation: str, type_: str, id_: str, subject: str) -> dict[str, str | int]:

@@ -64,7 +64,7 @@ class Connection(aio_pika.Connection):
         self._socket = _Socket(tls)
 
     async def connect(self, timeout: TimeoutType = None) -> None:  # noqa: ASYNC109  aio-pika's signature
-        logging.getLogger("aiormq.connection").addFilter(_is_news)
+        logging.getLogger("aiormq.connection").addFilter(_filter_log)
         token = _ours.set(True)
         try:
             self.transport = await _Transport.connect(
@@ -162,7 +162,7 @@ def _decodable(frame: bytes, channel: int) -> bytes:
     return frame
 
 
-def _is_news(record: logging.LogRecord) -> bool:
+def _filter_log(record: logging.LogRecord) -> bool:
     """Filter aiormq's log, so that an unavailable broker is not logged as an error of this process.
 
     A failed connect is dropped, because it is also raised and logged by the caller. A close becomes a warning.

@@ -95,7 +95,7 @@ class LoadShedding(Looping):
         admission, worker = shared.get(Admission), shared.find(Worker)
         admission.middleware.append(Middleware(Shedding, target_seconds=self._settings.target_seconds))
         admission.checks.append(self._check)
-        admission.places = Places(lambda: worker is not None and worker.behind)
+        admission.slots = Places(lambda: worker is not None and worker.behind)
         if (queue := self._queue) is not None:
             database = shared.get(Database).upkeep
             self.loops = [Loop("standing queue", lambda: queue.sample(database), SAMPLE_SECONDS)]
@@ -103,11 +103,11 @@ class LoadShedding(Looping):
 
     async def _check(self, caller: Caller, begins_work: bool) -> None:  # noqa: FBT001  `Admission.checks`
         if begins_work and self._backlog_seconds() > self._settings.max_backlog_seconds:
-            raise _refused("backlog", "events of accepted requests are not published yet; try again")
+            raise _shed("backlog", "events of accepted requests are not published yet; try again")
         if begins_work and self._queue is not None and self._queue.sheds(caller.principal):
-            raise _refused("pending", "accepted requests take too long to complete; try again")
+            raise _shed("pending", "accepted requests take too long to complete; try again")
 
 
-def _refused(reason: str, detail: str) -> ProblemError:
+def _shed(reason: str, detail: str) -> ProblemError:
     metrics.REFUSED_TOTAL.labels(reason).inc()
     return ProblemError(503, detail, headers=LATER)

@@ -29,35 +29,35 @@ class AdaptiveLimit:
 
     def __init__(self, target_seconds: float, clock: Callable[[], float] = time.monotonic) -> None:
         self.limit = float(START)
-        self.under_way = 0
+        self.in_flight = 0
         self._target_seconds = target_seconds
         self._clock = clock
-        self._since, self._answers, self._seconds, self._peak = clock(), 0, 0.0, 0
+        self._since, self._responses, self._seconds, self._peak = clock(), 0, 0.0, 0
 
     def begin(self, *, reading: bool) -> bool:
         """Try to admit a request. If this returns `True`, `end` must be called for it."""
-        if self.under_way >= self.limit * (READING_SHARE if reading else 1):
+        if self.in_flight >= self.limit * (READING_SHARE if reading else 1):
             return False
-        self.under_way += 1
-        self._peak = max(self._peak, self.under_way)
+        self.in_flight += 1
+        self._peak = max(self._peak, self.in_flight)
         return True
 
     def end(self, began: float) -> None:
         """Record the end of a request that began at this time of the clock."""
-        self.under_way -= 1
+        self.in_flight -= 1
         now = self._clock()
-        self._answers += 1
+        self._responses += 1
         self._seconds += now - began
         if now - self._since >= WINDOW_SECONDS:
             self._adapt()
 
     def _adapt(self) -> None:
-        if self._seconds / self._answers > self._target_seconds:
+        if self._seconds / self._responses > self._target_seconds:
             self.limit = max(MIN_LIMIT, self.limit * SHRINK)
         elif self._peak >= self.limit * BUSY_SHARE:
             self.limit = min(MAX_LIMIT, self.limit + STEP)
         metrics.CONCURRENCY_LIMIT.set(self.limit)
-        self._since, self._answers, self._seconds, self._peak = self._clock(), 0, 0.0, self.under_way
+        self._since, self._responses, self._seconds, self._peak = self._clock(), 0, 0.0, self.in_flight
 
 
 class Shedding:

@@ -43,7 +43,7 @@ class Erasure(BaseModel):
 
     @classmethod
     def of(cls, row: StoredErasure) -> Self:
-        silent = [f"{service}: its report" for service, report in sorted(row.reports.items()) if report is None]
+        unreported = [f"{service}: its report" for service, report in sorted(row.reports.items()) if report is None]
         found = row.batch.get("found") if row.completed_at else row.batch.get("found") or None
         return cls(
             id=row.id,
@@ -53,7 +53,7 @@ class Erasure(BaseModel):
             warning=NOTHING_FOUND.format(user=row.user_id) if found is False else None,
             has_sagas=row.last_subject is not None,
             services=sorted(row.reports),
-            waiting_for=[*row.waiting_for, *silent],
+            waiting_for=[*row.waiting_for, *unreported],
             requested_by=row.requested_by,
             requested_at=row.requested_at,
             completed_at=row.completed_at,

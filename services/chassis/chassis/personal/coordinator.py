@@ -24,7 +24,7 @@ from chassis.personal import activity, metrics
 from chassis.personal import subjects as sagas
 from chassis.personal.events import ErasureReported, ErasureRequested, Report
 from chassis.personal.inventory import Columns, Inventory
-from chassis.personal.participant import take_part
+from chassis.personal.participant import run_round
 from chassis.personal.table import StoredErasure
 from chassis.runtime import Loop, Looping, Shared, Stage
 from chassis.schema.tables import OUTBOX_RETENTION_DAYS
@@ -137,17 +137,17 @@ class ErasureCoordinator(Looping):
         since = first_id(transaction.now - WINDOW)
         request = ErasureRequested.of(erasure, user=erasure.user_id, since=since, **erasure.batch)
         erasure.batch = {**erasure.batch, "erase": False}
-        report = await take_part(transaction, self.inventory, request, erasure.last_subject or UUID(int=0))
+        report = await run_round(transaction, self.inventory, request, erasure.last_subject or UUID(int=0))
         if self.participants:
             emit(transaction, erasure, request)
-        await self._note(transaction, erasure, self._service, report)
+        await self._store(transaction, erasure, self._service, report)
 
     async def _collect(self, service: str, event: ErasureReported, transaction: Transaction) -> None:
         erasure = await transaction.locked(StoredErasure, event.subject)
         if erasure and erasure.round == event.round and erasure.reports.get(service, "not asked") is None:
-            await self._note(transaction, erasure, service, event.report)
+            await self._store(transaction, erasure, service, event.report)
 
-    async def _note(self, transaction: Transaction, erasure: StoredErasure, service: str, report: Report) -> None:
+    async def _store(self, transaction: Transaction, erasure: StoredErasure, service: str, report: Report) -> None:
         """Store a report. The last one of a round decides what follows."""
         erasure.reports = {**erasure.reports, service: report.model_dump(mode="json")}
         if None in erasure.reports.values():

@@ -52,18 +52,18 @@ class ErasureParticipant:
         self._reported = erasure_report(service)
         if self._reported not in consumer.contract.publishes:
             raise ValueError(f'{service} takes part in erasures: add erasure_report("{service}") to CONTRACT.publishes')
-        consumer.on(ErasureRequested)(self._answer)
+        consumer.on(ErasureRequested)(self._handle_request)
 
-    async def _answer(self, request: ErasureRequested, transaction: Transaction) -> None:
+    async def _handle_request(self, request: ErasureRequested, transaction: Transaction) -> None:
         erasure = await transaction.locked_or_draft(StoredErasure, request.subject, user_id=request.user, round=0)
         if not transaction.has(erasure):
             transaction.create(erasure)
-        report = await take_part(transaction, self.inventory, request)
+        report = await run_round(transaction, self.inventory, request)
         erasure.round = request.round
         emit(transaction, erasure, self._reported(subject=erasure.id, round=request.round, report=report))
 
 
-async def take_part(
+async def run_round(
     transaction: Transaction, inventory: Inventory, request: ErasureRequested, until: UUID = ANY_ID
 ) -> Report:
     """Examine the batch. Erase it if that is requested, and this service has no unfinished work on it."""
@@ -74,8 +74,8 @@ async def take_part(
             inventory.replacements(request.fields)
             connection = await stack.enter_async_context(all_rows(transaction, inventory.tables, "SELECT", "UPDATE"))
             extra = await unmapped.find(connection, inventory, request.fields)
-        except ValueError as mistake:
-            return Report(unfinished=[str(mistake)], fields=fields)
+        except ValueError as error:
+            return Report(unfinished=[str(error)], fields=fields)
         report = await _examine(transaction, connection, inventory, request, extra)
         report.upcoming = await upcoming(connection, inventory, request, until)
     report.fields = fields

@@ -26,16 +26,16 @@ from chassis.telemetry.metrics import preset
 T = TypeVar("T")
 
 BEAT_SECONDS = 1.0
-ANSWER_SECONDS = 1.0
+TIMEOUT_SECONDS = 1.0
 MAX_LAG_SECONDS = 5.0  # above this lag the replica is not used, even without a token
 
 # The heartbeat, and the position that the node has written (primary) or replayed (replica).
-SHOWN = """
+HEARTBEAT_AND_POSITION = """
     SELECT at, pg_wal_lsn_diff(CASE WHEN pg_is_in_recovery() THEN pg_last_wal_replay_lsn()
                                     ELSE pg_current_wal_lsn() END, '0/0') AS position
     FROM heartbeat
 """
-REPLAYED = text(f"{SHOWN} WHERE pg_is_in_recovery()")
+REPLAYED = text(f"{HEARTBEAT_AND_POSITION} WHERE pg_is_in_recovery()")
 # One of the instances updates the row. The others do not wait for its lock, and it does not wait for the standby.
 # After a promotion it is always updated, because it tells a standby its timeline. Returns the row as it was before.
 BEAT = text(f"""
@@ -46,7 +46,7 @@ BEAT = text(f"""
         FOR UPDATE OF heartbeat SKIP LOCKED
     ), beaten AS (
         UPDATE heartbeat SET at = clock_timestamp(), timeline = {TIMELINE} FROM due WHERE heartbeat.id = due.id
-    ) {SHOWN}
+    ) {HEARTBEAT_AND_POSITION}
 """)  # noqa: S608  constants of the code
 
 NOT_FROM_REPLICA = ("token", "behind", "lagging", "away", "failed")
@@ -75,48 +75,48 @@ class ReplicaReads(Looping):
     def suspect(self) -> None:
         """Report a failed query. The replica is not used until a later check succeeds."""
         self._suspected = time.monotonic()
-        self._judge("failed")
+        self._set_avoid("failed")
 
     async def _watch(self) -> None:
         began = time.monotonic()
-        shown = await _answer(self._look())
-        beaten = await _answer(self._beat(shown))
-        if shown is None:
+        replica = await _result_or_none(self._read_replica())
+        primary = await _result_or_none(self._update_heartbeat(replica))
+        if replica is None:
             metrics.REPLICA_LAG.set(0)
             metrics.REPLICA_LAG_BYTES.set(0)
-        elif beaten is not None:
-            if beaten.position == shown.position:
+        elif primary is not None:
+            if primary.position == replica.position:
                 self._caught_up = began
             # The heartbeat before the first one after an idle time is old, but the replica was not behind meanwhile.
-            lag = max(0.0, min((beaten.at - shown.at).total_seconds(), began - self._caught_up))
+            lag = max(0.0, min((primary.at - replica.at).total_seconds(), began - self._caught_up))
             metrics.REPLICA_LAG.set(lag)
-            metrics.REPLICA_LAG_BYTES.set(max(0, beaten.position - shown.position))
+            metrics.REPLICA_LAG_BYTES.set(max(0, primary.position - replica.position))
             self._lagging = lag > MAX_LAG_SECONDS
-        avoid = "away" if shown is None else "lagging" if self._lagging else None
+        avoid = "away" if replica is None else "lagging" if self._lagging else None
         if avoid is not None or self._suspected < began:
-            self._judge(avoid)
+            self._set_avoid(avoid)
 
-    def _judge(self, avoid: str | None) -> None:
+    def _set_avoid(self, avoid: str | None) -> None:
         if avoid != self.avoid:
             get_logger().info("the replica is used" if avoid is None else "the replica is not used", reason=avoid)
         self.avoid = avoid
         metrics.REPLICA_USABLE.set(avoid is None if len(self._database.nodes) > 1 else math.nan)
 
-    async def _beat(self, shown: Row[Any] | None) -> Row[Any] | None:
+    async def _update_heartbeat(self, replica: Row[Any] | None) -> Row[Any] | None:
         """Update the heartbeat unless the replica has all WAL. Returns the previous one with the primary's position."""
-        values = {"seconds": 0.9 * BEAT_SECONDS, "replayed": None if shown is None else shown.position}
+        values = {"seconds": 0.9 * BEAT_SECONDS, "replayed": None if replica is None else replica.position}
         return next(iter(await self._database.fetch(BEAT, values, reset=False)), None)
 
-    async def _look(self) -> Row[Any] | None:
+    async def _read_replica(self) -> Row[Any] | None:
         """Read the heartbeat on the replica. Returns `None` if the pool found no replica."""
         return next(iter(await self._database.fetch(REPLAYED, pool="replica", reset=False)), None)
 
 
-async def _answer(question: Coroutine[Any, Any, T]) -> T | None:
+async def _result_or_none(query: Coroutine[Any, Any, T]) -> T | None:
     """Await a query, and return `None` if its node is unavailable or does not respond in time."""
     try:
-        async with asyncio.timeout(ANSWER_SECONDS):
-            return await question
+        async with asyncio.timeout(TIMEOUT_SECONDS):
+            return await query
     except Exception as error:
         if isinstance(error, TimeoutError) or unavailable(error):
             return None

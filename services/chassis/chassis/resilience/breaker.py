@@ -88,9 +88,9 @@ class Breaker:
         self._window = Window(policy.window_seconds)
         self._consecutive = 0
         self._opened_at = 0.0
-        self._probing = self._proven = 0
+        self._probing = self._succeeded_probes = 0
         preset(metrics.BREAKER_TRANSITIONS_TOTAL, [name], State)
-        self._show()
+        self._export_state()
 
     @property
     def state(self) -> State:
@@ -102,7 +102,7 @@ class Breaker:
     def room(self, wanted: int) -> int:
         """Return how many of `wanted` calls the breaker would admit now."""
         if (state := self.state) is State.HALF_OPEN:
-            return min(wanted, self.policy.probes - self._probing - self._proven)
+            return min(wanted, self.policy.probes - self._probing - self._succeeded_probes)
         return wanted if state is State.CLOSED else 0
 
     def admit(self) -> Permit:
@@ -136,10 +136,10 @@ class Breaker:
             self.withdraw(permit)
         elif self._state is State.HALF_OPEN:
             self._probing -= 1
-            self._proven += 1
+            self._succeeded_probes += 1
             if failed or slow:
                 self._change(State.OPEN)
-            elif self._proven == self.policy.probes:
+            elif self._succeeded_probes == self.policy.probes:
                 self._change(State.CLOSED)
         else:
             self._window.add(now, failed=failed, slow=slow)
@@ -161,7 +161,7 @@ class Breaker:
             or self._window.slow >= self.policy.slow_rate * calls
         )
 
-    def _show(self) -> None:
+    def _export_state(self) -> None:
         for state in State:
             metrics.BREAKER_STATE.labels(self.name, state).set(state is self._state)
 
@@ -169,10 +169,10 @@ class Breaker:
         self._state = state
         self._epoch += 1
         self._window.clear()
-        self._consecutive = self._probing = self._proven = 0
+        self._consecutive = self._probing = self._succeeded_probes = 0
         if state is State.OPEN:
             self._opened_at = self._clock()
-        self._show()
+        self._export_state()
         metrics.BREAKER_TRANSITIONS_TOTAL.labels(self.name, state).inc()
         get_logger().info("a circuit breaker changed", dependency=self.name, state=str(state))
         for listener in self.listeners:

@@ -27,7 +27,7 @@ RETRY_RESERVE = 10.0  # the budget's initial and maximum tokens, so that a servi
 T = TypeVar("T")
 Judge = Callable[[Exception], bool]
 RETRY_CAP_SECONDS = 1.0
-JUDGED_SHARE = 0.5  # an attempt that had less than this share of its timeout is not blamed on the dependency
+MIN_BLAMED_SHARE = 0.5  # an attempt that had less than this share of its timeout is not blamed on the dependency
 
 
 class RetryBudget:
@@ -118,7 +118,7 @@ class Guard:
                 outcome = await action()
         except Exception as error:
             failed = self._blames(error)
-            if late.expired() and seconds < JUDGED_SHARE * timeout:
+            if late.expired() and seconds < MIN_BLAMED_SHARE * timeout:
                 self.breaker.withdraw(permit)
             else:
                 self.breaker.report(
@@ -142,14 +142,14 @@ class Guard:
 
     def _retrying(self) -> AsyncRetrying:
         return AsyncRetrying(
-            retry=retry_if_exception(self._may_help),
+            retry=retry_if_exception(self._should_retry),
             stop=stop_after_attempt(self.policy.attempts) | stop_before_delay(self.policy.deadline_seconds),
             wait=wait_random_exponential(multiplier=self.policy.retry_base_seconds, max=RETRY_CAP_SECONDS),
             before_sleep=lambda _: metrics.RETRIES_TOTAL.labels(self.name, "made").inc(),
             reraise=True,
         )
 
-    def _may_help(self, error: BaseException) -> bool:
+    def _should_retry(self, error: BaseException) -> bool:
         """Whether to retry a failed call. It also takes a token after the last permitted attempt."""
         if not isinstance(error, Exception) or isinstance(error, RefusedError) or not self._blames(error):
             return False

@@ -111,7 +111,7 @@ class Health(Part):
         if self.startup.pending:
             return JSONResponse(self.startup.readiness(), 503)
         missing = _failing(self._needs)
-        faults = {name: words for name, fault in self._faults.items() if (words := fault())}
+        faults = {name: message for name, fault in self._faults.items() if (message := fault())}
         if self._ejection.ejects(request.headers.get(ejection.HEADER, ""), faulty=bool(self._ejecting & faults.keys())):
             missing += sorted(self._ejecting & faults.keys())
         body = {

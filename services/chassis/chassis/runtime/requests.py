@@ -7,7 +7,7 @@ from starlette.types import Receive, Scope, Send
 from uvicorn.protocols.http.httptools_impl import HttpToolsProtocol
 
 ABORT = "quicksand.abort"  # in a request's state: the function that closes its connection at once
-SEEN = "quicksand.slash"  # in the scope of a request whose path was tried both ways
+SLASH_RETRIED = "quicksand.slash"  # in the scope of a request whose path was tried both ways
 
 
 class Connection(HttpToolsProtocol):
@@ -23,7 +23,7 @@ class Connection(HttpToolsProtocol):
         super().on_header(name, value.rstrip(b" \t"))
 
 
-def ignore_last_slash(router: Router) -> None:
+def ignore_trailing_slash(router: Router) -> None:
     """Serve an unknown path like the same path without, or with, a trailing slash.
 
     There is no redirect, because many clients repeat a redirected POST without its body, or as a GET.
@@ -34,9 +34,9 @@ def ignore_last_slash(router: Router) -> None:
         path: str = scope.get("path", "")
         slash = path.endswith("/")
         encoded = slash and not scope.get("raw_path", b"/").endswith(b"/")  # `%2F` is a part of a name
-        if scope["type"] != "http" or SEEN in scope or encoded or path == "/":
+        if scope["type"] != "http" or SLASH_RETRIED in scope or encoded or path == "/":
             return await unknown(scope, receive, send)
-        scope[SEEN] = True
+        scope[SLASH_RETRIED] = True
         scope["path"] = path[:-1] if slash else f"{path}/"
         return await router.app(scope, receive, send)
 

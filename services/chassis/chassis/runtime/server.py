@@ -10,7 +10,7 @@ import uvicorn
 from starlette.applications import Starlette
 
 from chassis.runtime import ticks
-from chassis.runtime.requests import Connection, ignore_last_slash
+from chassis.runtime.requests import Connection, ignore_trailing_slash
 
 DRAIN_SECONDS = 5
 # The event loop accepts one connection per listening socket and iteration, and an iteration takes milliseconds under
@@ -24,7 +24,7 @@ class Server(uvicorn.Server):
     def __init__(self, app: Any, host: str, port: int, http: type[asyncio.Protocol] | str = "httptools") -> None:
         self._exit = asyncio.Event()
         if isinstance(app, Starlette):
-            ignore_last_slash(app.router)
+            ignore_trailing_slash(app.router)
         super().__init__(
             uvicorn.Config(
                 app,

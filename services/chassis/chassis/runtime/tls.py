@@ -22,8 +22,8 @@ OTHER_NAME = (62, 64)  # of a host, of an address
 UNKNOWN_ISSUER = (2, 18, 19, 20, 21)
 # OpenSSL's reason codes: first for a response that is not TLS, then for the server's alerts.
 PLAIN = ("WRONG_VERSION_NUMBER", "RECORD_LAYER_FAILURE", "UNKNOWN_PROTOCOL", "PACKET_LENGTH_TOO_LONG")
-CLIENT_REFUSED = ("ALERT_CERTIFICATE", "ALERT_BAD_CERTIFICATE", "ALERT_UNKNOWN_CA", "ALERT_UNSUPPORTED_CERTIFICATE")
-HUNG_UP = (ConnectionResetError, BrokenPipeError, ssl.SSLEOFError, EOFError)
+CLIENT_REJECTED = ("ALERT_CERTIFICATE", "ALERT_BAD_CERTIFICATE", "ALERT_UNKNOWN_CA", "ALERT_UNSUPPORTED_CERTIFICATE")
+CLOSED_ERRORS = (ConnectionResetError, BrokenPipeError, ssl.SSLEOFError, EOFError)
 
 
 class TlsError(ConnectionError):
@@ -97,15 +97,15 @@ class _Files:
 
     def __init__(self, ca_file: str, certificate_file: str, key_file: str) -> None:
         self._paths = ca_file, certificate_file, key_file
-        self._seen = self._stamps()
+        self._loaded_stamps = self._stamps()
         self._context = _load(*self._paths)
 
     def context(self) -> ssl.SSLContext:
         # A renewal replaces one file after the other. Until they fit together again, the former ones are used.
         try:
-            if (stamps := self._stamps()) != self._seen:
+            if (stamps := self._stamps()) != self._loaded_stamps:
                 self._context = _load(*self._paths)
-                self._seen = stamps  # after the load, so that a failed load is retried
+                self._loaded_stamps = stamps  # after the load, so that a failed load is retried
         except (OSError, ValueError) as error:
             get_logger().warning("the changed TLS files cannot be loaded; the old ones stay in use", error=str(error))
         return self._context
@@ -153,9 +153,9 @@ def _reason(error: BaseException, variables: Variables) -> str | None:
             return _untrusted(cause, variables)
         if isinstance(cause, NotOfferedError):
             return plain(variables)
-        if isinstance(cause, ssl.SSLError) and not isinstance(cause, HUNG_UP) and getattr(cause, "reason", None):
-            return _broken_off(cause.reason, variables)
-    return _hung_up(variables) if any(isinstance(cause, HUNG_UP) for cause in _causes(error)) else None
+        if isinstance(cause, ssl.SSLError) and not isinstance(cause, CLOSED_ERRORS) and getattr(cause, "reason", None):
+            return _handshake_failed(cause.reason, variables)
+    return _closed_early(variables) if any(isinstance(cause, CLOSED_ERRORS) for cause in _causes(error)) else None
 
 
 def _untrusted(error: ssl.SSLCertVerificationError, variables: Variables) -> str:
@@ -170,10 +170,10 @@ def _untrusted(error: ssl.SSLCertVerificationError, variables: Variables) -> str
     return f"has a certificate that cannot be trusted ({error.verify_message}): replace it, or its CA's"
 
 
-def _broken_off(reason: str, variables: Variables) -> str:
+def _handshake_failed(reason: str, variables: Variables) -> str:
     if reason in PLAIN:
         return plain(variables)
-    if any(alert in reason for alert in CLIENT_REFUSED):
+    if any(alert in reason for alert in CLIENT_REJECTED):
         return wants_certificate(variables)
     return f"has broken off TLS ({reason}): let it offer TLS 1.2 or newer, and see {variables.certificate_file}"
 
@@ -186,7 +186,7 @@ def wants_certificate(variables: Variables) -> str:
     return f"wants a client certificate that it trusts: name a valid one in {variables.certificate_file}"
 
 
-def _hung_up(variables: Variables) -> str:
+def _closed_early(variables: Variables) -> str:
     """Return the message for a closed socket. Closing at once may discard the server's alert with the reason."""
     return (
         "has closed the connection while TLS began: see that it is up and speaks TLS on this port,"

@@ -105,7 +105,7 @@ DROP_STRAYS = (
 )
 
 
-async def keep_days(database: Database, *, outbox: int, inbox: int) -> None:
+async def rotate_days(database: Database, *, outbox: int, inbox: int) -> None:
     """Create the partitions of the next days, and drop those older than the retention, which is given in days.
 
     A day is dropped as a whole, once all its events were published or handled that long ago, and none is parked.
@@ -114,19 +114,21 @@ async def keep_days(database: Database, *, outbox: int, inbox: int) -> None:
     skipped until the next call.
     """
     ages = {"outbox": outbox, "inbox": inbox}
-    await _each(database, MISSING, {"days": DAYS_AHEAD}, MAKE_DAY, "made a day")
-    await _each(database, OLD, ages, DROP_DAY, "dropped an old day")
+    await _each_day(database, MISSING, {"days": DAYS_AHEAD}, MAKE_DAY, "made a day")
+    await _each_day(database, OLD, ages, DROP_DAY, "dropped an old day")
     for statement, table in zip(DROP_STRAYS, ages, strict=True):
         await delete_all(database, statement, ages[table])
 
 
-async def _each(database: Database, which: TextClause, values: dict[str, int], do: TextClause, done: str) -> None:
+async def _each_day(
+    database: Database, find_days: TextClause, values: dict[str, int], statement: TextClause, message: str
+) -> None:
     async with database.query("primary") as query:
-        days = [row._asdict() for row in await query.execute(which, values)]
+        days = [row._asdict() for row in await query.execute(find_days, values)]
     for day in days:
         try:
-            if await _briefly(database, do, day):
-                get_logger().info(done, table=day["parent"], day=str(day["day"]))
+            if await _run_with_retries(database, statement, day):
+                get_logger().info(message, table=day["parent"], day=str(day["day"]))
         except Exception as error:
             if not transient(error):
                 raise
@@ -139,6 +141,6 @@ async def _each(database: Database, which: TextClause, values: dict[str, int], d
     wait=wait_random(0, PAUSE_SECONDS),
     reraise=True,
 )
-async def _briefly(database: Database, statement: TextClause, values: dict[str, Any]) -> bool:
+async def _run_with_retries(database: Database, statement: TextClause, values: dict[str, Any]) -> bool:
     async with database.transaction("maintenance", serializable=False) as transaction:
         return bool(await transaction.scalar(statement, values))

@@ -47,7 +47,7 @@ def rendered(service: str) -> tuple[str, str]:
     return sql, migrations[0].revision
 
 
-def left_by(sql: str) -> list[Index]:
+def indexes_created_by(sql: str) -> list[Index]:
     """Return the indexes that this SQL creates, except those that a later statement may remove or rename."""
     indexes: list[Index] = []
     for piece in IGNORED.sub("", sql).split(";"):
@@ -93,12 +93,12 @@ class Indexes(Looping):
         except Exception as error:  # noqa: BLE001  a migration is the service's own code, and may raise anything
             get_logger().info("indexes are not compared, because a migration needs a database", error=repr(error))
         else:
-            self._indexes = left_by(sql)
+            self._indexes = indexes_created_by(sql)
 
     async def compare(self) -> None:
         """Check the indexes on the primary, and update the metric."""
         names = [index.name for index in self._indexes]
-        asked = {"names": names, "revision": self._revision, "of_chassis": self._of_chassis}
-        missing = {row.name for row in await self._database.upkeep.poll(MISSING, asked)}
+        parameters = {"names": names, "revision": self._revision, "of_chassis": self._of_chassis}
+        missing = {row.name for row in await self._database.upkeep.poll(MISSING, parameters)}
         for index in self._indexes:
             metrics.INDEX_MISSING.labels(index.name, index.statement).set(index.name in missing)

@@ -10,7 +10,7 @@ from chassis.data import Database
 from chassis.runtime import Loop, Looping, Shared
 from chassis.runtime.health import Health
 from chassis.schema import metrics
-from chassis.schema.days import keep_days
+from chassis.schema.days import rotate_days
 from chassis.schema.deleting import delete_all, deletion
 from chassis.schema.snapshots import OLDEST_XMIN, SnapshotAge
 from chassis.schema.tables import INBOX_RETENTION_DAYS, OUTBOX_RETENTION_DAYS
@@ -69,12 +69,12 @@ class DrainedOutbox:
 class Maintenance(Looping):
     """Samples metrics and deletes old data. `backlog_seconds` is the oldest unblocked, unpublished event's age."""
 
-    away_seconds = 7.0  # longer than a planned switchover (2 s) with a sample before and after it
+    unreachable_seconds = 7.0  # longer than a planned switchover (2 s) with a sample before and after it
     frozen_seconds = 7.0  # a running process never takes this long between the messages "parse" and "execute"
 
     def __init__(self, retention_days: int = OUTBOX_RETENTION_DAYS) -> None:
         self._retention_days = retention_days
-        self._answered = -math.inf
+        self._responded_at = -math.inf
         self._snapshot_age = SnapshotAge()
         self.backlog_seconds = 0.0
         # Returns the number of events that have yet to reach the outbox, and the age of the oldest in seconds.
@@ -95,7 +95,7 @@ class Maintenance(Looping):
         A service does not become unready at once, because all instances would do so at the same time. Then the edge
         would reject commands that can wait for a failover.
         """
-        return time.monotonic() - self._answered < self.away_seconds
+        return time.monotonic() - self._responded_at < self.unreachable_seconds
 
     async def _sample(self) -> None:
         statement = SAMPLE_DRAINED if DrainedOutbox in self._database.shared else SAMPLE
@@ -114,11 +114,11 @@ class Maintenance(Looping):
         if ended:
             get_logger().warning("ended the sessions of a frozen process", sessions=ended)
         self.backlog_seconds = float(sample.backlog_age)
-        self._answered = time.monotonic()
+        self._responded_at = time.monotonic()
 
     async def _maintain(self) -> None:
         """Create and drop partitions, and delete old rows. Every instance does this: each step is idempotent."""
-        await keep_days(
+        await rotate_days(
             self._database, outbox=self._retention_days, inbox=max(INBOX_RETENTION_DAYS, self._retention_days)
         )
         for statement, days in DROPPED_AFTER_DAYS.items():

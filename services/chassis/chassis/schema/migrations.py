@@ -40,7 +40,7 @@ LOCK_NOT_AVAILABLE = "55P03"
 UNDEFINED_TABLE = "42P01"
 CHECK_SECONDS = 15.0  # for one check of the schema: a frozen server keeps its connections, and never responds
 LOCK_TIMEOUT = "1s"  # short, because other transactions wait behind a migration's lock request; it is retried
-JOIN = "If it belongs to another application, use quicksand new-sidecar"
+SIDECAR_ADVICE = "If it belongs to another application, use quicksand new-sidecar"
 APPLIED_TABLE = """
     CREATE TABLE IF NOT EXISTS applied_migrations (
         position integer GENERATED ALWAYS AS IDENTITY,
@@ -51,7 +51,7 @@ APPLIED_TABLE = """
 """
 # Qualified, because the search path silently skips a schema that the user may not use.
 APPLIED = text("SELECT revision, compatible_from FROM public.applied_migrations ORDER BY position")
-WRITE_DOWN = text("""
+RECORD = text("""
     INSERT INTO applied_migrations (revision, compatible_from) VALUES (:revision, :compatible_from)
     ON CONFLICT (revision) DO NOTHING
 """)
@@ -67,7 +67,7 @@ TABLES = text("""
 """)
 # Detects a truncated dump. A dump creates all keys after all data, and grants privileges last. `suspects` is the last
 # of the tables that every service has.
-CUT_OFF = text("""
+IS_TRUNCATED = text("""
     SELECT NOT EXISTS (SELECT FROM pg_index WHERE indrelid = pg_class.oid AND indisprimary)
         OR (relacl IS NULL AND EXISTS (SELECT FROM pg_default_acl WHERE defaclobjtype = 'r'))
     FROM pg_class WHERE oid = to_regclass('suspects')
@@ -163,8 +163,8 @@ def migrate(service: str, *, while_serving: bool = False, wait_seconds: float = 
             owner = MigrationSettings.load().database(service, database_of(service))
             if owner.extensions:
                 _run(service, Database(owner), partial(_require_extensions, owner))
-            if left := upgrade(service, Database(owner), while_serving=while_serving, check_models=True):
-                print(left)
+            if incompatible := upgrade(service, Database(owner), while_serving=while_serving, check_models=True):
+                print(incompatible)
 
 
 def missing_extensions(settings: DatabaseSettings, installed: Collection[str]) -> list[str]:
@@ -209,7 +209,7 @@ def _run(service: str, database: Database, work: Callable[[Any], str | None]) ->
             f" {advice}, and repeat it"
         ) from None
     except (NoNodeError, AccessDeniedError) as error:
-        advice = f", or {_provide(service)}" if is_sidecar(service) else ""
+        advice = f", or {_sql_advice(service)}" if is_sidecar(service) else ""
         raise NoDatabaseError(error, "owner_password", advice) from None
 
 
@@ -218,10 +218,10 @@ async def _upgrade(database: Database, work: Callable[[Any], str | None]) -> str
         async for attempt in database.retrying():
             with attempt:
                 async with database.engines["primary"].begin() as connection:
-                    left: str | None = await connection.run_sync(work)
+                    incompatible: str | None = await connection.run_sync(work)
     finally:
         await database.close()
-    return left
+    return incompatible
 
 
 def _migrate_checked(connection: Any, service: str, *, while_serving: bool) -> str | None:
@@ -231,35 +231,35 @@ def _migrate_checked(connection: Any, service: str, *, while_serving: bool) -> s
         )
         return find_drift(service, applied, catalog)
 
-    left = _migrate_in(connection, service, while_serving=while_serving)
-    if (problem := compare()) and left:  # a dry run, so that no instance is stopped for code that cannot start
+    incompatible = _migrate_in(connection, service, while_serving=while_serving)
+    if (problem := compare()) and incompatible:  # a dry run, so that no instance is stopped for code that cannot start
         with connection.begin_nested() as savepoint:
             _migrate_in(connection, service, while_serving=False)
             problem = compare()
             savepoint.rollback()
     if problem:
         raise NotMigratedError(problem)
-    return left
+    return incompatible
 
 
 def _migrate_in(connection: Any, service: str, *, while_serving: bool) -> str | None:
     if not is_sidecar(service):
         return _apply_missing(connection, service, while_serving=while_serving)
     _require_own_schema(service, *connection.execute(CURRENT_SCHEMA).one())
-    if not (left := _apply_missing(connection, service, while_serving=while_serving)):
+    if not (incompatible := _apply_missing(connection, service, while_serving=while_serving)):
         sidecar.declare_types(connection, service)
-    return left
+    return incompatible
 
 
 def _require_own_schema(service: str, role: str, current: str | None) -> None:
     """Raise unless the sidecar's schema is first in the search path, or it would use the application's tables."""
     if current != schema_of(service):
         raise UnreadableError(
-            f"schema {schema_of(service)} is missing, or not first in the search_path of {role}: {_provide(service)}"
+            f"schema {schema_of(service)} is missing, or not first in the search_path of {role}: {_sql_advice(service)}"
         )
 
 
-def _provide(service: str) -> str:
+def _sql_advice(service: str) -> str:
     return f"run the output of quicksand sidecar-sql {service} on the application's server"
 
 
@@ -268,33 +268,33 @@ def _apply_missing(connection: Any, service: str, *, while_serving: bool) -> str
     # Two migration jobs at once: the second waits, then finds nothing to do.
     connection.execute(text("SELECT pg_advisory_xact_lock(hashtext('migrations'))"))
     connection.execute(text(f"SET LOCAL lock_timeout = '{LOCK_TIMEOUT}'"))
-    _refuse_part(service, connection)
+    _reject_truncated(service, connection)
     connection.execute(text(APPLIED_TABLE))
     scripts = _scripts(service)
     code = _revisions(scripts)
     applied = [(row.revision, row.compatible_from) for row in connection.execute(of_service(APPLIED, service))]
     of_chassis = chassis_migrations.applied_in(connection, schema)
-    _refuse_newer_chassis(service, of_chassis)
+    _reject_newer_chassis(service, of_chassis)
     files = dict(connection.execute(of_service(branches.FILES, service)).all())
-    refuse_other_branch(service, dict(applied), files)
-    if while_serving and applied and (left := chassis_migrations.needs_downtime(of_chassis)):
-        return f"chassis/{left}"
+    check_branch(service, dict(applied), files)
+    if while_serving and applied and (incompatible := chassis_migrations.needs_downtime(of_chassis)):
+        return f"chassis/{incompatible}"
     if list(code)[-1] in dict(applied):
-        _refuse_unless_compatible(service, list(code)[-1], applied)
+        _require_compatible(service, list(code)[-1], applied)
         chassis_migrations.apply(connection, schema)
         return None
     migrations = MigrationContext.configure(connection, opts={"fn": lambda heads, _: _missing(scripts, heads)})
     found = migrations.get_current_heads()
-    if while_serving and found and (left := _incompatible(code, {*dict(applied)})):
-        return left
+    if while_serving and found and (incompatible := _incompatible(code, {*dict(applied)})):
+        return incompatible
     if found and not applied and found == first_format.last_migration(service):
         first_format.convert(connection, next(iter(code)))
     else:
-        _refuse_unknown(service, connection, found, {*code} & {*dict(applied)})
+        _reject_unknown(service, connection, found, {*code} & {*dict(applied)})
     with Operations.context(migrations):
         migrations.run_migrations()
     for revision, compatible_from in code.items():
-        connection.execute(WRITE_DOWN, {"revision": revision, "compatible_from": compatible_from})
+        connection.execute(RECORD, {"revision": revision, "compatible_from": compatible_from})
     chassis_migrations.apply(connection, schema)
     branches.record(connection, (each for each in scripts.walk_revisions() if each.revision not in dict(applied)))
     return None
@@ -322,7 +322,7 @@ def _revisions(scripts: ScriptDirectory) -> dict[str, str]:
     }
 
 
-def refuse_other_branch(service: str, applied: Collection[str], files: branches.Files) -> None:
+def check_branch(service: str, applied: Collection[str], files: branches.Files) -> None:
     """Raise `NotMigratedError` if one of the code's migrations would be skipped."""
     if problem := branches.conflict(service, _scripts(service).walk_revisions(), applied, files):
         raise NotMigratedError(problem)
@@ -353,30 +353,30 @@ def check_drift(service: str, applied: Collection[str], files: branches.Files, c
     return warnings
 
 
-def _refuse_part(service: str, connection: Any) -> None:
+def _reject_truncated(service: str, connection: Any) -> None:
     """Raise `NotMigratedError` if the database was restored from a truncated dump."""
-    if connection.scalar(CUT_OFF):
+    if connection.scalar(IS_TRUNCATED):
         raise NotMigratedError(
             f"the database of '{service}' is a part of one, as a dump leaves it that was cut off:"
             " nothing was changed; restore a whole dump into an empty database"
         )
 
 
-def _refuse_unknown(service: str, connection: Any, found: tuple[str, ...], known: set[str]) -> None:
+def _reject_unknown(service: str, connection: Any, found: tuple[str, ...], known: set[str]) -> None:
     """Raise `NotMigratedError` unless the database is empty, or one of our migrations has made it."""
     if not known.issuperset(found):
         raise NotMigratedError(
             f"the database of '{service}' is at migration {', '.join(found)}, which this code does not know:"
-            f" nothing was changed; start the version of the {service} service that made it. {JOIN}"
+            f" nothing was changed; start the version of the {service} service that made it. {SIDECAR_ADVICE}"
         )
     if not found and (tables := connection.scalars(of_service(TABLES, service)).all()):
         raise NotMigratedError(
             f"the database of '{service}' has tables that no migration has made, such as {tables[0]}:"
-            f" nothing was changed; give the service an empty database. {JOIN}"
+            f" nothing was changed; give the service an empty database. {SIDECAR_ADVICE}"
         )
 
 
-def _refuse_unless_compatible(service: str, wanted: str, applied: list[tuple[str, str]]) -> None:
+def _require_compatible(service: str, wanted: str, applied: list[tuple[str, str]]) -> None:
     """Raise `NotMigratedError` if a migration after `wanted` needs newer code."""
     names = [revision for revision, _ in applied]
     for revision, compatible_from in applied[names.index(wanted) + 1 :]:
@@ -387,7 +387,7 @@ def _refuse_unless_compatible(service: str, wanted: str, applied: list[tuple[str
             )
 
 
-def _refuse_newer_chassis(service: str, applied: chassis_migrations.Applied) -> None:
+def _reject_newer_chassis(service: str, applied: chassis_migrations.Applied) -> None:
     if name := chassis_migrations.needs_newer_code(applied):
         raise NotMigratedError(
             f"the database of '{service}' has migration chassis/{name}, which this chassis cannot work with:"
@@ -413,9 +413,9 @@ async def check_migrated(database: Database, service: str) -> None:
     except (NoNodeError, AccessDeniedError) as error:
         raise NoDatabaseError(error, "database_password") from None
     except TimeoutError:
-        silent = TimeoutError(f"the database of '{service}' has not responded within {CHECK_SECONDS:.0f} s")
-        raise NoDatabaseError(silent, "database_password") from None
-    refuse_other_branch(service, dict(applied), files)
+        timeout = TimeoutError(f"the database of '{service}' has not responded within {CHECK_SECONDS:.0f} s")
+        raise NoDatabaseError(timeout, "database_password") from None
+    check_branch(service, dict(applied), files)
     if wanted := waits_for(service, applied, of_chassis):
         state = f"is at migration {applied[-1][0]}" if applied else "is not migrated"
         advice = f"run python -m chassis migrate {service}"
@@ -429,11 +429,11 @@ def waits_for(service: str, applied: list[tuple[str, str]], of_chassis: chassis_
 
     Raises `NotMigratedError` if an applied one needs newer code.
     """
-    _refuse_newer_chassis(service, of_chassis)
+    _reject_newer_chassis(service, of_chassis)
     wanted = list(revisions(service))[-1]
     if wanted not in dict(applied):
         return wanted
-    _refuse_unless_compatible(service, wanted, applied)
+    _require_compatible(service, wanted, applied)
     pending = chassis_migrations.pending(of_chassis)
     return f"chassis/{pending[-1].name}" if pending else None
 

@@ -35,12 +35,12 @@ def statements(service: str, owner: str, app: str, emitter: str) -> Iterator[str
     schema = sidecar_schema(service)
     yield f"CREATE SCHEMA IF NOT EXISTS {schema} AUTHORIZATION {owner};"
     yield f"GRANT USAGE ON SCHEMA {schema} TO {app}, {emitter};"
-    for things, rights in RIGHTS.items():
-        yield f"ALTER DEFAULT PRIVILEGES FOR ROLE {owner} IN SCHEMA {schema} GRANT {rights} ON {things} TO {app};"
-        yield f"GRANT {rights} ON ALL {things} IN SCHEMA {schema} TO {app};"
+    for objects, rights in RIGHTS.items():
+        yield f"ALTER DEFAULT PRIVILEGES FOR ROLE {owner} IN SCHEMA {schema} GRANT {rights} ON {objects} TO {app};"
+        yield f"GRANT {rights} ON ALL {objects} IN SCHEMA {schema} TO {app};"
     yield f"ALTER DEFAULT PRIVILEGES FOR ROLE {owner} REVOKE EXECUTE ON FUNCTIONS FROM PUBLIC;"
-    for theirs in sorted({table.partition(".")[0] for table, _ in needed(service)}):
-        yield f"GRANT USAGE ON SCHEMA {theirs} TO {app};"
+    for application_schema in sorted({table.partition(".")[0] for table, _ in needed(service)}):
+        yield f"GRANT USAGE ON SCHEMA {application_schema} TO {app};"
     for table, privilege in needed(service):
         yield f"GRANT {privilege} ON {table} TO {app};"
         if privilege == "INSERT":
@@ -50,8 +50,8 @@ def statements(service: str, owner: str, app: str, emitter: str) -> Iterator[str
 def reading(service: str, owner: str, reader: str, *, allowed: bool = True) -> Iterator[str]:
     """Yield SQL that grants or revokes what `pg_dump` needs, also for future tables. The roles' names are quoted."""
     schema = sidecar_schema(service)
-    verb, whom = ("GRANT", f"TO {reader}") if allowed else ("REVOKE", f"FROM {reader}")
-    yield f"{verb} USAGE ON SCHEMA {schema} {whom};"
-    for things in ("TABLES", "SEQUENCES"):
-        yield f"ALTER DEFAULT PRIVILEGES FOR ROLE {owner} IN SCHEMA {schema} {verb} SELECT ON {things} {whom};"
-        yield f"{verb} SELECT ON ALL {things} IN SCHEMA {schema} {whom};"
+    verb, grantee = ("GRANT", f"TO {reader}") if allowed else ("REVOKE", f"FROM {reader}")
+    yield f"{verb} USAGE ON SCHEMA {schema} {grantee};"
+    for objects in ("TABLES", "SEQUENCES"):
+        yield f"ALTER DEFAULT PRIVILEGES FOR ROLE {owner} IN SCHEMA {schema} {verb} SELECT ON {objects} {grantee};"
+        yield f"{verb} SELECT ON ALL {objects} IN SCHEMA {schema} {grantee};"

@@ -14,9 +14,9 @@ from chassis.messaging import Consumer, Envelope, Event, emit
 from chassis.messaging.publishing import outbox
 from chassis.service import metrics
 
-LONGEST_SECONDS = 300.0
+MAX_SECONDS = 300.0
 BURN_SECONDS = 1.0
-LOOK_SECONDS = 0.1
+POLL_SECONDS = 0.1
 WRONG_SQL = "SELECT gen_random_uuid() = CAST('' AS text)"  # 42883: there is no such operator
 
 
@@ -34,7 +34,7 @@ class Bug(BaseModel):
     one_in: int = Field(default=1, ge=1)
     subject: UUID | None = None
     first: bool = False
-    seconds: float = Field(default=60.0, gt=0, le=LONGEST_SECONDS)
+    seconds: float = Field(default=60.0, gt=0, le=MAX_SECONDS)
 
     def matches(self, envelope: Envelope) -> bool:
         if self.type not in (None, envelope.type) or self.subject not in (None, envelope.subject):
@@ -106,7 +106,7 @@ class Bugs:
                 await session.access.fetch(text(WRONG_SQL), {})
             case "hang":
                 while self._hits(envelope):  # noqa: ASYNC110  a renewal replaces the bug, and must not end the wait
-                    await asyncio.sleep(LOOK_SECONDS)
+                    await asyncio.sleep(POLL_SECONDS)
             case "cpu":
                 end = time.monotonic() + BURN_SECONDS
                 while time.monotonic() < end:

@@ -41,7 +41,7 @@ from chassis.schema.maintenance import Maintenance
 from chassis.schema.migrations import check_migrated
 from chassis.schema.tables import PARTITIONS
 from chassis.service import metrics
-from chassis.service.harm import Harm
+from chassis.service.fault_endpoints import FaultEndpoints
 from chassis.service.settings import ServiceSettings
 from chassis.telemetry import configure, get_logger, log_export, sentry, tracing
 
@@ -107,13 +107,13 @@ class Service:
             Publishing(),
             PartitionCount(),
             *([AwaitBackfill()] if settings.await_backfill else []),
-            *([Harm()] if settings.environment == "development" else []),
+            *([FaultEndpoints()] if settings.environment == "development" else []),
         )
         self.parts: Sequence[Part] = sorted((*core, *parts), key=lambda part: part.stage)
         for part in self.parts:
             part.join(self.shared)
         metrics.BUILD_INFO.labels(metrics.VERSION, platform.python_version()).set(1)
-        for variable, value in _numbers(settings, PREFIX):
+        for variable, value in _numeric_settings(settings, PREFIX):
             metrics.SETTING.labels(variable).set(value)
 
     def _core(self, settings: ServiceSettings, contract: Contract) -> Shared:
@@ -168,7 +168,7 @@ class Service:
                 if part is not health:
                     running[part] = group.create_task(part.run(), name=type(part).__name__, context=contexts[part])
             health.startup.end()
-            _collect_less()
+            _tune_gc()
             get_logger().info("started", http_port=self._settings.http_port)
             await self._stopping.wait()
             await self._stop(running)
@@ -226,11 +226,11 @@ class Service:
             await asyncio.gather(*(_end(part, running[part]) for part in parts))
 
 
-def _numbers(settings: BaseModel, prefix: str) -> Iterator[tuple[str, float]]:
+def _numeric_settings(settings: BaseModel, prefix: str) -> Iterator[tuple[str, float]]:
     """Yield the numeric settings that all instances should share, by variable. Text may hold a secret."""
     for name, value in settings:
         if isinstance(value, BaseModel):
-            yield from _numbers(value, f"{prefix}{name.upper()}_")
+            yield from _numeric_settings(value, f"{prefix}{name.upper()}_")
         elif isinstance(value, int | float) and name.rpartition("_")[2] != "port":
             yield f"{prefix}{name.upper()}", value
 
@@ -256,7 +256,7 @@ def report_error(loop: asyncio.AbstractEventLoop, context: dict[str, Any]) -> No
         loop.default_exception_handler(context)
 
 
-def _collect_less() -> None:
+def _tune_gc() -> None:
     """Run the garbage collector less often, as most new objects are short-lived. Saves 7 % CPU."""
     gc.collect()
     gc.freeze()

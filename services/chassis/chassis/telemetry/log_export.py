@@ -29,7 +29,7 @@ SEVERITIES = {
     "error": SeverityNumber.ERROR,
     "critical": SeverityNumber.FATAL,
 }
-OWN_PLACE = {"event", "level", "time", "service", "trace_id", "span_id"}  # a record has its own fields for these
+RECORD_FIELDS = {"event", "level", "time", "service", "trace_id", "span_id"}  # a record has its own fields for these
 EXPORTERS = {"opentelemetry", "urllib3", "requests"}  # a failed export must not cause another one
 
 _exporting: Any = None  # the SDK's `LoggerProvider`
@@ -82,6 +82,6 @@ def _send(fields: Mapping[str, Any], library: str) -> None:
         attributes={
             name: value if isinstance(value, str | int | float) else str(value)
             for name, value in fields.items()
-            if name not in OWN_PLACE and not name.startswith("_")
+            if name not in RECORD_FIELDS and not name.startswith("_")
         },
     )

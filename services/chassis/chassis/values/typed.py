@@ -18,21 +18,21 @@ BLANKS = " \t\r\n"
 WIDE_BLANKS = (
     "\x85\xa0\u1680\u2000\u2001\u2002\u2003\u2004\u2005\u2006\u2007\u2008\u2009\u200a\u2028\u2029\u202f\u205f\u3000"
 )
-UNSEEN = "\u200b\u2060\ufeff"  # zero-width spaces, and what some editors put before a text
+ZERO_WIDTH = "\u200b\u2060\ufeff"  # zero-width spaces, and what some editors put before a text
 JOINERS = "\u200c\u200d"  # meaningful in some scripts, but never between ASCII characters
 # Invisible characters: a soft hyphen, direction marks and embeddings, zero-width spaces, variation selectors.
 INVISIBLE = [0xAD, 0x34F, 0x61C, 0x180E, 0x200E, 0x200F, *range(0x202A, 0x202F), *range(0x2061, 0x2070)]
-INVISIBLE += [*map(ord, UNSEEN), *range(0xFE00, 0xFE10)]
+INVISIBLE += [*map(ord, ZERO_WIDTH), *range(0xFE00, 0xFE10)]
 FORMS = [chr(code) for code in range(0xFE50, 0xFF5F)]  # small and full-width forms of ASCII, and others
-MEANT: dict[int, str | int] = (
+TO_ASCII: dict[int, str | int] = (
     dict.fromkeys(INVISIBLE, "")
     | dict.fromkeys(map(ord, WIDE_BLANKS), " ")
     | str.maketrans("\u2010\u2011\u2019\u201c\u201d", '--\'""')  # typographic forms of - ' "
     | {ord(form): same for form in FORMS if (same := unicodedata.normalize("NFKC", form)).isascii()}
 )
 NO_JOINERS = dict.fromkeys(map(ord, JOINERS), "")
-AROUND = BLANKS + WIDE_BLANKS + JOINERS + "".join(map(chr, INVISIBLE))
-UNWRITABLE = ("C", "M", "Z")  # the Unicode categories of characters that cannot be displayed alone
+STRIPPED = BLANKS + WIDE_BLANKS + JOINERS + "".join(map(chr, INVISIBLE))
+UNPRINTABLE = ("C", "M", "Z")  # the Unicode categories of characters that cannot be displayed alone
 
 
 def plain(text: str) -> str:
@@ -43,20 +43,20 @@ def plain(text: str) -> str:
     """
     if text.isascii():
         return text.strip(BLANKS)
-    text = text.translate(MEANT).strip(BLANKS)
+    text = text.translate(TO_ASCII).strip(BLANKS)
     joined = text.translate(NO_JOINERS)
     return joined if joined.isascii() else text
 
 
 def line(text: str) -> str:
     """Normalize free text in any script: apply Unicode NFC, and strip surrounding whitespace."""
-    return unicodedata.normalize("NFC", text.strip(BLANKS + WIDE_BLANKS + UNSEEN))
+    return unicodedata.normalize("NFC", text.strip(BLANKS + WIDE_BLANKS + ZERO_WIDTH))
 
 
 def described(character: str) -> str:
     """Name a character for an error message, as in `"ü" (LATIN SMALL LETTER U WITH DIAERESIS)`."""
     name, code = unicodedata.name(character, ""), f"U+{ord(character):04X}"
-    if unicodedata.category(character)[0] in UNWRITABLE:
+    if unicodedata.category(character)[0] in UNPRINTABLE:
         return f"{name} ({code})" if name else code
     return f'"{character}" ({name})'
 
@@ -67,11 +67,11 @@ def misfit(text: str, allowed: str, start: int = 0) -> str | None:
     `allowed` is a regular expression for one character, after the normalization of `plain()`. The search begins at the
     index `start`.
     """
-    first = max(start, len(text) - len(text.lstrip(AROUND)))
-    for place, character in enumerate(text.rstrip(AROUND)[first:], first + 1):
-        same = character.translate(MEANT)
+    first = max(start, len(text) - len(text.lstrip(STRIPPED)))
+    for position, character in enumerate(text.rstrip(STRIPPED)[first:], first + 1):
+        same = character.translate(TO_ASCII)
         if same and character not in JOINERS and not re.fullmatch(allowed, same):
-            return f"{described(character)} at character {place}"
+            return f"{described(character)} at character {position}"
     return None
 
 
@@ -123,8 +123,8 @@ class Code:
             return code
         if not code:
             raise ValueError("is empty")
-        if odd := misfit(text, self.characters):
-            raise ValueError(f"has {odd}: only the letters A to Z, digits and {' '.join(self.signs)} are possible")
+        if invalid := misfit(text, self.characters):
+            raise ValueError(f"has {invalid}: only the letters A to Z, digits and {' '.join(self.signs)} are possible")
         if len(code) > self.max_length:
             raise ValueError(f"has {len(code)} characters: at most {self.max_length} are possible")
         raise ValueError(f'begins with "{code[0]}": the first character must be a letter or a digit')

@@ -20,8 +20,8 @@ RESTORE = "SELECT set_config('enable_seqscan', $2, $1), set_config('plan_cache_m
 def is_report(sql: str) -> bool:
     """Whether this is a read that may group, join or sort whole tables. A wrong guess costs only time."""
 
-    def has(words: str) -> bool:
-        return re.search(rf"(?<!')\b({words})\b", sql, re.IGNORECASE) is not None
+    def has(pattern: str) -> bool:
+        return re.search(rf"(?<!')\b({pattern})\b", sql, re.IGNORECASE) is not None
 
     if has("INSERT|UPDATE|DELETE|SHARE"):
         return False

@@ -19,19 +19,19 @@ def mappers(service: str) -> set[Mapper[Any]]:
 
     SQLModel has one base for the whole process, so a model of another service is left out.
     """
-    registries = {each.registry for each in _named(service, len(sys.modules)) if isinstance(each, Mapper)}
+    registries = {each.registry for each in _declared(service, len(sys.modules)) if isinstance(each, Mapper)}
     siblings = (mapper for registry in registries for mapper in registry.mappers)
     return {each for each in siblings if service_of_model(each.class_) in (service, None)}
 
 
 def tables(service: str) -> dict[str, Table]:
     """Return the tables of `mappers`, and the `Table` objects in the service's modules, by qualified name."""
-    candidates = (*(each.local_table for each in mappers(service)), *_named(service, len(sys.modules)))
+    candidates = (*(each.local_table for each in mappers(service)), *_declared(service, len(sys.modules)))
     return {each.key: each for each in candidates if isinstance(each, Table) and _is_wanted(each.metadata)}
 
 
 @lru_cache
-def _named(service: str, _module_count: int) -> list[Any]:
+def _declared(service: str, _module_count: int) -> list[Any]:
     """Return the mappers and tables in the service's modules. The result is cached until the next import."""
     found: list[Any] = [inspect(each, raiseerr=False) for each in _globals(service)]
     models = [each for each in found if isinstance(each, Mapper) and _is_wanted(each.registry.metadata)]

@@ -20,7 +20,7 @@ from chassis.messaging.partitions.ownership import LostPartitionError
 BATCH = 100  # events in one transaction; a message that begins within it is handled whole
 
 
-def undecided(error: Exception) -> bool:
+def is_temporary_error(error: Exception) -> bool:
     """Whether an error is temporary: the database is unavailable, the fault is systemic, or a partition has moved."""
     return unavailable(error) or systemic(error) or isinstance(error, LostPartitionError)
 
@@ -57,7 +57,7 @@ class Processor:
         with spans.processing(self._consumer.contract, envelopes) as batch:
             async with self._database.transaction("consumer") as transaction:
                 results = await handle(self._consumer, transaction, envelopes, progress, batch)
-            batch.tell(results)
+            batch.set_results(results)
         self._report(envelopes, results)
 
     async def _set_aside(self, envelope: Envelope, error: Exception) -> None:
@@ -75,7 +75,7 @@ class Processor:
                         result = await put_aside(transaction, envelope, WAITING)
                     else:
                         result = await put_aside(transaction, envelope, outcome)
-                batch.tell([result])
+                batch.set_results([result])
         self._report([envelope], [result])
 
     def _report(self, envelopes: Sequence[Envelope], results: Sequence[str]) -> None:

@@ -18,7 +18,7 @@ from aio_pika.exceptions import ChannelNotFoundEntity
 from chassis.messaging import metrics
 from chassis.messaging.broker import MissingError, TopologyError, connect
 from chassis.messaging.consuming.delivery import Delivery
-from chassis.messaging.link import ANSWER_SECONDS, BROKER_AWAY, BrokerSettings, Link, bounded
+from chassis.messaging.link import ANSWER_SECONDS, BROKER_ERRORS, BrokerSettings, Link, bounded
 from chassis.runtime import Loop, crash_points
 from chassis.telemetry import get_logger
 
@@ -41,7 +41,7 @@ class Subscription:
         """Acknowledge all messages up to this one. An error is only logged, as the inbox ignores redeliveries."""
         try:
             await bounded(ANSWER_SECONDS, delivery.message.ack(multiple=True))
-        except BROKER_AWAY as error:
+        except BROKER_ERRORS as error:
             get_logger().warning("could not acknowledge", queue=self.queue, vhost=self.vhost, error=repr(error))
         crash_points.reach("consumer.after_ack")
 
@@ -111,7 +111,7 @@ class Receiver:
                 return
             try:
                 await self._consume(self._link, subscription)
-            except (*BROKER_AWAY, MissingError):
+            except (*BROKER_ERRORS, MissingError):
                 self._link.end("channel")
 
     async def remove(self, subscription: Subscription) -> None:
@@ -186,7 +186,7 @@ class Receiver:
             try:
                 first = self._subscriptions[0]  # it is never removed
                 await bounded(silence_seconds, self._channels[first].get_queue(first.queue))
-            except BROKER_AWAY:
+            except BROKER_ERRORS:
                 link.end("unanswered")
 
     async def _close(self) -> None:

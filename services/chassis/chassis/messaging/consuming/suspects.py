@@ -21,7 +21,7 @@ from chassis.messaging.consuming.processing import BATCH, Processor
 from chassis.messaging.events import Envelope
 
 GROUP_SIZES = (BATCH, BATCH // 4, BATCH // 16, 1, 1)  # by the number of attempts that did not end; then it is parked
-LETHAL = f"{len(GROUP_SIZES)} attempts did not end, the last two with this event alone: it may kill its process"
+POISON_REASON = f"{len(GROUP_SIZES)} attempts did not end, the last two with this event alone: it may kill its process"
 
 TRIES = text("SELECT id, tries FROM suspects WHERE id = ANY(CAST(:ids AS uuid[]))")
 COUNT = text("""
@@ -41,7 +41,7 @@ async def try_first(processor: Processor, database: Database, envelopes: Sequenc
     """
     async with counted(database, envelopes) as group:
         if not group:
-            await processor.park(envelopes[0], LETHAL)
+            await processor.park(envelopes[0], POISON_REASON)
             return 1
         await processor.process(group)
         return len(group)

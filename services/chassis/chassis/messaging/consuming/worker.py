@@ -22,7 +22,7 @@ from chassis.data.systemic import systemic
 from chassis.messaging.consuming.acknowledging import Acknowledgements
 from chassis.messaging.consuming.delivery import Delivery, park_malformed
 from chassis.messaging.consuming.handling import Consumer
-from chassis.messaging.consuming.processing import BATCH, Processor, undecided
+from chassis.messaging.consuming.processing import BATCH, Processor, is_temporary_error
 from chassis.messaging.consuming.subscription import Receiver, Subscription
 from chassis.messaging.consuming.suspects import try_first
 from chassis.messaging.parked.retries import Retries
@@ -102,11 +102,11 @@ class Worker:
             try:
                 await self._handle(batch)
             except Exception as error:
-                if not undecided(error):
+                if not is_temporary_error(error):
                     raise
-                await self._wait_out(error, batch)
+                await self._wait_for_recovery(error, batch)
             else:
-                self._note_success()
+                self._reset_backoff()
             self._pacing.end(events)
 
     async def _next_batch(self) -> Batch:
@@ -147,36 +147,36 @@ class Worker:
         if subscription.dead:
             await self._processor.park(first.envelope, f"dead-lettered by the broker ({first.death})")
             return 1
-        sound = list(takewhile(lambda each: each[1].envelope and not each[0].dead, batch))
-        envelopes = [delivery.envelope for _, delivery in sound if delivery.envelope]
-        if any(delivery.suspicious for _, delivery in sound):
+        valid = list(takewhile(lambda each: each[1].envelope and not each[0].dead, batch))
+        envelopes = [delivery.envelope for _, delivery in valid if delivery.envelope]
+        if any(delivery.suspicious for _, delivery in valid):
             return await try_first(self._processor, self._database, envelopes)
         await self._processor.process(envelopes)
         return len(envelopes)
 
-    async def _wait_out(self, error: Exception, batch: Batch) -> None:
+    async def _wait_for_recovery(self, error: Exception, batch: Batch) -> None:
         """Requeue all messages, and resume when events can be handled again. `batch` holds the failed events."""
         if systemic(error):
             self._fault.report(error)
         else:
             get_logger().warning("requeueing all messages", error=repr(error))
         await self._pause()
-        while not await self._stops_within(self._next_pause(error)):
+        while not await self._stops_within(self._next_backoff(error)):
             try:
-                if not await self._is_over(error, batch):
+                if not await self._has_recovered(error, batch):
                     continue
             except Exception as another:
-                if not undecided(another):
+                if not is_temporary_error(another):
                     raise
                 if systemic(error := another):
                     self._fault.report(error)
                 continue
-            self._note_success()
+            self._reset_backoff()
             for receiver in self._receivers:
                 receiver.resume()
             return
 
-    async def _is_over(self, error: Exception, batch: Batch) -> bool:
+    async def _has_recovered(self, error: Exception, batch: Batch) -> bool:
         """Return whether consuming can resume. A systemic fault is over when the failed batch can be committed.
 
         The batch is retried from memory, because the broker counts each delivery, and dead-letters a message after too
@@ -195,7 +195,7 @@ class Worker:
             del batch[: await self._handle_first(batch)]
         return True
 
-    def _next_pause(self, error: Exception) -> float:
+    def _next_backoff(self, error: Exception) -> float:
         seconds = self.outage_check_seconds
         if systemic(error):
             seconds = self._fault_seconds = min(MAX_FAULT_SECONDS, 2 * self._fault_seconds or self.first_fault_seconds)
@@ -206,7 +206,7 @@ class Worker:
             await asyncio.wait_for(self._stopping.wait(), seconds)
         return self._stopping.is_set()
 
-    def _note_success(self) -> None:
+    def _reset_backoff(self) -> None:
         self._fault_seconds = 0.0
         self._fault.end()
 

@@ -115,7 +115,7 @@ async def _replay_one(database: Database, consumer: Consumer, row: Row[Any]) -> 
     """Handle one parked row. Returns `False` if it was already replayed or dropped."""
     async with database.transaction("parking") as transaction:
         if taken := bool(await take(transaction, [row.id])):
-            await _again(transaction, consumer, row)
+            await _handle_parked(transaction, consumer, row)
             await lift(transaction, [row.subject])
     return taken
 
@@ -144,7 +144,7 @@ async def lift(transaction: Transaction, subjects: Collection[UUID]) -> None:
     await transaction.access.fetch(LIFT, {"subjects": list(subjects)})
 
 
-async def _again(transaction: Transaction, consumer: Consumer, row: Row[Any]) -> None:
+async def _handle_parked(transaction: Transaction, consumer: Consumer, row: Row[Any]) -> None:
     if row.source != EFFECT and row.subject is None:
         raise ParkError(
             "it is malformed or forged; drop it, and let the publisher republish the event if it is missing"

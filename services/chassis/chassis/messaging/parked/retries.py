@@ -22,11 +22,11 @@ from chassis.data.isolation import Batcher, Progress, isolating
 from chassis.messaging import metrics, spans
 from chassis.messaging.consuming.handling import Consumer, labels, rehandle
 from chassis.messaging.consuming.processing import BATCH
-from chassis.messaging.consuming.suspects import LETHAL, counted
+from chassis.messaging.consuming.suspects import POISON_REASON, counted
 from chassis.messaging.events import Envelope, MalformedEventError
 from chassis.messaging.parked.parking import Outcome, Parked, outcome_of, report
 from chassis.messaging.parked.replaying import lift, take
-from chassis.messaging.parked.schedule import FEWEST, IS_FIRST, Schedule, unblock
+from chassis.messaging.parked.schedule import IS_FIRST, MIN_SUBJECTS, Schedule, unblock
 from chassis.runtime import Loop
 from chassis.telemetry import get_logger
 
@@ -49,7 +49,7 @@ FAILED = text(f"""
 """)  # noqa: S608  a constant of the chassis
 
 
-class _TurnOverError(Exception):
+class _StepOverError(Exception):
     """Ends a step early. The rest of the batch stays due: each further failure could take a handler's timeout."""
 
 
@@ -84,7 +84,7 @@ class Retries:
         began = time.monotonic()
         try:
             if due := await self._parsed(rows):
-                with suppress(_TurnOverError):
+                with suppress(_StepOverError):
                     await self._retry(due)
         finally:
             share.seconds += time.monotonic() - began + (0 if self._handled else STEP_SECONDS)
@@ -94,10 +94,10 @@ class Retries:
     async def _retry(self, due: Sequence[Due]) -> None:
         async with counted(self._database, [each.envelope for each in due]) as allowed:
             if not allowed:
-                await self._record(due[0].row, Outcome("dead", LETHAL))
-            patience = self._database.patience_seconds
+                await self._record(due[0].row, Outcome("dead", POISON_REASON))
+            seconds = self._database.patience_seconds
             await isolating(
-                due[: len(allowed)], self._commit, self._failed, outage_seconds=patience, batcher=self._batcher
+                due[: len(allowed)], self._commit, self._failed, outage_seconds=seconds, batcher=self._batcher
             )
 
     async def _parsed(self, rows: Sequence[Row[Any]]) -> list[Due]:
@@ -111,8 +111,8 @@ class Retries:
 
     async def _commit(self, due: Sequence[Due], progress: Progress) -> None:
         """Handle the events that are still parked, and have no other parked event before them."""
-        if self._failures >= FEWEST:
-            raise _TurnOverError
+        if self._failures >= MIN_SUBJECTS:
+            raise _StepOverError
         contract = self._consumer.contract
         async with self._database.transaction("parking") as transaction:
             taken = await take(transaction, [each.row.id for each in due])

@@ -16,7 +16,7 @@ from sqlalchemy import Row, text
 from chassis.data import Database, Transaction
 from chassis.messaging.consuming.processing import BATCH
 
-FEWEST = 2  # subjects in a batch while retries fail
+MIN_SUBJECTS = 2  # subjects in a batch while retries fail
 FIRST = UUID(int=0)
 NOT_FAILED = ""  # the kind of an event that has only waited behind another
 
@@ -96,7 +96,7 @@ class Schedule:
         """Return one kind's share, and its due events with those behind them. The caller updates the share."""
         for kind in sorted(await self._due_kinds(), key=lambda kind: self._shares[kind].seconds):
             share = self._shares[kind]
-            half = min(max(FEWEST // 2, share.handled), BATCH // 2)
+            half = min(max(MIN_SUBJECTS // 2, share.handled), BATCH // 2)
             if rows := await self._database.fetch(DUE, {"kind": kind, "half": half, "batch": BATCH}):
                 lead = share.seconds
                 for each in self._shares.values():  # a kind with nothing due earns no credit

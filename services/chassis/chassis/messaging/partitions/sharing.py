@@ -60,7 +60,7 @@ class Queues:
             await asyncio.gather(*map(Receiver.remove, self._receivers, subscriptions))
 
 
-class Sharing:
+class Rebalancer:
     """Rebalances partitions for one instance. `name` must differ between instances, and survive a restart."""
 
     def __init__(self, database: Database, name: str, queues: Queues) -> None:
@@ -73,9 +73,9 @@ class Sharing:
         self._stops_at: float | None = None
         self._alone = False
         self._failed_at = -math.inf
-        self._beating = Loop("heartbeat", self._beat, HEARTBEAT_SECONDS)
-        self._looking = Loop("sharing partitions", self._look, HEARTBEAT_SECONDS)
-        self.loops = (self._beating, self._looking)
+        self._heartbeating = Loop("heartbeat", self._heartbeat, HEARTBEAT_SECONDS)
+        self._rebalancing = Loop("sharing partitions", self._rebalance, HEARTBEAT_SECONDS)
+        self.loops = (self._heartbeating, self._rebalancing)
         self._beat_at = math.inf  # until the first heartbeat: the service may wait for minutes before it starts
         metrics.LEASE_AGE.set_function(lambda: max(0.0, time.monotonic() - self._beat_at))
         for reason in ("free", "given", "lost"):
@@ -84,8 +84,8 @@ class Sharing:
     def leave(self) -> None:
         """Announce that this instance will stop. It hands its partitions over if there are other instances."""
         self._stops_at = time.monotonic() + NOTICE_SECONDS
-        self._beating.wake()
-        asyncio.get_running_loop().call_later(NOTICE_SECONDS, self._looking.wake)
+        self._heartbeating.wake()
+        asyncio.get_running_loop().call_later(NOTICE_SECONDS, self._rebalancing.wake)
 
     async def end(self) -> None:
         """End the membership, and release the remaining leases. Call it after the queues are closed."""
@@ -96,7 +96,7 @@ class Sharing:
         except Exception as error:  # noqa: BLE001  the process stops anyway, and the leases expire
             log_failure("could not give the partitions back", error)
 
-    async def _beat(self) -> None:
+    async def _heartbeat(self) -> None:
         """Renew the membership. An instance that has lost the broker for long leaves its partitions to others."""
         began = time.monotonic()
         self._beat_at = min(self._beat_at, began)
@@ -107,9 +107,9 @@ class Sharing:
         connected = began - self._connected_at < LEASE_SECONDS
         await ownership.beat(self._database, self._name, available=connected and self._stops_at is None)
         self._beat_at = began
-        self._looking.wake()
+        self._rebalancing.wake()
 
-    async def _look(self) -> None:
+    async def _rebalance(self) -> None:
         """Compare what this instance holds with what it should hold, and take and give the difference."""
         began = time.monotonic()
         try:
@@ -124,7 +124,7 @@ class Sharing:
         if self._alone:
             self._beat_at = began
         elif was_alone:
-            self._beating.wake()
+            self._heartbeating.wake()
         if self._alone or self._name not in view.live or any(map(is_backfill, view.live)):
             return
         holders = {partition: lease.holder for partition, lease in view.leases.items() if lease.holder in view.live}
@@ -133,7 +133,9 @@ class Sharing:
         shares |= {p: shares[p % view.active] for p in view.leases if shares and p not in shares}
         await self._take([p for p, member in shares.items() if member == self._name and p not in self._held], view)
         if self._stops_at is None or time.monotonic() >= self._stops_at:
-            await self._give({p: heir for p, heir in shares.items() if holders.get(p) == self._name != heir}, view)
+            await self._give(
+                {p: target for p, target in shares.items() if holders.get(p) == self._name != target}, view
+            )
 
     async def _drop(self, lost: Collection[int]) -> None:
         """Stop consuming partitions that others have taken over."""
@@ -151,7 +153,7 @@ class Sharing:
             lease = view.leases[partition]
             expired = lease.holder not in view.live and steady
             if lease.holder not in (None, self._name) and not expired:
-                asyncio.get_running_loop().call_later(EXPECTING_SECONDS, self._looking.wake)
+                asyncio.get_running_loop().call_later(EXPECTING_SECONDS, self._rebalancing.wake)
             else:
                 generation = await ownership.take(self._database, self._name, partition, lease)
                 if generation is not None:
@@ -160,14 +162,14 @@ class Sharing:
                     reason = {None: "free", self._name: "given"}.get(lease.holder, "lost")
                     metrics.PARTITIONS_TAKEN_TOTAL.labels(reason).inc()
 
-    async def _give(self, heirs: Mapping[int, str], view: View) -> None:
+    async def _give(self, targets: Mapping[int, str], view: View) -> None:
         """Finish the running batch, close the queues, and give the leases away."""
-        if heirs:
-            await self._queues.close(heirs)
-        for partition in heirs:  # all of them first: one that cannot be given away may be taken again
+        if targets:
+            await self._queues.close(targets)
+        for partition in targets:  # all of them first: one that cannot be given away may be taken again
             self._held.pop(partition, None)
-        for partition, heir in heirs.items():
-            await ownership.give(self._database, heir, partition, view.leases[partition])
+        for partition, target in targets.items():
+            await ownership.give(self._database, target, partition, view.leases[partition])
 
 
 def fair_shares(partitions: int, members: Collection[str], holders: Mapping[int, str]) -> dict[int, str]:

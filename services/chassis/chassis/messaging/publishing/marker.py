@@ -28,7 +28,7 @@ def routing_prefix(contract: Contract) -> str:
 
 
 class Marker:
-    """A service's marker. Its methods raise one of `BROKER_AWAY`, or `MissingError` for an incomplete topology."""
+    """A service's marker. Its methods raise one of `BROKER_ERRORS`, or `MissingError` for an incomplete topology."""
 
     def __init__(self, settings: BrokerSettings, contract: Contract) -> None:
         self._settings = settings

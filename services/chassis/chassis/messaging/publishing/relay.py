@@ -233,8 +233,8 @@ class Relay:
             held = self._database.shared.get(Held)
             own = isinstance(held, Held) and all(event.partition in held for event in done.confirmed)
             self._flag_at = min(self._flag_at, time.monotonic() + (self.flag_seconds if own else 0))
-        if done.refused:
-            await self._database.fetch(BLOCK, self._backoff(done.refused))
+        if done.rejected:
+            await self._database.fetch(BLOCK, self._backoff(done.rejected))
         return self._filled(done, len(events))
 
     async def _flag(self) -> None:
@@ -271,9 +271,9 @@ class Relay:
                 await connection.execute(FLAG, _keys(done.confirmed))
                 crash_points.reach("relay.after_flag")
             if recovery:
-                await recovery.defer(connection, done.refused)
-            if done.refused:
-                await connection.execute(BLOCK, self._backoff(done.refused))
+                await recovery.defer(connection, done.rejected)
+            if done.rejected:
+                await connection.execute(BLOCK, self._backoff(done.rejected))
         return mine, max(self._filled(done, len(rows)), float(any(row.fills for row in rows)))
 
     async def _send(self, rows: Sequence[OutboxRow], stale: Collection[UUID] = ()) -> Pass:
@@ -282,17 +282,17 @@ class Relay:
         valid, invalid = hold_back(rows) if MayBeInvalid in self._database.shared else (rows, {})
         done = await self._sender.send(valid, self.confirm_seconds, stale)
         if not (done.broken or done.cut_short):  # else a valid event may be first, and `outbox drop` would delete it
-            done.refused = invalid | done.refused
+            done.rejected = invalid | done.rejected
         if done.confirmed:
             crash_points.reach("relay.after_confirm")
         self.handover.remove((row.id for row in done.confirmed), confirmed=True)
-        self.handover.remove((row.id for row in rows if row.subject in done.refused), confirmed=False)
+        self.handover.remove((row.id for row in rows if row.subject in done.rejected), confirmed=False)
         return done
 
-    def _backoff(self, refused: Mapping[UUID, str]) -> dict[str, Any]:
+    def _backoff(self, rejected: Mapping[UUID, str]) -> dict[str, Any]:
         seconds = self.block_seconds * random.uniform(0.5, 1)  # noqa: S311  jitter, not cryptography
-        subjects = sorted(refused)  # so that two relays cannot deadlock
-        reasons = [refused[subject] for subject in subjects]
+        subjects = sorted(rejected)  # so that two relays cannot deadlock
+        reasons = [rejected[subject] for subject in subjects]
         return {"subjects": subjects, "reasons": reasons, "seconds": seconds, "cap": BLOCK_CAP_SECONDS}
 
     def _filled(self, done: Pass, events: int) -> float:

@@ -57,7 +57,7 @@ async def published_since(
 async def republish(rows: Sequence[Row[Any]], publisher: Publisher, source: str, subscriber: Contract) -> None:
     """Publish these events again, in order. Each is confirmed before the next is sent.
 
-    Raises `DeliveryError` if the broker rejects one, and one of `BROKER_AWAY` if the broker does not respond.
+    Raises `DeliveryError` if the broker rejects one, and one of `BROKER_ERRORS` if the broker does not respond.
     """
     for row in rows:
         key = f"{subscriber.queue(row.partition)}.{row.type}"

@@ -25,7 +25,7 @@ async def check(settings: BrokerSettings, contract: Contract) -> None:
         async with asyncio.timeout(ANSWER_SECONDS):
             link = await Link.opened(settings, contract.vhost, "check")
             try:
-                refused = await first_refused(link, [event.type for event in contract.publishes])
+                rejected = await first_rejected(link, [event.type for event in contract.publishes])
             finally:
                 await link.close()
     except TimeoutError:
@@ -35,12 +35,12 @@ async def check(settings: BrokerSettings, contract: Contract) -> None:
     except (AMQPConnectionError, OSError) as error:
         reason = str(error) or type(error).__name__
         raise NoBrokerError(f"broker {settings.host}:{settings.port} is unavailable ({reason})") from None
-    if refused:
+    if rejected:
         user = f"user '{settings.user}'"
-        raise TopologyError(f"{user} may not publish {refused} in vhost '{settings.name_of(contract.vhost)}': {APPLY}")
+        raise TopologyError(f"{user} may not publish {rejected} in vhost '{settings.name_of(contract.vhost)}': {APPLY}")
 
 
-async def first_refused(link: Link, types: Iterable[str]) -> str:
+async def first_rejected(link: Link, types: Iterable[str]) -> str:
     """Return the first type that the broker rejects, or an empty string."""
     channel = await link.channel(confirms=True)
     exchange = await channel.get_exchange(EXCHANGE, ensure=False)

@@ -40,7 +40,7 @@ class Pass:
     """
 
     confirmed: list[OutboxRow] = field(default_factory=list)
-    refused: dict[UUID, str] = field(default_factory=dict)
+    rejected: dict[UUID, str] = field(default_factory=dict)
     broken: Exception | None = None
     cut_short: bool = False
     stale: Collection[UUID] = ()
@@ -64,7 +64,7 @@ class Sender:
             return done
         sending = asyncio.ensure_future(self._send_turns(rows, done, confirm_seconds))
         try:
-            await self._answered(sending, confirm_seconds)
+            await self._wait_for_confirms(sending, confirm_seconds)
         except (TimeoutError, BlockedError) as error:
             done.broken = error
         finally:
@@ -72,10 +72,10 @@ class Sender:
             await asyncio.gather(sending, return_exceptions=True)
             if late or done.broken:
                 self._publisher.fail()
-            self._learn(done)
+            self._update_suspects(done)
         return done
 
-    def _learn(self, done: Pass) -> None:
+    def _update_suspects(self, done: Pass) -> None:
         self._broken = self._broken + 1 if done.broken else 0
         if self._suspects:
             confirmed, oldest = {row.partition for row in done.confirmed}, time.monotonic() - SUSPECT_SECONDS
@@ -83,7 +83,7 @@ class Sender:
         if done.broken and len(done.last_turn) == 1:
             self._suspects |= dict.fromkeys(done.last_turn, time.monotonic())
 
-    async def _answered(self, sending: "asyncio.Task[None]", confirm_seconds: float) -> None:
+    async def _wait_for_confirms(self, sending: "asyncio.Task[None]", confirm_seconds: float) -> None:
         """Wait until all are sent. Raises `TimeoutError` after `confirm_seconds`, and `BlockedError`."""
         ends = time.monotonic() + confirm_seconds
         while (left := ends - time.monotonic()) > 0:
@@ -106,8 +106,8 @@ class Sender:
             done.last_turn = {events[0].partition for events in turn}
             async with asyncio.TaskGroup() as group:
                 for events in turn:
-                    if sound := [row for row in events if row.subject not in done.refused]:
-                        group.create_task(self._send_together(sound, done))
+                    if sendable := [row for row in events if row.subject not in done.rejected]:
+                        group.create_task(self._send_together(sendable, done))
             if done.broken:
                 return
 
@@ -129,26 +129,26 @@ class Sender:
     async def _publish(self, events: Sequence[OutboxRow], done: Pass) -> None:
         first = events[0]
         if large := is_large(first):  # blocked unless confirmed, because it may time out in every pass
-            done.refused[first.subject] = f"{first.type} is a large event, and was not confirmed"
+            done.rejected[first.subject] = f"{first.type} is a large event, and was not confirmed"
         try:
             message = Message(self._contract.service, events)
             with spans.publishing(events):
                 await self._publisher.publish(message, mandatory=first.type not in self._lenient)
         except DeliveryError as error:
-            self._refuse(events, "returned" if isinstance(error, PublishError) else "nacked", done)
+            self._reject(events, "returned" if isinstance(error, PublishError) else "nacked", done)
         except DeniedError as error:
             if not done.confirmed and await self._is_locked_out(first.type):
                 raise
-            self._refuse(events, "nacked", done, f": {error}")
+            self._reject(events, "nacked", done, f": {error}")
         except OversizedError as error:
             if half := len(events) // 2:
                 await self._publish(events[:half], done)
                 await self._publish(events[half:], done)
             else:
-                self._refuse(events, "nacked", done, f": {error}")
+                self._reject(events, "nacked", done, f": {error}")
         else:
             if large:
-                del done.refused[first.subject]
+                del done.rejected[first.subject]
             self._confirm(events, done)
 
     def _confirm(self, events: Sequence[OutboxRow], done: Pass) -> None:
@@ -169,12 +169,12 @@ class Sender:
                 return False
         return True
 
-    def _refuse(self, events: Sequence[OutboxRow], how: str, done: Pass, detail: str = "") -> None:
+    def _reject(self, events: Sequence[OutboxRow], result: str, done: Pass, detail: str = "") -> None:
         first = events[0]
-        reason = f"{first.type} was {how} by the broker{detail}"
+        reason = f"{first.type} was {result} by the broker{detail}"
         for row in events:
-            done.refused[row.subject] = reason
-            metrics.published(self._contract.vhost, row.type, row.partition, how)
+            done.rejected[row.subject] = reason
+            metrics.published(self._contract.vhost, row.type, row.partition, result)
         fields = {"subject": first.subject, "event_id": first.id, "correlation_id": first.correlation_id}
         get_logger().warning("the broker refused an event", reason=reason, events=len(events), **fields)
 

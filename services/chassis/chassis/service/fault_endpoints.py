@@ -24,10 +24,10 @@ from chassis.runtime.health import Health
 from chassis.service.bugs import Bug, Bugs
 
 KILLED = 137  # the exit status of a process that SIGKILL has ended
-LONGEST_FREEZE_SECONDS = 300.0
+MAX_FREEZE_SECONDS = 300.0
 
 
-class Harm(Part):
+class FaultEndpoints(Part):
     """`POST /kill`, `POST /freeze` and `POST /bug` on the internal port, for tokens with the scope `admin`.
 
     A frozen process is alive, keeps its connections, and does nothing. The response has a port: the process
@@ -55,17 +55,17 @@ class Harm(Part):
         self._bugs = Bugs(consumer) if consumer else None
 
     async def _kill(self, request: Request) -> Response:
-        return await self._refusal(request) or JSONResponse({}, background=BackgroundTask(_end))
+        return await self._reject_unless_admin(request) or JSONResponse({}, background=BackgroundTask(_end))
 
     async def _freeze(self, request: Request) -> Response:
-        if refusal := await self._refusal(request):
-            return refusal
+        if rejection := await self._reject_unless_admin(request):
+            return rejection
         thaw = socket.create_server((self._host, 0))
         return JSONResponse({"port": thaw.getsockname()[1]}, background=BackgroundTask(_hang, thaw))
 
     async def _bug(self, request: Request) -> Response:
-        if refusal := await self._refusal(request):
-            return refusal
+        if rejection := await self._reject_unless_admin(request):
+            return rejection
         if self._bugs is None:
             return problem(409, "this service has no event handlers: inject the bug into another one")
         try:
@@ -80,7 +80,7 @@ class Harm(Part):
             return problem(422, str(error))
         return JSONResponse({"victims": sorted(map(str, self._bugs.victims))})
 
-    async def _refusal(self, request: Request) -> Response | None:
+    async def _reject_unless_admin(self, request: Request) -> Response | None:
         try:
             (await self._callers.caller(request.headers.get(HEADER))).require(ADMIN)
         except DomainError as error:
@@ -94,9 +94,9 @@ async def _end() -> NoReturn:
 
 async def _hang(thaw: socket.socket) -> None:
     """Block the event loop until a client has connected to `thaw` and disconnected, or the time is up."""
-    deadline = time.monotonic() + LONGEST_FREEZE_SECONDS
+    deadline = time.monotonic() + MAX_FREEZE_SECONDS
     with thaw, suppress(OSError):  # a timeout, or a reset
-        thaw.settimeout(LONGEST_FREEZE_SECONDS)
+        thaw.settimeout(MAX_FREEZE_SECONDS)
         with thaw.accept()[0] as connection:
             connection.settimeout(max(0.0, deadline - time.monotonic()))
             connection.recv(1)
