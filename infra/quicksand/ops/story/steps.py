@@ -47,7 +47,7 @@ PARKED = """
 
 
 class Phase(IntEnum):
-    """Orders the steps of one transaction, which all have the same time."""
+    """Sorts the steps of one transaction, which all have the same time."""
 
     CAUSE = 0
     RESULT = 1
