@@ -47,7 +47,8 @@ def make(clone: Path, commit: str) -> None:
         one_more_event.follow(clone, page)
     else:
         for example in examples.of_page(page):
-            example.follow(service)
+            if example.is_new or example.is_diff:  # a quotation changes nothing, and one of 1.3.0 is inexact
+                example.follow(service)
         one_more_event.follow(clone, _page(clone, "tutorials/first-service.md", "tutorial.md"))
     run(clone, "make", "generate")
     _commit(clone)
