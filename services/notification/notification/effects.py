@@ -67,7 +67,7 @@ class MailSender(Performer[SendMail, Outcome]):
         fields = effect.model_dump()
         try:
             if attach := ATTACHMENTS.get(effect.template):
-                fields["attachments"] = await self._produce(attach, fields.get("variables", {}) | fields)
+                fields["attachments"] = await self._produce_attachments(attach, fields.get("variables", {}) | fields)
             mail = compose(attempt.aggregate_id, templates=self._templates, sender=self._sender, **fields)
             reply = await self._mailer.send(mail)
         except BrokenTemplateError as error:
@@ -78,7 +78,7 @@ class MailSender(Performer[SendMail, Outcome]):
         except (ValueError, LookupError, HeaderParseError) as error:
             return MailRefused(f"cannot be written: {error}")
         if isinstance(reply, Unanswered):
-            return Unanswered(_later(reply.answer, effect, attempt), reply.seconds)
+            return Unanswered(_late_outcome(reply.answer, effect, attempt), reply.seconds)
         return _outcome(reply)
 
     async def apply_outcome(self, attempt: Attempt, outcome: Outcome, changes: Changes) -> None:
@@ -88,7 +88,7 @@ class MailSender(Performer[SendMail, Outcome]):
             event = NotificationSent if notification.status == "sent" else NotificationFailed
             emit(changes, notification, event.of(notification))
 
-    async def _produce(self, attach: Attach, variables: dict[str, Any]) -> Sequence[Attachment]:
+    async def _produce_attachments(self, attach: Attach, variables: dict[str, Any]) -> Sequence[Attachment]:
         """Raises `DeferredError`, which the mail server's circuit breaker does not count."""
         seconds = ATTACH_SHARE * self.guard.policy.timeout_seconds
         try:
@@ -102,11 +102,11 @@ class MailSender(Performer[SendMail, Outcome]):
             raise DeferredError(f"the attachments could not be produced: {error}", alive=True) from error
 
 
-def _outcome(refusal: str | None) -> Outcome:
-    return MailAccepted() if refusal is None else MailRefused(refusal)
+def _outcome(rejection: str | None) -> Outcome:
+    return MailAccepted() if rejection is None else MailRefused(rejection)
 
 
-async def _later(answer: Awaitable[str | None], effect: SendMail, attempt: Attempt) -> Outcome:
+async def _late_outcome(answer: Awaitable[str | None], effect: SendMail, attempt: Attempt) -> Outcome:
     try:
         return _outcome(await answer)
     except RejectedError as error:

@@ -23,10 +23,10 @@ from notification.message import Mail
 from notification.replies import PERMANENT, Cause, Step, classify
 from notification.settings import SmtpSettings
 
-TAKEN = 250
+OK = 250
 FORWARDED = 251
-GO_ON = 354
-REFUSAL = 400  # a lower code is the reply to another command, or an unreadable one
+START_MAIL_INPUT = 354
+MIN_ERROR_CODE = 400  # a lower code is the reply to another command, or an unreadable one
 OVER_LIMIT = 452  # also for too many recipients or emails in one session
 NOT_LOGGED_IN = 530  # also for missing STARTTLS (RFC 4954, RFC 3207): the settings are wrong, not the email
 PROMPT_SHARE = 0.75  # of the timeout, within which most replies come; a later one is awaited in the background
@@ -119,33 +119,33 @@ class Mailer:
         except UNREACHABLE as error:
             raise RetryableError(f"cannot reach the mail server: {error}") from error
         self._ehlo_name = client.local_hostname
-        code, text = await self._ask(client, command, self._timeout_seconds)
-        if code == TAKEN:
+        code, text = await self._execute(client, command, self._timeout_seconds)
+        if code == OK:
             return client
         client.close()  # it may have reached the server's limit of emails for one session
         cause = classify("sender", code, text)
         if reused and cause is not Cause.RATE:  # only a new connection shows whether the reply is about the sender
-            raise RetryableError(f"the mail server replied {code} {_quoted(text)} on a reused connection", alive=True)
+            raise RetryableError(f"the mail server replied {code} {_redacted(text)} on a reused connection", alive=True)
         raise _error(cause, code, text)
 
     async def _finish(self, client: aiosmtplib.SMTP, recipient: bytes, message: bytes) -> str | None:
         """Send the recipient and the content. Returns the reply if it is a permanent rejection."""
         return (
-            await self._command(client, "recipient", recipient, (TAKEN, FORWARDED))
-            or await self._command(client, "message", b"DATA", (GO_ON,))
+            await self._command(client, "recipient", recipient, (OK, FORWARDED))
+            or await self._command(client, "message", b"DATA", (START_MAIL_INPUT,))
             or await self._deliver(client, message)
         )
 
     async def _command(self, client: aiosmtplib.SMTP, step: Step, line: bytes, expected: Collection[int]) -> str | None:
         """Send a command between the sender and the text. Returns the reply if it is a permanent rejection."""
-        code, message = await self._ask(client, line, self._command_seconds)
+        code, message = await self._execute(client, line, self._command_seconds)
         if code in expected:
             return None
         with suppress(RetryableError):
-            await self._ask(client, b"RSET", self._timeout_seconds)
-        return self._refused(client, step, code, message)
+            await self._execute(client, b"RSET", self._timeout_seconds)
+        return self._handle_rejection(client, step, code, message)
 
-    async def _ask(self, client: aiosmtplib.SMTP, line: bytes, seconds: float) -> tuple[int, str]:
+    async def _execute(self, client: aiosmtplib.SMTP, line: bytes, seconds: float) -> tuple[int, str]:
         """Send a command, and return the reply's code and text.
 
         `client.mail` and `client.rcpt` would parse each address twice.
@@ -157,7 +157,7 @@ class Mailer:
             return error.code, error.message
         except BaseException as error:
             client.close()
-            self._forget_idle()
+            self._close_idle()
             if isinstance(error, aiosmtplib.SMTPException | OSError):
                 raise RetryableError(f"the mail server broke off: {error}") from error
             raise
@@ -171,16 +171,16 @@ class Mailer:
                 client.protocol.write(message.replace(b"\r\n.", b"\r\n..") + b".\r\n")
                 reply = await client.protocol.read_response()
         except aiosmtplib.SMTPResponseException as error:
-            return self._refused(client, "message", error.code, error.message)
+            return self._handle_rejection(client, "message", error.code, error.message)
         except BaseException as error:  # also when this process stops
             client.close()
-            self._forget_idle()
+            self._close_idle()
             raise RetryableError(
                 f"the mail server did not say whether it took the mail: {str(error) or type(error).__name__}",
                 pause_seconds=self._retry_seconds,
             ) from error
-        if reply.code != TAKEN:
-            return self._refused(client, "message", reply.code, reply.message)
+        if reply.code != OK:
+            return self._handle_rejection(client, "message", reply.code, reply.message)
         self._idle.append(client)
         return None
 
@@ -192,37 +192,37 @@ class Mailer:
                 return client
         return None
 
-    def _forget_idle(self) -> None:
+    def _close_idle(self) -> None:
         """If one connection is dead, the others probably are, and each would cost an email its timeout."""
         while self._idle:
             self._idle.pop().close()
 
-    def _refused(self, client: aiosmtplib.SMTP, step: Step, code: int, message: str) -> str:
+    def _handle_rejection(self, client: aiosmtplib.SMTP, step: Step, code: int, message: str) -> str:
         """The reply, if it permanently rejects the recipient or the message. Raises `RetryableError` otherwise."""
         cause = classify(step, code, message)
         # The connection is out of step, may be used up, or may not notice a repair of the server's settings.
-        if code < REFUSAL or code == OVER_LIMIT or cause is not Cause.EMAIL:
+        if code < MIN_ERROR_CODE or code == OVER_LIMIT or cause is not Cause.EMAIL:
             client.close()
         else:
             self._idle.append(client)
         if cause is Cause.EMAIL and code >= PERMANENT:
-            return f"{code} {_quoted(message)}"
+            return f"{code} {_redacted(message)}"
         error = _error(cause, code, message)
         if isinstance(error, RejectedError):
             error.after_content = step == "message"
         raise error
 
 
-def _quoted(reply: str) -> str:
+def _redacted(reply: str) -> str:
     """A reply as it may be stored, published and traced. Servers repeat the recipient's address in it."""
     return printable(mask_addresses(reply))
 
 
 def _error(cause: Cause, code: int, message: str) -> RetryableError:
     """The error for a reply that is not final. The circuit breaker counts rejections that may concern all emails."""
-    if code < REFUSAL:
-        return RetryableError(f"the mail server does not speak SMTP: {_quoted(message)}")
-    reason = f"the mail server replied {code} {_quoted(message)}"
+    if code < MIN_ERROR_CODE:
+        return RetryableError(f"the mail server does not speak SMTP: {_redacted(message)}")
+    reason = f"the mail server replied {code} {_redacted(message)}"
     if cause is Cause.RATE:
         return RateLimitedError(reason)
     if cause is Cause.SENDER and ABOUT_GREETING.search(message):
@@ -247,7 +247,7 @@ async def connect(
         except aiosmtplib.SMTPHeloError as error:
             if error.code < PERMANENT:
                 raise
-            reply = f"{error.code} {_quoted(error.message)}"
+            reply = f"{error.code} {_redacted(error.message)}"
     raise PermissionError(f"mail server {server.host}:{server.port} rejects the greeting ({reply}): {EHLO_ADVICE}")
 
 

@@ -8,7 +8,7 @@ import aiosmtplib
 from chassis.check import Finding
 from chassis.runtime import TlsError
 from chassis.values import printable
-from notification.mail import ABOUT_GREETING, EHLO_ADVICE, REFUSAL, TAKEN, UNREACHABLE, connect
+from notification.mail import ABOUT_GREETING, EHLO_ADVICE, MIN_ERROR_CODE, OK, UNREACHABLE, connect
 from notification.replies import Cause, classify
 from notification.settings import Settings, SmtpSettings
 from notification.templates import BrokenTemplateError, Templates
@@ -52,8 +52,8 @@ async def _server(smtp: SmtpSettings, sender: str, timeout_seconds: float) -> Fi
 async def _try_sender(client: aiosmtplib.SMTP, sender: str) -> str | None:
     """Begin an email to the sender itself, because Postfix rejects a sender only at RCPT. Returns the rejection."""
     reply = await client.execute_command(f"MAIL FROM:<{sender}>".encode())
-    if reply.code == TAKEN:
+    if reply.code == OK:
         reply = await client.execute_command(f"RCPT TO:<{sender}>".encode())
-        if reply.code < REFUSAL or classify("recipient", reply.code, reply.message) is Cause.EMAIL:
+        if reply.code < MIN_ERROR_CODE or classify("recipient", reply.code, reply.message) is Cause.EMAIL:
             return None  # a sender needs no mailbox
     return f"{reply.code} {printable(reply.message)}"

@@ -36,7 +36,7 @@ MAX_LINES = 50
 MAX_QUANTITY = 1000
 MAX_PAGE = 100
 EXAMPLE: Any = {"items": [{"sku": "concert", "quantity": 2}], "payment_token": "tok_ok", "email": "me@shop.example"}
-ACCEPTED = {  # the OpenAPI header and links of the 202 response, which FastAPI cannot infer
+ACCEPTED_OPENAPI = {  # the OpenAPI header and links of the 202 response, which FastAPI cannot infer
     "headers": {"Location": {"description": "The order's path.", "schema": {"type": "string"}}},
     "links": {
         operation: {
@@ -57,16 +57,16 @@ class OrderRoute(ServiceRoute):
 
     def get_route_handler(self) -> Callable[[Request], Coroutine[Any, Any, Response]]:
         """Wrap the whole transaction, because stock is checked only after the endpoint has returned."""
-        answer = super().get_route_handler()
+        handler = super().get_route_handler()
 
-        async def counted(request: Request) -> Response:
+        async def count_rejections(request: Request) -> Response:
             try:
-                return await answer(request)
+                return await handler(request)
             except OrderRejectedError as error:
                 metrics.REJECTED_TOTAL.labels(error.reason).inc()
                 raise
 
-        return counted
+        return count_rejections
 
 
 OrderId = Annotated[UUID, typed(plain)]
@@ -99,15 +99,15 @@ class PlaceOrder(BaseModel, extra="forbid", json_schema_extra={"examples": [EXAM
 
     @field_validator("items")
     @classmethod
-    def refuse_duplicates(cls, items: list[Line]) -> list[Line]:
+    def reject_duplicates(cls, items: list[Line]) -> list[Line]:
         """Allow only one line for each product."""
         skus = [line.sku for line in items]
-        if twice := sorted({sku for sku in skus if skus.count(sku) > 1}):
-            raise ValueError(f"each product may stand in one line only, not {', '.join(twice)}")
+        if duplicates := sorted({sku for sku in skus if skus.count(sku) > 1}):
+            raise ValueError(f"each product may stand in one line only, not {', '.join(duplicates)}")
         return items
 
     @property
-    def wanted(self) -> dict[str, int]:
+    def quantities(self) -> dict[str, int]:
         """The quantities by SKU."""
         return {line.sku: line.quantity for line in self.items}
 
@@ -155,7 +155,7 @@ class OrderPage(BaseModel):
     cursor: UUID | None = None
 
 
-@router.post("", status_code=202, responses={202: ACCEPTED})
+@router.post("", status_code=202, responses={202: ACCEPTED_OPENAPI})
 @idempotent(meaning=plain)
 async def place_order(
     body: PlaceOrder,
@@ -171,7 +171,7 @@ async def place_order(
     order = await Order.place(
         changes,
         id_,
-        body.wanted,
+        body.quantities,
         customer=customer,
         email=body.email,
         ttl_seconds=settings.order_ttl_seconds,
@@ -199,12 +199,12 @@ async def list_orders(
     limit: Annotated[int, Query(ge=1, le=MAX_PAGE)] = 20,
 ) -> OrderPage:
     """List the caller's orders, newest first."""
-    wanted = select(Order).where(Order.customer == customer).order_by(Order.id.desc()).limit(limit + 1)
+    statement = select(Order).where(Order.customer == customer).order_by(Order.id.desc()).limit(limit + 1)
     if status is not None:
-        wanted = wanted.where(Order.status == status)
+        statement = statement.where(Order.status == status)
     if cursor is not None:
-        wanted = wanted.where(Order.id < cursor)
-    orders = (await query.scalars(wanted)).all()
+        statement = statement.where(Order.id < cursor)
+    orders = (await query.scalars(statement)).all()
     page = [OrderOut.model_validate(order) for order in orders[:limit]]
     return OrderPage(orders=page, cursor=page[-1].id if len(orders) > limit else None)
 

@@ -13,7 +13,7 @@ from order.handlers import consumer, erasures
 from order.models import PENDING, UNFINISHED
 from order.samples import SampleProducts
 from order.settings import Settings
-from order.sweeper import PACE_SECONDS, expire_orders
+from order.sweeper import INTERVAL_SECONDS, expire_orders
 
 settings = Settings.load()
 redis = Redis(settings.redis)
@@ -26,8 +26,8 @@ service = Service(
     Consumers(consumer),
     erasures,
     PartitionDepths(PENDING),
-    Every(PACE_SECONDS, expire_orders, "expiry"),
-    Every(metrics.PACE_SECONDS, metrics.show_waiting, "waiting orders"),
+    Every(INTERVAL_SECONDS, expire_orders, "expiry"),
+    Every(metrics.INTERVAL_SECONDS, metrics.update_pending_gauges, "waiting orders"),
     OnCommit(metrics.count),
     SampleProducts(),
     ReplicaReads(),

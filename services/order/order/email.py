@@ -19,15 +19,15 @@ from chassis.values import misfit, plain, typed
 MAX_LENGTH = 254  # RFC 5321, with the angle brackets
 MAX_LABEL = 63  # of each part of a domain, in ASCII
 
-_LETTER = r"[A-Za-z0-9!#$%&'*+/=?^_`{|}~-]"
+_ATOM_CHAR = r"[A-Za-z0-9!#$%&'*+/=?^_`{|}~-]"
 _LABEL = r"[A-Za-z0-9]([A-Za-z0-9-]{0,61}[A-Za-z0-9])?"
-_NAME = re.compile(rf"{_LETTER}+(\.{_LETTER}+)*")
+_DOT_ATOM = re.compile(rf"{_ATOM_CHAR}+(\.{_ATOM_CHAR}+)*")
 _QUOTED = re.compile(r'"([ !#-\[\]-~]|\\[ -~])+"')
 _DOMAIN = re.compile(rf"{_LABEL}(\.{_LABEL})*")
 # Mail clients decode an encoded word (RFC 2047) even in an address, although they should not.
 _ENCODED_WORD = re.compile(r"=\?[^?]+\?[bq]\?[^?]*\?=", re.IGNORECASE)
-DOCUMENTED = {
-    "pattern": f"^{_NAME.pattern}@{_DOMAIN.pattern}$",
+JSON_SCHEMA = {
+    "pattern": f"^{_DOT_ATOM.pattern}@{_DOMAIN.pattern}$",
     "description": "Internationalized domains and quoted local parts are accepted.",
 }
 
@@ -40,14 +40,14 @@ def deliverable(text: str) -> str:
     if not at:
         raise ValueError("has no @: must be one mail address, as in name@shop.example")
     if not _QUOTED.fullmatch(name):
-        _refuse_several(name, domain)
-    address = f"{_name(name, domain, text)}@{_domain(domain, text)}"
+        _require_single_address(name, domain)
+    address = f"{_local_part(name, domain, text)}@{_domain(domain, text)}"
     if len(address) > MAX_LENGTH:
         raise ValueError(f"must have at most {MAX_LENGTH} characters, its domain in ASCII")
     return address
 
 
-def _refuse_several(name: str, domain: str) -> None:
+def _require_single_address(name: str, domain: str) -> None:
     if "<" in name or ">" in domain:
         raise ValueError("must be the address alone, without a name beside it and without < and >")
     if re.search("@.*[,; ]", name):
@@ -56,27 +56,27 @@ def _refuse_several(name: str, domain: str) -> None:
         raise ValueError("has more than one @")
 
 
-def _name(name: str, domain: str, text: str) -> str:
+def _local_part(name: str, domain: str, text: str) -> str:
     """Return the local part without needless quotation marks. Errors quote a character of `text`, the raw input."""
     if _QUOTED.fullmatch(name):
-        name = name[1:-1] if _NAME.fullmatch(name[1:-1]) else name
-    elif not _NAME.fullmatch(name):
-        raise ValueError(_why_no_name(name, domain, text))
+        name = name[1:-1] if _DOT_ATOM.fullmatch(name[1:-1]) else name
+    elif not _DOT_ATOM.fullmatch(name):
+        raise ValueError(_explain_local_part(name, domain, text))
     if _ENCODED_WORD.search(name):
         raise ValueError("has =?..?= before the @, which mail programs read as other text")
     return name
 
 
-def _why_no_name(name: str, domain: str, text: str) -> str:
+def _explain_local_part(name: str, domain: str, text: str) -> str:
     if not name:
         return "has nothing before the @"
     if not name.isascii():
-        odd = misfit(text, r"[\x00-\x7f]")
+        bad = misfit(text, r"[\x00-\x7f]")
         return (
-            f"the name before the @ must be written in ASCII, without {odd}: others cannot be delivered to everywhere"
+            f"the name before the @ must be written in ASCII, without {bad}: others cannot be delivered to everywhere"
         )
-    if odd := misfit(text, rf"{_LETTER}|[.@]"):
-        return f"has {odd}, which cannot stand before the @"
+    if bad := misfit(text, rf"{_ATOM_CHAR}|[.@]"):
+        return f"has {bad}, which cannot stand before the @"
     dots = "two dots in a row" if ".." in name else "a dot at its beginning" if name[0] == "." else "a dot before the @"
     return (
         f"has {dots}: phone networks gave out such addresses, but RFC 5321 forbids them, and many mail servers refuse"
@@ -91,18 +91,18 @@ def _domain(domain: str, text: str) -> str:
     if domain.startswith("["):
         raise ValueError("must have a domain name after the @, not a network address")
     try:
-        found = (domain if domain.isascii() else idna.encode(domain, uts46=True).decode()).removesuffix(".")
+        encoded = (domain if domain.isascii() else idna.encode(domain, uts46=True).decode()).removesuffix(".")
     except idna.IDNAError:
-        found = ""
-    if not _DOMAIN.fullmatch(found):
-        raise ValueError(f"the part after the @ is not a domain name{_why_no_domain(domain, text)}")
-    return found
+        encoded = ""
+    if not _DOMAIN.fullmatch(encoded):
+        raise ValueError(f"the part after the @ is not a domain name{_explain_domain(domain, text)}")
+    return encoded
 
 
-def _why_no_domain(domain: str, text: str) -> str:
+def _explain_domain(domain: str, text: str) -> str:
     at = max(map(text.rfind, "@\uff20\ufe6b"))  # the raw input may have a full-width or small @
-    if odd := misfit(text, r"[^\W_]|[.-]", at + 1):
-        return f": it has {odd}"
+    if bad := misfit(text, r"[^\W_]|[.-]", at + 1):
+        return f": it has {bad}"
     labels = domain.split(".")
     if "" in labels:
         return ": it has a dot too many"
@@ -113,4 +113,4 @@ def _why_no_domain(domain: str, text: str) -> str:
     return ""
 
 
-Email = Annotated[str, Field(max_length=MAX_LENGTH, json_schema_extra=DOCUMENTED), typed(deliverable)]
+Email = Annotated[str, Field(max_length=MAX_LENGTH, json_schema_extra=JSON_SCHEMA), typed(deliverable)]

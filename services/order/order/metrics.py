@@ -12,7 +12,7 @@ from order.models import EndedAfterAction
 
 OUTCOMES = ("confirmed", "payment_declined", "provider_unavailable", "expired", "customer_request", "staff_request")
 FIRST_OUTCOME = 2  # the sequence number of the event after `OrderPlaced`; a later one cancels a paid order
-PACE_SECONDS = 2.0
+INTERVAL_SECONDS = 2.0
 
 ACCEPTED_TOTAL = Counter("orders_accepted_total", "Orders accepted.")
 REJECTED_TOTAL = Counter("orders_rejected_total", "Orders rejected for their items, by reason.", ("reason",))
@@ -43,7 +43,7 @@ IN_FLIGHT = Gauge(
     ("state",),
 )
 OLDEST_AGE = Gauge("saga_oldest_age_seconds", "Age of the oldest order that waits for the services; 0 when none.")
-WAITING = text("""
+PENDING_BY_STATE = text("""
     SELECT count(*) FILTER (WHERE expires_at > now() AND action IS NULL) AS waiting,
            count(*) FILTER (WHERE expires_at > now() AND action IS NOT NULL) AS customer,
            count(*) FILTER (WHERE expires_at <= now()) AS overdue,
@@ -67,28 +67,28 @@ def count(changes: Changes) -> None:
             case OrderPlaced():
                 ACCEPTED_TOTAL.inc()
             case OrderConfirmed():
-                _completed(changes, emission, "confirmed")
+                _count_outcome(changes, emission, "confirmed")
             case OrderCancelled(reason=reason):
-                _cancelled(changes, emission, reason)
+                _count_cancellation(changes, emission, reason)
 
 
-def _cancelled(changes: Changes, emission: Emission, reason: str) -> None:
+def _count_cancellation(changes: Changes, emission: Emission, reason: str) -> None:
     first = emission.sequence == FIRST_OUTCOME
     saga.COMPENSATIONS_TOTAL.labels("release_stock" if first else "take_back_stock").inc()
     if first:
-        _completed(changes, emission, reason)
+        _count_outcome(changes, emission, reason)
 
 
-def _completed(changes: Changes, emission: Emission, outcome: str) -> None:
+def _count_outcome(changes: Changes, emission: Emission, outcome: str) -> None:
     COMPLETED_TOTAL.labels(outcome).inc()
     if emission.subject not in changes.state(EndedAfterAction):
         DURATION.labels(outcome).observe(age_of(emission.subject))
 
 
-async def show_waiting(database: Database) -> None:
+async def update_pending_gauges(database: Database) -> None:
     """A periodic job: set the gauges of the pending orders' number and age."""
-    [found] = await database.poll(WAITING, ages=lambda rows: any(rows[0]))
-    IN_FLIGHT.labels("waiting").set(found.waiting)
-    IN_FLIGHT.labels("customer").set(found.customer)
-    IN_FLIGHT.labels("overdue").set(found.overdue)
-    OLDEST_AGE.set(found.age)
+    [pending] = await database.poll(PENDING_BY_STATE, ages=lambda rows: any(rows[0]))
+    IN_FLIGHT.labels("waiting").set(pending.waiting)
+    IN_FLIGHT.labels("customer").set(pending.customer)
+    IN_FLIGHT.labels("overdue").set(pending.overdue)
+    OLDEST_AGE.set(pending.age)

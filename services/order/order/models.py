@@ -48,7 +48,7 @@ TRANSITIONS = table(
     },
 )
 # By an order's status, the column of `Stock` in which its units are counted.
-PLACES: dict[str, stock.Place] = {"pending": "reserved", "confirmed": "sold", "cancelled": "available"}
+BUCKETS: dict[str, stock.Bucket] = {"pending": "reserved", "confirmed": "sold", "cancelled": "available"}
 
 
 class Product(Base):
@@ -108,7 +108,7 @@ class Order(StateMachine):
         cls,
         changes: Changes,
         id_: UUID,
-        wanted: dict[str, int],
+        quantities: dict[str, int],
         *,
         customer: str,
         email: str,
@@ -122,8 +122,8 @@ class Order(StateMachine):
         `expected` is the total and currency that the customer has agreed to. `max_unpaid_units` is the customer's
         quota, or 0 for none. Raises `OrderRejectedError`; for stock and quota, the commit raises it.
         """
-        products = await changes.find(Product, wanted)
-        if unknown := sorted(wanted.keys() - products.keys()):
+        products = await changes.find(Product, quantities)
+        if unknown := sorted(quantities.keys() - products.keys()):
             detail = f"items: no such product: {', '.join(unknown)}"
             raise OrderRejectedError("unknown_product", detail, products=unknown)
         if withdrawn := sorted(sku for sku, product in products.items() if product.withdrawn):
@@ -133,13 +133,13 @@ class Order(StateMachine):
             raise OrderRejectedError("mixed_currencies", detail)
         [currency] = currencies
         items = [
-            Item(sku=sku, quantity=wanted[sku], unit_price_cents=product.price_cents)
+            Item(sku=sku, quantity=quantities[sku], unit_price_cents=product.price_cents)
             for sku, product in products.items()
         ]
         total_cents = sum(item["quantity"] * item["unit_price_cents"] for item in items)
         if total_cents > MAX_TOTAL_CENTS:
-            most = amount(MAX_TOTAL_CENTS, currency)
-            detail = f"items: together they cost more than {most}; order less at once"
+            limit = amount(MAX_TOTAL_CENTS, currency)
+            detail = f"items: together they cost more than {limit}; order less at once"
             raise OrderRejectedError("too_expensive", detail)
         if expected not in (None, (total_cents, currency)):
             raise PriceChangedError(total_cents, currency)
@@ -156,7 +156,7 @@ class Order(StateMachine):
             expires_at=changes.now + timedelta(seconds=ttl_seconds),
         )
         if max_unpaid_units:
-            changes.state(quota.Claims).append(quota.Claim(id_, customer, sum(wanted.values()), max_unpaid_units))
+            changes.state(quota.Claims).append(quota.Claim(id_, customer, sum(quantities.values()), max_unpaid_units))
         stock.reserve(changes, items)
         return changes.create(order)
 
@@ -168,8 +168,8 @@ class Order(StateMachine):
         if isinstance(event, PaymentActionRequired):
             self._wait_for_customer(event, changes.now)
             return True
-        stock.move(changes, self.items, PLACES[before], PLACES[self.status])
-        self.reason = _reason(event)
+        stock.move(changes, self.items, BUCKETS[before], BUCKETS[self.status])
+        self.reason = _cancellation_reason(event)
         if isinstance(event, CancelRequested):
             self.cancelled_by = event.staff
         if self.action is not None:
@@ -183,7 +183,7 @@ class Order(StateMachine):
         self.expires_at = max(self.expires_at, now + timedelta(seconds=event.ttl_seconds))
 
 
-def _reason(event: object) -> str | None:
+def _cancellation_reason(event: object) -> str | None:
     """Return the cancellation reason for this event, or `None` if it does not cancel."""
     match event:
         case PaymentDeclined(reason="provider_unavailable" | "expired" as reason):

@@ -27,7 +27,7 @@ MAX_PAGE = 100
 MAX_STOCK = 1_000_000_000
 MAX_PRICE_CENTS = 100_000_000
 EXAMPLE: Any = {"name": "Concert", "price_cents": 4500, "stocked": 100}
-EDGE_SECONDS = 5  # the TTL in the edge's cache; a client that has just changed a product still reads its change
+EDGE_TTL_SECONDS = 5  # the TTL in the edge's cache; a client that has just changed a product still reads its change
 
 SKU = Annotated[str, Code("._-")]
 SKUInPath = Annotated[SKU, Path(examples=["concert"])]
@@ -65,8 +65,8 @@ PUT_STOCK = text("""
 
 def product_name(text: str) -> str:
     """Return the name without surrounding whitespace. Raises `ValueError` if it has a control character."""
-    if odd := misfit(text, PRINTABLE):
-        raise ValueError(f"has {odd}: a name is one line of text")
+    if bad := misfit(text, PRINTABLE):
+        raise ValueError(f"has {bad}: a name is one line of text")
     return line(text)
 
 
@@ -150,13 +150,13 @@ async def list_products(
     limit: Annotated[int, Query(ge=1, le=MAX_PAGE)] = 20,
 ) -> Response:
     """The catalogue: the products that are on sale, without those whose SKU begins with `qs-test-`."""
-    wanted = select(Product).where(~Product.withdrawn, ~IS_TEST_PRODUCT).order_by(Product.sku).limit(limit + 1)
+    statement = select(Product).where(~Product.withdrawn, ~IS_TEST_PRODUCT).order_by(Product.sku).limit(limit + 1)
     if cursor is not None:
-        wanted = wanted.where(Product.sku > cursor)
-    products = (await query.scalars(wanted)).all()
+        statement = statement.where(Product.sku > cursor)
+    products = (await query.scalars(statement)).all()
     found = [ProductOut.model_validate(product) for product in products[:limit]]
     page = ProductPage(products=found, cursor=found[-1].sku if len(products) > limit else None)
-    return cacheable(request, page.model_dump_json().encode(), EDGE_SECONDS)
+    return cacheable(request, page.model_dump_json().encode(), EDGE_TTL_SECONDS)
 
 
 @router.get("/{sku}", response_model=ProductOut)
@@ -168,7 +168,7 @@ async def read_product(
     body = await products.read(reading, sku)
     if body is None:
         raise ProblemError(404, f"there is no product {sku}")
-    return cacheable(request, body, EDGE_SECONDS)
+    return cacheable(request, body, EDGE_TTL_SECONDS)
 
 
 @router.get("/{sku}/stock")

@@ -28,10 +28,10 @@ class SampleProducts(Part):
 
     def join(self, shared: Shared) -> None:
         self._database = shared.get(Database)
-        self._wanted = shared.get(BaseProcessSettings).environment == "development"
+        self._enabled = shared.get(BaseProcessSettings).environment == "development"
 
     async def open(self) -> None:
-        if not self._wanted:
+        if not self._enabled:
             return
         try:
             await self._database.retrying()(self._add_missing)

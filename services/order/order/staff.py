@@ -47,12 +47,12 @@ class StaffOrderPage(BaseModel):
 @router.post("/search")
 async def search_orders(staff: AdminId, body: OrderSearch, query: CurrentQuery) -> StaffOrderPage:
     """Find orders by email address. This query is a POST, because URLs reach access logs and traces."""
-    wanted = select(Order).where(func.lower(Order.email) == body.email.lower())
+    statement = select(Order).where(func.lower(Order.email) == body.email.lower())
     if body.cursor is not None:
-        wanted = wanted.where(Order.id < body.cursor)
+        statement = statement.where(Order.id < body.cursor)
     # It scans the table: an index would slow every order down for a rare query.
-    wanted = wanted.order_by(Order.id.desc()).limit(body.limit + 1).execution_options(report=True)
-    orders = (await query.scalars(wanted)).all()
+    statement = statement.order_by(Order.id.desc()).limit(body.limit + 1).execution_options(report=True)
+    orders = (await query.scalars(statement)).all()
     page = [StaffOrder.model_validate(order) for order in orders[: body.limit]]
     get_logger().info("staff searched for orders", staff=staff, orders=[str(order.id) for order in page])
     return StaffOrderPage(orders=page, cursor=page[-1].id if len(orders) > body.limit else None)
@@ -61,7 +61,7 @@ async def search_orders(staff: AdminId, body: OrderSearch, query: CurrentQuery) 
 @router.get("/{order_id:uuid}")
 async def read_any_order(staff: AdminId, order_id: UUID, query: CurrentQuery) -> StaffOrder:
     """Read an order of any customer."""
-    order = _found(await query.get(Order, order_id), order_id)
+    order = _require_order(await query.get(Order, order_id), order_id)
     get_logger().info("staff read an order", staff=staff, subject=order_id)
     return StaffOrder.model_validate(order)
 
@@ -69,13 +69,13 @@ async def read_any_order(staff: AdminId, order_id: UUID, query: CurrentQuery) ->
 @router.post("/{order_id:uuid}/cancel")
 async def cancel_any_order(staff: AdminId, order_id: UUID, transaction: CurrentTransaction) -> StaffOrder:
     """Cancel an order of any customer, and void or refund its payment. A cancelled order stays as it is."""
-    order = _found(await transaction.locked(Order, order_id), order_id)
+    order = _require_order(await transaction.locked(Order, order_id), order_id)
     if order.apply(CancelRequested(staff), transaction):
         emit(transaction, order, OrderCancelled.of(order))
     return StaffOrder.model_validate(order)
 
 
-def _found(order: Order | None, order_id: UUID) -> Order:
+def _require_order(order: Order | None, order_id: UUID) -> Order:
     if order is None:
         raise ProblemError(404, f"there is no order {order_id}")
     return order

@@ -17,7 +17,7 @@ from chassis.data import Base, Changes, HotRows, Transaction, Write
 from order.errors import OutOfStockError
 from order.quota import Quotas
 
-Place = Literal["available", "reserved", "sold"]
+Bucket = Literal["available", "reserved", "sold"]
 
 LOCK_AND_CHANGE = """
     WITH change AS (
@@ -58,7 +58,7 @@ class Stock(Base):
 ROWS = HotRows(Stock)
 
 
-class Moves(defaultdict[str, dict[Place, int]]):
+class Moves(defaultdict[str, dict[Bucket, int]]):
     """What one transaction does to stock, by product code, until it is allotted.
 
     `unwritten` has the moves that are in no statement yet: a transaction can write more than once, as in tests.
@@ -66,7 +66,7 @@ class Moves(defaultdict[str, dict[Place, int]]):
 
     def __init__(self) -> None:
         super().__init__(lambda: {"available": 0, "reserved": 0, "sold": 0})
-        self.unwritten: list[tuple[str, dict[Place, int]]] = []
+        self.unwritten: list[tuple[str, dict[Bucket, int]]] = []
 
 
 def reserve(changes: Changes, items: Sequence[Item]) -> None:
@@ -75,7 +75,7 @@ def reserve(changes: Changes, items: Sequence[Item]) -> None:
     changes.check(_allot)
 
 
-def move(changes: Changes, items: Sequence[Item], source: Place, target: Place) -> None:
+def move(changes: Changes, items: Sequence[Item], source: Bucket, target: Bucket) -> None:
     """Count the stock of an order elsewhere, from the commit on."""
     moves = changes.state(Moves)
     for item in items:
@@ -119,5 +119,5 @@ async def _allot(transaction: Transaction, orders: Sequence[Changes]) -> dict[Ch
 async def _apply(changes: Changes) -> Write:
     moves = changes.state(Moves)
     new, moves.unwritten = moves.unwritten, []
-    columns = {place: [change.get(place, 0) for _, change in new] for place in get_args(Place)}
+    columns = {place: [change.get(place, 0) for _, change in new] for place in get_args(Bucket)}
     return Write("stock", LOCK_AND_CHANGE, {"sku": [sku for sku, _ in new], **columns})

@@ -15,7 +15,7 @@ from order.events import DeadlinePassed, OrderCancelled
 from order.models import Order
 
 BATCH = 50
-PACE_SECONDS = 1.0
+INTERVAL_SECONDS = 1.0
 BACKOFF_SECONDS = 3.0
 
 # In the order of the index of pending orders, so that the rest of a backlog is not read. The index can only be used if

@@ -57,28 +57,28 @@ async def read_timeline(
     peers: Annotated[Peers, provided(Peers)],
 ) -> Timeline:
     """Read one of the caller's orders, with its payment and emails."""
-    questions = {
-        part: asyncio.create_task(_ask(peer, f"/{part}?order_id={order_id}", part, request))
+    tasks = {
+        part: asyncio.create_task(_fetch_part(peer, f"/{part}?order_id={order_id}", part, request))
         for part, peer in peers.by_part.items()
     }
     try:
         async with reading.session() as query:
             order = OrderOut.model_validate(own(await query.get(Order, order_id), order_id, customer))
-        parts = dict(zip(questions, await asyncio.gather(*questions.values()), strict=True))
+        parts = dict(zip(tasks, await asyncio.gather(*tasks.values()), strict=True))
     finally:
-        for question in questions.values():
-            question.cancel()
-    missing = [peers.by_part[part].name for part, found in parts.items() if found is None]
+        for task in tasks.values():
+            task.cancel()
+    missing = [peers.by_part[part].name for part, rows in parts.items() if rows is None]
     harvest = (1 + len(parts) - len(missing)) / (1 + len(parts))
     metrics.TIMELINE_HARVEST.observe(harvest)
     return Timeline(order=order, **parts, harvest=round(harvest, 2), missing=missing)
 
 
-async def _ask(peer: Peer, path: str, part: str, request: Request) -> list[dict[str, Any]] | None:
+async def _fetch_part(peer: Peer, path: str, part: str, request: Request) -> list[dict[str, Any]] | None:
     """Return a service's part of the timeline, or `None` if the request fails. Count the result."""
-    found: list[dict[str, Any]] | None = None
+    rows: list[dict[str, Any]] | None = None
     try:
-        found = (await peer.get(path, request))[part]
+        rows = (await peer.get(path, request))[part]
         result = "answered"
     except RefusedError:
         result = "refused"
@@ -88,4 +88,4 @@ async def _ask(peer: Peer, path: str, part: str, request: Request) -> list[dict[
         get_logger().warning("a part of a timeline is missing", service=peer.name, error=repr(error))
         result = "failed"
     metrics.TIMELINE_PARTS_TOTAL.labels(peer.name, result).inc()
-    return found
+    return rows

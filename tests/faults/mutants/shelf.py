@@ -13,7 +13,7 @@ from faults.mutants.patching import around
 from faults.mutants.victims import Hits
 from order import products, stock
 from order.errors import OutOfStockError
-from order.stock import Item, Place
+from order.stock import Bucket, Item
 
 # How the stock comes to each step, where the step can be left out and where it can be done twice.
 STEPS: Mapping[str, tuple[Scenario | None, Scenario | None]] = {
@@ -22,14 +22,14 @@ STEPS: Mapping[str, tuple[Scenario | None, Scenario | None]] = {
     "release": ("declined", "declined beside another"),
     "take_back": ("returned", "returned beside another"),
 }
-NAMES: Mapping[tuple[Place, Place], str] = {
+NAMES: Mapping[tuple[Bucket, Bucket], str] = {
     ("available", "reserved"): "reserve",
     ("reserved", "sold"): "sell",
     ("reserved", "available"): "release",
     ("sold", "available"): "take_back",
 }
 SINGLES = Singles()
-Move = Callable[[Any, Sequence[Item], Place, Place], None]
+Move = Callable[[Any, Sequence[Item], Bucket, Bucket], None]
 
 
 def mutants() -> list[Mutant]:
@@ -52,7 +52,7 @@ def install(service: str) -> None:
 
 
 def _moving(move: Move) -> Move:
-    def moved(session: Any, items: Sequence[Item], source: Place, target: Place) -> None:
+    def moved(session: Any, items: Sequence[Item], source: Bucket, target: Bucket) -> None:
         step = NAMES[source, target]
         move(session, [item for item in items if item["sku"] != f"no-step.{step}"], source, target)
         if again := [item for item in items if item["sku"] == f"twice.{step}"]:
@@ -89,7 +89,7 @@ def stock_untouched(_: Hits) -> None:
 
 
 def _without(sku: str, move: Move) -> Move:
-    def moved(session: Any, items: Sequence[Item], source: Place, target: Place) -> None:
+    def moved(session: Any, items: Sequence[Item], source: Bucket, target: Bucket) -> None:
         if others := [item for item in items if item["sku"] != sku]:
             move(session, others, source, target)
 

@@ -25,7 +25,7 @@ from payment.gateway import Gateway, LedgerEntry
 DAY = timedelta(days=1)
 KINDS = ("capture", "refund")
 
-ALONE = text("SELECT pg_try_advisory_lock(hashtext('settlement'))")
+TRY_LOCK = text("SELECT pg_try_advisory_lock(hashtext('settlement'))")
 UNLOCK = text("SELECT pg_advisory_unlock(hashtext('settlement'))")
 # A partial refund is compared by itself, under the key PAYMENT/REFUND. A full refund covers the remaining amount.
 REST = """payments.amount_cents - (
@@ -140,8 +140,8 @@ async def settle(database: Database, ledger: Gateway, day: date) -> Settlement:
         payments = {row.key: row for row in await connection.execute(KNOWN, {"ids": ids})}
         for (key, kind), money in books.ours.items():
             part = books.theirs.pop((key, kind), None)
-            books.compare((key, kind), money, await _there(ledger, payments[key], kind) or part)
-        await _explain_theirs(books, ledger, payments, day)
+            books.compare((key, kind), money, await _provider_amount(ledger, payments[key], kind) or part)
+        await _compare_their_unmatched(books, ledger, payments, day)
         differences = sorted(books.differences, key=lambda each: (each["key"], each["kind"]))
         values = {"totals": books.totals, "differences": differences, "settled_at": func.now()}
         statement = insert(Settlement).values(day=day, **values)
@@ -159,7 +159,7 @@ async def alone(database: Database) -> AsyncIterator[AsyncConnection]:
     """
     async with database.engines["primary"].connect() as connection:
         await connection.execution_options(isolation_level="AUTOCOMMIT")
-        if not await connection.scalar(ALONE):
+        if not await connection.scalar(TRY_LOCK):
             raise BusyError
         try:
             yield connection
@@ -179,9 +179,9 @@ async def _read(connection: AsyncConnection, ledger: Gateway, day: date) -> Book
         theirs: Entries = {}
         moves = [line for line in page if line.kind in KINDS]
         _accumulate(theirs, [((_key(line), line.kind), (line.amount_cents, line.currency)) for line in moves])
-        books.add(await _booked(connection, since, until), theirs)
+        books.add(await _our_entries(connection, since, until), theirs)
         since = until
-    books.add(await _booked(connection, since, end), {})
+    books.add(await _our_entries(connection, since, end), {})
     return books
 
 
@@ -189,12 +189,12 @@ def _key(line: LedgerEntry) -> str:
     return f"{line.key}/{line.part}" if line.part else line.key
 
 
-async def _booked(connection: AsyncConnection, since: datetime, until: datetime) -> Entries:
+async def _our_entries(connection: AsyncConnection, since: datetime, until: datetime) -> Entries:
     rows = await connection.execute(BOOKED, {"since": since, "until": until})
     return {(row.key, row.kind): (row.amount_cents, row.currency) for row in rows if row.amount_cents}
 
 
-async def _there(ledger: Gateway, payment: Row[Any], kind: str) -> Money | None:
+async def _provider_amount(ledger: Gateway, payment: Row[Any], kind: str) -> Money | None:
     """Return the amount that the provider has captured or refunded for this payment, on any day."""
     charge = await ledger.look_up(payment.id, payment.provider_id)
     if charge is None:
@@ -207,7 +207,7 @@ async def _there(ledger: Gateway, payment: Row[Any], kind: str) -> Money | None:
     return (charge.amount_cents - sum(parts.values()), charge.currency) if charge.status in GIVEN_BACK else None
 
 
-async def _explain_theirs(books: Books, ledger: Gateway, payments: dict[str, Row[Any]], day: date) -> None:
+async def _compare_their_unmatched(books: Books, ledger: Gateway, payments: dict[str, Row[Any]], day: date) -> None:
     """Compare the provider's unmatched entries. We may have booked one on another day, or have voided its charge."""
     for (key, kind), money in books.theirs.items():
         payment, total = payments.get(key), money
@@ -215,13 +215,13 @@ async def _explain_theirs(books: Books, ledger: Gateway, payments: dict[str, Row
         if payment is None or payment.status in UNDECIDED or (kind, payment.status) == ("refund", "captured"):
             here = None
         elif kind == "capture" and payment.status in CLEARED:
-            given_back = (key, "refund") in books.theirs or await _there(ledger, payment, "refund")
+            given_back = (key, "refund") in books.theirs or await _provider_amount(ledger, payment, "refund")
             here = money if given_back else None
         else:
             here = (payment.amount_cents if kind == "capture" else payment.refund_cents, payment.currency)
             booked = payment.captured_at if kind == "capture" else payment.refunded_at
             if booked and booked.astimezone(UTC).date() == day:  # so an earlier page had our entry's counterpart
                 total = (here[0] + money[0], money[1])
-            elif _is_incomplete((key, kind), here, money) and await _there(ledger, payment, kind) == here:
+            elif _is_incomplete((key, kind), here, money) and await _provider_amount(ledger, payment, kind) == here:
                 continue
         books.compare((key, kind), here, total)

@@ -60,13 +60,13 @@ def report(settlement: Settlement) -> list[str]:
     )
     differences = (
         f"{day} {each['kind']} {each['key']}: {each['what']}"
-        f" (ours {_held(each, 'ours')}, theirs {_held(each, 'theirs')})"
+        f" (ours {_format_amount(each, 'ours')}, theirs {_format_amount(each, 'theirs')})"
         for each in settlement.differences
     )
     return [*totals, *differences, f"{day} settled, {len(settlement.differences)} differences"]
 
 
-def _held(difference: dict[str, Any], book: str) -> str:
+def _format_amount(difference: dict[str, Any], book: str) -> str:
     """The amount in one ledger."""
     cents = difference[f"{book}_cents"]
     return "nothing" if cents is None else amount(cents, difference[f"{book}_currency"] or "")

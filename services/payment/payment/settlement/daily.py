@@ -11,7 +11,7 @@ from payment.settlement import metrics
 from payment.settlement.books import DAY, BusyError, settle
 
 PACE_SECONDS = 60.0
-AFTER = timedelta(minutes=30)  # by then the payments that were in flight at midnight have ended
+DELAY = timedelta(minutes=30)  # by then the payments that were in flight at midnight have ended
 # A day that a person settled before its end does not count. Missed days are settled one after the other, so the
 # differences of the latest day alone would hide theirs.
 SETTLED = text("""
@@ -24,7 +24,7 @@ SETTLED = text("""
 
 async def settle_next(ledger: Gateway, database: Database) -> bool:
     """Settle the oldest day that is due. Returns whether there was one."""
-    now = datetime.now(UTC) - AFTER
+    now = datetime.now(UTC) - DELAY
     async with database.query("primary") as query:
         settled = (await query.execute(SETTLED)).one()
     day = (settled.without_gap_until or now.date() - 2 * DAY) + DAY
