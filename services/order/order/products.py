@@ -5,7 +5,7 @@ from typing import Annotated, Any
 
 from fastapi import APIRouter, Path, Query, Request, Response
 from pydantic import BaseModel, Field
-from sqlalchemy import func, or_, select, text, update
+from sqlalchemy import select, text, update
 
 from chassis.cache import CachedRows, CacheReader, Row, cached, invalidate
 from chassis.http import (
@@ -20,6 +20,7 @@ from chassis.http import (
     cacheable,
 )
 from chassis.values import MINOR_UNIT, Code, Currency, line, misfit, typed
+from order.hidden import IS_TEST_PRODUCT
 from order.models import Product
 from order.stock import Stock
 
@@ -33,17 +34,6 @@ SKU = Annotated[str, Code("._-")]
 SKUInPath = Annotated[SKU, Path(examples=["concert"])]
 
 PRINTABLE = r"[^\x00-\x1f\x7f]"
-
-# The catalogue omits the products of load tests, drills and the demo.
-IS_TEST_PRODUCT = or_(
-    Product.sku.startswith("qs-test-"),
-    # The tools of releases up to 1.1 use no prefix. SKU, name and price tell their products from real ones.
-    Product.name == "Load test " + Product.sku,
-    func.concat_ws(" ", Product.sku, Product.name, Product.price_cents).regexp_match(
-        r"^((bench-(\d|reads)|contrast-\w+-\d+) Bench 1000|k6-\S+ Ticket from k6 1800"
-        r"|room-(concert Concert 2500|festival Festival 4000|theatre Theatre 3500))$"
-    ),
-)
 
 router = APIRouter(prefix="/products", route_class=ServiceRoute)
 
@@ -149,7 +139,11 @@ async def list_products(
     cursor: SKU | None = None,
     limit: Annotated[int, Query(ge=1, le=MAX_PAGE)] = 20,
 ) -> Response:
-    """The catalogue: the products that are on sale, without those whose SKU begins with `qs-test-`."""
+    """The catalogue: the products that are on sale, without test products.
+
+    A test product has a SKU that begins with `qs-test-`, or the name "Load test " followed by its SKU, or the SKU, name
+    and price of a product that the tools of releases up to 1.1 created.
+    """
     statement = select(Product).where(~Product.withdrawn, ~IS_TEST_PRODUCT).order_by(Product.sku).limit(limit + 1)
     if cursor is not None:
         statement = statement.where(Product.sku > cursor)
