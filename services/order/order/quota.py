@@ -1,8 +1,8 @@
-"""A quota: a customer's pending orders may hold only so many units, so that nobody reserves the stock without paying.
+"""A quota on the units in a customer's pending orders, so that nobody can reserve the stock without paying.
 
 Two transactions that each count a customer's orders and then add one would both pass (write skew). A customer has no
-row to lock, so an advisory lock takes its place. It is never awaited, because other customers' orders share the
-transaction: only that customer's order is retried.
+row to lock, so an advisory lock takes its place. The transaction does not wait for that lock, because other customers'
+orders share it. Instead, only that customer's order fails with `ContentionError`, which the route retries.
 """
 
 from collections import Counter
@@ -11,9 +11,8 @@ from typing import NamedTuple
 from uuid import UUID
 
 from sqlalchemy import text
-from sqlalchemy.orm.exc import StaleDataError
 
-from chassis.data import Changes, Transaction
+from chassis.data import Changes, ContentionError, Transaction
 from order.errors import QuotaExceededError
 
 TRY_LOCK = text("""
@@ -37,7 +36,7 @@ class Claims(list[Claim]):
 
 
 class Quotas:
-    """The unpaid units of the customers whom a transaction has locked."""
+    """The unpaid units of each customer whose lock the transaction holds."""
 
     def __init__(self, locked: Collection[str] = ()) -> None:
         self._locked = locked
@@ -64,7 +63,7 @@ class Quotas:
         unpaid = self._unpaid.copy()
         for _, customer, units, limit in claims:
             if customer not in self._locked:
-                return StaleDataError("another transaction is adding to the unpaid units")  # the route retries it
+                return ContentionError("another transaction is adding to the unpaid units")
             if unpaid[customer] + units > limit:
                 return QuotaExceededError(limit, unpaid[customer])
             unpaid[customer] += units

@@ -4,9 +4,8 @@ import asyncio
 
 import pytest
 from sqlalchemy import text
-from sqlalchemy.orm.exc import StaleDataError
 
-from chassis.data import Cause, Changes, Database
+from chassis.data import Cause, Changes, ContentionError, Database
 from chassis.testing import uuid7
 from order.errors import QuotaExceededError
 from order.models import Order
@@ -43,7 +42,7 @@ async def together(database: Database, *orders: tuple) -> list[str]:
         members = transaction.members([Cause.new() for _ in orders])
         await asyncio.gather(*(place(member, *order) for member, order in zip(members, orders, strict=True)))
         errors = map((await transaction.write_members(members)).get, members)
-    return ["retry" if isinstance(each, StaleDataError) else each.reason if each else "ok" for each in errors]
+    return ["retry" if isinstance(each, ContentionError) else each.reason if each else "ok" for each in errors]
 
 
 async def test_orders_of_one_commit_count_against_each_other(database: Database) -> None:

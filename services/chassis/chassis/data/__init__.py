@@ -17,7 +17,7 @@ from chassis.data.aggregate import Aggregate, Base
 from chassis.data.changes import Cause, Changes
 from chassis.data.connect import ConnectError
 from chassis.data.database import Database
-from chassis.data.errors import DomainError, ParkError
+from chassis.data.errors import ContentionError, DomainError, ParkError
 from chassis.data.hot_rows import HotRows
 from chassis.data.ids import age_of, uuid7
 from chassis.data.part import Every, OnCommit
@@ -34,6 +34,7 @@ __all__ = [
     "Cause",
     "Changes",
     "ConnectError",
+    "ContentionError",
     "Database",
     "DatabaseSettings",
     "DomainError",

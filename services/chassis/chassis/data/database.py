@@ -27,7 +27,15 @@ from chassis.data.consistency import token_of
 from chassis.data.driver.access import SESSION_OPTIONS, DriverAccess, SessionAccess
 from chassis.data.driver.compiled import Statement, compiled
 from chassis.data.driver.listeners import has_listeners
-from chassis.data.errors import DRIVER_ERRORS, DomainError, RowLockedError, is_conflict, lock_timed_out, retryable
+from chassis.data.errors import (
+    DRIVER_ERRORS,
+    ContentionError,
+    DomainError,
+    RowLockedError,
+    is_conflict,
+    lock_timed_out,
+    retryable,
+)
 from chassis.data.group import CommandTransaction
 from chassis.data.orm.session import Contended
 from chassis.data.polls import Ages, Polls, Rows
@@ -295,7 +303,7 @@ def transient(error: BaseException) -> bool:
         return retryable(error)
     if isinstance(error, RowLockedError):
         return not error.lasting
-    return isinstance(error, NoNodeError | ConnectionError | StaleDataError)
+    return isinstance(error, NoNodeError | ConnectionError | StaleDataError | ContentionError)
 
 
 def unavailable(error: BaseException) -> bool:

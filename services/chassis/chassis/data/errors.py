@@ -99,6 +99,14 @@ class DomainError(Exception):
         self.members = members
 
 
+class ContentionError(Exception):
+    """Concurrent work holds something that this transaction needs, such as an advisory lock that it must not wait for.
+
+    Raise it in a handler or a command, or return it from a rule of `Changes.check`. That work is rolled back and
+    retried, as after a serialization failure. If the retries run out, a request gets 503.
+    """
+
+
 class RowLockedError(DomainError):
     """Another transaction holds a row that this work needs (`HotRows`). It is transient, unless it is `lasting`."""
 
@@ -118,7 +126,8 @@ def lock_timed_out(error: BaseException) -> bool:
 
 def is_conflict(error: BaseException) -> bool:
     """Whether optimistic locking, or the isolation level, has found a concurrent change."""
-    return isinstance(error, StaleDataError) or getattr(getattr(error, "orig", None), "sqlstate", None) == "40001"
+    state = getattr(getattr(error, "orig", None), "sqlstate", None)
+    return isinstance(error, StaleDataError | ContentionError) or state == "40001"
 
 
 def retryable(error: BaseException | None) -> bool:
