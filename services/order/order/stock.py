@@ -1,12 +1,11 @@
 """Stock reservation: reserved when an order is placed, sold when it is paid, available again when it is cancelled.
 
-Changes are collected in the transaction and applied in one statement just before the commit: hot rows are locked for
-the shortest time, always after the order and always by product code, so that no two transactions wait for each other.
-Orders that share a transaction are allotted their stock in the order of arrival. If a product's row stays locked, only
-the orders of that product fail.
+Many orders change the same stock row, so it is locked as late as possible. `move` only defers an UPDATE to the commit,
+which merges the UPDATEs of all orders in the transaction. Just before that, `_allot` locks the rows and rejects the
+orders that cannot get their stock. Rows are locked after the order's own and sorted by SKU, which prevents deadlocks.
 """
 
-from collections import Counter, defaultdict
+from collections import Counter
 from collections.abc import Sequence
 from typing import Literal, get_args
 
@@ -44,7 +43,7 @@ class Item(TypedDict):
 
 
 class Stock(Base):
-    """How many of a product there are: stocked = available + reserved + sold, none of them negative."""
+    """A product's units: stocked = available + reserved + sold, and none of them is negative."""
 
     __tablename__ = "stock"
 
@@ -58,66 +57,52 @@ class Stock(Base):
 ROWS = HotRows(Stock)
 
 
-class Moves(defaultdict[str, dict[Bucket, int]]):
-    """What one transaction does to stock, by product code, until it is allotted.
-
-    `unwritten` has the moves that are in no statement yet: a transaction can write more than once, as in tests.
-    """
-
-    def __init__(self) -> None:
-        super().__init__(lambda: {"available": 0, "reserved": 0, "sold": 0})
-        self.unwritten: list[tuple[str, dict[Bucket, int]]] = []
+class Demand(Counter[str]):
+    """The units that a command takes from `available`, by SKU, until `_allot` grants them. Returns are negative."""
 
 
 def reserve(changes: Changes, items: Sequence[Item]) -> None:
-    """Take stock for a new order. The commit raises `OutOfStockError` if there is not enough."""
+    """Reserve the stock of a new order. The commit raises `OutOfStockError` if there is not enough."""
     move(changes, items, "available", "reserved")
     changes.check(_allot)
 
 
 def move(changes: Changes, items: Sequence[Item], source: Bucket, target: Bucket) -> None:
-    """Count the stock of an order elsewhere, from the commit on."""
-    moves = changes.state(Moves)
-    for item in items:
-        change, quantity = moves[item["sku"]], item["quantity"]
-        change[source] -= quantity
-        change[target] += quantity
-        moves.unwritten.append((item["sku"], {source: -quantity, target: quantity}))
-    changes.defer(_apply)
-    # A batch of events saves this round trip while no row is suspect. It is bisected if it meets a lock.
-    if changes.cause.event_id is None or ROWS.suspects_any(moves):
+    """Move the items' units from one bucket to another, with the commit."""
+    skus = [item["sku"] for item in items]
+    deltas = {bucket: [0] * len(items) for bucket in get_args(Bucket)}
+    deltas[source] = [-item["quantity"] for item in items]
+    deltas[target] = [item["quantity"] for item in items]
+    changes.defer_write(Write("stock", LOCK_AND_CHANGE, {"sku": skus, **deltas}))
+
+    demand = changes.state(Demand)
+    for sku, delta in zip(skus, deltas["available"], strict=True):
+        demand[sku] -= delta
+    # With `_allot`, a stuck row fails only the orders that need it, at the cost of a round trip. A batch of events
+    # saves that cost until a row has been stuck, because the consumer bisects a batch that meets a lock.
+    if changes.cause.event_id is None or ROWS.suspects_any(demand):
         changes.check(_allot)
 
 
 async def _allot(transaction: Transaction, orders: Sequence[Changes]) -> dict[Changes, Exception]:
-    """Allot the stock to these orders as they arrived. One whose product is short or locked gets nothing.
+    """Lock the stock, and grant it to the orders that share the transaction, first come, first served.
 
-    Quotas are granted in the same pass, so that an order that is rejected for either uses up neither.
+    Returns the error of each rejected order. Quotas are granted in the same pass, so that an order that is rejected
+    for stock or quota uses up neither.
     """
     quotas = await Quotas.lock(transaction, orders)
-    skus = {sku for order in orders for sku in order.state(Moves)}
-    rows, locked = await ROWS.lock(transaction, skus)
-    left = Counter({sku: row.available for sku, row in rows.items()})
-    refused: dict[Changes, Exception] = {}
+    rows, stuck = await ROWS.lock(transaction, {sku for order in orders for sku in order.state(Demand)})
+    available = Counter({sku: row.available for sku, row in rows.items()})
+    rejected: dict[Changes, Exception] = {}
     for order in orders:
-        moves = order.state(Moves)
-        if errors := [locked[sku] for sku in moves if sku in locked]:
-            refused[order] = errors[0]
-            continue
-        if short := sorted(sku for sku, change in moves.items() if left[sku] + change["available"] < 0):
-            refused[order] = OutOfStockError(short)
-            continue
-        if error := quotas.grant(order):
-            refused[order] = error
-            continue
-        for sku, change in moves.items():
-            left[sku] += change["available"]
-        moves.clear()
-    return refused
-
-
-async def _apply(changes: Changes) -> Write:
-    moves = changes.state(Moves)
-    new, moves.unwritten = moves.unwritten, []
-    columns = {place: [change.get(place, 0) for _, change in new] for place in get_args(Bucket)}
-    return Write("stock", LOCK_AND_CHANGE, {"sku": [sku for sku, _ in new], **columns})
+        demand = order.state(Demand)
+        if lock_errors := [stuck[sku] for sku in demand if sku in stuck]:
+            rejected[order] = lock_errors[0]
+        elif short := sorted(sku for sku, units in demand.items() if units > available[sku]):
+            rejected[order] = OutOfStockError(short)
+        elif quota_error := quotas.grant(order):
+            rejected[order] = quota_error
+        else:
+            available.subtract(demand)
+            demand.clear()  # a transaction can write more than once
+    return rejected

@@ -163,6 +163,18 @@ class Changes(FormerChanges):
         self._add_hook()
         self._deferred[hook] = None
 
+    def defer_write(self, write: Write) -> None:
+        """Send this statement just before the commit, in the same round trip as the other writes.
+
+        The rules of `check` run first, and a command that they reject writes nothing. As with `defer`, do not call this
+        inside a savepoint.
+        """
+
+        async def hook(_: Self) -> Write:
+            return write
+
+        self.defer(hook)
+
     def enqueue(
         self,
         hook: Callable[[Self], Awaitable[Write | None]],
