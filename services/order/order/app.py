@@ -13,7 +13,7 @@ from order.handlers import consumer, erasures
 from order.models import PENDING, UNFINISHED
 from order.samples import SampleProducts
 from order.settings import Settings
-from order.sweeper import INTERVAL_SECONDS, expire_orders
+from order.sweeper import INTERVAL_SECONDS, Sweeper
 
 settings = Settings.load()
 redis = Redis(settings.redis)
@@ -26,7 +26,7 @@ service = Service(
     Consumers(consumer),
     erasures,
     PartitionDepths(PENDING),
-    Every(INTERVAL_SECONDS, expire_orders, "expiry"),
+    Every(INTERVAL_SECONDS, Sweeper().expire_orders, "expiry"),
     Every(metrics.INTERVAL_SECONDS, metrics.update_pending_gauges, "waiting orders"),
     OnCommit(metrics.count),
     SampleProducts(),

@@ -1,9 +1,7 @@
-"""Reservations expire: orders that nobody paid in time give their stock back."""
+"""The periodic job that cancels the orders that were not paid in time, and so releases their stock."""
 
 import time
 from collections.abc import Sequence
-from contextlib import suppress
-from itertools import islice
 from uuid import UUID
 
 from sqlalchemy import ARRAY, Uuid, all_, bindparam, func, literal_column, select, text
@@ -18,9 +16,9 @@ BATCH = 50
 INTERVAL_SECONDS = 1.0
 BACKOFF_SECONDS = 3.0
 
-# In the order of the index of pending orders, so that the rest of a backlog is not read. The index can only be used if
-# the status is no parameter.
-LATE = (
+# Sorted like the index of pending orders, so that the rest of a backlog is not read. Postgres can use that partial
+# index only if the status is a literal.
+OVERDUE = (
     select(Order.id)
     .where(Order.status == literal_column("'pending'"), Order.expires_at <= func.now())
     .where(Order.id != all_(bindparam("postponed", [], type_=ARRAY(Uuid))))
@@ -29,49 +27,58 @@ LATE = (
 )
 ANY_PENDING = text("SELECT true FROM orders WHERE status = 'pending' LIMIT 1")
 
-_postponed: dict[UUID, float] = {}  # orders that could not be cancelled, with the monotonic time of their next attempt
 
+class Sweeper:
+    """Cancels overdue orders in batches. Every instance runs one, and skips the orders that another has locked.
 
-async def expire_orders(database: Database) -> bool:
-    """Cancel overdue orders. Returns whether there may be more.
-
-    An order that cannot be cancelled, for example because its stock is locked, is postponed. The others go on.
+    An order that cannot be cancelled, for example because its stock is locked, is postponed and blocks no other.
     """
-    if not await database.poll(ANY_PENDING):
-        _postponed.clear()
+
+    def __init__(self) -> None:
+        self._postponed: dict[UUID, float] = {}  # the monotonic time of each order's next attempt
+
+    async def expire_orders(self, database: Database) -> bool:
+        """Cancel one batch. Returns whether there may be more."""
+        if not await database.poll(ANY_PENDING):
+            self._postponed.clear()
+            return False
+        overdue = [row.id for row in await database.fetch(OVERDUE, {"postponed": list(self._postponed)})]
+        now = time.monotonic()
+        try:
+            handled = await _expire(database, overdue)
+        except Exception:  # noqa: BLE001  one order may be the cause, which `_expire_each` finds and logs
+            handled = await _expire_each(database, overdue)
+        self._postponed |= dict.fromkeys(set(overdue) - handled, now + BACKOFF_SECONDS)
+        if len(overdue) == BATCH:
+            return True
+        # Postponed orders become due only after the backlog, so that they never delay the others.
+        self._postponed = {id_: due for id_, due in self._postponed.items() if due > now}
         return False
-    late = [row.id for row in await database.fetch(LATE, {"postponed": list(_postponed)})]
-    now, expired = time.monotonic(), await _expire_some(database, late)
-    _postponed.update(dict.fromkeys({*late} - expired, now + BACKOFF_SECONDS))
-    if len(late) < BATCH:  # only now, so that postponed orders never come before others
-        for id_ in [id_ for id_, due in _postponed.items() if due <= now]:
-            del _postponed[id_]
-    return len(late) == BATCH
 
 
-async def _expire_some(database: Database, ids: Sequence[UUID]) -> set[UUID]:
-    """Cancel these together, or else one by one. Returns those that it could. Logs the first failure."""
-    with suppress(Exception):
-        return await _expire(database, ids)
-    expired, errors = set(), {}
+async def _expire_each(database: Database, ids: Sequence[UUID]) -> set[UUID]:
+    """Cancel each order in its own transaction, and log the first failure. Returns the ids of those it has handled."""
+    handled: set[UUID] = set()
+    failures = []
     for id_ in ids:
         try:
-            expired |= await _expire(database, [id_])
+            handled |= await _expire(database, [id_])
         except ConnectError:
             raise
-        except Exception as error:  # noqa: BLE001  no error of one order may keep the others from expiring
-            errors[id_] = error
-    for id_, first in islice(errors.items(), 1):
-        reason = str(getattr(first, "orig", first))
-        log_failure("an overdue order cannot be cancelled", first, subject=id_, error=reason, orders=len(errors))
-    return expired
+        except Exception as error:  # noqa: BLE001  one order's error must not keep the others from expiring
+            failures.append((id_, error))
+    if failures:
+        id_, first = failures[0]
+        reason = str(getattr(first, "orig", first))  # the driver's message, without the statement
+        log_failure("an overdue order cannot be cancelled", first, subject=id_, error=reason, orders=len(failures))
+    return handled
 
 
 async def _expire(database: Database, ids: Sequence[UUID]) -> set[UUID]:
-    """Cancel these, but for those that another replica or a handler holds. Returns those that it could lock."""
+    """Cancel the orders in one transaction, except those that others have locked. Returns the ids that it locked."""
     if not ids:
         return set()
-    overdue = Order.expires_at <= func.now()  # still: a confirmation at the bank moves the expiry
+    overdue = Order.expires_at <= func.now()  # checked again, because a wait for 3-D Secure extends the deadline
     locked = select(Order).where(Order.id.in_(ids), overdue).order_by(Order.id).with_for_update(skip_locked=True)
     async with database.transaction("sweeper") as transaction:
         orders = (await transaction.scalars(locked)).all()

@@ -26,7 +26,7 @@ async def test_a_full_batch_of_orders_that_cannot_expire_keeps_no_other_from_it(
 ) -> None:
     monkeypatch.setattr(stock, "ROWS", HotRows(stock.Stock))
     monkeypatch.setattr(sweeper, "BATCH", 2)
-    monkeypatch.setattr(sweeper, "LATE", sweeper.LATE.limit(2))
+    monkeypatch.setattr(sweeper, "OVERDUE", sweeper.OVERDUE.limit(2))
     async with database.transaction("test") as transaction:
         for table in ("orders", "stock", "products"):
             await transaction.execute(text(f"DELETE FROM {table}"))  # noqa: S608  names of ours
@@ -43,7 +43,8 @@ async def test_a_full_batch_of_orders_that_cannot_expire_keeps_no_other_from_it(
     async with database.transaction("test") as transaction:
         for statement in obstacle.split("; "):
             await transaction.execute(text(statement))
-        while await sweeper.expire_orders(database):
+        job = sweeper.Sweeper()
+        while await job.expire_orders(database):
             pass
 
     async with database.query("primary") as query:
@@ -73,7 +74,7 @@ async def test_an_order_whose_expiry_moves_after_the_sweeper_has_found_it_stays_
         return found
 
     monkeypatch.setattr(database, "fetch", fetch_then_ask_the_customer)
-    await sweeper.expire_orders(database)
+    await sweeper.Sweeper().expire_orders(database)
 
     async with database.query("primary") as query:
         assert (await query.get(Order, id_)).status == "pending"
