@@ -12,7 +12,9 @@ from sqlalchemy.ext.asyncio import AsyncSession
 
 from chassis.compat.names import deprecated
 
-CURRENT = {"execute", "scalar", "scalars"}  # not deprecated
+# Not deprecated: `Transaction` defines these. Here they only serve a command in a shared transaction, which they make
+# run again on its own.
+CURRENT = {"execute", "scalar", "scalars"}
 WRITING = {"add", "add_all", "delete", "merge", "flush", "commit"}
 NAMES = [name for name in (*dir(AsyncSession), "sync_session") if not name.startswith("_")]
 
@@ -37,7 +39,7 @@ class FormerChanges:
 
 
 class FormerSession(AsyncSession):
-    """A base class of `Transaction`: each attribute of a session is that of `self.session`."""
+    """A base class of `Transaction`: it forwards the rest of a session's API to `self.session`, with a warning."""
 
     def __contains__(self: Any, row: object) -> bool:
         deprecated("`in` of a transaction", "`has`")

@@ -4,7 +4,7 @@ import asyncio
 from collections.abc import AsyncIterator, Callable, Collection, Iterable, Mapping, Sequence
 from contextlib import asynccontextmanager
 from functools import partial
-from typing import Any
+from typing import TYPE_CHECKING, Any
 from uuid import UUID
 from weakref import ref
 
@@ -74,6 +74,20 @@ class Transaction(Changes, FormerSession):
         """
         self._require_open()
         return self.rows.session()
+
+    if not TYPE_CHECKING:  # type checkers use the overloads of `AsyncSession`
+
+        async def execute(self, statement: Any, params: Any = None, **options: Any) -> Any:
+            """Run a statement in `Transaction.session`, and return its result."""
+            return await self.session.execute(statement, params, **options)
+
+        async def scalar(self, statement: Any, params: Any = None, **options: Any) -> Any:
+            """Run a statement in `Transaction.session`, and return the first column of its first row, or `None`."""
+            return await self.session.scalar(statement, params, **options)
+
+        async def scalars(self, statement: Any, params: Any = None, **options: Any) -> Any:
+            """Run a statement in `Transaction.session`, and return the first column of each row as a `ScalarResult`."""
+            return await self.session.scalars(statement, params, **options)
 
     async def find(self, model: type[Base], keys: Iterable[Any]) -> dict[Any, Row[Any]]:
         """Read rows by primary key, without locks. Returns those that exist, by key."""
