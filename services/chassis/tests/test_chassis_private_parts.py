@@ -20,7 +20,7 @@ from fastapi.dependencies.models import _is_async_gen_callable, _is_gen_callable
 from fastapi.routing import APIRoute, _effective_route_context_var
 from packaging.requirements import Requirement
 from sqlalchemy import inspect, text
-from sqlalchemy.orm import make_transient_to_detached
+from sqlalchemy.orm import Session, make_transient_to_detached, unitofwork
 from starlette.requests import Request
 
 from chassis.data import Database
@@ -102,6 +102,15 @@ def test_sqlalchemy_names_a_rows_changed_columns_in_committed_state() -> None:
 def test_sqlalchemy_lets_a_mappers_version_column_be_set_afterwards() -> None:
     """`data/aggregate.py` does it for every aggregate."""
     assert inspect(Thing)._version_id_prop.key == "version"
+
+
+def test_sqlalchemy_names_a_mappers_step_of_a_flush_by_save_update_all() -> None:
+    """`data/driver/internals.py` orders these steps by adding pairs of them to the flush's `dependencies`."""
+    flush, mapper = unitofwork.UOWTransaction(Session()), inspect(Thing)
+    step = unitofwork._SaveUpdateAll(flush, mapper)
+    assert unitofwork._SaveUpdateAll(flush, mapper) is step
+    assert list(flush.postsort_actions.values()) == [step]
+    assert flush.dependencies == set()
 
 
 async def test_sqlalchemys_pool_hands_out_by_do_get_and_takes_back_by_do_return_conn(database: Database) -> None:

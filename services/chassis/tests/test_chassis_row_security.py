@@ -26,8 +26,7 @@ consumer = Consumer(Contract("ride", "rides", (), {}), Ride)
 erasures = ErasureCoordinator(consumer, users=[Ride.rider], unfinished=[Ride.version == 0])
 """
 OWN = "tenant = current_setting('app.tenant', true)"
-MANUAL = (CHECKOUT / "docs/how-to/personal-data.md").read_text()
-POLICY = re.search("CREATE POLICY .*", MANUAL)[0].replace("bookings", "rides")
+POLICY = f"CREATE POLICY all_rows ON rides USING ({CONDITION})"
 
 
 @pytest.fixture(scope="module")
@@ -59,6 +58,10 @@ async def site(empty_site):
     yield empty_site
     event.remove(Session, "after_begin", set_tenant)
     event.remove(Session, "do_orm_execute", add_criterion)
+
+
+def test_the_manual_shows_this_policy():
+    assert POLICY.replace("rides", "bookings") in (CHECKOUT / "docs/how-to/personal-data.md").read_text()
 
 
 async def test_an_erasure_waits_for_the_policy_that_it_names_and_then_erases(site):

@@ -46,13 +46,17 @@ async def catalogue(admin):
 async def test_another_total_is_rejected_but_a_retry_is_replayed(admin, place, cents, currency):
     first = await place("first", expected=EXPECTED)
     await admin("PUT", "/products/t", json=PRODUCT | {"price_cents": cents, "currency": currency})
-    assert (first.status, (await place("first", expected=EXPECTED)).json) == (202, first.json)
+    retried = await place("first", expected=EXPECTED)
+    assert (first.status, retried.json) == (202, first.json)
 
-    rejected, now = await place("second", expected=EXPECTED), {"total_cents": 2 * cents, "currency": currency}
+    rejected = await place("second", expected=EXPECTED)
+    now = {"total_cents": 2 * cents, "currency": currency}
     assert (rejected.status, rejected.emitted) == (409, [])
     assert rejected.json.items() >= {"reason": "price_changed", **now}.items()
     assert (await admin("GET", "/products/t/stock")).json["reserved"] == 2
-    assert (await place("second", expected=now)).status == 202
+
+    corrected = await place("second", expected=now)
+    assert corrected.status == 202
 
 
 async def test_a_key_without_a_precondition_has_the_hash_that_releases_have_stored(transaction, place):
@@ -62,20 +66,31 @@ async def test_a_key_without_a_precondition_has_the_hash_that_releases_have_stor
 
 
 async def test_the_quota_is_named_in_its_rejection(place):
-    _, rejected = await place(quota=3), await place(quota=3)
+    await place(quota=3)
+    rejected = await place(quota=3)
     assert rejected.json.items() >= {"status": 409, "max_unpaid_units": 3, "unpaid_units": 2}.items()
 
 
 async def test_a_withdrawn_product_is_off_sale_until_it_is_put_again(transaction, admin, place):
     earlier = await place()
-    assert (await admin("POST", "/products/t/withdraw")).json["withdrawn"]
-    assert ((await place()).json["reason"], await catalogue(admin)) == ("withdrawn", [])
+    withdrawn = await admin("POST", "/products/t/withdraw")
+    rejected = await place()
     await deliver(transaction, consumer, PaymentCaptured(subject=earlier.json["id"]))
+    assert withdrawn.json["withdrawn"]
+    assert rejected.json["reason"] == "withdrawn"
+    assert await catalogue(admin) == []
     assert (await admin("GET", "/products/t/stock")).json["sold"] == 2
 
-    assert "withdrawn" not in (await admin("PUT", "/products/t", json=PRODUCT)).json
-    assert ((await place()).status, await catalogue(admin)) == (202, ["t"])
-    assert (await admin("POST", "/products/nothing/withdraw")).status == 404
+    restored = await admin("PUT", "/products/t", json=PRODUCT)
+    accepted = await place()
+    assert "withdrawn" not in restored.json
+    assert accepted.status == 202
+    assert await catalogue(admin) == ["t"]
+
+
+async def test_an_unknown_product_cannot_be_withdrawn(admin):
+    response = await admin("POST", "/products/nothing/withdraw")
+    assert response.status == 404
 
 
 async def test_the_catalogue_omits_test_products_and_no_others(transaction, admin):
@@ -113,7 +128,8 @@ async def test_staff_cannot_see_how_to_confirm_a_payment(transaction, admin, pla
 
 async def test_the_first_member_of_staff_to_cancel_is_recorded(admin, place):
     path = f"/orders/staff/{(await place()).json['id']}/cancel"
-    first, second = await admin("POST", path), await admin("POST", path, caller="tom")
+    first = await admin("POST", path)
+    second = await admin("POST", path, caller="tom")
     assert [each.event.reason for each in first.emitted + second.emitted] == ["staff_request"]
     assert second.json["cancelled_by"] == "sam"
     assert (await admin("POST", f"/orders/staff/{uuid7()}/cancel")).status == 404
