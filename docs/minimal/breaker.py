@@ -16,6 +16,7 @@ class CircuitBreaker:
 
     threshold: int = 5
     open_seconds: float = 5
+    ignored: tuple[type[Exception], ...] = ()  # errors that show that the dependency is up
     failures: int = 0
     probe_at: float = 0
 
@@ -27,6 +28,9 @@ class CircuitBreaker:
             self.probe_at = time.monotonic() + self.open_seconds  # this call is the probe
         try:
             yield
+        except self.ignored:
+            self.failures = 0
+            raise
         except Exception:
             self.failures += 1
             self.probe_at = time.monotonic() + self.open_seconds

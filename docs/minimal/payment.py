@@ -6,6 +6,7 @@ from uuid import UUID, uuid4
 import aiohttp
 from sqlalchemy.ext.asyncio import AsyncSession
 from sqlalchemy.orm import Mapped, mapped_column
+from tenacity import retry, retry_if_exception_type, stop_after_attempt, wait_random_exponential
 
 from .breaker import CircuitBreaker
 from .consumer import PermanentError
@@ -17,7 +18,7 @@ from .service import create_app
 PROVIDER_URL = os.environ["PROVIDER_URL"]
 TIMEOUT = aiohttp.ClientTimeout(total=5)
 
-breaker = CircuitBreaker()
+breaker = CircuitBreaker(ignored=(PermanentError,))
 
 
 class Payment(Base):
@@ -27,12 +28,22 @@ class Payment(Base):
 
 
 async def pay(session: AsyncSession, event: OrderPlaced) -> None:
-    with breaker.guard():
-        status = await charge(event)
+    status = await charge_with_retries(event)
     if status not in {"captured", "declined", "voided", "refunded"}:
         raise RuntimeError(f"the charge of order {event.order_id} is still {status}")
     session.add(Payment(order_id=event.order_id, status=status))
     emit(session, PaymentFinished(id=uuid4(), order_id=event.order_id, captured=status == "captured"))
+
+
+@retry(
+    retry=retry_if_exception_type(aiohttp.ClientError),  # not a timeout, because the handler holds a connection
+    stop=stop_after_attempt(3),
+    wait=wait_random_exponential(multiplier=0.1),
+    reraise=True,
+)
+async def charge_with_retries(event: OrderPlaced) -> str:
+    with breaker.guard():
+        return await charge(event)
 
 
 async def charge(event: OrderPlaced) -> str:

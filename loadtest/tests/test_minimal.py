@@ -4,19 +4,26 @@ The tests run a copy that handles one message at a time. So when a later order h
 attempted, and no test has to wait for something not to happen.
 """
 
+import importlib
 import json
 import re
 import runpy
 import shutil
-from collections.abc import Callable, Iterator
+import sys
+from collections.abc import AsyncIterator, Callable, Iterator
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import contextmanager
 from textwrap import indent
+from types import ModuleType
 from typing import Any, NamedTuple
 from uuid import uuid4
 
 import pytest
 import requests
+from aiohttp import ClientResponseError, web
+from aiohttp.test_utils import RawTestServer
+from prometheus_client import REGISTRY
+from sqlalchemy.ext.asyncio import AsyncSession
 
 from quicksand.base.waiting import until
 from quicksand.runtimes.native import NativeStack, processes
@@ -275,6 +282,70 @@ def test_an_open_circuit_allows_one_probe_and_closes_if_it_succeeds() -> None:
         pass
     with breaker.guard():
         assert breaker.failures == 0
+
+
+class ScriptedProvider:
+    """Responds with these statuses, and then with a captured charge. `pay` runs the payment service's handler."""
+
+    def __init__(self, payment: ModuleType) -> None:
+        self.payment = payment
+        self.statuses: list[int] = []
+        self.keys: list[str] = []
+
+    async def respond(self, request: web.BaseRequest) -> web.Response:
+        self.keys.append(request.headers["Idempotency-Key"])
+        return web.json_response({"status": "captured"}, status=self.statuses.pop(0) if self.statuses else 201)
+
+    async def pay(self) -> list[str]:
+        """Returns the statuses of the payments that the handler has added."""
+        session = AsyncSession()
+        event = self.payment.OrderPlaced(id=uuid4(), order_id=uuid4(), cents=100, payment_token="tok_ok")
+        await self.payment.pay(session, event)
+        return [row.status for row in session.new if isinstance(row, self.payment.Payment)]
+
+
+@pytest.fixture
+async def provider(monkeypatch: pytest.MonkeyPatch) -> AsyncIterator[ScriptedProvider]:
+    monkeypatch.syspath_prepend(Minimal.source.parent)
+    monkeypatch.setattr(REGISTRY, "register", lambda _: None)  # other tests' metrics have the same names
+    monkeypatch.setenv("DATABASE_URL", "postgresql+asyncpg://")  # nothing connects
+    monkeypatch.setenv("PROVIDER_URL", "")
+    provider = ScriptedProvider(importlib.import_module("minimal.payment"))
+    async with RawTestServer(provider.respond) as server:
+        monkeypatch.setattr(provider.payment, "PROVIDER_URL", str(server.make_url("")))
+        yield provider
+    for name in [name for name in sys.modules if name.partition(".")[0] == "minimal"]:
+        del sys.modules[name]
+
+
+async def test_a_charge_is_retried_at_once_with_the_same_key(provider: ScriptedProvider) -> None:
+    provider.statuses = [503, 503]
+    assert await provider.pay() == ["captured"]
+    assert provider.keys == provider.keys[:1] * 3
+
+
+async def test_retries_are_limited_and_stop_when_the_circuit_opens(provider: ScriptedProvider) -> None:
+    provider.statuses = [503] * 9
+    with pytest.raises(ClientResponseError):
+        await provider.pay()
+    assert len(provider.keys) == 3
+    with pytest.raises(sys.modules["minimal.breaker"].CircuitOpenError):
+        await provider.pay()
+    assert len(provider.keys) == provider.payment.breaker.threshold
+
+
+async def test_rejected_charges_are_not_retried_and_do_not_open_the_circuit(provider: ScriptedProvider) -> None:
+    rejections = provider.payment.breaker.threshold + 1
+    provider.statuses = [422] * rejections
+    for _ in range(rejections):
+        with pytest.raises(provider.payment.PermanentError):
+            await provider.pay()
+    assert await provider.pay() == ["captured"]
+    assert len(provider.keys) == rejections + 1
+
+
+def test_it_has_fewer_than_600_lines() -> None:
+    assert sum(len(file.read_text().splitlines()) for file in Minimal.source.glob("*.py")) < 600
 
 
 def test_each_excerpt_of_the_page_is_in_the_file_that_it_names() -> None:
