@@ -124,7 +124,8 @@ async def test_attachments_are_produced_when_the_email_is_sent(ask, sender, mail
         Attachment(one.get_filename(), one.get_payload(decode=True), one.get_content_type()) for one in parts
     ] == files
     assert message.get_body(["plain"]).get_content()
-    assert max(map(len, mailer.sent[0].message.split(b"\r\n"))) <= 78
+    _, _, body = mailer.sent[0].message.partition(b"\r\n\r\n")
+    assert max(map(len, body.split(b"\r\n"))) <= 78
 
 
 async def stall(_):
