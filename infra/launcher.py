@@ -29,7 +29,7 @@ PROGRAM = "infra/quicksand/cli/program.py"
 UNPACKED = ".unpacked"  # a stamp file with the RECORD lines (path and hash) that were unpacked last
 LOCK, INSTALLED = "quicksand.lock", ".quicksand"  # in a project
 RENAMED = {"__main__.py": "infra/launcher.py"}  # the wheel's name of a file, and its path in the repository
-EVERYBODY_RUNS, EVERYBODY_READS = 0o755, 0o644  # whatever the umask is, because containers run as other users
+EXECUTABLE_MODE, READABLE_MODE = 0o755, 0o644  # whatever the umask is, because containers run as other users
 
 
 class PinError(Exception):
@@ -50,19 +50,19 @@ def main() -> None:
 def _tools(command: list[str]) -> Path:
     """Return the directory of the tools that should run this command, installing them if necessary."""
     if not (FILES / PROGRAM).exists():  # not the wheel's launcher
-        return _of(FILES.resolve().parent)
+        return _tools_of(FILES.resolve().parent)
     # Shells run `completion` at startup in any directory, so it must not run the code of a clone that is there.
     checkout = None if command == ["completion"] else clone_around(working_directory())
     if checkout and not (command in (["init"], ["upgrade"]) and (checkout / LOCK).exists()):  # they pin this wheel
-        return _of(checkout)
+        return _tools_of(checkout)
     try:
-        unpack(FILES, _record(), copy := home())
+        unpack(FILES, _wheel_record(), copy := home())
     except OSError as error:
         sys.exit(f"the stack's files cannot be written to {copy} ({error}): choose a place with XDG_DATA_HOME")
     return copy
 
 
-def _of(checkout: Path) -> Path:
+def _tools_of(checkout: Path) -> Path:
     """Return the directory of a checkout's tools: a clone itself, or a project's pinned installation."""
     if not (checkout / LOCK).exists():
         return checkout
@@ -84,12 +84,12 @@ def working_directory() -> Path:
 
 def clone_around(directory: Path) -> Path | None:
     """Find the enclosing clone or project. Exit if another user owns it, because its code would run as this user."""
-    for place in (directory, *directory.parents):
-        mark = next((file for file in (place / LOCK, place / PROGRAM) if file.is_file()), None)
-        if mark and not (place / UNPACKED).exists():
-            if os.name == "posix" and {place.stat().st_uid, mark.stat().st_uid} != {os.geteuid()}:
-                sys.exit(f"the clone {place} is another user's: call this outside of it, or use make there")
-            return place
+    for candidate in (directory, *directory.parents):
+        mark = next((file for file in (candidate / LOCK, candidate / PROGRAM) if file.is_file()), None)
+        if mark and not (candidate / UNPACKED).exists():
+            if os.name == "posix" and {candidate.stat().st_uid, mark.stat().st_uid} != {os.geteuid()}:
+                sys.exit(f"the clone {candidate} is another user's: call this outside of it, or use make there")
+            return candidate
     return None
 
 
@@ -132,12 +132,12 @@ def _download(project: Path, pin: dict[str, str]) -> tuple[bytes, str]:
         return git("--git-dir", directory, "archive", "--format=zip", "FETCH_HEAD"), ""
 
 
-def git(*words: str | Path) -> bytes:
+def git(*arguments: str | Path) -> bytes:
     """Run git and return its output. Raises `PinError` if it fails."""
     # Inside a git hook, these variables point at the caller's repository.
     variables = {name: value for name, value in os.environ.items() if name not in ("GIT_DIR", "GIT_INDEX_FILE")}
     try:
-        return subprocess.run(["git", *words], env=variables, capture_output=True, check=True).stdout  # noqa: S603, S607  no shell; the user's git
+        return subprocess.run(["git", *arguments], env=variables, capture_output=True, check=True).stdout  # noqa: S603, S607  no shell; the user's git
     except FileNotFoundError:
         raise PinError("git is not installed, and Quicksand is pinned by a git address: install git") from None
     except subprocess.CalledProcessError as error:
@@ -169,14 +169,14 @@ def unpack(files: Path, record: list[str], checkout: Path) -> None:
     if not stamp.exists():
         if any(not path.name.startswith(UNPACKED) for path in checkout.glob("*")) and not stamp.exists():
             raise FileExistsError("it holds other files")
-        _directory(checkout)
+        _make_directory(checkout)
         stamp.touch()
     before = stamp.read_text(encoding="utf-8").splitlines()
     if before == record:
         return
     # Stamp the changing files without a hash, so that after an interruption they are rewritten for either version.
-    unsure = [f'"{name}",' for name in _names({*before} ^ {*record})]
-    write(stamp, "\n".join([*({*before} & {*record}), *unsure]).encode())
+    changing = [f'"{name}",' for name in _names({*before} ^ {*record})]
+    write(stamp, "\n".join([*({*before} & {*record}), *changing]).encode())
     for name in _names({*before} - {*record}) - _names({*record}):
         (checkout / RENAMED.get(name, name)).unlink(missing_ok=True)
     for name in _names({*record} - {*before}):
@@ -185,7 +185,7 @@ def unpack(files: Path, record: list[str], checkout: Path) -> None:
     write(stamp, "\n".join(record).encode())
 
 
-def _record() -> list[str]:
+def _wheel_record() -> list[str]:
     """Return the installed wheel's RECORD lines for the repository's files, with paths relative to a checkout."""
     lines = next(FILES.parent.glob("quicksand-*.dist-info/RECORD")).read_text(encoding="utf-8").splitlines()
     ours = (line.replace("quicksand/", "", 1) for line in lines if line.lstrip('"').startswith("quicksand/"))
@@ -198,18 +198,18 @@ def _names(lines: set[str]) -> set[str]:
 
 def write(file: Path, content: bytes) -> None:
     """Replace a file atomically. All users may read it, and execute it if it begins with `#!`."""
-    _directory(file.parent)
-    fresh = file.with_name(f"{file.name}.{os.getpid()}")
-    fresh.write_bytes(content)
-    fresh.chmod(EVERYBODY_RUNS if content.startswith(b"#!") else EVERYBODY_READS)
-    fresh.replace(file)
+    _make_directory(file.parent)
+    temporary = file.with_name(f"{file.name}.{os.getpid()}")
+    temporary.write_bytes(content)
+    temporary.chmod(EXECUTABLE_MODE if content.startswith(b"#!") else READABLE_MODE)
+    temporary.replace(file)
 
 
-def _directory(path: Path) -> None:
+def _make_directory(path: Path) -> None:
     if not path.is_dir():
-        _directory(path.parent)
+        _make_directory(path.parent)
         path.mkdir(exist_ok=True)
-        path.chmod(EVERYBODY_RUNS)
+        path.chmod(EXECUTABLE_MODE)
 
 
 if __name__ == "__main__":

@@ -47,13 +47,13 @@ def on_files(files: Files, config: MkDocsConfig) -> Files:
     site = Files([file for file in files if file.src_dir != config.docs_dir])
     for name in ("questions.js", "theme.css"):
         site.append(File.generated(config, name, abs_src_path=str(Path(__file__).with_name(name))))
-    waiting = [HOME, *MANUAL.rglob("*.md")]
+    pending = [HOME, *MANUAL.rglob("*.md")]
     added: set[Path] = set()
-    while waiting:
-        path = waiting.pop()
+    while pending:
+        path = pending.pop()
         if path not in added:
             added.add(path)
-            site.append(_file(path, config, waiting))
+            site.append(_file(path, config, pending))
     return site
 
 

@@ -55,16 +55,16 @@ class FakeProvider(Provider):
         """Return the charge, after ending any pending refunds that are due."""
         charge = self.charges.get(key, charges.Charge(key))
         is_due = charge.refund_due is not None and charge.refund_due <= time.time()
-        charge = self._book(charges.end_refund(charge)) if is_due else charge
+        charge = self._record(charges.end_refund(charge)) if is_due else charge
         for part in charge.parts:
             if part.due is not None and part.due <= time.time():
-                charge = self._book(charges.end_part(charge, part.key))
+                charge = self._record(charges.end_part(charge, part.key))
         return charge
 
     def apply(self, key: str, step: charges.Step) -> Charge:
         """Apply a step to a charge. Raises `RejectedError` where the simulator would respond with a 4xx."""
         try:
-            return Charge.model_validate(self._book(step(self.current(key))).document())
+            return Charge.model_validate(self._record(step(self.current(key))).document())
         except Problem as error:
             raise RejectedError(str(error)) from None
 
@@ -73,7 +73,7 @@ class FakeProvider(Provider):
         signs = {"capture": 1, "refund": -1}
         return sum(signs.get(entry.kind, 0) * entry.amount_cents for entry in self.ledger if entry.key == key)
 
-    def _book(self, outcome: charges.Outcome) -> charges.Charge:
+    def _record(self, outcome: charges.Outcome) -> charges.Charge:
         charge = self.charges[outcome.charge.key] = outcome.charge
         entry = partial(LedgerEntry, key=charge.key, currency=charge.currency, at=datetime.now(UTC))
         self.ledger += [entry(kind=kind, amount_cents=cents, part=part) for kind, cents, part in outcome.lines()]

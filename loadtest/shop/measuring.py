@@ -22,7 +22,7 @@ from shop.bench.shop import SKUS, Shop
 from shop.bench.watch import Watch
 from shop.history.lines import OK, Placed
 
-LOOKS, LOOKERS = 600, 32
+READS, READERS = 600, 32
 RESULTS_SECONDS = 30.0  # long enough for a poll to make up for a lost webhook
 # An order that needs confirmation is timed until the customer is asked, because the rest is mostly the customer's time.
 ORDERS = """
@@ -46,13 +46,13 @@ class Sagas(sagas.Sagas):
         self._watch = Watch(stack)
 
     async def drained(self, seconds: float) -> float | None:
-        accepted, deadline = _accepted(self._plan.directory / TOLD), time.monotonic() + seconds
+        accepted, deadline = _count_accepted(self._plan.directory / TOLD), time.monotonic() + seconds
         async with self._watch as watch:
             while time.monotonic() < deadline:
                 with suppress(StackError):
-                    await watch.rest(accepted)
-                    await watch.results(RESULTS_SECONDS)
-                    await watch.rest(accepted)
+                    await watch.wait_until_done(accepted)
+                    await watch.wait_for_payments(RESULTS_SECONDS)
+                    await watch.wait_until_done(accepted)
                     return (await watch.last_mail()).timestamp() if accepted else 0.0
         return None
 
@@ -63,10 +63,10 @@ class Sagas(sagas.Sagas):
                 yield Saga(*row)
 
 
-def _accepted(told: Path) -> int:
+def _count_accepted(history_file: Path) -> int:
     """Count the distinct accepted orders in the client history, where a retry may name an order again."""
     with scratch("CREATE TABLE orders (id TEXT)") as database:
-        ids = ((str(line.order_id),) for line in stream(told) if isinstance(line, Placed) and line.accepted)
+        ids = ((str(line.order_id),) for line in stream(history_file) if isinstance(line, Placed) and line.accepted)
         database.executemany("INSERT INTO orders VALUES (?)", ids)
         return int(database.execute("SELECT count(DISTINCT id) FROM orders").fetchone()[0])
 
@@ -77,44 +77,44 @@ async def burst_rate(target: Target, plan: Plan) -> float:
     shop = Shop(target.stack)
     await shop.stock()
 
-    async def place(at_a_time: int) -> Slice:
-        placed = await shop.place(SLICE, at_a_time)
+    async def place(concurrency: int) -> Slice:
+        placed = await shop.place(SLICE, concurrency)
         return Slice(sum(order.id is not None for order in placed), [order.seconds for order in placed])
 
     async with Watch(target.stack) as watch:
-        at_a_time, warm_up = await climb(place)
-        await _rest(watch, warm_up)
+        concurrency, warm_up = await climb(place)
+        await _wait_until_done(watch, warm_up)
         watch.mark()
         started = time.time()
-        accepted = await burst(place, at_a_time)
-        await _rest(watch, accepted)
+        accepted = await burst(place, concurrency)
+        await _wait_until_done(watch, accepted)
         orders = accepted / ((await watch.last_mail()).timestamp() - started)
-    looks: float = plan.options.mix.looks_per_order
-    return 1 / (1 / orders + looks / await _look(target))
+    reads: float = plan.options.mix.looks_per_order
+    return 1 / (1 / orders + reads / await _read_rate(target))
 
 
-async def _rest(watch: Watch, accepted: int) -> None:
+async def _wait_until_done(watch: Watch, accepted: int) -> None:
     if not accepted:
         raise StackError(f"the shop took none of {SLICE} orders: see quicksand logs order")
-    await watch.rest(accepted)
+    await watch.wait_until_done(accepted)
 
 
-async def _look(target: Target) -> float:
+async def _read_rate(target: Target) -> float:
     """Measure the throughput of stock reads, per second."""
-    numbers = iter(range(LOOKS))
+    numbers = iter(range(READS))
     started = time.perf_counter()
-    answered = sum(await asyncio.gather(*(_looker(target, numbers) for _ in range(LOOKERS))))
-    if not answered:
-        raise StackError(f"the shop responded to none of {LOOKS} reads: see quicksand logs order")
-    return answered / (time.perf_counter() - started)
+    succeeded = sum(await asyncio.gather(*(_reader(target, numbers) for _ in range(READERS))))
+    if not succeeded:
+        raise StackError(f"the shop responded to none of {READS} reads: see quicksand logs order")
+    return succeeded / (time.perf_counter() - started)
 
 
-async def _looker(target: Target, numbers: Iterator[int]) -> int:
+async def _reader(target: Target, numbers: Iterator[int]) -> int:
     """Send reads until `numbers` is exhausted. Return how many got a 200."""
-    answered = 0
+    succeeded = 0
     connection = await connect(target.edge)
     for number in numbers:
-        answer = await connection.request(request("GET", f"/products/{SKUS[number % len(SKUS)]}/stock"))
-        answered += answer.status == OK
+        response = await connection.request(request("GET", f"/products/{SKUS[number % len(SKUS)]}/stock"))
+        succeeded += response.status == OK
     connection.close()
-    return answered
+    return succeeded

@@ -14,15 +14,15 @@ from quicksand.topology.drift import differences
 from quicksand.topology.files import read_definitions
 from shop.bench.shop import PRICE_CENTS
 from shop.experiments.contrast import books, workspace
-from shop.experiments.contrast.books import Books, Count, count
-from shop.experiments.contrast.orders import Customers, draw, shelf
+from shop.experiments.contrast.books import Count, FinalState, count
+from shop.experiments.contrast.orders import Customers, draw, initial_stock
 from shop.experiments.contrast.running import Baseline, DualWrite, Minimal
 from shop.history.client_record import Record
 from shop.history.lines import Placed
 
 ID = uuid4()
 SUBJECT = f"Your order {ID} is confirmed"
-GOOD = Books({ID: "confirmed"}, {ID: 1}, {(ID, SUBJECT): 1})
+GOOD = FinalState({ID: "confirmed"}, {ID: 1}, {(ID, SUBJECT): 1})
 
 
 def told(id_: UUID, quantity: int = 2) -> Placed:
@@ -40,7 +40,7 @@ def told(id_: UUID, quantity: int = 2) -> Placed:
     )
 
 
-def counted(found: Books, pieces: int = 2) -> Count:
+def counted(found: FinalState, pieces: int = 2) -> Count:
     """One accepted order of two tickets."""
     return count({ID: told(ID)}, found, {"ticket": pieces})
 
@@ -58,16 +58,16 @@ def test_an_order_that_ended_as_it_should_is_no_fault() -> None:
 @pytest.mark.parametrize(
     ("found", "named"),
     [
-        (Books({}, {}, {}), {"lost"}),
-        (Books({ID: "pending"}, {}, {}), {"lost"}),
-        (Books({ID: "pending"}, {ID: 1}, {}), {"lost", "paid_for_nothing"}),
-        (Books({ID: "cancelled"}, {ID: 1}, GOOD.mails), {"paid_for_nothing"}),
-        (Books(GOOD.status, {ID: 2}, GOOD.mails), {"charged_twice"}),
-        (Books(GOOD.status, GOOD.paid, {}), {"without_mail"}),
-        (Books(GOOD.status, GOOD.paid, {(ID, SUBJECT): 2}), {"mailed_twice"}),
+        (FinalState({}, {}, {}), {"lost"}),
+        (FinalState({ID: "pending"}, {}, {}), {"lost"}),
+        (FinalState({ID: "pending"}, {ID: 1}, {}), {"lost", "paid_for_nothing"}),
+        (FinalState({ID: "cancelled"}, {ID: 1}, GOOD.mails), {"paid_for_nothing"}),
+        (FinalState(GOOD.status, {ID: 2}, GOOD.mails), {"charged_twice"}),
+        (FinalState(GOOD.status, GOOD.paid, {}), {"without_mail"}),
+        (FinalState(GOOD.status, GOOD.paid, {(ID, SUBJECT): 2}), {"mailed_twice"}),
     ],
 )
-def test_each_fault_is_counted_as_what_it_is(found: Books, named: set[str]) -> None:
+def test_each_fault_is_counted_as_what_it_is(found: FinalState, named: set[str]) -> None:
     assert faults(counted(found)) == named
     assert counted(found).violations == len(named - {"mailed_twice"})
 
@@ -83,13 +83,13 @@ async def test_a_baseline_serves_every_order_while_nothing_breaks_and_leaves_not
 ) -> None:
     orders = draw(seed=1, count=40)
     with kind.running(stack) as baseline:
-        baseline.stock(shelf(orders), PRICE_CENTS)
+        baseline.stock(initial_stock(orders), PRICE_CENTS)
         customers = Customers(baseline.addresses["EDGE_URL"], Tokens.load(stack.name), orders)
         await customers.place()
         baseline.settle()
         found = await books.read(stack, baseline.database("order"), baseline.addresses)
         drift = differences(read_definitions(), workspace.management(stack))
-    counts = count(Record(customers.told).accepted, found, shelf(orders))
+    counts = count(Record(customers.history).accepted, found, initial_stock(orders))
     assert not faults(counts)
     assert counts.confirmed
     assert counts.cancelled

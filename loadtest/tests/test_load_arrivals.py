@@ -11,7 +11,7 @@ from load_kit import plan
 
 from quicksand.load.arrivals import Phase, arrivals, rate_at
 from quicksand.load.profiles import PROFILES, capacity_for, fitted
-from shop.journeys.wishes import wish
+from shop.journeys.wishes import draw_choices
 
 
 def test_poisson_arrivals_have_the_rate_and_the_scatter_of_independent_people() -> None:
@@ -41,14 +41,14 @@ def test_the_rate_is_that_of_the_phase() -> None:
 
 def test_a_visitor_is_the_same_however_often_and_in_whatever_order_he_is_asked(tmp_path: Path) -> None:
     made = plan(tmp_path)
-    assert [wish(made, n) for n in (3, 1, 2)] == [wish(made, n) for n in (3, 1, 2)]
-    assert wish(made, 3) != wish(made.model_copy(update={"seed": "2"}), 3)
+    assert [draw_choices(made, n) for n in (3, 1, 2)] == [draw_choices(made, n) for n in (3, 1, 2)]
+    assert draw_choices(made, 3) != draw_choices(made.model_copy(update={"seed": "2"}), 3)
 
 
 def test_visitors_do_what_the_mix_says(tmp_path: Path) -> None:
     mix, shelf = {"browses_per_order": 3, "cards": {"tok_ok": 3, "tok_slow": 1}}, {"hot": 2, "hot_share": 0.8}
     made = plan(tmp_path, mix=mix, shelf=shelf)
-    visits = [wish(made, number) for number in range(4000)]
+    visits = [draw_choices(made, number) for number in range(4000)]
     ordering = [one for one in visits if one.card]
     hot = [one for one in visits if one.sku in ("load-0", "load-1")]
     assert len(ordering) / len(visits) == pytest.approx(0.25, abs=0.03)
@@ -58,7 +58,7 @@ def test_visitors_do_what_the_mix_says(tmp_path: Path) -> None:
 
 def test_a_share_of_confirmations_changes_only_the_cards_of_a_seed(tmp_path: Path) -> None:
     plans = (plan(tmp_path, mix={"confirmations": share}) for share in (0, 0.3))
-    usual, asked = ([wish(made, number) for number in range(2000)] for made in plans)
+    usual, asked = ([draw_choices(made, number) for number in range(2000)] for made in plans)
     assert [replace(one, card=other.card) for one, other in zip(asked, usual, strict=True)] == usual
     cards = Counter(one.card for one in asked if one.card)
     assert cards.total() == sum(one.card not in (None, "tok_3ds") for one in usual)

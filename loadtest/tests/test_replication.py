@@ -11,7 +11,7 @@ import pytest
 from mailsink.testing import RunningMailsink
 from provider.testing import RunningProvider
 from quicksand.clients.http import session
-from shop.experiments.contrast.reconciliation import Apology, apologise
+from shop.experiments.contrast.reconciliation import Apology, compensate
 from shop.invariants.outside import read_ledger, read_mails
 
 CONFIRMED, CANCELLED, LOST, MAILED = (uuid4() for _ in range(4))
@@ -36,7 +36,7 @@ async def test_what_was_paid_for_nothing_is_given_back_and_who_lost_an_order_get
             confirm(outside["SMTP_ADDRESS"], id_)
 
         status = {CONFIRMED: "confirmed", CANCELLED: "cancelled"}
-        apology = await apologise(outside, status, emails={LOST: "lost@customers.example"})
+        apology = await compensate(outside, status, emails={LOST: "lost@customers.example"})
 
         ledger = await read_ledger(client, outside["PROVIDER_URL"])
         mails = [mail for copies in (await read_mails(client, outside["MAILSINK_URL"])).values() for mail in copies]

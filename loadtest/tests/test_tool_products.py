@@ -10,6 +10,6 @@ from shop.journeys.options import Shelf
 
 def test_every_tool_uses_the_prefix() -> None:
     skus = [product.sku for product in (*stories.PRODUCTS, *room.PRODUCTS)]
-    skus += [*Shelf().stock("run", 1), *Shelf(on_sale=True).stock("run", 1), *shop.SHELF, reads.SKU, drill.SKU]
+    skus += [*Shelf().stock("run", 1), *Shelf(on_sale=True).stock("run", 1), *shop.STOCK, reads.SKU, drill.SKU]
     assert [sku for sku in skus if not sku.startswith("qs-test-")] == []
     assert "const sku = `qs-test-" in (CHECKOUT / "loadtest/k6/orders.js").read_text()

@@ -29,7 +29,7 @@ async def test_everybody_waits_for_a_dead_coordinator_and_nobody_for_a_dead_step
     stack: Stack, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(run, "TURN_SECONDS", 0.1)
-    monkeypatch.setattr(run, "UNDECIDED_SECONDS", 3.0)
+    monkeypatch.setattr(run, "IN_DOUBT_SECONDS", 3.0)
     two_phase, saga = (await run.compare(addresses(stack))).values()
     assert (two_phase.locked, two_phase.waiting) == (PRODUCTS, run.CUSTOMERS)
     assert (saga.locked, saga.waiting) == (0, 0)

@@ -304,7 +304,7 @@ async def test_the_report_does_not_depend_on_the_slices(world: World, monkeypatc
             damaged.enter_context(DAMAGES[name].harm(world))
         at_once = await world.check(explained=STRANGER)
         monkeypatch.setattr(facts, "SLICE", 1)
-        monkeypatch.setattr(facts, "ROWS_EACH", 1)
+        monkeypatch.setattr(facts, "ROWS_PER_ORDER", 1)
         sliced = await world.check(explained=STRANGER)
     assert red(sliced) >= {1, 3, 5, 12}
     # The replica is not checked in slices, and its count includes rows that expire meanwhile.

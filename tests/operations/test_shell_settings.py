@@ -42,7 +42,7 @@ def shell(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
 
 async def test_bench_and_load_look_at_the_stacks_own_databases(stack: Stack) -> None:
     async with Watch(stack) as watch, System(stack) as system:
-        await watch.rest(0)
+        await watch.wait_until_done(0)
         assert await system.primary.fetchval("SELECT current_database()") == "orders"
 
 

@@ -18,7 +18,7 @@ from quicksand.system.system import started
 from shop import actions
 from shop.fakes import FakeProvider
 from shop.reconcile import search
-from shop.reconcile.witnesses import Heard
+from shop.reconcile.witnesses import Observed
 
 STEPS = ("to_payment", "to_order", "perform", "lose", "give_up", "expire", "cancel")
 CENTS = 500
@@ -107,9 +107,9 @@ class Restorable:
 
     async def reconciled(self, *, with_record):
         """Whether `reconcile --apply` would exit with 0."""
-        heard = Heard(cancelled=with_record and self.told_cancelled)
+        heard = Observed(cancelled=with_record and self.told_cancelled)
         for entry in self.provider.ledger:
-            heard.book(entry.kind, CENTS, "EUR")
+            heard.add_entry(entry.kind, CENTS, "EUR")
         databases = await self.world.databases()
         cases, _ = await search.search(databases, [{UUID(self.order): heard}], self.is_kept, wait_seconds=0)
         for case in cases:

@@ -20,7 +20,7 @@ import uvloop
 from quicksand.base.ports import HOST
 from quicksand.clients.history import Exchange, Line, Status
 from quicksand.clients.tokens import Tokens
-from shop.bench.client import Answer, BrokenOffError, Connection, request
+from shop.bench.client import Connection, ConnectionLostError, Response, request
 from shop.history.lines import ACCEPTED
 
 CUSTOMERS = 1000
@@ -90,7 +90,7 @@ class Caller(Connection):
         else:
             self._transport.write(order.content)
 
-    def answered(self, answer: Answer) -> None:
+    def answered(self, answer: Response) -> None:
         """This one is free again."""
         self._over(answer.status, answer.body)
         self._free.append(self)
@@ -137,7 +137,7 @@ class Crowd:
             try:
                 answer = await connection.request(order.content)
                 status, body = answer.status, answer.body
-            except BrokenOffError:
+            except ConnectionLostError:
                 connection = await self._connect(Connection())
             asked.append(Asked(order, status, time.perf_counter() - began, time.time(), body))
         connection.close()

@@ -55,11 +55,11 @@ def main() -> None:
             arguments.rates,
             edge=not arguments.no_edge,
         )
-        results, told = uvloop.run(measuring)
+        results, history = uvloop.run(measuring)
         print("\n".join(lines(results, arguments.concurrency)), flush=True)
         if arguments.chart:
             arguments.chart.write_text(curves.chart(results.curves))
-        sys.exit(verify(stack, told))
+        sys.exit(verify(stack, history))
 
 
 if __name__ == "__main__":

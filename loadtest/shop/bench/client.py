@@ -16,12 +16,12 @@ HEAD_END = b"\r\n\r\n"
 LENGTH = b"\r\ncontent-length:"
 
 
-class BrokenOffError(ConnectionError):
+class ConnectionLostError(ConnectionError):
     """The connection closed before the response was complete, so the request's outcome is unknown."""
 
 
 @dataclass(frozen=True)
-class Answer:
+class Response:
     status: int
     body: bytes
 
@@ -32,17 +32,17 @@ class Answer:
 class Connection(asyncio.Protocol):
     def __init__(self) -> None:
         self._transport: asyncio.Transport | None = None
-        self._waiter: asyncio.Future[Answer] | None = None
+        self._waiter: asyncio.Future[Response] | None = None
         self._received = b""
 
     @property
     def open(self) -> bool:
         return self._transport is not None and not self._transport.is_closing()
 
-    async def request(self, content: bytes) -> Answer:
-        """Send a request and wait for its response. Raises `BrokenOffError`."""
+    async def request(self, content: bytes) -> Response:
+        """Send a request and wait for its response. Raises `ConnectionLostError`."""
         if self._transport is None or self._transport.is_closing():
-            raise BrokenOffError("the connection is closed")
+            raise ConnectionLostError("the connection is closed")
         self._waiter = asyncio.get_running_loop().create_future()
         self._transport.write(content)
         return await self._waiter
@@ -60,16 +60,16 @@ class Connection(asyncio.Protocol):
         if not found or len(body) < _length(head):
             return
         self._received = b""
-        self.answered(Answer(int(head[9:12]), body))
+        self.answered(Response(int(head[9:12]), body))
 
-    def answered(self, answer: Answer) -> None:
+    def answered(self, response: Response) -> None:
         """Hand a complete response to the waiting caller."""
         if self._waiter is not None and not self._waiter.done():
-            self._waiter.set_result(answer)
+            self._waiter.set_result(response)
 
     def connection_lost(self, error: Exception | None) -> None:
         if self._waiter is not None and not self._waiter.done():
-            self._waiter.set_exception(BrokenOffError(str(error or "closed by the other side")))
+            self._waiter.set_exception(ConnectionLostError(str(error or "closed by the other side")))
 
 
 def _length(head: bytes) -> int:
@@ -79,8 +79,8 @@ def _length(head: bytes) -> int:
 
 async def connect(url: str) -> Connection:
     """Open a connection. Raises `StackError` if that fails."""
-    place = urlsplit(url)
-    host, port = place.hostname or "", place.port or 80
+    address = urlsplit(url)
+    host, port = address.hostname or "", address.port or 80
     try:
         _, connection = await asyncio.get_running_loop().create_connection(Connection, host, port)
     except OSError as error:

@@ -22,8 +22,8 @@ from shop.bench.watch import MailWatch, Watch
 
 RATES = (2.0, 20.0, 50.0, 100.0, 200.0)  # orders/s
 ORDERS = 300  # per rate and round, within the limits below
-LEAST_SECONDS, MOST_SECONDS = 4, 20
-MOST_ORDERS = 5000  # their emails are read in one page
+MIN_SECONDS, MAX_SECONDS = 4, 20
+MAX_ORDERS = 5000  # their emails are read in one page
 MAX_GROWTH = 0.15  # seconds by which the latency may grow per second of load; more means a growing backlog
 ORDER_ID = re.compile(r"[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}")
 
@@ -48,14 +48,14 @@ class Sample:
         return growth_seconds <= MAX_GROWTH * 2 * quarter / self.rate
 
 
-def orders_at(rate: float, most: int) -> int:
+def orders_at(rate: float, limit: int) -> int:
     """Return the number of orders that a round places at this rate."""
-    wanted = min(max(ORDERS, rate * LEAST_SECONDS), rate * MOST_SECONDS)
-    return max(1, min(round(wanted), most, MOST_ORDERS))
+    wanted = min(max(ORDERS, rate * MIN_SECONDS), rate * MAX_SECONDS)
+    return max(1, min(round(wanted), limit, MAX_ORDERS))
 
 
 async def curve(
-    shop: Shop, watch: Watch | MailWatch, rates: Sequence[float], most_orders: int, *, seed: int, saturation: float
+    shop: Shop, watch: Watch | MailWatch, rates: Sequence[float], max_orders: int, *, seed: int, saturation: float
 ) -> tuple[list[Sample], list[Order]]:
     """Measure the rates in ascending order, up to the first that is not sustained. Also returns the placed orders.
 
@@ -67,13 +67,13 @@ async def curve(
     for rate in sorted(rates):
         if rate > saturation:
             return [*samples, Sample(rate, [], [])], placed
-        offsets = islice(arrivals([Phase(rate, inf)], f"{seed}/{rate}"), orders_at(rate, most_orders))
+        offsets = islice(arrivals([Phase(rate, inf)], f"{seed}/{rate}"), orders_at(rate, max_orders))
         watch.mark()
         start = time.time()
         due = [start + offset for offset in offsets]
         orders = await _place_at(shop, due)
         accepted = [(at, order, id_) for at, order in zip(due, orders, strict=True) if (id_ := order.id)]
-        await watch.rest(len(accepted))
+        await watch.wait_until_done(len(accepted))
         emails = await _emails(shop, [id_ for *_, id_ in accepted])
         post, saga = [order.at - at for at, order, _ in accepted], [emails[id_] - at for at, _, id_ in accepted]
         samples.append(Sample(rate, post, saga, len(orders) - len(accepted)))
@@ -90,7 +90,7 @@ async def _place_at(shop: Shop, due: Sequence[float]) -> list[Order]:
     async def place() -> Order:
         customer = idle.pop() if idle else shop.customer()
         try:
-            return await customer.place(shop.next_wanted())
+            return await customer.place(shop.next_order())
         finally:
             idle.append(customer)
 
@@ -105,7 +105,7 @@ async def _place_at(shop: Shop, due: Sequence[float]) -> list[Order]:
             task.cancel()
         await asyncio.gather(*placing, return_exceptions=True)
         for customer in idle:
-            customer.leave()
+            customer.close()
 
 
 async def _emails(shop: Shop, ids: Sequence[UUID]) -> dict[UUID, float]:

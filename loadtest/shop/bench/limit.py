@@ -32,10 +32,10 @@ def measure(stack: Stack) -> Limit:
     with _scratch(stack):
         before = cpu.sample(stack.cpu_seconds())
         options = ["--no-vacuum", "-M", "prepared", "-c", str(CLIENTS), "-T", str(SECONDS)]
-        said = stack.execute("pgbench", *options, "-f", "-", SCRATCH, stdin=saga)
+        output = stack.execute("pgbench", *options, "-f", "-", SCRATCH, stdin=saga)
         used = cpu.difference(before, cpu.sample(stack.cpu_seconds()))
-    sagas = _number(r"transactions actually processed: (\d+)", said)
-    return Limit(_number(r"tps = ([\d.]+)", said), 1000 * used["postgres"] / sagas)
+    sagas = _number(r"transactions actually processed: (\d+)", output)
+    return Limit(_number(r"tps = ([\d.]+)", output), 1000 * used["postgres"] / sagas)
 
 
 @contextmanager

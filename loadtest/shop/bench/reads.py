@@ -16,19 +16,19 @@ from quicksand.clients.command import Parser, sentences
 from quicksand.clients.tokens import Tokens
 from quicksand.runtimes.native import NativeStack
 from quicksand.stack import remembered
-from shop.bench.client import BrokenOffError, connect, request
+from shop.bench.client import ConnectionLostError, connect, request
 from shop.skus import tool_sku
 
 SKU = tool_sku("bench-reads")
 CONNECTIONS = 8
 TURNS = 5
-AT_MOST = 15_000  # reads per source, below the edge's limit of 20,000 per address in ten seconds
+MAX_READS = 15_000  # reads per source, below the edge's limit of 20,000 per address in ten seconds
 PRODUCT = {"name": "Bench", "price_cents": 1000, "stocked": 1}
 PRIMARY = {"x_consistency_token": "primary"}  # this special token routes a read to the primary
 
 
 @dataclass(frozen=True)
-class Place:
+class Source:
     """A source of reads, and a request that it serves. The product list bypasses the caches."""
 
     name: str
@@ -36,11 +36,11 @@ class Place:
     content: bytes
 
 
-PLACES = (
-    Place("edge cache", "edge", request("GET", f"/products/{SKU}")),
-    Place("Redis", "order", request("GET", f"/products/{SKU}")),
-    Place("replica", "order", request("GET", "/products?limit=1")),
-    Place("primary", "order", request("GET", "/products?limit=1", **PRIMARY)),
+SOURCES = (
+    Source("edge cache", "edge", request("GET", f"/products/{SKU}")),
+    Source("Redis", "order", request("GET", f"/products/{SKU}")),
+    Source("replica", "order", request("GET", "/products?limit=1")),
+    Source("primary", "order", request("GET", "/products?limit=1", **PRIMARY)),
 )
 
 
@@ -49,30 +49,32 @@ async def measure(stack: NativeStack, seconds: float) -> dict[str, float]:
     edge = await connect(stack.url("edge"))
     await edge.request(request("PUT", f"/products/{SKU}", PRODUCT, **Tokens.load(stack.name).header("admin")))
     edge.close()
-    answers = dict.fromkeys((place.name for place in PLACES), 0)
-    taken = dict.fromkeys(answers, 0.0)
+    responses = dict.fromkeys((source.name for source in SOURCES), 0)
+    elapsed = dict.fromkeys(responses, 0.0)
     for _ in range(TURNS):
-        for place in PLACES:
+        for source in SOURCES:
             began = time.perf_counter()
-            clients = (_client(stack, place, began + seconds / TURNS) for _ in range(CONNECTIONS))
-            answers[place.name] += sum(await asyncio.gather(*clients))
-            taken[place.name] += time.perf_counter() - began
-    return {name: count / taken[name] for name, count in answers.items()}
+            clients = (_client(stack, source, began + seconds / TURNS) for _ in range(CONNECTIONS))
+            responses[source.name] += sum(await asyncio.gather(*clients))
+            elapsed[source.name] += time.perf_counter() - began
+    return {name: count / elapsed[name] for name, count in responses.items()}
 
 
-async def _client(stack: NativeStack, place: Place, until: float) -> int:
-    connection, answers = await connect(stack.url(place.component)), 0
+async def _client(stack: NativeStack, source: Source, until: float) -> int:
+    connection, responses = await connect(stack.url(source.component)), 0
     try:
-        while answers < AT_MOST // TURNS // CONNECTIONS and time.perf_counter() < until:
-            answer = await connection.request(place.content)
-            if answer.status != 200:
-                raise StackError(f"{place.name}: a read got status {answer.status}: wait half a minute, then try again")
-            answers += 1
-    except BrokenOffError as error:
-        raise StackError(f"{place.name}: the connection broke: {error}; see quicksand status") from None
+        while responses < MAX_READS // TURNS // CONNECTIONS and time.perf_counter() < until:
+            response = await connection.request(source.content)
+            if response.status != 200:
+                raise StackError(
+                    f"{source.name}: a read got status {response.status}: wait half a minute, then try again"
+                )
+            responses += 1
+    except ConnectionLostError as error:
+        raise StackError(f"{source.name}: the connection broke: {error}; see quicksand status") from None
     finally:
         connection.close()
-    return answers
+    return responses
 
 
 def main() -> None:

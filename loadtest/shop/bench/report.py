@@ -21,7 +21,7 @@ LEGEND = """
 
 def lines(results: Results, concurrency: int) -> Iterator[str]:
     load = Load.of([each.load for each in results.rounds])
-    yield f"{load.accepted} orders, {concurrency} at a time, each paid, confirmed and mailed{_refusals(load)}{LEGEND}"
+    yield f"{load.accepted} orders, {concurrency} at a time, each paid, confirmed and mailed{_rejections(load)}{LEGEND}"
     yield ""
     yield _line("", "Quicksand", "baseline", "SQL alone", "minimal")
     yield from _rates(results)
@@ -33,21 +33,21 @@ def lines(results: Results, concurrency: int) -> Iterator[str]:
     where = "at the edge" if results.edge else "without the edge"
     yield _percentiles(f"placing an order (HTTP, {where})", [order.seconds for order in load.orders])
     yield _percentiles("completing it (placed to confirmed)", results.completions)
-    yield _percentiles(f"when idle, POST to confirmed (of {len(results.lone)})", results.lone)
+    yield _percentiles(f"when idle, POST to confirmed (of {len(results.idle_latencies)})", results.idle_latencies)
     if results.curves:
         yield ""
         yield from curves.table(results.curves)
 
 
-def _refusals(load: Load) -> str:
+def _rejections(load: Load) -> str:
     """Summarise the statuses of rejected orders, which do not count towards the results."""
-    refused = Counter(str(order.status) for order in load.orders if order.id is None)
-    return "".join(f"; {count} more got status {status}" for status, count in refused.most_common())
+    rejected = Counter(str(order.status) for order in load.orders if order.id is None)
+    return "".join(f"; {count} more got status {status}" for status, count in rejected.most_common())
 
 
 def _rates(results: Results) -> Iterator[str]:
     """Yield the rows for throughput: the median of the rounds, and their range."""
-    columns = zip(*((each.load, each.usual, each.limit, each.minimal) for each in results.rounds), strict=True)
+    columns = zip(*((each.load, each.dual_write, each.limit, each.minimal) for each in results.rounds), strict=True)
     rates = [[each.sagas_per_second for each in column if each] for column in columns]
     yield _line("orders/s, from first POST to last email", *(f"{median(r):.0f}" if r else NOTHING for r in rates))
     spreads = (f"{min(r):.0f}-{max(r):.0f}" if r else NOTHING for r in rates)
@@ -55,9 +55,9 @@ def _rates(results: Results) -> Iterator[str]:
 
 
 def _costs(results: Results, load: Load) -> Iterator[str]:
-    usual = [each.usual for each in results.rounds if each.usual]
+    dual_write = [each.dual_write for each in results.rounds if each.dual_write]
     minimal = [each.minimal for each in results.rounds if each.minimal]
-    sides = (load, *(Load.of(turns) if turns else None for turns in (usual, minimal)))
+    sides = (load, *(Load.of(turns) if turns else None for turns in (dual_write, minimal)))
 
     def row(name: str, cells: list[str], alone: str = "") -> str:
         return _line(name, *cells[:2], alone, *cells[2:])
@@ -68,7 +68,7 @@ def _costs(results: Results, load: Load) -> Iterator[str]:
         if name != cpu.ELSEWHERE:
             costs = [f"{1000 * side.cpu[name] / side.accepted:.1f}" if side else NOTHING for side in sides]
             yield row(f"  {name}", costs)
-    busy = [f"{100 * side.cpu[cpu.ELSEWHERE] / (CORES * side.to_rest):.0f}" if side else NOTHING for side in sides]
+    busy = [f"{100 * side.cpu[cpu.ELSEWHERE] / (CORES * side.to_idle):.0f}" if side else NOTHING for side in sides]
     yield row(f"{cpu.ELSEWHERE}, % of its {CORES} cores", busy)
 
 
@@ -76,7 +76,7 @@ def _ratios(results: Results) -> Iterator[str]:
     """Yield the comparisons. Ratios are taken within each round, so a change in host speed affects both sides."""
     if pairs := [(each.load, each.minimal) for each in results.rounds if each.minimal]:
         yield from _compared("minimal saga", pairs)
-    if pairs := [(each.load, each.usual) for each in results.rounds if each.usual]:
+    if pairs := [(each.load, each.dual_write) for each in results.rounds if each.dual_write]:
         yield from _compared("baseline", pairs)
     else:
         yield "The baseline is measured only on the native runtime: quicksand up --runtime native"
@@ -91,9 +91,9 @@ def _ratios(results: Results) -> Iterator[str]:
 
 def _compared(name: str, pairs: list[tuple[Load, Load]]) -> Iterator[str]:
     faster = median_and_range(load.sagas_per_second / other.sagas_per_second for load, other in pairs)
-    dearer = median_and_range(other.cpu_ms / load.cpu_ms for load, other in pairs)
+    costlier = median_and_range(other.cpu_ms / load.cpu_ms for load, other in pairs)
     yield f"Quicksand has {faster} times the throughput of the {name}."
-    yield f"The {name} needs {dearer} times the CPU per order."
+    yield f"The {name} needs {costlier} times the CPU per order."
 
 
 def median_and_range(ratios: Iterable[float], digits: int = 1) -> str:

@@ -20,31 +20,31 @@ from quicksand.runtimes.native import NativeStack, free_base
 from quicksand.stack import READY_SECONDS, Stack, probes
 from quicksand.verify import checks
 from shop.bench import latency, limit
-from shop.bench.shop import PRICE_CENTS, SHELF, Order, Shop
+from shop.bench.shop import PRICE_CENTS, STOCK, Order, Shop
 from shop.bench.watch import MailWatch, Watch
 from shop.experiments.contrast.running import Baseline, DualWrite, Minimal
 from shop.history.client_record import Record
 
-LONE_ORDERS = 10
+IDLE_ORDERS = 10
 WARM_UP_ORDERS = 200
 ROUNDS = 5
-USUAL_SHARE = 3  # a baseline gets a third of the orders, so that its turns take about as long
+BASELINE_DIVISOR = 3  # a baseline gets a third of the orders, so that its turns take about as long
 
 
 @dataclass(frozen=True)
 class Load:
-    """The result of one load. `to_last_mail` and `to_rest` are seconds from the first POST; `cpu` is in seconds."""
+    """The result of one load. `to_last_mail` and `to_idle` are seconds from the first POST; `cpu` is in seconds."""
 
     orders: list[Order]
     to_last_mail: float
-    to_rest: float
+    to_idle: float
     cpu: dict[str, float]
 
     @classmethod
     def of(cls, turns: "Sequence[Load]") -> "Load":
         """Add up several loads."""
         used = {name: sum(turn.cpu[name] for turn in turns) for name in turns[0].cpu}
-        seconds = (sum(turn.to_last_mail for turn in turns), sum(turn.to_rest for turn in turns))
+        seconds = (sum(turn.to_last_mail for turn in turns), sum(turn.to_idle for turn in turns))
         return cls([order for turn in turns for order in turn.orders], *seconds, used)
 
     @property
@@ -69,22 +69,22 @@ class Load:
 
 @dataclass(frozen=True)
 class Round:
-    """One turn of each system. `usual` (the dual-write baseline) and `minimal` are `None` on a container runtime."""
+    """One turn of each system. The baselines `dual_write` and `minimal` are `None` on a container runtime."""
 
     load: Load
-    usual: Load | None
+    dual_write: Load | None
     limit: limit.Limit
     curve: list[latency.Sample] = field(default_factory=list)
-    usual_curve: list[latency.Sample] = field(default_factory=list)
+    dual_write_curve: list[latency.Sample] = field(default_factory=list)
     minimal: Load | None = None
     minimal_curve: list[latency.Sample] = field(default_factory=list)
 
 
 @dataclass(frozen=True)
 class Results:
-    """The results of a run. `lone` and `completions` are order latencies in seconds, when idle and at saturation."""
+    """The results of a run. Latencies are in seconds; `completions` are those at saturation."""
 
-    lone: list[float]
+    idle_latencies: list[float]
     rounds: list[Round]
     completions: list[float]
     edge: bool = True  # whether Quicksand's orders went through the edge
@@ -94,7 +94,7 @@ class Results:
         """The latency samples of each round, by system. A system that was not measured is left out."""
         found = {
             "Quicksand": [r.curve for r in self.rounds],
-            "baseline": [r.usual_curve for r in self.rounds],
+            "baseline": [r.dual_write_curve for r in self.rounds],
             "minimal": [r.minimal_curve for r in self.rounds],
         }
         return {name: rounds for name, rounds in found.items() if any(rounds)}
@@ -109,22 +109,22 @@ async def run(
     """
     shop = Shop(stack, None if edge else _without_edge(stack))
     await shop.stock()
-    own: list[Load] = []
-    usual: list[Load | None] = []
+    quicksand_loads: list[Load] = []
+    dual_write: list[Load | None] = []
     minimal: list[Load | None] = []
     limits: list[limit.Limit] = []
     curves: list[list[latency.Sample]] = []
-    usual_curves: list[list[latency.Sample]] = []
+    dual_write_curves: list[list[latency.Sample]] = []
     minimal_curves: list[list[latency.Sample]] = []
     async with Watch(stack) as watch, shop.slow_provider():
-        placed = await settled(shop, watch, WARM_UP_ORDERS, concurrency)
-        lone, alone = await _lone(shop, watch)
+        placed = await place_and_wait(shop, watch, WARM_UP_ORDERS, concurrency)
+        idle_latencies, idle_orders = await _measure_idle(shop, watch)
 
         async def load() -> None:
-            placed.extend(await settled(shop, watch, WARM_UP_ORDERS, concurrency))
-            own.append(await under_load(stack, shop, watch, orders // rounds, concurrency))
+            placed.extend(await place_and_wait(shop, watch, WARM_UP_ORDERS, concurrency))
+            quicksand_loads.append(await measure_load(stack, shop, watch, orders // rounds, concurrency))
             samples, paced = await latency.curve(
-                shop, watch, rates, orders // rounds, seed=len(curves), saturation=own[-1].sagas_per_second
+                shop, watch, rates, orders // rounds, seed=len(curves), saturation=quicksand_loads[-1].sagas_per_second
             )
             curves.append(samples)
             placed.extend(paced)
@@ -145,18 +145,18 @@ async def run(
         steps: list[Callable[[], Awaitable[None]]] = [
             load,
             partial(load_baseline, Minimal, minimal, minimal_curves),
-            partial(load_baseline, DualWrite, usual, usual_curves),
+            partial(load_baseline, DualWrite, dual_write, dual_write_curves),
             find_limit,
         ]
         for _ in range(rounds):
             for step in steps:
                 await step()
             steps.reverse()
-        counted = [order for each in own for order in each.orders]
-        completions = await watch.completions(_accepted(counted))
-    turns = zip(own, usual, limits, curves, usual_curves, minimal, minimal_curves, strict=True)
-    results = Results(lone, [Round(*each) for each in turns], completions, edge)
-    return results, [*shop.told, *(order.line for order in [*placed, *alone, *counted])]
+        counted = [order for each in quicksand_loads for order in each.orders]
+        completions = await watch.completions(_accepted_ids(counted))
+    turns = zip(quicksand_loads, dual_write, limits, curves, dual_write_curves, minimal, minimal_curves, strict=True)
+    results = Results(idle_latencies, [Round(*each) for each in turns], completions, edge)
+    return results, [*shop.history, *(order.line for order in [*placed, *idle_orders, *counted])]
 
 
 def _without_edge(stack: Stack) -> dict[str, str]:
@@ -171,13 +171,13 @@ async def _baseline(
 ) -> tuple[Load, list[latency.Sample]]:
     """Measure a baseline. The stack's services are frozen meanwhile, because idle ones use CPU too."""
     with kind.running(stack) as baseline:
-        baseline.stock(SHELF, PRICE_CENTS)
+        baseline.stock(STOCK, PRICE_CENTS)
         shop = Shop(stack, baseline.addresses)
         async with session() as client, shop.slow_provider():
             watch = MailWatch(client, baseline.addresses)
             with stack.frozen(*SERVICES):
-                await settled(shop, watch, WARM_UP_ORDERS, concurrency)
-                load = await under_load(baseline, shop, watch, orders // USUAL_SHARE, concurrency)
+                await place_and_wait(shop, watch, WARM_UP_ORDERS, concurrency)
+                load = await measure_load(baseline, shop, watch, orders // BASELINE_DIVISOR, concurrency)
                 samples, _ = await latency.curve(
                     shop, watch, rates, orders, seed=seed, saturation=load.sagas_per_second
                 )
@@ -186,52 +186,52 @@ async def _baseline(
     return load, samples
 
 
-async def settled(shop: Shop, watch: Watch | MailWatch, orders: int, concurrency: int) -> list[Order]:
+async def place_and_wait(shop: Shop, watch: Watch | MailWatch, orders: int, concurrency: int) -> list[Order]:
     """Place orders and wait until the system is quiescent, without measuring."""
     watch.mark()
     placed = await shop.place(orders, concurrency)
-    await watch.rest(len(_accepted(placed)))
+    await watch.wait_until_done(len(_accepted_ids(placed)))
     return placed
 
 
-async def _lone(shop: Shop, watch: Watch) -> tuple[list[float], list[Order]]:
+async def _measure_idle(shop: Shop, watch: Watch) -> tuple[list[float], list[Order]]:
     """Place orders one at a time on the idle stack. Return their latencies in seconds, and the orders."""
     seconds, placed = [], []
-    for _ in range(LONE_ORDERS):
+    for _ in range(IDLE_ORDERS):
         watch.mark()
         [order] = await shop.place(1, 1)
-        await watch.decided(*_accepted([order]))
+        await watch.wait_for_outcome(*_accepted_ids([order]))
         seconds.append(time.time() - order.sent)
-        await watch.rest(1)
+        await watch.wait_until_done(1)
         placed.append(order)
     return seconds, placed
 
 
-async def under_load(
+async def measure_load(
     stack: Stack | Baseline, shop: Shop, watch: Watch | MailWatch, orders: int, concurrency: int
 ) -> Load:
     """Place orders, wait until the system is quiescent, and measure the elapsed time and CPU."""
     watch.mark()
     before, started = cpu.sample(stack.cpu_seconds()), time.time()
     placed = await shop.place(orders, concurrency)
-    await watch.rest(len(_accepted(placed)))
-    to_rest, used = time.time() - started, cpu.difference(before, cpu.sample(stack.cpu_seconds()))
+    await watch.wait_until_done(len(_accepted_ids(placed)))
+    to_idle, used = time.time() - started, cpu.difference(before, cpu.sample(stack.cpu_seconds()))
     last_mail = (await watch.last_mail()).timestamp()
-    return Load(placed, last_mail - started, to_rest, used)
+    return Load(placed, last_mail - started, to_idle, used)
 
 
-def _accepted(orders: list[Order]) -> list[UUID]:
+def _accepted_ids(orders: list[Order]) -> list[UUID]:
     """Return the ids of the accepted orders. Raises `StackError` if there are none."""
     accepted = [order.id for order in orders if order.id is not None]
     if not accepted:
-        answers = ", ".join(sorted({str(order.status) for order in orders}))
-        raise StackError(f"the shop took none of {len(orders)} orders (responses: {answers}): see quicksand logs order")
+        codes = ", ".join(sorted({str(order.status) for order in orders}))
+        raise StackError(f"the shop took none of {len(orders)} orders (responses: {codes}): see quicksand logs order")
     return accepted
 
 
-def verify(stack: Stack, told: Iterable[Line | None]) -> int:
+def verify(stack: Stack, history: Iterable[Line | None]) -> int:
     """Check every invariant against the client history, print the report, and return `verify`'s exit status."""
-    record = Record(line for line in told if line)
+    record = Record(line for line in history if line)
     report = asyncio.run(checks.run(Addresses.load(stack.name), record))
     print("", *report.lines, sep="\n")
     return 0 if report.ok else 1

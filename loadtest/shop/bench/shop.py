@@ -12,19 +12,19 @@ from quicksand.base.errors import StackError
 from quicksand.clients.history import Exchange, Line, Status
 from quicksand.clients.tokens import ADMIN, Tokens
 from quicksand.stack import Stack
-from shop.bench.client import BrokenOffError, Connection, connect, request
+from shop.bench.client import Connection, ConnectionLostError, connect, request
 from shop.history.lines import ACCEPTED
 from shop.simulators import provider_faults
 from shop.skus import tool_sku
 
 SKUS = tuple(tool_sku(f"bench-{number}") for number in range(8))
-SHELF = dict.fromkeys(SKUS, 1_000_000_000)  # never sold out, however often the bench runs
+STOCK = dict.fromkeys(SKUS, 1_000_000_000)  # never sold out, however often the bench runs
 PRICE_CENTS = 1000
 CUSTOMERS = 100
 PROVIDER_LATENCY_MS = 5
 
 
-class Wanted(NamedTuple):
+class OrderRequest(NamedTuple):
     """An order to place. `key` is its idempotency key."""
 
     key: str
@@ -55,28 +55,28 @@ class Customer:
         self._tokens = tokens
         self._connection = Connection()
 
-    async def place(self, wanted: Wanted) -> Order:
+    async def place(self, spec: OrderRequest) -> Order:
         """Send the order once, without retries. Raises `StackError` if it cannot connect."""
-        items = [{"sku": wanted.sku, "quantity": wanted.quantity}]
-        email = f"{wanted.customer}@customers.example"
-        body = {"items": items, "payment_token": wanted.payment_token, "email": email}
-        headers = self._tokens.header(wanted.customer)
-        content = request("POST", "/orders", body, idempotency_key=wanted.key, **headers)
+        items = [{"sku": spec.sku, "quantity": spec.quantity}]
+        email = f"{spec.customer}@customers.example"
+        body = {"items": items, "payment_token": spec.payment_token, "email": email}
+        headers = self._tokens.header(spec.customer)
+        content = request("POST", "/orders", body, idempotency_key=spec.key, **headers)
         if not self._connection.open:
             self._connection = await connect(self._edge)
         status: Status = "timeout"
         document: Any = None
         sent, began = time.time(), time.perf_counter()
         try:
-            answer = await self._connection.request(content)
-            status, document = answer.status, answer.json() if answer.status == ACCEPTED else None
-        except BrokenOffError:
+            response = await self._connection.request(content)
+            status, document = response.status, response.json() if response.status == ACCEPTED else None
+        except ConnectionLostError:
             pass  # recorded as a timeout: the outcome is unknown
         at = sent + time.perf_counter() - began
-        asked: dict[str, Any] = {"body": body, "customer": wanted.customer, "key": wanted.key}
-        return Order("POST", "/orders", sent, at, status, document, **asked)
+        sent_fields: dict[str, Any] = {"body": body, "customer": spec.customer, "key": spec.key}
+        return Order("POST", "/orders", sent, at, status, document, **sent_fields)
 
-    def leave(self) -> None:
+    def close(self) -> None:
         """Close the connection, abandoning a request in flight."""
         self._connection.close()
 
@@ -90,19 +90,19 @@ class Shop:
         self.mailsink = addresses["MAILSINK_URL"]
         self._tokens = Tokens.load(stack.name)
         self._run, self._numbers = uuid4().hex[:12], count()
-        self.told: list[Line] = []  # the client history of `stock`
+        self.history: list[Line] = []  # the client history of `stock`
 
-    async def stock(self, shelf: Mapping[str, int] = SHELF) -> None:
+    async def stock(self, units_by_sku: Mapping[str, int] = STOCK) -> None:
         """Set the stock, given as units by SKU. Raises `StackError` with the response if the shop rejects it."""
         connection = await connect(self._edge)
-        for sku, pieces in shelf.items():
-            product = {"name": "Bench", "price_cents": PRICE_CENTS, "stocked": pieces}
+        for sku, units in units_by_sku.items():
+            product = {"name": "Bench", "price_cents": PRICE_CENTS, "stocked": units}
             path, sent = f"/products/{sku}", time.time()
-            answer = await connection.request(request("PUT", path, product, **self._tokens.header(ADMIN)))
-            if answer.status >= 400:
-                raise StackError(f"PUT {path} HTTP/1.1 got status {answer.status}: {answer.body.decode()}")
-            line = Exchange("PUT", path, sent, time.time(), answer.status, body=product).line
-            self.told += [line] if line else []
+            response = await connection.request(request("PUT", path, product, **self._tokens.header(ADMIN)))
+            if response.status >= 400:
+                raise StackError(f"PUT {path} HTTP/1.1 got status {response.status}: {response.body.decode()}")
+            line = Exchange("PUT", path, sent, time.time(), response.status, body=product).line
+            self.history += [line] if line else []
         connection.close()
 
     def slow_provider(self) -> AbstractAsyncContextManager[None]:
@@ -118,13 +118,13 @@ class Shop:
     def customer(self) -> Customer:
         return Customer(self._edge, self._tokens)
 
-    def next_wanted(self) -> Wanted:
+    def next_order(self) -> OrderRequest:
         """Build the next order, cycling through customers and products."""
         number = next(self._numbers)
-        return Wanted(f"{self._run}-{number}", f"bench-{number % CUSTOMERS}", SKUS[number % len(SKUS)])
+        return OrderRequest(f"{self._run}-{number}", f"bench-{number % CUSTOMERS}", SKUS[number % len(SKUS)])
 
     async def _client(self, left: Iterable[int]) -> list[Order]:
         customer = self.customer()
-        placed = [await customer.place(self.next_wanted()) for _ in left]
-        customer.leave()
+        placed = [await customer.place(self.next_order()) for _ in left]
+        customer.close()
         return placed

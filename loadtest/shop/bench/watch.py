@@ -19,13 +19,13 @@ from quicksand.load.sagas import Reading
 from quicksand.stack import Stack
 
 POLL_SECONDS = 0.1
-LONE_POLL_SECONDS = 0.004
-PATIENCE_SECONDS = 60.0
+IDLE_POLL_SECONDS = 0.004
+TIMEOUT_SECONDS = 60.0
 
 PENDING = "SELECT EXISTS (SELECT FROM orders WHERE status = 'pending' AND action IS NULL)"
 UNPUBLISHED = "SELECT EXISTS (SELECT FROM outbox WHERE published_at IS NULL)"
 OPEN = "SELECT EXISTS (SELECT FROM effects WHERE open)"
-MOVING = {
+IN_FLIGHT = {
     "orders": (PENDING, UNPUBLISHED),
     "payments": (OPEN, UNPUBLISHED),
     "notifications": (OPEN, UNPUBLISHED),
@@ -58,27 +58,27 @@ class Watch(Reading):
         """Ignore all orders placed before now."""
         self._since = uuid7()
 
-    async def rest(self, orders: int) -> None:
+    async def wait_until_done(self, orders: int) -> None:
         """Wait until this many orders since the mark have finished. Raises `StackError` on a timeout."""
-        deadline = time.monotonic() + PATIENCE_SECONDS
-        while not await self._resting(orders):
+        deadline = time.monotonic() + TIMEOUT_SECONDS
+        while not await self._is_done(orders):
             if time.monotonic() > deadline:
                 raise StackError(
-                    f"not quiescent {PATIENCE_SECONDS:.0f} s after the last order was placed: "
+                    f"not quiescent {TIMEOUT_SECONDS:.0f} s after the last order was placed: "
                     "see what waits with: quicksand verify, and the services' logs with: quicksand logs"
                 )
             await asyncio.sleep(POLL_SECONDS)
 
-    async def _resting(self, orders: int) -> bool:
-        for database, questions in MOVING.items():
-            for question in questions:
-                if await self._connections[database].fetchval(question):
+    async def _is_done(self, orders: int) -> bool:
+        for database, queries in IN_FLIGHT.items():
+            for query in queries:
+                if await self._connections[database].fetchval(query):
                     return False
         recorded: int = await self._connections["orders"].fetchval(RECORDED, self._since)
-        parked = (await self._connections[database].fetchval(PARKED, self._since) for database in MOVING)
+        parked = (await self._connections[database].fetchval(PARKED, self._since) for database in IN_FLIGHT)
         return recorded >= orders and not any([found async for found in parked])
 
-    async def results(self, seconds: float) -> None:
+    async def wait_for_payments(self, seconds: float) -> None:
         """Wait up to `seconds` until no payment since the mark awaits a confirmation or a refund."""
         deadline = time.monotonic() + seconds
         while time.monotonic() < deadline:
@@ -86,11 +86,11 @@ class Watch(Reading):
                 return
             await asyncio.sleep(POLL_SECONDS)
 
-    async def decided(self, order_id: UUID) -> None:
+    async def wait_for_outcome(self, order_id: UUID) -> None:
         while True:
             if await self._connections["orders"].fetchval(DECIDED, order_id):
                 return
-            await asyncio.sleep(LONE_POLL_SECONDS)
+            await asyncio.sleep(IDLE_POLL_SECONDS)
 
     async def completions(self, order_ids: list[UUID]) -> list[float]:
         """Return the seconds from each order's creation to its confirmation or cancellation."""
@@ -111,15 +111,15 @@ class MailWatch:
         self._before = 0
 
     def mark(self) -> None:
-        """Do nothing, because `rest` counts from its previous call."""
+        """Do nothing, because `wait_until_done` counts from its previous call."""
 
-    async def rest(self, orders: int) -> None:
+    async def wait_until_done(self, orders: int) -> None:
         """Wait until this many more emails have arrived. Raises `StackError` on a timeout."""
-        deadline = time.monotonic() + PATIENCE_SECONDS
+        deadline = time.monotonic() + TIMEOUT_SECONDS
         while (arrived := (await self._newest())["total"] - self._before) < orders:
             if time.monotonic() > deadline:
                 raise StackError(
-                    f"the baseline sent {arrived} of {orders} emails in {PATIENCE_SECONDS:.0f} s: see its logs, which"
+                    f"the baseline sent {arrived} of {orders} emails in {TIMEOUT_SECONDS:.0f} s: see its logs, which"
                     " lie beside the stack's: contrast-*.log"
                 )
             await asyncio.sleep(POLL_SECONDS)

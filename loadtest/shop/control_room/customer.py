@@ -27,7 +27,7 @@ CARDS: dict[Card, str] = {
     "slow": "tok_slow",
     "answer lost": "tok_answer_lost",
 }
-MOST_UNITS = 3
+MAX_UNITS = 3
 STOCKED_ORDERS = 300  # each product is stocked with a thousand units
 EMAIL = "visitor@mail.example"
 
@@ -50,5 +50,5 @@ class Customer(Client):
         self._stocked -= 1
 
     async def start(self, options: Options) -> UUID:
-        units = random.randint(1, MOST_UNITS)  # noqa: S311  a choice, no secret
+        units = random.randint(1, MAX_UNITS)  # noqa: S311  a choice, no secret
         return await self._shop.place({random.choice(PRODUCTS).sku: units}, CARDS[options.card])  # noqa: S311  likewise

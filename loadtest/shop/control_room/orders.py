@@ -16,7 +16,7 @@ from quicksand.control_room.seen import SLOW_SECONDS, Flow, Subject
 from quicksand.control_room.subjects import Subjects
 from quicksand.control_room.waterfall import Bar, Step
 
-LONGEST_WORDS = 60
+MAX_DESCRIPTION_LENGTH = 60
 ITEMS = "SELECT id, items FROM orders WHERE id = ANY($1)"
 NAMES = "SELECT sku, name FROM products WHERE sku = ANY($1)"
 COUNTS = "SELECT status, count(*) AS number FROM orders GROUP BY status"
@@ -39,8 +39,8 @@ class Orders(Subjects):
     async def describe(self, subjects: Sequence[UUID]) -> dict[UUID, str]:
         """Describe each order's items, with quantities and product names."""
         items = {row["id"]: json.loads(row["items"]) for row in await self.databases.ask("order", ITEMS, subjects)}
-        await self._learn(item["sku"] for bought in items.values() for item in bought)
-        return {order: self._words(bought) for order, bought in items.items()}
+        await self._load_names(item["sku"] for bought in items.values() for item in bought)
+        return {order: self._describe_items(bought) for order, bought in items.items()}
 
     async def count(self) -> dict[str, int]:
         """Count all orders by status."""
@@ -59,17 +59,17 @@ class Orders(Subjects):
     def is_timed(self, subject: Subject) -> bool:
         return all(type_ != "payment.action_required" for type_, _, _ in subject.events)
 
-    async def _learn(self, skus: Iterable[str]) -> None:
+    async def _load_names(self, skus: Iterable[str]) -> None:
         if unknown := {sku for sku in skus if sku not in self._names}:
             self._names |= dict.fromkeys(unknown, "") | {
                 row["sku"]: row["name"] for row in await self.databases.ask("order", NAMES, list(unknown))
             }
 
-    def _words(self, items: list[dict[str, Any]]) -> str:
-        words = ", ".join(
+    def _describe_items(self, items: list[dict[str, Any]]) -> str:
+        text = ", ".join(
             f"{item['quantity']} \N{MULTIPLICATION SIGN} {self._names[item['sku']] or item['sku']}" for item in items
         )
-        return words if len(words) <= LONGEST_WORDS else f"{words[: LONGEST_WORDS - 1]}…"
+        return text if len(text) <= MAX_DESCRIPTION_LENGTH else f"{text[: MAX_DESCRIPTION_LENGTH - 1]}…"
 
 
 async def details(databases: Databases, http: aiohttp.ClientSession, places: Places, order: UUID) -> dict[str, Any]:
@@ -77,7 +77,7 @@ async def details(databases: Databases, http: aiohttp.ClientSession, places: Pla
     mails = [dict(row) for row in await databases.ask("notification", MAILS, order)]
     url = f"{places.simulators['provider']}/v1"
     charge, log = await _read(http, f"{url}/charges/{order}"), await _read(http, f"{url}/requests", **REQUESTS)
-    requests = [one for one in (log["requests"] if log else ()) if one["key"] == str(order)]
+    requests = [request for request in (log["requests"] if log else ()) if request["key"] == str(order)]
     return {"charge": charge, "mails": mails, "steps": list(_attempts(requests))}
 
 
@@ -92,20 +92,20 @@ async def _read(http: aiohttp.ClientSession, url: str, **query: int) -> Any:
 
 def _attempts(requests: Iterable[dict[str, Any]]) -> Iterator[Step]:
     """Yield a step per request, sorted by start. The log is in order of completion, so a retry may come first."""
-    ended = [(datetime.fromisoformat(one["at"]).timestamp(), one) for one in requests]
+    ended = [(datetime.fromisoformat(request["at"]).timestamp(), request) for request in requests]
     numbers: Counter[str] = Counter()
-    for end, one in sorted(ended, key=lambda pair: pair[0] - pair[1]["seconds"]):
-        command, fault = one["command"], one["fault"] or ""
+    for end, request in sorted(ended, key=lambda pair: pair[0] - pair[1]["seconds"]):
+        command, fault = request["command"], request["fault"] or ""
         numbers[command] += 1
         yield Step(
             "provider",
             command if numbers[command] == 1 else f"{command}, retry {numbers[command] - 1}",
-            [Bar("call", end - one["seconds"], end)],
+            [Bar("call", end - request["seconds"], end)],
             note="response lost"
             if "lost" in fault
-            else one["outcome"]
-            if one["status"] < 400
-            else f"HTTP {one['status']}",
-            failed=bool(fault) or one["status"] >= 400,
+            else request["outcome"]
+            if request["status"] < 400
+            else f"HTTP {request['status']}",
+            failed=bool(fault) or request["status"] >= 400,
             compensates=command != "charge",
         )

@@ -4,7 +4,7 @@ from typing import Any
 
 import aiohttp
 
-PROVIDER_TROUBLE = {
+PROVIDER_FAULTS = {
     "down": "is down",
     "error_rate": "fails often",
     "lost_answer_rate": "loses responses",
@@ -21,14 +21,14 @@ PROVIDER_TROUBLE = {
 
 
 async def provider(http: aiohttp.ClientSession, url: str) -> str:
-    async with http.get(f"{url}/faults") as answer:
-        faults: dict[str, Any] = await answer.json()
-    return next((words for name, words in PROVIDER_TROUBLE.items() if faults.get(name)), "")
+    async with http.get(f"{url}/faults") as response:
+        faults: dict[str, Any] = await response.json()
+    return next((description for name, description in PROVIDER_FAULTS.items() if faults.get(name)), "")
 
 
 async def mail_server(http: aiohttp.ClientSession, url: str) -> str:
     """Read the chaos triggers, which both our simulator and Mailpit report."""
-    async with http.get(f"{url}/api/v1/chaos") as answer:
-        found = await answer.json() if answer.status == 200 else {}
-    refuses = any(isinstance(each, dict) and each.get("Probability") for each in found.values())
-    return "rejects emails" if refuses else ""
+    async with http.get(f"{url}/api/v1/chaos") as response:
+        found = await response.json() if response.status == 200 else {}
+    rejects = any(isinstance(each, dict) and each.get("Probability") for each in found.values())
+    return "rejects emails" if rejects else ""

@@ -3,21 +3,21 @@
 from contextlib import nullcontext
 
 from quicksand.demo import Demo
-from shop.demo.expiry import hasty_orders
+from shop.demo.expiry import short_ttl_instance
 from shop.demo.shop import Shop
-from shop.demo.stories import EVERYWHERE, OUTCOMES, PRODUCTS, Stage, expired
+from shop.demo.stories import ON_ANY_RUNTIME, OUTCOMES, PRODUCTS, Stage, expired
 from shop.simulators import provider_faults
 
 
 async def play(demo: Demo) -> None:
     edge, provider, stack = demo.addresses.edge, demo.addresses.simulators["provider"], demo.stack
-    async with provider_faults(provider), hasty_orders(stack) if stack else nullcontext() as hasty:
+    async with provider_faults(provider), short_ttl_instance(stack) if stack else nullcontext() as short_ttl:
         shop = Shop(demo.http, edge, demo.recorder, demo.tokens)
         for product in PRODUCTS:
             await shop.stock_up(product)
         print(f"{len(PRODUCTS)} products are offered at {edge}\n")
-        stage = Stage(shop, provider, demo.chains, stack, hasty)
-        for story in (*EVERYWHERE, *([expired] if stack else [])):
+        stage = Stage(shop, provider, demo.chains, stack, short_ttl)
+        for story in (*ON_ANY_RUNTIME, *([expired] if stack else [])):
             print(story.__doc__)
             await demo.show(await story(stage), expect=OUTCOMES[story])
         if stack is None:

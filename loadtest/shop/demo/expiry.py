@@ -19,7 +19,7 @@ POLL_SECONDS = 0.1
 
 
 @dataclass(frozen=True)
-class HastyOrders:
+class ShortTtlInstance:
     """An extra instance of the order service, whose orders expire after `TTL_SECONDS`."""
 
     url: str
@@ -36,13 +36,13 @@ class HastyOrders:
 
 
 @asynccontextmanager
-async def hasty_orders(stack: Stack) -> AsyncIterator[HastyOrders]:
+async def short_ttl_instance(stack: Stack) -> AsyncIterator[ShortTtlInstance]:
     """Start the instance without waiting for it to be ready, and remove it after the block."""
     port = free_base(ASIDE)
     internal_port = port + 1
     settings = {"QS_ORDER_TTL_SECONDS": str(TTL_SECONDS)}
     extra = await asyncio.to_thread(stack.start_extra, "order", port, internal_port, settings)
     try:
-        yield HastyOrders(f"http://{HOST}:{port}", internal_port, extra)
+        yield ShortTtlInstance(f"http://{HOST}:{port}", internal_port, extra)
     finally:
         await asyncio.to_thread(extra.end)

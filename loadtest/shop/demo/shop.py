@@ -19,9 +19,9 @@ from shop.history.lines import ACCEPTED
 
 CUSTOMER = "demo"
 EMAIL = "demo@mail.example"
-SPARE = 1_000  # units to stock beyond those that earlier runs have sold
+SPARE_UNITS = 1_000  # units to stock beyond those that earlier runs have sold
 POLL_SECONDS = 0.02
-PATIENCE_SECONDS = 60
+TIMEOUT_SECONDS = 60
 
 
 @dataclass(frozen=True)
@@ -41,51 +41,51 @@ class Shop:
 
     async def stock_up(self, product: Product) -> None:
         """Create or update a product, with enough stock for this run."""
-        stock = await self._call("GET", f"/products/{product.sku}/stock", wanted=(200, 404))
-        gone = stock.get("reserved", 0) + stock.get("sold", 0)
-        body = {"name": product.name, "price_cents": product.price_cents, "stocked": gone + SPARE}
-        await _document(f"PUT /products/{product.sku}", self._client.put_product(product.sku, body), (200,))
+        stock = await self._call("GET", f"/products/{product.sku}/stock", expected=(200, 404))
+        taken = stock.get("reserved", 0) + stock.get("sold", 0)
+        body = {"name": product.name, "price_cents": product.price_cents, "stocked": taken + SPARE_UNITS}
+        await _expect_json(f"PUT /products/{product.sku}", self._client.put_product(product.sku, body), (200,))
 
     async def place(
         self, items: dict[str, int], payment_token: str, at: str | None = None, customer: str = CUSTOMER
     ) -> UUID:
         """Place an order. `at` is the URL of an order service instance, to bypass the edge."""
-        asking = self._client.post_order(
+        sending = self._client.post_order(
             customer, items, payment_token=payment_token, email=self._email, headers={KEY: str(uuid4())}
         )
         with self._client.at(at) if at else nullcontext():
-            return UUID((await _document("POST /orders", asking, (ACCEPTED,)))["id"])
+            return UUID((await _expect_json("POST /orders", sending, (ACCEPTED,)))["id"])
 
     async def cancel(self, order_id: UUID) -> None:
         await self._call("POST", f"/orders/{order_id}/cancel")
 
-    def broken(self, name: str) -> None:
+    def record_fault(self, name: str) -> None:
         """Record in the client history that a fault is being injected."""
         self._recorder.add(Fault(at=time.time(), name=name))
 
     async def wait_until(self, order_id: UUID, status: str, customer: str = CUSTOMER) -> None:
         """Poll the order until it has this status."""
-        deadline = time.monotonic() + PATIENCE_SECONDS
+        deadline = time.monotonic() + TIMEOUT_SECONDS
         while (found := (await self._call("GET", f"/orders/{order_id}", customer=customer))["status"]) != status:
             if time.monotonic() > deadline:
                 raise StackError(
-                    f"order {order_id} is {found} after {PATIENCE_SECONDS} s, not {status}: see quicksand status"
+                    f"order {order_id} is {found} after {TIMEOUT_SECONDS} s, not {status}: see quicksand status"
                 )
             await asyncio.sleep(POLL_SECONDS)
 
     async def _call(
-        self, method: str, path: str, *, wanted: Collection[int] = (200,), customer: str = CUSTOMER
+        self, method: str, path: str, *, expected: Collection[int] = (200,), customer: str = CUSTOMER
     ) -> dict[str, Any]:
-        return await _document(f"{method} {path}", self._client.ask(method, path, customer=customer), wanted)
+        return await _expect_json(f"{method} {path}", self._client.ask(method, path, customer=customer), expected)
 
 
-async def _document(request: str, asking: Awaitable[Answer], wanted: Collection[int]) -> dict[str, Any]:
+async def _expect_json(request: str, sending: Awaitable[Answer], expected: Collection[int]) -> dict[str, Any]:
     try:
-        answer = await asking
-        document: dict[str, Any] = answer.json()
+        response = await sending
+        document: dict[str, Any] = response.json()
     except (*UNANSWERED, ValueError) as error:
         reason = str(error) or type(error).__name__
         raise StackError(f"{request} got no response ({reason}): see quicksand status") from None
-    if answer.status not in wanted:
-        raise StackError(f"{request} got status {answer.status}: {document.get('detail', document)}")
+    if response.status not in expected:
+        raise StackError(f"{request} got status {response.status}: {document.get('detail', document)}")
     return document

@@ -9,7 +9,7 @@ from uuid import UUID
 
 from quicksand.demo.chain import Chains
 from quicksand.stack import Stack
-from shop.demo.expiry import HastyOrders
+from shop.demo.expiry import ShortTtlInstance
 from shop.demo.shop import Product, Shop
 from shop.invariants.endings import STAGED_EXPIRY
 from shop.simulators import provider_faults
@@ -33,7 +33,7 @@ class Stage:
     provider: str
     chains: Chains
     stack: Stack | None
-    hasty: HastyOrders | None
+    short_ttl: ShortTtlInstance | None
 
 
 Story = Callable[[Stage], Awaitable[UUID]]
@@ -51,7 +51,7 @@ async def declined(stage: Stage) -> UUID:
     return await _declined(stage, "tok_declined")
 
 
-async def poor(stage: Stage) -> UUID:
+async def no_funds(stage: Stage) -> UUID:
     """A card without the money: the same, with another reason"""
     return await _declined(stage, "tok_insufficient_funds")
 
@@ -82,21 +82,21 @@ async def cancelled_after_capture(stage: Stage) -> UUID:
 async def expired(stage: Stage) -> UUID:
     """No response in time (payment is frozen, the order waits 2 s instead of 120): expired"""
     assert stage.stack is not None
-    assert stage.hasty is not None
-    await stage.hasty.ready()
-    stage.shop.broken("payment frozen")
+    assert stage.short_ttl is not None
+    await stage.short_ttl.ready()
+    stage.shop.record_fault("payment frozen")
     with stage.stack.frozen("payment"):
-        order = await stage.shop.place({FESTIVAL: 2}, "tok_ok", at=stage.hasty.url, customer=STAGED_EXPIRY)
-        stage.hasty.extra.stop()
+        order = await stage.shop.place({FESTIVAL: 2}, "tok_ok", at=stage.short_ttl.url, customer=STAGED_EXPIRY)
+        stage.short_ttl.extra.stop()
         await stage.shop.wait_until(order, "cancelled", STAGED_EXPIRY)
     return order
 
 
-EVERYWHERE: tuple[Story, ...] = (paid, declined, poor, cancelled_before_capture, cancelled_after_capture)
+ON_ANY_RUNTIME: tuple[Story, ...] = (paid, declined, no_funds, cancelled_before_capture, cancelled_after_capture)
 OUTCOMES: dict[Story, str] = {
     paid: "confirmed",
     declined: "cancelled (payment_declined)",
-    poor: "cancelled (payment_declined)",
+    no_funds: "cancelled (payment_declined)",
     cancelled_before_capture: "cancelled (customer_request)",
     cancelled_after_capture: "cancelled (customer_request)",
     expired: "cancelled (expired)",

@@ -15,7 +15,7 @@ from quicksand.clients.command import Parser, sentences
 from quicksand.clients.history import Line
 from quicksand.runtimes.native import NativeStack
 from shop.bench.run import Load, own_stack, verify
-from shop.experiments.scaling import loaded
+from shop.experiments.scaling import run_load
 
 TURNS = 6
 LINE = "{:>12}{:>17}{:>18}"
@@ -84,13 +84,13 @@ class Measured:
 
     def __init__(self, stack: NativeStack) -> None:
         self.stack = stack
-        self.told: list[Line | None] = []
+        self.history: list[Line | None] = []
         self.turns: list[Load] = []
 
     def turn(self, orders: int) -> None:
-        load, told = uvloop.run(loaded(self.stack, orders))
+        load, history = uvloop.run(run_load(self.stack, orders))
         self.turns.append(load)
-        self.told += told
+        self.history += history
 
     @property
     def load(self) -> Load:
@@ -125,8 +125,8 @@ def compare(empty: Measured, full: Measured, orders: int, past: int) -> None:
         for each in (empty, full):
             each.turn(orders // TURNS)
     print(LINE.format("past orders", "orders a second", "CPU ms an order"))
-    for there, load in ((0, empty.load), (past, full.load)):
-        print(LINE.format(f"{there:,}", f"{load.sagas_per_second:.0f}", f"{load.cpu_ms:.1f}"))
+    for past_orders, load in ((0, empty.load), (past, full.load)):
+        print(LINE.format(f"{past_orders:,}", f"{load.sagas_per_second:.0f}", f"{load.cpu_ms:.1f}"))
     turns = zip(full.turns, empty.turns, strict=True)
     ratio = median(one.sagas_per_second / other.sagas_per_second for one, other in turns)
     print(f"with past orders, {ratio:.0%} of the rate without them (the median of {TURNS} rounds)")
@@ -145,7 +145,7 @@ def main() -> None:
             empty, full = Measured(one), Measured(other)
             compare(empty, full, arguments.orders, arguments.past)
             remove(other)
-            sys.exit(max(verify(each.stack, each.told) for each in (empty, full)))
+            sys.exit(max(verify(each.stack, each.history) for each in (empty, full)))
 
 
 if __name__ == "__main__":

@@ -18,17 +18,17 @@ from quicksand.clients.command import Parser, sentences
 from quicksand.clients.history import Line
 from quicksand.runtimes.native import NativeStack
 from quicksand.stack import StackError
-from shop.bench.run import WARM_UP_ORDERS, Load, own_stack, settled, under_load, verify
+from shop.bench.run import WARM_UP_ORDERS, Load, measure_load, own_stack, place_and_wait, verify
 from shop.bench.shop import Shop
 from shop.bench.watch import Watch
 
 ROOT = Path("/sys/fs/cgroup")
 PERIOD_US = 20_000  # short, so that a throttled process resumes soon
-ENDED_SECONDS = 5.0  # the time allowed for the kernel to remove an exited process from its cgroup
+CLEANUP_SECONDS = 5.0  # the time allowed for the kernel to remove an exited process from its cgroup
 REPLICAS = (1, 2, 4)
 CONCURRENCY = 64
 POLL_SECONDS = 0.1
-LATEST_SECONDS = 60.0
+REBALANCE_TIMEOUT_SECONDS = 60.0
 SHARES = """
     SELECT count(number) FROM members LEFT JOIN partitions ON holder = name AND active
     WHERE expires_at > now() OR name = ALL(SELECT holder FROM partitions)  -- a lone replica writes no heartbeats
@@ -38,12 +38,12 @@ LINE = "{:>8}{:>17}{:>24}"
 
 
 @contextmanager
-def limited(pids: Iterable[int], cores: float) -> Iterator[None]:
+def cpu_limited(pids: Iterable[int], cores: float) -> Iterator[None]:
     """Limit each process to `cores` CPUs during the block, using cgroups. Raises `StackError` if that fails."""
-    old = ROOT / "cpu"  # cgroup v1 has a separate hierarchy for each resource
+    cgroup_v1 = ROOT / "cpu"  # cgroup v1 has a separate hierarchy for each resource
     quota = int(cores * PERIOD_US)
-    if old.is_dir():
-        parent, limits = old, {"cpu.cfs_period_us": f"{PERIOD_US}", "cpu.cfs_quota_us": f"{quota}"}
+    if cgroup_v1.is_dir():
+        parent, limits = cgroup_v1, {"cpu.cfs_period_us": f"{PERIOD_US}", "cpu.cfs_quota_us": f"{quota}"}
     else:
         parent, limits = ROOT, {"cpu.max": f"{quota} {PERIOD_US}"}
     groups = {pid: parent / f"quicksand-{os.getpid()}-{pid}" for pid in pids}
@@ -70,7 +70,7 @@ def _release(pid: int, group: Path, parent: Path) -> None:
     """Remove the cgroup. Its process continues without a limit."""
     with suppress(ProcessLookupError):  # it has ended
         (parent / "cgroup.procs").write_text(str(pid))
-    deadline = time.monotonic() + ENDED_SECONDS
+    deadline = time.monotonic() + CLEANUP_SECONDS
     while group.is_dir():
         try:
             group.rmdir()
@@ -85,16 +85,16 @@ def shares(stack: NativeStack) -> dict[str, list[int]]:
     return {name: sorted(map(int, stack.sql(SHARES, each.database).split())) for name, each in SERVICES.items()}
 
 
-def even(stack: NativeStack, replicas: int) -> float:
+def wait_balanced(stack: NativeStack, replicas: int) -> float:
     """Wait until `replicas` instances of each service share its partitions evenly, and return the seconds waited.
 
     Raises `StackError` on a timeout.
     """
     began = time.monotonic()
     while any(len(each) != replicas or each[-1] - each[0] > 1 for each in shares(stack).values()):
-        if time.monotonic() - began > LATEST_SECONDS:
+        if time.monotonic() - began > REBALANCE_TIMEOUT_SECONDS:
             raise StackError(
-                f"{replicas} instances have not rebalanced the partitions evenly within {LATEST_SECONDS:g} s"
+                f"{replicas} instances have not rebalanced the partitions evenly within {REBALANCE_TIMEOUT_SECONDS:g} s"
             )
         time.sleep(POLL_SECONDS)
     return time.monotonic() - began
@@ -105,14 +105,14 @@ def pids(stack: NativeStack) -> list[int]:
     return [component.pid for component in stack.components() if component.name in instances]
 
 
-async def loaded(stack: NativeStack, orders: int) -> tuple[Load, list[Line | None]]:
+async def run_load(stack: NativeStack, orders: int) -> tuple[Load, list[Line | None]]:
     """Warm up, then measure a load. Return the result and the client history."""
     shop = Shop(stack)
     await shop.stock()
     async with Watch(stack) as watch, shop.slow_provider():
-        warm_up = await settled(shop, watch, WARM_UP_ORDERS, CONCURRENCY)
-        load = await under_load(stack, shop, watch, orders, CONCURRENCY)
-    return load, [*shop.told, *(order.line for order in [*warm_up, *load.orders])]
+        warm_up = await place_and_wait(shop, watch, WARM_UP_ORDERS, CONCURRENCY)
+        load = await measure_load(stack, shop, watch, orders, CONCURRENCY)
+    return load, [*shop.history, *(order.line for order in [*warm_up, *load.orders])]
 
 
 def measure(stack: NativeStack, orders: int, cores: float) -> Iterator[Line | None]:
@@ -120,18 +120,20 @@ def measure(stack: NativeStack, orders: int, cores: float) -> Iterator[Line | No
     print(LINE.format("replicas", "orders a second", "even shares after"), flush=True)
     for replicas in REPLICAS:
         stack.up(replicas=replicas, patroni=False)
-        joined = even(stack, replicas)
-        with limited(pids(stack), cores):
-            load, told = uvloop.run(loaded(stack, orders))
+        joined = wait_balanced(stack, replicas)
+        with cpu_limited(pids(stack), cores):
+            load, history = uvloop.run(run_load(stack, orders))
         print(LINE.format(replicas, f"{load.sagas_per_second:.0f}", f"{joined:.1f} s"), flush=True)
-        yield from told
+        yield from history
     lost = [stack.instances(service)[-1] for service in SERVICES]
     for component in lost:
         stack.freeze(component)
-    print(f"{even(stack, REPLICAS[-1] - 1):.1f} s after one of them has frozen, the others have its partitions")
+    print(
+        f"{wait_balanced(stack, REPLICAS[-1] - 1):.1f} s after one of them has frozen, the others have its partitions"
+    )
     for component in lost:
         stack.resume(component)
-    print(f"{even(stack, REPLICAS[-1]):.1f} s after it resumes, it has its share again", flush=True)
+    print(f"{wait_balanced(stack, REPLICAS[-1]):.1f} s after it resumes, it has its share again", flush=True)
 
 
 def main() -> None:
@@ -141,8 +143,8 @@ def main() -> None:
     parser.add_argument("--stack", default="scaling", help="name of the temporary stack")
     arguments = parser.parse_args()
     with sentences(), own_stack(arguments.stack) as stack:
-        told = list(measure(stack, arguments.orders, arguments.cores))
-        sys.exit(verify(stack, told))
+        history = list(measure(stack, arguments.orders, arguments.cores))
+        sys.exit(verify(stack, history))
 
 
 if __name__ == "__main__":

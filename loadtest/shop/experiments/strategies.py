@@ -38,13 +38,13 @@ class Outcome:
 
 def arrivals(partitions: int, *, skewed: bool) -> Iterator[Arrival]:
     """Yield a reproducible series of orders. If `skewed`, customer n orders 1/n as often as the first (Zipf's law)."""
-    chance = random.Random(partitions)  # noqa: S311  a simulation that can be repeated
-    names = [f"{chance.choice('abcdefghijklmnopqrstuvwxyz')}{number}" for number in range(CUSTOMERS)]
+    generator = random.Random(partitions)  # noqa: S311  a simulation that can be repeated
+    names = [f"{generator.choice('abcdefghijklmnopqrstuvwxyz')}{number}" for number in range(CUSTOMERS)]
     weights = list(accumulate(1 / (number + 1) if skewed else 1 for number in range(CUSTOMERS)))
     now = 0.0
-    for name in chance.choices(names, cum_weights=weights, k=ORDERS):
-        now += chance.expovariate(LOAD * partitions / SERVICE_SECONDS)
-        yield now, UUID(int=chance.getrandbits(128)), name
+    for name in generator.choices(names, cum_weights=weights, k=ORDERS):
+        now += generator.expovariate(LOAD * partitions / SERVICE_SECONDS)
+        yield now, UUID(int=generator.getrandbits(128)), name
 
 
 def simulate(partitions: Partitions, orders: Iterator[Arrival]) -> Outcome:
@@ -56,19 +56,19 @@ def simulate(partitions: Partitions, orders: Iterator[Arrival]) -> Outcome:
     free_at = [0.0] * partitions.count
     counts: Counter[int] = Counter()
     homes: dict[str, set[int]] = {}
-    took, sampled_at = [], 0.0
+    latencies, sampled_at = [], 0.0
     for at, id_, customer in orders:
         if at - sampled_at >= SAMPLE_SECONDS:
             sampled_at = at
             partitions.depths[:] = [int(max(0.0, free - at) / SERVICE_SECONDS) for free in free_at]
         chosen = partitions.choose(id_, customer)
         free_at[chosen] = max(free_at[chosen], at) + SERVICE_SECONDS
-        took.append(free_at[chosen] - at)
+        latencies.append(free_at[chosen] - at)
         counts[chosen] += 1
         homes.setdefault(customer, set()).add(chosen)
-    skew = max(counts.values()) * partitions.count / len(took)
+    skew = max(counts.values()) * partitions.count / len(latencies)
     settled = {customer: frozenset(found) for customer, found in homes.items()}
-    return Outcome(skew, percentile(took, 50), percentile(took, 99), settled)
+    return Outcome(skew, percentile(latencies, 50), percentile(latencies, 99), settled)
 
 
 def row(name: str, partitions: int, before: Outcome | None, *, skewed: bool) -> tuple[str, Outcome]:

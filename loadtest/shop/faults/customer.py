@@ -19,7 +19,7 @@ from quicksand.stack import Stack, StackError
 from shop.client import Client
 from shop.journeys import bank
 from shop.journeys.options import PLENTY
-from shop.journeys.shelf import shelve
+from shop.journeys.shelf import stock_products
 from shop.skus import tool_sku
 
 SKU = tool_sku("drill")
@@ -55,24 +55,24 @@ class Customer(Fault):
     @asynccontextmanager
     async def at_work(self, stack: Stack) -> AsyncIterator[set[UUID]]:
         """Place orders during the block. Yields the set of accepted ids, which is complete after the block."""
-        target, over = await asyncio.to_thread(Target.of, stack), asyncio.Event()
-        await shelve(target, {SKU: PLENTY})
+        target, stop = await asyncio.to_thread(Target.of, stack), asyncio.Event()
+        await stock_products(target, {SKU: PLENTY})
         accepted: set[UUID] = set()
         async with aiohttp.ClientSession(timeout=aiohttp.ClientTimeout(REQUEST_SECONDS)) as http:
             client = Client(http, target.edge, target.tokens)
-            ordering = asyncio.create_task(self._order_until(over, partial(self._visit, client, stack, accepted)))
+            ordering = asyncio.create_task(self._order_until(stop, partial(self._visit, client, stack, accepted)))
             try:
                 with marked(stack, "customer", self.customer):
                     yield accepted
             finally:
-                over.set()
+                stop.set()
                 await ordering
 
-    async def _order_until(self, over: asyncio.Event, visit: Callable[[], Coroutine[None, None, None]]) -> None:
+    async def _order_until(self, stop: asyncio.Event, visit: Callable[[], Coroutine[None, None, None]]) -> None:
         began = time.monotonic()
         async with asyncio.TaskGroup() as visits:
             for number in count(1):
-                if over.is_set():
+                if stop.is_set():
                     return
                 visits.create_task(visit())
                 await asyncio.sleep(began + number / self.orders - time.monotonic())
@@ -100,8 +100,8 @@ class Customer(Fault):
         """Poll the order until it has ended or has this field, and return it. Return {} on a timeout."""
         for _ in range(POLLS):
             await asyncio.sleep(POLL_SECONDS)
-            seen = await client.ask("GET", path, customer=self.customer)
-            order: dict[str, Any] = seen.json() if seen.status == 200 else {}
+            response = await client.ask("GET", path, customer=self.customer)
+            order: dict[str, Any] = response.json() if response.status == 200 else {}
             if order and (order["status"] != "pending" or order.get(field)):
                 return order
         return {}

@@ -6,7 +6,7 @@ from uuid import UUID
 
 from quicksand.load.sagas import Reading
 from shop.history.lines import Placed
-from shop.invariants.money import NEVER_PAY
+from shop.invariants.money import DECLINED_TOKENS
 
 ENDS = """
     SELECT orders.id, orders.status, orders.reason, extract(epoch FROM min(done.created_at))::float8
@@ -47,7 +47,7 @@ def latencies(placed: Iterable[Placed], ends: dict[UUID, End]) -> list[float]:
     for one in placed:
         if one.order_id is None or (end := ends.get(one.order_id)) is None:
             continue
-        declined = end.reason == "payment_declined" and one.payment_token in NEVER_PAY
+        declined = end.reason == "payment_declined" and one.payment_token in DECLINED_TOKENS
         if end.status == "confirmed" or end.reason == "customer_request" or declined:
             found.append(max(end.at, one.at) - one.sent)
     return found

@@ -13,7 +13,7 @@ from quicksand.stack import Stack, StackError
 
 FAULTS_AT = {"provider": ("PROVIDER_URL", "/faults"), "mailsink": ("MAILSINK_URL", "/api/v1/chaos")}
 LEASE_SECONDS, RENEW_SECONDS = 30, 5  # the fault expires in the simulator if the drill is killed
-PROVIDER_DOES = {
+PROVIDER_DESCRIPTIONS = {
     "down": "is down",
     "latency_ms": "responds {} ms late",
     "jitter_ms": "responds up to {} ms later at random",
@@ -37,7 +37,7 @@ class Simulated(Fault):
     faults: dict[str, Any]
 
     def __str__(self) -> str:
-        return f"the {self.simulator} {' and '.join(starmap(_described, self.faults.items()))}"
+        return f"the {self.simulator} {' and '.join(starmap(_describe, self.faults.items()))}"
 
     @property
     def components(self) -> Sequence[str]:
@@ -51,15 +51,15 @@ class Simulated(Fault):
     async def at_work(self, stack: Stack) -> AsyncIterator[None]:
         # The provider exports its own metric of active faults.
         mark = nullcontext() if self.simulator == "provider" else marked(stack, "errors", "mailsink")
-        over = asyncio.Event()
+        stop = asyncio.Event()
         try:
             await self._put(stack, self.faults, seconds=LEASE_SECONDS)
-            renewing = asyncio.create_task(self._renew_until(over, stack))
+            renewing = asyncio.create_task(self._renew_until(stop, stack))
             try:
                 with mark:
                     yield
             finally:
-                over.set()
+                stop.set()
                 await renewing  # a cancelled request could still arrive after the repair
         finally:
             await self.repair(stack)
@@ -67,11 +67,11 @@ class Simulated(Fault):
     async def repair(self, stack: Stack) -> None:
         await self._put(stack, {})
 
-    async def _renew_until(self, over: asyncio.Event, stack: Stack) -> None:
+    async def _renew_until(self, stop: asyncio.Event, stack: Stack) -> None:
         failures = Failures()
         while True:
             with suppress(TimeoutError):
-                await asyncio.wait_for(over.wait(), RENEW_SECONDS)
+                await asyncio.wait_for(stop.wait(), RENEW_SECONDS)
                 return
             with failures.attempt("Renewing the fault"):
                 await self._put(stack, self.faults, seconds=LEASE_SECONDS)
@@ -82,10 +82,10 @@ class Simulated(Fault):
             await ask(http, "PUT", stack.addresses[variable] + path, faults, **query)
 
 
-def _described(name: str, value: Any) -> str:
+def _describe(name: str, value: Any) -> str:
     match value:
-        case int() | float() if value and name in PROVIDER_DOES:
-            return PROVIDER_DOES[name].format(value)
+        case int() | float() if value and name in PROVIDER_DESCRIPTIONS:
+            return PROVIDER_DESCRIPTIONS[name].format(value)
         case {"ErrorCode": code, "Probability": percent}:
             return f"rejects the {name.lower()} of {percent}% of the emails with {code}"
     return f"has {name} set to {value}"

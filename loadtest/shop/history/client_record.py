@@ -47,8 +47,8 @@ class Record:
             first[placed.identity] = min(placed.sent, first.get(placed.identity, placed.sent))
             if placed.accepted and placed.order_id is not None:
                 found.setdefault(placed.order_id, placed)
-        asked_again = [(id_, p, first[p.identity]) for id_, p in found.items() if first[p.identity] < p.sent]
-        return found | {id_: replace(placed, sent=sent) for id_, placed, sent in asked_again}
+        retried = [(id_, p, first[p.identity]) for id_, p in found.items() if first[p.identity] < p.sent]
+        return found | {id_: replace(placed, sent=sent) for id_, placed, sent in retried}
 
     @cached_property
     def shelf(self) -> "Shelf":

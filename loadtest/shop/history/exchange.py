@@ -25,25 +25,27 @@ def line(exchange: Exchange) -> Line | None:
     path, _, query = exchange.path.partition("?")
     match exchange.method, path.strip("/").split("/"):
         case "POST", ["orders"] if exchange.key and exchange.customer and (order := _order(exchange)):
-            kind, asked = lines.Placed, order
+            kind, specific = lines.Placed, order
         case "POST", ["orders", order_id, "cancel"] | ["orders", "staff", order_id, "cancel"]:
-            kind, asked = lines.Cancelled, {"order_id": order_id}
+            kind, specific = lines.Cancelled, {"order_id": order_id}
         case "GET", ["orders", order_id]:
-            kind, asked = lines.OrderSeen, {"order_id": order_id}
+            kind, specific = lines.OrderSeen, {"order_id": order_id}
         case "PUT", ["products", sku] if isinstance(exchange.body, dict):
-            kind, asked = lines.ProductPut, {"currency": CURRENCY, **exchange.body, "sku": unquote(sku)}
+            kind, specific = lines.ProductPut, {"currency": CURRENCY, **exchange.body, "sku": unquote(sku)}
         case "GET", ["products", sku]:
-            kind, asked = lines.ProductSeen, {"sku": unquote(sku)}
+            kind, specific = lines.ProductSeen, {"sku": unquote(sku)}
         case "GET", ["products", sku, "stock"]:
-            kind, asked = lines.StockSeen, {"sku": unquote(sku)}
-        case "GET", parts if _said(exchange) and (overview := _overview(_said(exchange), parts, query)) is not None:
-            kind, asked = lines.Overview, overview
+            kind, specific = lines.StockSeen, {"sku": unquote(sku)}
+        case "GET", parts if (
+            _body_of(exchange) and (overview := _overview(_body_of(exchange), parts, query)) is not None
+        ):
+            kind, specific = lines.Overview, overview
         case method, [first, *_]:  # of the rest, only commands to services that a user has added are recorded
             return None if method in READING or first in ROUTES else default_line(exchange)
-    return _made(kind, _told(exchange) | asked, exchange.status)
+    return _build(kind, _common_fields(exchange) | specific, exchange.status)
 
 
-def _made(kind: type[Line], known: dict[str, Any], status: Status) -> Line | None:
+def _build(kind: type[Line], known: dict[str, Any], status: Status) -> Line | None:
     try:
         return kind(**{field.name: known[field.name] for field in fields(kind) if field.name in known})
     except ValidationError:
@@ -52,14 +54,14 @@ def _made(kind: type[Line], known: dict[str, Any], status: Status) -> Line | Non
         return None  # the request itself was invalid
 
 
-def _overview(said: dict[str, Any], path: list[str], query: str) -> dict[str, Any] | None:
+def _overview(body: dict[str, Any], path: list[str], query: str) -> dict[str, Any] | None:
     """Return the fields of an `Overview` that the response lacks or names differently; `None` for another path."""
     match path:
         case ["orders"]:
             return {}
         case ["orders", order_id, "timeline"]:
-            parts = {name: said.get(name) or () for name in ("payments", "notifications")}  # null if missing
-            return {"order_id": order_id, "orders": [said.get("order")], **parts}
+            parts = {name: body.get(name) or () for name in ("payments", "notifications")}  # null if missing
+            return {"order_id": order_id, "orders": [body.get("order")], **parts}
         case ["payments" | "notifications"]:
             return {"order_id": dict(parse_qsl(query)).get("order_id")}
     return None
@@ -75,24 +77,24 @@ def _order(exchange: Exchange) -> dict[str, Any]:
     return {"key": exchange.key, "items": items, **card}
 
 
-def _said(exchange: Exchange) -> dict[str, Any]:
+def _body_of(exchange: Exchange) -> dict[str, Any]:
     """Return the JSON body of a successful response, otherwise {}."""
     return exchange.answer if exchange.status in (OK, ACCEPTED) and isinstance(exchange.answer, dict) else {}
 
 
-def _told(exchange: Exchange) -> dict[str, Any]:
+def _common_fields(exchange: Exchange) -> dict[str, Any]:
     """Collect all fields that a line of any kind may take from the exchange and its response."""
-    said, headers = _said(exchange), exchange.headers or {}
+    body, headers = _body_of(exchange), exchange.headers or {}
     return {
-        **said,
+        **body,
         "sent": exchange.sent,
         "at": exchange.at,
         "status": exchange.status,
         "customer": exchange.customer or "(nobody)",
         "token": exchange.token,
-        "order_id": said.get("id"),
-        "order": said if "id" in said else None,
-        "shown": None if said.get("status") is None else str(said["status"]),
+        "order_id": body.get("id"),
+        "order": body if "id" in body else None,
+        "shown": None if body.get("status") is None else str(body["status"]),
         "served_by": headers.get(SERVED_BY),
         "replayed": headers.get(REPLAYED) == "true",
     }

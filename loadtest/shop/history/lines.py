@@ -9,11 +9,11 @@ from pydantic import AfterValidator, Field, model_validator
 from pydantic.dataclasses import dataclass
 
 from quicksand.clients.history import STRICT, Fault, Line, Request, Status, unknown  # noqa: F401  released names
-from shop.history.spellings import meant
+from shop.history.spellings import normalize
 
 ACCEPTED, OK = 202, 200
 Name = Annotated[str, Field(min_length=1)]
-Code = Annotated[Name, AfterValidator(meant)]
+Code = Annotated[Name, AfterValidator(normalize)]
 Currency = Annotated[Code, AfterValidator(str.upper)]
 
 

@@ -10,25 +10,27 @@ JOINERS = "\u200c\u200d"  # zero-width joiners, which some scripts need
 QUOTED = re.compile(r'"((?:[^"\\]|\\.)*)"')  # a local part of RFC 5321 in quotation marks
 
 
-def meant(text: str) -> str:
+def normalize(text: str) -> str:
     """Apply NFKC, and remove invisible characters and surrounding whitespace."""
     if text.isascii():
         return text.strip()
-    same = unicodedata.normalize("NFKC", text).translate(TYPOGRAPHIC).strip()
-    seen = "".join(character for character in same if unicodedata.category(character) != "Cf" or character in JOINERS)
-    plain = seen.translate(dict.fromkeys(map(ord, JOINERS)))
-    return plain.strip() if plain.isascii() else seen.strip()
+    normalized = unicodedata.normalize("NFKC", text).translate(TYPOGRAPHIC).strip()
+    shown = "".join(
+        character for character in normalized if unicodedata.category(character) != "Cf" or character in JOINERS
+    )
+    plain = shown.translate(dict.fromkeys(map(ord, JOINERS)))
+    return plain.strip() if plain.isascii() else shown.strip()
 
 
 def address(text: str) -> str:
     """Normalize an email address for comparison: an ASCII domain, and a local part without quotes or escapes."""
-    name, _, domain = meant(text).rpartition("@")
+    name, _, domain = normalize(text).rpartition("@")
     domain = domain if domain.isascii() else idna.encode(domain, uts46=True).decode()
     if quoted := QUOTED.fullmatch(name):
         name = re.sub(r"\\(.)", r"\1", quoted[1])
     return name + "@" + domain.removesuffix(".")
 
 
-def shows(shown: str, wanted: str) -> bool:
+def matches(shown: str, wanted: str) -> bool:
     """Whether a mail server's recipient matches a normalized address. Mailpit unquotes it; the mail sink does not."""
     return wanted in (shown, address(shown))

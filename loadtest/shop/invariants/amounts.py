@@ -9,16 +9,16 @@ DECIMALS = {
     **dict.fromkeys(("BHD", "IQD", "JOD", "KWD", "LYD", "OMR", "TND"), 3),
     **dict.fromkeys(("CLF", "UYW"), 4),
 }
-USUAL_DECIMALS = 2
+DEFAULT_DECIMALS = 2
 
 
 def written(units: int, currency: str | None) -> str:
     """Format an amount in minor units: 5000 gives "5000 JPY" or "50.00 EUR"."""
-    return with_decimals(units, currency, DECIMALS.get(currency or "", USUAL_DECIMALS))
+    return with_decimals(units, currency, DECIMALS.get(currency or "", DEFAULT_DECIMALS))
 
 
 def with_decimals(units: int, currency: str | None, decimals: int) -> str:
     """Format an amount in minor units with this number of decimals."""
-    sign, figures = "-" * (units < 0), f"{abs(units):0{decimals + 1}d}"
-    point = len(figures) - decimals
-    return f"{sign}{figures[:point]}{'.' * (decimals > 0)}{figures[point:]} {currency or '(no currency)'}"
+    sign, digits = "-" * (units < 0), f"{abs(units):0{decimals + 1}d}"
+    point = len(digits) - decimals
+    return f"{sign}{digits[:point]}{'.' * (decimals > 0)}{digits[point:]} {currency or '(no currency)'}"

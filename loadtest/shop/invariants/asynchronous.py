@@ -12,11 +12,11 @@ from functools import partial
 from urllib.parse import urlsplit
 
 from quicksand.verify.report import Result
-from shop.invariants.rows import CLOCKS, Facts, Order, Payment
+from shop.invariants.rows import CLOCK_SKEW, Facts, Order, Payment
 
 POLLS = ("poll", "check")  # the timer and the effect with which a waiting payment polls the provider
 WAITING = {"requires_action": "waiting for the customer", "refund_pending": "refunds pending"}
-POSSIBLE = {  # for each status of a waiting payment, the statuses that its charge may have
+ALLOWED_CHARGE_STATUSES = {  # for each status of a waiting payment, the statuses that its charge may have
     "requires_action": ("requires_action", "captured", "declined", "voided"),
     "refund_pending": ("refund_pending", "refund_failed", "refunded", "voided"),
 }
@@ -27,14 +27,14 @@ def check_waiting(facts: Facts) -> Result:
     """Invariant 3: a payment waits only for an unreported result, and its id and refund match the provider's."""
     counts = Counter(WAITING[row.status] for row in facts.payments.values() if row.status in WAITING)
     for order in facts.orders.values():
-        counts.update(_noteworthy(facts, order))
+        counts.update(_count_labels(facts, order))
     result = Result(3, "money", dict(sorted(counts.items())))
     judged = (payment for id_, payment in facts.payments.items() if not facts.excused(id_))
-    result.judge(judged, partial(_payment_faults, facts), partial(_payment, facts))
+    result.judge(judged, partial(_payment_violations, facts), partial(_describe_payment, facts))
     return result
 
 
-def _noteworthy(facts: Facts, order: Order) -> Iterator[str]:
+def _count_labels(facts: Facts, order: Order) -> Iterator[str]:
     """Yield the labels under which the report counts this order."""
     if charge := facts.charge(order.id):
         yield from ["failed refunds"] * charge.failed_refunds
@@ -48,20 +48,20 @@ def _noteworthy(facts: Facts, order: Order) -> Iterator[str]:
         yield "confirmed too late" if late else "confirmed at the bank"
 
 
-def _payment_faults(facts: Facts, payment: Payment) -> Iterator[str]:
+def _payment_violations(facts: Facts, payment: Payment) -> Iterator[str]:
     charge = facts.charge(payment.id)
     if payment.status in WAITING:
-        yield from _waiting_faults(facts, payment)
+        yield from _waiting_violations(facts, payment)
     if charge is None:
         return
     if payment.provider_id != charge.id and (payment.provider_id or payment.id in facts.challenges):
         yield "the stored id is not the provider's"
-    told, refunded = facts.refunds.get(payment.id), charge.status == "refunded" and charge.changed_at
-    if told and refunded and told < refunded - CLOCKS:
+    published_at, refunded = facts.refunds.get(payment.id), charge.status == "refunded" and charge.changed_at
+    if published_at and refunded and published_at < refunded - CLOCK_SKEW:
         yield "published as refunded while the refund was still pending"
 
 
-def _waiting_faults(facts: Facts, payment: Payment) -> Iterator[str]:
+def _waiting_violations(facts: Facts, payment: Payment) -> Iterator[str]:
     order, charge = facts.orders.get(payment.id), facts.charge(payment.id)
     if payment.status == "requires_action" and order and order.status == "cancelled":
         yield "cancelled, but its payment was not voided and can still be confirmed"
@@ -72,32 +72,32 @@ def _waiting_faults(facts: Facts, payment: Payment) -> Iterator[str]:
     if charge is None:
         if facts.whole.charges_listed:
             yield "the payment waits for a charge that the provider does not have"
-    elif charge.status not in POSSIBLE[payment.status]:
+    elif charge.status not in ALLOWED_CHARGE_STATUSES[payment.status]:
         yield "the payment waits for an operation that the provider has not started"
     elif charge.status != payment.status and charge.changed_before(payment.checked_at):
         yield "the payment still waits, although a check has found the provider's result"
 
 
-def _payment(facts: Facts, payment: Payment) -> str:
+def _describe_payment(facts: Facts, payment: Payment) -> str:
     charge = facts.charge(payment.id)
-    there = f"{charge.status} as {charge.id}" if charge else "unknown"
-    return f"{payment.id}: {payment.status} as {payment.provider_id}; at the provider: {there}"
+    at_provider = f"{charge.status} as {charge.id}" if charge else "unknown"
+    return f"{payment.id}: {payment.status} as {payment.provider_id}; at the provider: {at_provider}"
 
 
 def check_actions(facts: Facts) -> Result:
     """Invariant 16: a customer confirms only if the bank asked, and gets the bank's URL and the published time."""
     result = Result(16, "statements")
     judged = (order for order in facts.orders.values() if not facts.excused(order.id))
-    result.judge(judged, partial(_action_faults, facts), _order)
+    result.judge(judged, partial(_action_violations, facts), _describe_order)
     return result
 
 
-def _action_faults(facts: Facts, order: Order) -> Iterator[str]:
-    challenge, charge, asked = facts.challenges.get(order.id), facts.charge(order.id), order.action_required_at
-    if (order.action is not None) != (asked is not None and order.status == "pending"):
+def _action_violations(facts: Facts, order: Order) -> Iterator[str]:
+    challenge, charge, required_at = facts.challenges.get(order.id), facts.charge(order.id), order.action_required_at
+    if (order.action is not None) != (required_at is not None and order.status == "pending"):
         yield "the order has an action but does not wait for its customer, or the reverse"
     if challenge is None:
-        if asked and order.id >= facts.whole.since:
+        if required_at and order.id >= facts.whole.since:
             yield "its customer was asked to confirm, and payment.action_required.v1 was never published"
         return
     if facts.whole.charges_listed:
@@ -108,11 +108,11 @@ def _action_faults(facts: Facts, order: Order) -> Iterator[str]:
             yield "payment.action_required.v1 has an action that differs from the provider's"
     if order.action is not None and json.loads(order.action)["url"] != challenge.url:
         yield "the order's action differs from the published one"
-    if asked and (first := facts.first_expiry(order)):
-        due = max(first, asked + timedelta(seconds=challenge.ttl_seconds))
+    if required_at and (first := facts.first_expiry(order)):
+        due = max(first, required_at + timedelta(seconds=challenge.ttl_seconds))
         if abs(order.expires_at - due) > ROUNDING:
             yield "the order's expiry does not give the customer the published time to confirm"
 
 
-def _order(order: Order) -> str:
+def _describe_order(order: Order) -> str:
     return f"order {order.id}: {order.status}, asked at {order.action_required_at}, expiry {order.expires_at}"

@@ -23,11 +23,11 @@ from shop.invariants.reads import check_reads
 from shop.invariants.responses import check_responses
 from shop.invariants.rows import Facts
 from shop.invariants.statements import check_statements, count_statements
-from shop.invariants.stripe_account import StripeAccount, qualified
+from shop.invariants.stripe_account import StripeAccount, with_stripe_remark
 from shop.invariants.wording import WORDING
 
-OF_EACH_SLICE = (
-    promises.check_told,
+SLICE_CHECKS = (
+    promises.check_acknowledged,
     endings.check_terminal,
     money.check_money,
     asynchronous.check_waiting,
@@ -61,15 +61,15 @@ async def unfinished(databases: Node, subjects: Sequence[UUID] | None) -> dict[U
 
 def check(snapshot: Snapshot) -> AsyncIterator[Result]:
     """Check a snapshot. Raises `StackError` if the provider's address is not known."""
-    return _worded(_check_all(snapshot), snapshot.addresses)
+    return _with_labels(_check_all(snapshot), snapshot.addresses)
 
 
 def check_live(window: Window) -> AsyncIterator[Result]:
     """Check the window of a live run. Raises `StackError` if the provider's address is not known."""
-    return _worded(_check_window(window), window.addresses)
+    return _with_labels(_check_window(window), window.addresses)
 
 
-async def _worded(results: AsyncGenerator[Result], addresses: Addresses) -> AsyncIterator[Result]:
+async def _with_labels(results: AsyncGenerator[Result], addresses: Addresses) -> AsyncIterator[Result]:
     if not (addresses.simulators["provider"] or StripeAccount.load()):
         raise StackError("the invariants cannot be checked without the provider's ledger: set PROVIDER_URL")
     async with aclosing(results):
@@ -97,8 +97,8 @@ async def _check_all(snapshot: Snapshot) -> AsyncGenerator[Result]:
         whole = reading.whole
         with liveness(snapshot.bounds, recorded=whole.recorded) as waits, progress("orders ", whole.orders) as advance:
             totals = Totals(waits)
-            async for everything in reading.slices():
-                found, losses = lost.set_aside(everything)
+            async for unfiltered in reading.slices():
+                found, losses = lost.set_aside(unfiltered)
                 for result in _check_slice(found, losses, snapshot.addresses):
                     yield result
                 totals.add(found)
@@ -123,20 +123,20 @@ async def _check_window(window: Window) -> AsyncGenerator[Result]:
                 results = _check_slice(found, losses, window.addresses)
                 return [*results, emitted.check_forgotten(found.whole), check_statements(found.whole)]
 
-            for result in await check_batch(nothing := await window.batch({}, window.now)):  # lists every invariant
+            for result in await check_batch(empty_batch := await window.batch({}, window.now)):  # lists every invariant
                 yield result
             async for result in window.judge(check_batch):
                 yield result
             yield waits.result()
         yield totals.failed.result()
-        for result in await reading.check_strangers():
+        for result in await reading.check_unknown_keys():
             yield result
-        yield stock.check_stock(await reading.with_stock(nothing), totals.paid)
+        yield stock.check_stock(await reading.with_stock(empty_batch), totals.paid)
 
 
 def _check_slice(found: Facts, losses: dict[str, int], addresses: Addresses) -> Iterator[Result]:
-    for each in OF_EACH_SLICE:
-        yield qualified(each(found)) if found.whole.at_stripe else each(found)
+    for each in SLICE_CHECKS:
+        yield with_stripe_remark(each(found)) if found.whole.at_stripe else each(found)
     if "mailsink" in addresses.simulators_in_use:
         yield mails.check_mails(found)
     else:

@@ -4,14 +4,14 @@ from collections import Counter
 from uuid import UUID
 
 from quicksand.verify.report import Result
-from shop.invariants.rows import Facts, Whole
+from shop.invariants.rows import Facts, GlobalFacts
 
 
-def check_forgotten(whole: Whole) -> Result:
+def check_forgotten(whole: GlobalFacts) -> Result:
     """Invariant 10: report handled events that had no effect, which the order's later expiry would hide."""
     result = Result(10, "deliveries")
     result.blame_each(
-        (words, name) for words, name in whole.forgotten if name.removeprefix("order ") not in whole.excused
+        (message, name) for message, name in whole.forgotten if name.removeprefix("order ") not in whole.excused
     )
     return result
 
@@ -34,6 +34,6 @@ def check_versions(facts: Facts) -> Result:
             if count != kept[id_] and id_ >= facts.whole.since
         ]
         result.blame(f"{service}'s outbox does not hold what was emitted", wrong)
-        nobody = [f"order {id_}" for id_ in kept if id_ not in versions]
-        result.blame(f"{service} published an event for an unknown order", nobody)
+        orphans = [f"order {id_}" for id_ in kept if id_ not in versions]
+        result.blame(f"{service} published an event for an unknown order", orphans)
     return result

@@ -8,12 +8,12 @@ from uuid import UUID
 
 from quicksand.verify.report import Result
 from shop.history.lines import OK, Cancelled
-from shop.invariants.rows import CLOCKS, Facts, Order
+from shop.invariants.rows import CLOCK_SKEW, Facts, Order
 
 REQUESTED = ("customer_request", "staff_request")
 REASONS = (*REQUESTED, "expired", "payment_declined", "provider_unavailable")
-IN_TIME = timedelta(seconds=5)  # the time allowed for the provider's response to reach the order
-NOTICED = timedelta(seconds=30)  # the same for a confirmation whose webhook is lost: polls are up to 20 s apart
+MARGIN = timedelta(seconds=5)  # the time allowed for the provider's response to reach the order
+POLL_MARGIN = timedelta(seconds=30)  # the same for a confirmation whose webhook is lost: polls are up to 20 s apart
 FAILED_BEFORE = timedelta(minutes=5)  # other orders' failures can keep the circuit breaker open
 STAGED_EXPIRY = "demo-expiry"  # the customer whose order the demo lets expire, so that later runs recognise it
 
@@ -32,7 +32,7 @@ def check_terminal(facts: Facts) -> Result:
 
 def _is_at_the_bank(facts: Facts, order: Order) -> bool:
     payment = facts.payments.get(order.id)
-    in_time = order.action is not None and order.expires_at > facts.whole.now - IN_TIME
+    in_time = order.action is not None and order.expires_at > facts.whole.now - MARGIN
     return in_time and payment is not None and payment.status == "requires_action"
 
 
@@ -42,31 +42,31 @@ def check_endings(facts: Facts) -> Result:
     cancels = facts.record.cancelled
     result = Result(12, "endings", {"cancelled": len(cancelled)})
     result.counts["cancels answered"] = sum(line.status == OK for line in cancels)
-    wished = {(line.order_id, line.customer) for line in cancels}
-    result.judge(cancelled, partial(_order_faults, facts, wished), lambda order: _shown(facts, order.id))
+    requested = {(line.order_id, line.customer) for line in cancels}
+    result.judge(cancelled, partial(_order_violations, facts, requested), lambda order: _describe(facts, order.id))
     judged = (line for line in cancels if not facts.excused(line.order_id))
-    result.judge(judged, partial(_cancel_faults, facts), lambda line: _shown(facts, line.order_id))
+    result.judge(judged, partial(_cancel_violations, facts), lambda line: _describe(facts, line.order_id))
     return result
 
 
-def _order_faults(facts: Facts, wished: set[tuple[UUID, str]], order: Order) -> Iterator[str]:
+def _order_violations(facts: Facts, requested: set[tuple[UUID, str]], order: Order) -> Iterator[str]:
     placed, requests = facts.record.accepted.get(order.id), facts.requests(order.id)
     ended = facts.ended(order.id).cancelled_at
-    told = placed.expires_at if placed and placed.expires_at else order.expires_at
+    expiry = placed.expires_at if placed and placed.expires_at else order.expires_at
     if order.action_required_at:  # the expiry was extended; invariant 16 checks by how much
-        told = max(told, order.expires_at)
-    expired = ended is None or ended >= told - CLOCKS
+        expiry = max(expiry, order.expires_at)
+    expired = ended is None or ended >= expiry - CLOCK_SKEW
     if order.reason not in REASONS:
         yield "cancelled with an unknown reason"
-    if order.reason == "customer_request" and placed and (order.id, placed.customer) not in wished:
+    if order.reason == "customer_request" and placed and (order.id, placed.customer) not in requested:
         yield "cancelled as customer_request, but the customer never requested it"
     if order.reason == "staff_request" and not order.cancelled_by:
         yield "cancelled as staff_request, but no member of staff is recorded"
     if order.reason == "expired" and not expired:
         yield "expired before the acknowledged expiry time"
-    explained = facts.excused(order.id) or facts.record.disturbed(told.timestamp())
+    explained = facts.excused(order.id) or facts.record.disturbed(expiry.timestamp())
     if order.reason == "expired" and placed and not explained:
-        yield from _unheeded(facts, order, told)
+        yield from _ignored_results(facts, order, expiry)
     declined = any(row.declined for row in requests) or any(
         entry.kind == "decline" for entry in facts.entries(order.id)
     )
@@ -74,23 +74,23 @@ def _order_faults(facts: Facts, wished: set[tuple[UUID, str]], order: Order) -> 
     if order.reason == "payment_declined" and not (declined or (expired and ended)):
         yield "cancelled as payment_declined, but the provider did not decline"
     if order.reason == "provider_unavailable" and placed and ended:
-        seen = facts.whole.failures.between(order.created_at - FAILED_BEFORE, ended)
-        if not seen and not facts.whole.at_stripe and not facts.record.disturbed(ended.timestamp()):
+        had_failed = facts.whole.failures.between(order.created_at - FAILED_BEFORE, ended)
+        if not had_failed and not facts.whole.at_stripe and not facts.record.disturbed(ended.timestamp()):
             yield "cancelled as provider_unavailable, but the provider had not failed"
 
 
-def _unheeded(facts: Facts, order: Order, expiry: datetime) -> Iterator[str]:
+def _ignored_results(facts: Facts, order: Order, expiry: datetime) -> Iterator[str]:
     """Yield a violation if the provider had a result early enough to prevent the order's expiry."""
     if order.action_required_at:
-        if (decided := facts.decided_at(order.id)) and decided < expiry - NOTICED:
+        if (decided := facts.decided_at(order.id)) and decided < expiry - POLL_MARGIN:
             yield "expired, although its customer had confirmed or rejected the payment in time"
     elif any(
-        row.command == "charge" and not row.failed and row.at < expiry - IN_TIME for row in facts.requests(order.id)
+        row.command == "charge" and not row.failed and row.at < expiry - MARGIN for row in facts.requests(order.id)
     ):
         yield "expired, although the provider had responded to the charge in time"
 
 
-def _cancel_faults(facts: Facts, line: Cancelled) -> Iterator[str]:
+def _cancel_violations(facts: Facts, line: Cancelled) -> Iterator[str]:
     placed, order = facts.record.accepted.get(line.order_id), facts.orders.get(line.order_id)
     if line.status == 404 and placed and placed.at <= line.sent and placed.customer == line.customer:
         yield "a cancel request got 404, but the order had been acknowledged"
@@ -104,10 +104,10 @@ def _cancel_faults(facts: Facts, line: Cancelled) -> Iterator[str]:
         yield "a cancel request got 200, but the provider has kept the money"
 
 
-def _shown(facts: Facts, id_: UUID) -> str:
+def _describe(facts: Facts, id_: UUID) -> str:
     order, ended = facts.orders.get(id_), facts.ended(id_).cancelled_at
-    asked = ", ".join(f"{row.command}: {row.outcome} ({row.status})" for row in facts.requests(id_)) or "nothing"
+    requests = ", ".join(f"{row.command}: {row.outcome} ({row.status})" for row in facts.requests(id_)) or "nothing"
     if order is None:
-        return f"{id_}: no such order; provider requests: {asked}"
+        return f"{id_}: no such order; provider requests: {requests}"
     when = f" at {ended.astimezone(UTC):%H:%M:%S}, expiry {order.expires_at.astimezone(UTC):%H:%M:%S}" if ended else ""
-    return f"{id_}: {order.status} ({order.reason}){when}; provider requests: {asked}"
+    return f"{id_}: {order.status} ({order.reason}){when}; provider requests: {requests}"

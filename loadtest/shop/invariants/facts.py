@@ -1,6 +1,6 @@
 """Reads the data for the checks from a database snapshot, the provider and the mail server.
 
-Data that concerns all orders (`Whole`) is read first, and then the orders slice by slice (`Facts`), to bound memory.
+Data that concerns all orders (`GlobalFacts`) is read first, then one slice at a time (`Facts`), to bound memory.
 """
 
 import asyncio
@@ -26,13 +26,13 @@ from shop.history import on_disk
 from shop.history.client_record import Record
 from shop.invariants import charges, outside, rows
 from shop.invariants.mails import ORDER_ID, message_id
-from shop.invariants.rows import Facts, Whole
-from shop.invariants.statements import STATED, read_statements
+from shop.invariants.rows import Facts, GlobalFacts
+from shop.invariants.statements import RULES, read_statements
 from shop.invariants.stripe_account import account_of
-from shop.invariants.witnesses import Witnesses
+from shop.invariants.witnesses import ExternalReader
 
 SLICE = 1_000  # orders
-ROWS_EACH = 10  # a slice also ends once a source has this many rows per order, as when the orders were deleted
+ROWS_PER_ORDER = 10  # a slice also ends once a source has this many rows per order, as when the orders were deleted
 ROWS_AT_A_TIME = 2_000
 
 NTH_ORDER = "SELECT id FROM orders WHERE id >= $1 ORDER BY id OFFSET $2 - 1 LIMIT 1"
@@ -124,39 +124,41 @@ FORGOTTEN_ACTIONS = """
 """
 
 
-class Outside(NamedTuple):
+class Externals(NamedTuple):
     """The provider's and the mail server's records of some orders."""
 
     charges: list[bytes]
     entries: list[outside.Document]
     requests: list[outside.Document]
     mails: list[outside.Document]
-    unheard: list[str]
+    unread: list[str]
 
 
 @dataclass(frozen=True)
 class Reading:
     """An open snapshot, with the external records copied to `spool`."""
 
-    whole: Whole
+    whole: GlobalFacts
     snapshot: Snapshot
     spool: Spool
 
     async def slices(self) -> AsyncIterator[Facts]:
         """Yield the facts of each slice in turn. There is at least one slice."""
-        async for events in self.snapshot.slices(self._end, SLICE * ROWS_EACH):
+        async for events in self.snapshot.slices(self._end, SLICE * ROWS_PER_ORDER):
             spooled = self.spool.read(events.subjects)
             documents = (from_json(array(spooled[kind])) for kind in ("entry", "request", "mail", "unheard"))
-            told = Outside(spooled["charge"], *documents)
-            yield await read_facts(self.snapshot, self.whole, events, told, spooled["key"])
+            external = Externals(spooled["charge"], *documents)
+            yield await read_facts(self.snapshot, self.whole, events, external, spooled["key"])
 
     async def _end(self, low: UUID) -> UUID:
-        most = SLICE * ROWS_EACH
+        max_rows = SLICE * ROWS_PER_ORDER
         high: UUID = await self.snapshot.databases["order"].fetchval(NTH_ORDER, low, SLICE) or LAST
-        return min(high, self.spool.end(low, most), self.snapshot.history.spool.end(low, most))
+        return min(high, self.spool.end(low, max_rows), self.snapshot.history.spool.end(low, max_rows))
 
 
-async def read_facts(snapshot: Snapshot, whole: Whole, events: Events, told: Outside, keys: list[bytes]) -> Facts:
+async def read_facts(
+    snapshot: Snapshot, whole: GlobalFacts, events: Events, external: Externals, keys: list[bytes]
+) -> Facts:
     """Read the facts of these events' slice, or of a live run's subjects. `keys` are spooled idempotency keys."""
     subjects = events.subjects
     order, payment, notification = (_scoped(snapshot, name) for name in ("order", "payment", "notification"))
@@ -165,7 +167,7 @@ async def read_facts(snapshot: Snapshot, whole: Whole, events: Events, told: Out
     )
     wanted = subjects if snapshot.subjects is None else snapshot.subjects
     record, attempts = on_disk.read(snapshot.history.spool, wanted, whole.record)
-    asked = [row["id"] for row in orders if row["action_required_at"]]
+    challenged = [row["id"] for row in orders if row["action_required_at"]]
     return Facts(
         whole=whole,
         record=record,
@@ -177,20 +179,20 @@ async def read_facts(snapshot: Snapshot, whole: Whole, events: Events, told: Out
         published=events.published,
         ends={id_: rows.Ends(*times) for id_, *times in await order.fetch(ENDS, *subjects, whole.since)},
         challenges={id_: rows.Challenge(*rest) for id_, *rest in await payment.fetch(CHALLENGES, *subjects)},
-        first_expiries={row[0]: row[1] for row in await order.fetch(FIRST_EXPIRIES, asked)},
+        first_expiries={row[0]: row[1] for row in await order.fetch(FIRST_EXPIRIES, challenged)},
         refunds={row[0]: row[1] for row in await payment.fetch(REFUNDS, *subjects)},
-        charges=charges.parse(told.charges),
-        ledger=outside.ledger_of(told.entries),
-        asked=outside.requests_of(told.requests),
-        mails=outside.mails_of(told.mails),
-        unheard=Counter(told.unheard),
+        charges=charges.parse(external.charges),
+        ledger=outside.ledger_of(external.entries),
+        provider_requests=outside.requests_of(external.requests),
+        mails=outside.mails_of(external.mails),
+        unread=Counter(external.unread),
     )
 
 
-async def read_whole(snapshot: Snapshot, record: Record, **given: Any) -> Whole:
+async def read_whole(snapshot: Snapshot, record: Record, **given: Any) -> GlobalFacts:
     """Read the data that concerns all orders. `given` has the fields that full and live runs read differently."""
     order, payment, since = _scoped(snapshot, "order"), _scoped(snapshot, "payment"), snapshot.since
-    return Whole(
+    return GlobalFacts(
         record=record,
         recorded=snapshot.recorded,
         explained=snapshot.explained,
@@ -204,7 +206,7 @@ async def read_whole(snapshot: Snapshot, record: Record, **given: Any) -> Whole:
             *await order.fetch(FORGOTTEN_ORDERS),
             *await order.fetch(FORGOTTEN_ACTIONS, since),
         ],
-        statements=[row for name in STATED for row in await read_statements(_scoped(snapshot, name), name, since)],
+        statements=[row for name in RULES for row in await read_statements(_scoped(snapshot, name), name, since)],
         **given,
     )
 
@@ -216,7 +218,7 @@ def spool_keys(page: list[asyncpg.Record], spool: Spool, history: History) -> No
 
 
 def _scoped(snapshot: Snapshot, service: str) -> Scoped:
-    return Scoped(snapshot.databases[service], snapshot.subjects, {STATED[service].table: STATED[service].order})
+    return Scoped(snapshot.databases[service], snapshot.subjects, {RULES[service].table: RULES[service].order})
 
 
 @asynccontextmanager
@@ -227,11 +229,11 @@ async def reading(snapshot: Snapshot) -> AsyncIterator[Reading]:
     async with session() as client, AsyncExitStack() as stack:
         spool = stack.enter_context(spooling())
         with progress("reading") as advance:
-            witnesses = Witnesses(client, spool, advance)
-            await witnesses.read_providers(simulators["provider"], stripe := await account_of(payment, client))
+            reader = ExternalReader(client, spool, advance)
+            await reader.read_providers(simulators["provider"], stripe := await account_of(payment, client))
             listed = bool(simulators["provider"]) and await charges.read(client, simulators["provider"], spool, advance)
             if "mailsink" in snapshot.addresses.simulators_in_use:
-                await witnesses.read_mail_server(simulators["mailsink"])
+                await reader.read_mail_server(simulators["mailsink"])
             async for page in _pages(primary["notification"], MAILED):
                 spool.own((message_id(id_), order_id) for id_, order_id in page)
                 advance(len(page))
@@ -245,10 +247,10 @@ async def reading(snapshot: Snapshot) -> AsyncIterator[Reading]:
                 on_disk.read_common(history.spool),
                 orders=await order.fetchval("SELECT count(*) FROM orders"),
                 stock=[rows.Stock._make(row) for row in await order.fetch(STOCK)],
-                failures=witnesses.failures,
+                failures=reader.failures,
                 at_stripe=stripe is not None,
                 charges_listed=listed and stripe is None,
-                mail_log=witnesses.mail_log,
+                mail_log=reader.mail_log,
             )
         yield Reading(whole, snapshot, spool)
 

@@ -21,14 +21,14 @@ from shop.invariants import charges, facts, outside
 from shop.invariants.endings import FAILED_BEFORE
 from shop.invariants.money import NO_ORDER, NO_PAYMENT
 from shop.invariants.outside import Document
-from shop.invariants.rows import Facts, Failures, Stock, Whole
+from shop.invariants.rows import Facts, Failures, GlobalFacts, Stock
 from shop.invariants.stripe_account import StripeAccount, account_of
 
 UNSEEN = (
     "the units sold were not compared with the confirmed orders",
     "emails that belong to no notification were not searched for",
 )
-CLOCKS = timedelta(minutes=1)  # the margin by which an idempotency key may be older than its order
+KEY_MARGIN = timedelta(minutes=1)  # the margin by which an idempotency key may be older than its order
 KEYS = f"{facts.KEYS} AND created_at >= $1 AND created_at < $2"
 INTENTS = "SELECT id::text, provider_id FROM payments WHERE id = ANY($1) AND starts_with(provider_id, 'pi_')"
 NOTIFICATIONS = "SELECT id FROM notifications WHERE order_id = ANY($1)"
@@ -61,33 +61,33 @@ class Reading:
 
     async def facts(self, batch: Batch) -> Facts:
         """Read a batch's facts. External systems are read after its snapshot, so they have all that it has."""
-        told = facts.Outside([], await self._at_stripe(batch), [], [], [])
+        external = facts.Externals([], await self._at_stripe(batch), [], [], [])
         if self._simulator:
             wanted = {"keys": [*map(str, batch.subjects)]}
             found = await ask(self.client, "POST", f"{self._simulator}/v1/ledger/search", wanted)
-            told.charges.extend(map(charges.encoded, found["charges"]))
-            told.entries.extend(found["entries"])
-            told.requests.extend(found["requests"])
+            external.charges.extend(map(charges.encoded, found["charges"]))
+            external.entries.extend(found["entries"])
+            external.requests.extend(found["requests"])
         if "mailsink" in batch.addresses.simulators_in_use:
             ids = [row[0] for row in await batch.databases["notification"].fetch(NOTIFICATIONS, batch.subjects)]
-            told.mails.extend(await outside.whole_mails(self.client, batch.addresses.simulators["mailsink"], ids))
+            external.mails.extend(await outside.whole_mails(self.client, batch.addresses.simulators["mailsink"], ids))
         keys = self.keys.read(batch.subjects)["key"]
-        read = await facts.read_facts(batch, await self._whole(batch), batch.events, told, keys)
-        await self._read_failures(read)
-        return read
+        loaded = await facts.read_facts(batch, await self._whole(batch), batch.events, external, keys)
+        await self._read_failures(loaded)
+        return loaded
 
-    async def with_stock(self, batch: Batch) -> Whole:
+    async def with_stock(self, batch: Batch) -> GlobalFacts:
         return replace(await self._whole(batch), stock=[*map(Stock._make, await batch.databases["order"].fetch(STOCK))])
 
-    async def check_strangers(self) -> tuple[Result, Result]:
+    async def check_unknown_keys(self) -> tuple[Result, Result]:
         """Invariants 3 and 15: each recent key at the provider has a payment and an order, since both commit first."""
-        entries = await self._without("payment", [entry for entries in self.intents.values() for entry in entries])
+        entries = await self._unknown_to("payment", [entry for entries in self.intents.values() for entry in entries])
         requests = []
         if self._simulator:
             async for page in outside.ledger_pages(self.client, self._simulator, self.window.since):
-                entries += await self._without("payment", page)
+                entries += await self._unknown_to("payment", page)
             async for page in outside.request_pages(self.client, self._simulator, self.window.since):
-                requests += await self._without("order", page)
+                requests += await self._unknown_to("order", page)
         moves = Counter((entry["key"], entry["kind"]) for entry in entries)
         explained = {key for key in self.window.explained if moves[key, "capture"] <= moves[key, "refund"]}
         money, calls = Result(3, "money"), Result(15, "charges")
@@ -95,13 +95,13 @@ class Reading:
         calls.blame(NO_ORDER, {request["key"] for request in requests} - explained)
         return money, calls
 
-    async def _without(self, service: str, page: list[Document]) -> list[Document]:
+    async def _unknown_to(self, service: str, page: list[Document]) -> list[Document]:
         """Return the rows whose key the service does not know."""
         ids = [UUID(row["key"]) for row in page if UUIDS.fullmatch(row["key"])]
         known = {str(row[0]) for row in await self.window.databases[service].fetch(facts.STORED[service], ids)}
         return [row for row in page if row["key"] not in known]
 
-    async def _whole(self, batch: Batch) -> Whole:
+    async def _whole(self, batch: Batch) -> GlobalFacts:
         return await facts.read_whole(
             batch,
             self.record,
@@ -130,15 +130,15 @@ class Reading:
                 entries += await self.stripe.entries(self.client, id_)
         return entries
 
-    async def _read_failures(self, read: Facts) -> None:
+    async def _read_failures(self, loaded: Facts) -> None:
         """Read the provider's log if no known failure, of any order, justifies a `provider_unavailable` yet."""
         unjustified = [
             order.created_at - FAILED_BEFORE
-            for order in read.orders.values()
+            for order in loaded.orders.values()
             if order.reason == "provider_unavailable"
-            and order.id in read.record.accepted
+            and order.id in loaded.record.accepted
             and not self.failures.between(
-                order.created_at - FAILED_BEFORE, read.ended(order.id).cancelled_at or read.whole.now
+                order.created_at - FAILED_BEFORE, loaded.ended(order.id).cancelled_at or loaded.whole.now
             )
         ]
         if unjustified and self._simulator:
@@ -151,7 +151,7 @@ async def reading(window: Window) -> AsyncIterator[Reading]:
     """Preload the data that has no index by order. The window's subjects are fixed by now, so no key is missed."""
     async with session() as client:
         with spooling() as keys:
-            for period in periods(window.since - CLOCKS, window.now):
+            for period in periods(window.since - KEY_MARGIN, window.now):
                 facts.spool_keys(await window.databases["order"].fetch(KEYS, *period), keys, window.history)
             keys.sort()
             window.history.spool.sort()

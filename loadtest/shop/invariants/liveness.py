@@ -12,12 +12,12 @@ from quicksand.verify.bounds import Bounds
 from quicksand.verify.gaps import RETRY_SECONDS, Waits, served, waiting
 from quicksand.verify.report import Result
 from shop.history.lines import Placed
-from shop.invariants.endings import IN_TIME, REQUESTED, STAGED_EXPIRY
-from shop.invariants.money import NEVER_PAY
+from shop.invariants.endings import MARGIN, REQUESTED, STAGED_EXPIRY
+from shop.invariants.money import DECLINED_TOKENS
 from shop.invariants.rows import Ends, Facts, Order
 
 # After a failed wait, another one that begins within this time continues the same gap.
-PAUSE_SECONDS = {"accepted": RETRY_SECONDS, "confirmed": 0.0}
+GAP_TOLERANCE_SECONDS = {"accepted": RETRY_SECONDS, "confirmed": 0.0}
 
 
 class Liveness:
@@ -33,16 +33,16 @@ class Liveness:
 
     def add(self, facts: Facts) -> None:
         orders = [order for id_, order in facts.orders.items() if not self._recorded or id_ in facts.record.accepted]
-        unasked = {order.id: why for order in orders if (why := _unasked(order, facts))}
-        self._reasons.update(unasked.values())
-        self._staged += sum(map(_staged, orders))
+        unexpected = {order.id: why for order in orders if (why := _unexpected_reason(order, facts))}
+        self._reasons.update(unexpected.values())
+        self._staged += sum(map(_is_staged_expiry, orders))
         if self._bounds.max_unasked is not None:
-            self._names += (f"{id_}: {why}" for id_, why in unasked.items())
+            self._names += (f"{id_}: {why}" for id_, why in unexpected.items())
         if self._recorded:
             self.add_requests(facts.attempts)
-            judged = [order for order in orders if order.id in unasked or facts.ended(order.id).confirmed_at]
+            judged = [order for order in orders if order.id in unexpected or facts.ended(order.id).confirmed_at]
             self.add_orders((order for order in judged if not order.action_required_at), facts.ends)
-            self._waits.add("confirmed", (wait for order in judged for wait in _beside_the_bank(order, facts)))
+            self._waits.add("confirmed", (wait for order in judged for wait in _waits_around_bank(order, facts)))
 
     def add_requests(self, placed: Iterable[Placed]) -> None:
         """Record each request's wait. It succeeds if the request is accepted, or rejected as invalid."""
@@ -59,17 +59,17 @@ class Liveness:
 
     def gap(self, what: str) -> float:
         """Return the longest time in seconds in which a client waited, and no order was "accepted" or "confirmed"."""
-        return self._waits.gap(what, PAUSE_SECONDS[what])
+        return self._waits.gap(what, GAP_TOLERANCE_SECONDS[what])
 
     def result(self) -> Result:
-        bounds, unasked = self._bounds, self._reasons.total()
-        counts = {"ended badly unasked": unasked, **dict(sorted(self._reasons.items()))}
+        bounds, unexpected = self._bounds, self._reasons.total()
+        counts = {"ended badly unasked": unexpected, **dict(sorted(self._reasons.items()))}
         if self._staged:
             counts["expired on purpose in the demo"] = self._staged
-        result = Result(11, "liveness", counts, loud=bool(unasked))
-        if bounds.max_unasked is not None and unasked > bounds.max_unasked:
+        result = Result(11, "liveness", counts, loud=bool(unexpected))
+        if bounds.max_unasked is not None and unexpected > bounds.max_unasked:
             result.blame(f"unexpected cancellations exceed the limit of {bounds.max_unasked}", self._names)
-        for what in PAUSE_SECONDS if self._recorded else ():
+        for what in GAP_TOLERANCE_SECONDS if self._recorded else ():
             seconds = self.gap(what)
             counts[f"s longest without an order {what}"] = round(seconds)
             if bounds.max_gap_seconds is not None and seconds > bounds.max_gap_seconds:
@@ -83,7 +83,7 @@ def liveness(bounds: Bounds, *, recorded: bool) -> Iterator[Liveness]:
         yield Liveness(waits, bounds, recorded=recorded)
 
 
-def _beside_the_bank(order: Order, facts: Facts) -> Iterator[tuple[float, float, bool]]:
+def _waits_around_bank(order: Order, facts: Facts) -> Iterator[tuple[float, float, bool]]:
     """For an order that needed confirmation, yield the waits before and after the customer's time at the bank."""
     confirmed, cancelled = facts.ended(order.id)
     if order.action_required_at and (ended := confirmed or cancelled):
@@ -91,17 +91,17 @@ def _beside_the_bank(order: Order, facts: Facts) -> Iterator[tuple[float, float,
         yield min(facts.decided_at(order.id) or ended, ended).timestamp(), ended.timestamp(), confirmed is not None
 
 
-def _unasked(order: Order, facts: Facts) -> str:
+def _unexpected_reason(order: Order, facts: Facts) -> str:
     """Return the reason of an unexpected cancellation, or "" if a request, the card or the customer caused it."""
     placed, decided = facts.record.accepted.get(order.id), facts.decided_at(order.id)
-    abandoned = order.reason == "expired" and (decided is None or decided > order.expires_at - IN_TIME)
+    abandoned = order.reason == "expired" and (decided is None or decided > order.expires_at - MARGIN)
     if order.action_required_at and (abandoned or order.reason == "payment_declined"):
         return ""
-    card = order.reason == "payment_declined" and (placed is None or placed.payment_token in NEVER_PAY)
-    if order.status != "cancelled" or order.reason in REQUESTED or card or _staged(order):
+    card = order.reason == "payment_declined" and (placed is None or placed.payment_token in DECLINED_TOKENS)
+    if order.status != "cancelled" or order.reason in REQUESTED or card or _is_staged_expiry(order):
         return ""
     return order.reason or "no reason"
 
 
-def _staged(order: Order) -> bool:
+def _is_staged_expiry(order: Order) -> bool:
     return (order.customer, order.reason) == (STAGED_EXPIRY, "expired")

@@ -16,26 +16,28 @@ def set_aside(facts: Facts) -> tuple[Facts, dict[str, int]]:
     explained, absent = facts.whole.explained, facts.whole.absent
     if not explained:
         return facts, {}
-    told = {str(id_) for id_ in facts.record.accepted}
-    lost = {id_ for id_ in absent & {*facts.ledger, *facts.asked, *told} if not _keeps(facts, id_)}
+    accepted = {str(id_) for id_ in facts.record.accepted}
+    lost = {
+        id_ for id_ in absent & {*facts.ledger, *facts.provider_requests, *accepted} if not _holds_money(facts, id_)
+    }
     known = {message_id(id_) for id_ in facts.notifications}
-    forgotten = {id_ for id_, copies in facts.mails.items() if id_ not in known and _about(copies[0]) in explained}
+    forgotten = {id_ for id_, copies in facts.mails.items() if id_ not in known and _order_of(copies[0]) in explained}
     left = replace(
         facts,
         record=Record(line for line in facts.record.lines if str(getattr(line, "order_id", "")) not in lost),
         attempts=[line for line in facts.attempts if str(line.order_id) not in absent],
         ledger={key: entries for key, entries in facts.ledger.items() if key not in lost},
-        asked={key: rows for key, rows in facts.asked.items() if key not in lost},
+        provider_requests={key: rows for key, rows in facts.provider_requests.items() if key not in lost},
         mails={id_: copies for id_, copies in facts.mails.items() if id_ not in forgotten},
     )
     counts = {"lost orders explained": len(lost), "forgotten mails explained": len(forgotten)}
     return left, counts if lost or forgotten else {}
 
 
-def _keeps(facts: Facts, key: str) -> bool:
+def _holds_money(facts: Facts, key: str) -> bool:
     kinds = [entry.kind for entry in facts.ledger.get(key, ())]
     return kinds.count("capture") != kinds.count("refund")
 
 
-def _about(mail: Mail) -> str:
+def _order_of(mail: Mail) -> str:
     return next(iter(ORDER_ID.findall(mail.subject)), "")

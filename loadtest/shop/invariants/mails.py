@@ -13,15 +13,15 @@ from itertools import pairwise
 from uuid import UUID, uuid5
 
 from quicksand.verify.report import Result
-from shop.history.spellings import address, shows
-from shop.invariants.amounts import USUAL_DECIMALS, with_decimals, written
+from shop.history.spellings import address, matches
+from shop.invariants.amounts import DEFAULT_DECIMALS, with_decimals, written
 from shop.invariants.rows import ERASED, Facts, Mail, Notification, Order
 
 DOMAIN = "quicksand.example"
 ON_CALL = f"on-call@{DOMAIN}"  # the recipient of alerts, which use the same mail server
 EVENTS_UNLESS_CONFIRMED = 2  # placed and cancelled: an order with one more was confirmed in between
 SENT = "notification.sent.v1"
-SMTP_REFUSAL = re.compile(r"5\d\d\b")
+SMTP_REJECTION = re.compile(r"5\d\d\b")
 WORDS = {  # the word that an email of each kind must have in its subject or text
     "order_confirmed": "confirmed",
     "order_cancelled": "cancelled",
@@ -35,7 +35,7 @@ REASONS = {  # the phrase that a cancellation email must have for each reason
     "payment_declined": "card was declined",
 }
 CLAIMS: dict[str, Collection[str]] = {  # each phrase, and the email kinds or reasons for which it is true
-    **{words: {reason} for reason, words in REASONS.items()},
+    **{phrase: {reason} for reason, phrase in REASONS.items()},
     "is confirmed": {"order_confirmed"},
     "We have received": {"order_confirmed"},
     "tickets are yours": {"order_confirmed"},
@@ -76,14 +76,14 @@ def check_mails(facts: Facts) -> Result:
         "an unexpected email was requested", [_name(row) for id_, row in notifications.items() if id_ not in expected]
     )
     judged = (row for row in notifications.values() if not facts.excused(row.order_id))
-    result.judge(judged, partial(_faults, facts, expected, _unwitnessed(facts)), partial(_shown, facts))
+    result.judge(judged, partial(_violations, facts, expected, _unlogged(facts)), partial(_describe, facts))
     known = {message_id(id_) for id_ in notifications}
-    strangers = [
+    orphans = [
         id_ or "(an email without Message-ID)"
         for id_, copies in mails.items()
         if id_ not in known and any(mail.recipients != {ON_CALL} for mail in copies)
     ]
-    result.blame("an email at the mail server belongs to no notification", strangers)
+    result.blame("an email at the mail server belongs to no notification", orphans)
     result.blame("fewer emails arrived than were published as sent", _published_unsent(facts))
     states = Counter(row.status for row in notifications.values())
     result.counts = {
@@ -118,16 +118,16 @@ def _kinds(facts: Facts, order: Order) -> Iterator[str]:
 
 def _published_unsent(facts: Facts) -> list[str]:
     """Return the orders with more `notification.sent` events than emails at the mail server."""
-    told = Counter(event.subject for event in facts.published["notification"] if event.type == SENT)
+    recorded = Counter(event.subject for event in facts.published["notification"] if event.type == SENT)
     arrived = Counter(row.order_id for row in facts.notifications.values() if message_id(row.id) in facts.mails)
     return [
         f"order {id_}: {count} published, {arrived[id_]} arrived"
-        for id_, count in told.items()
+        for id_, count in recorded.items()
         if count > arrived[id_] and not facts.excused(id_)
     ]
 
 
-def _unwitnessed(facts: Facts) -> set[UUID]:
+def _unlogged(facts: Facts) -> set[UUID]:
     """Return the failed notifications for which the mail server logged no rejection with that code and recipient.
 
     A rejection of the sender has no recipient, so it can match any email. Each rejection is consumed by its first
@@ -136,35 +136,37 @@ def _unwitnessed(facts: Facts) -> set[UUID]:
     log = facts.whole.mail_log
     if log is None or not log.complete:
         return set()
-    refusals, found = log.refusals, set()
+    rejections, found = log.rejections, set()
     for row in facts.notifications.values():
         if row.status != "failed" or row.email == ERASED:
             continue
         code = (row.reason or "")[:3]
-        witness = next((key for key in ((row.email, code), ("", code)) if refusals[key]), None)
-        if witness is None:
+        match = next((key for key in ((row.email, code), ("", code)) if rejections[key]), None)
+        if match is None:
             found.add(row.id)
         else:
-            refusals[witness] -= 1
+            rejections[match] -= 1
     return found
 
 
-def _faults(facts: Facts, expected: Expected, unwitnessed: set[UUID], row: Notification) -> Iterator[str]:
+def _violations(facts: Facts, expected: Expected, unlogged: set[UUID], row: Notification) -> Iterator[str]:
     order, placed = expected.get(row.id, (None, ""))[0], facts.record.accepted.get(row.order_id)
     copies = facts.mails.get(message_id(row.id), [])
     given = (placed or order or row).email
     if row.status == "sent" and not copies:
         yield "sent, but it never arrived at the mail server"
-    if row.status == "failed" and not SMTP_REFUSAL.match(row.reason or ""):
+    if row.status == "failed" and not SMTP_REJECTION.match(row.reason or ""):
         yield "failed without the mail server's reason"
-    elif row.id in unwitnessed:
+    elif row.id in unlogged:
         yield "recorded as rejected, but the mail server never rejected it"
     if row.status not in ("sent", "failed"):
         yield "neither sent nor rejected"
     due = 0 if row.status == "failed" else 1
     extra = len(copies) - due
     disturbed = any(facts.record.disturbed(mail.arrived.timestamp()) for mail in copies[due:])
-    explained = disturbed or not facts.whole.mail_log or extra <= facts.unheard[message_id(row.id)] + _late(copies)
+    explained = (
+        disturbed or not facts.whole.mail_log or extra <= facts.unread[message_id(row.id)] + _late_copies(copies)
+    )
     if row.attempts is not None and extra > row.attempts - 1:
         yield "more duplicates than its attempts explain"
     elif placed and not explained:  # other clients' orders may have met faults before the history began
@@ -172,23 +174,23 @@ def _faults(facts: Facts, expected: Expected, unwitnessed: set[UUID], row: Notif
     if not facts.has_address(row.order_id, row.email, given):
         yield "requested for an address other than the customer's"
     is_known = given != ERASED or not facts.is_erasing(row.order_id)
-    if is_known and any({shows(shown, address(given)) for shown in mail.recipients} != {True} for mail in copies):
+    if is_known and any({matches(shown, address(given)) for shown in mail.recipients} != {True} for mail in copies):
         yield "delivered to the wrong recipient"
     if order:
-        told = placed if placed and placed.total_cents is not None else order
-        amounts = _amounts(told.total_cents or 0, told.currency, exact=row.exact)
+        recorded = placed if placed and placed.total_cents is not None else order
+        amounts = _amounts(recorded.total_cents or 0, recorded.currency, exact=row.exact)
         yield from {
-            words for mail in copies for words in untold(mail, row.kind, order.id, *amounts, reason=order.reason)
+            phrase for mail in copies for phrase in untold(mail, row.kind, order.id, *amounts, reason=order.reason)
         }
 
 
 def _amounts(units: int, currency: str | None, *, exact: bool) -> list[str]:
     """Return the acceptable spellings of an amount in an email."""
-    usual = [] if exact else [with_decimals(units, currency, USUAL_DECIMALS)]
-    return [written(units, currency), *usual]
+    legacy = [] if exact else [with_decimals(units, currency, DEFAULT_DECIMALS)]
+    return [written(units, currency), *legacy]
 
 
-def _late(copies: list[Mail]) -> int:
+def _late_copies(copies: list[Mail]) -> int:
     """Count the copies that came so long after the previous one that its lease may have expired in between."""
     return sum(later.arrived - mail.arrived >= LATE for mail, later in pairwise(copies))
 
@@ -204,41 +206,41 @@ def untold(mail: Mail, kind: str, order_id: UUID, *amounts: str, reason: str | N
     name, case = str(order_id), reason if kind == "order_cancelled" else kind
     if name not in mail.subject:
         yield "its subject does not name the order"
-    check = partial(_untold, subject=mail.subject, kind=kind, case=case, name=name, amounts=amounts)
+    check = partial(_text_violations, subject=mail.subject, kind=kind, case=case, name=name, amounts=amounts)
     in_text = list(check(mail.text))
     yield from in_text
     if mail.html is not None:
         in_html = check(mail.html)
-        yield from (f"as HTML, {words}" for words in in_html if words not in in_text)
+        yield from (f"as HTML, {phrase}" for phrase in in_html if phrase not in in_text)
 
 
-def _untold(
+def _text_violations(
     text: str, *, subject: str, kind: str, case: str | None, name: str, amounts: Collection[str]
 ) -> Iterator[str]:
-    said = " ".join(word for word in f"{subject} {text}".split() if "@" not in word)  # ignore words inside addresses
+    content = " ".join(word for word in f"{subject} {text}".split() if "@" not in word)  # ignore words inside addresses
     if name not in text:
         yield "its text does not name the order"
-    if {*ORDER_ID.findall(said.lower())} - {name}:
+    if {*ORDER_ID.findall(content.lower())} - {name}:
         yield "it names another order"
     if not any(amount in text for amount in amounts):
         yield "its text does not name the amount"
-    if _has_false_amount(said.replace(name, "it"), amounts):
+    if _has_false_amount(content.replace(name, "it"), amounts):
         yield "it names a wrong amount"
     word = WORDS.get(kind, kind)
-    if word not in said:
+    if word not in content:
         yield f'neither its subject nor its text says "{word}"'
-    if case in REASONS and REASONS[case] not in said:
+    if case in REASONS and REASONS[case] not in content:
         yield f'it does not give the reason: "{REASONS[case]}"'
     false = (claim for claim, true in CLAIMS.items() if case not in true)
-    yield from (f'it says "{claim}", which is false' for claim in false if claim.lower() in said.lower())
+    yield from (f'it says "{claim}", which is false' for claim in false if claim.lower() in content.lower())
 
 
-def _has_false_amount(said: str, amounts: Collection[str]) -> bool:
+def _has_false_amount(content: str, amounts: Collection[str]) -> bool:
     """Whether the text names another amount. In other notations (€25.00, EUR 25.00), only the number is compared."""
     numbers = {amount.partition(" ")[0] for amount in amounts}
     unit = "|".join(["[€$£¥]", *(re.escape(amount.partition(" ")[2]) for amount in amounts)])
-    others = re.findall(rf"(?:{unit}) ?({NUMBER})|({NUMBER}) ?(?:{unit})", said)
-    return bool({*AMOUNT.findall(said)} - {*amounts} or {before or after for before, after in others} - numbers)
+    others = re.findall(rf"(?:{unit}) ?({NUMBER})|({NUMBER}) ?(?:{unit})", content)
+    return bool({*AMOUNT.findall(content)} - {*amounts} or {before or after for before, after in others} - numbers)
 
 
 def _name(row: Notification) -> str:
@@ -246,7 +248,7 @@ def _name(row: Notification) -> str:
     return f"{row.kind} of order {row.order_id} ({message_id(row.id)}, attempts: {attempts})"
 
 
-def _shown(facts: Facts, row: Notification) -> str:
+def _describe(facts: Facts, row: Notification) -> str:
     copies = facts.mails.get(message_id(row.id), [])
     sent_to = (f", for {' and '.join(sorted(mail.recipients)) or 'nobody'}: {mail.subject}" for mail in copies)
     return f"{_name(row)}, {row.status}, {len(copies)} at the mail server{''.join(sent_to)}"

@@ -11,7 +11,7 @@ from shop.invariants.rows import Facts, Order, Payment
 
 ENDED = ("captured", "declined", "voided", "refunded")
 TOMBSTONE_CURRENCY = "XXX"  # marks a payment that was cancelled before its charge, so the provider never saw it
-NEVER_PAY = ("tok_declined", "tok_insufficient_funds", "tok_expired_card")  # test tokens that are always declined
+DECLINED_TOKENS = ("tok_declined", "tok_insufficient_funds", "tok_expired_card")  # test tokens that are always declined
 NO_PAYMENT = "in the provider's ledger, but without a payment"
 NO_ORDER = "a request to the provider for an order that does not exist"
 
@@ -40,11 +40,11 @@ def check_money(facts: Facts) -> Result:
     kept = [id_ for id_, order in orders.items() if order.status == "cancelled" and facts.kept(id_)]
     result.blame("cancelled, but the provider keeps the money (after a restore: quicksand reconcile)", kept)
     judged = (payment for id_, payment in payments.items() if not facts.excused(id_))
-    result.judge(judged, partial(_payment_faults, facts), partial(_payment, facts))
+    result.judge(judged, partial(_payment_violations, facts), partial(_describe_payment, facts))
     return result
 
 
-def _payment_faults(facts: Facts, payment: Payment) -> Iterator[str]:
+def _payment_violations(facts: Facts, payment: Payment) -> Iterator[str]:
     status, amount = payment.status, (payment.amount_cents, payment.currency)
     if status not in ENDED and status not in WAITING:
         yield "its payment is not in a terminal state"
@@ -64,10 +64,10 @@ def _payment_faults(facts: Facts, payment: Payment) -> Iterator[str]:
         row.command == "void" and row.outcome == "refunded" for row in facts.requests(payment.id)
     ):
         kinds["void"] += 1
-    yield from _ledger_faults(payment, kinds, at_stripe=facts.whole.at_stripe)
+    yield from _ledger_violations(payment, kinds, at_stripe=facts.whole.at_stripe)
 
 
-def _ledger_faults(payment: Payment, kinds: Counter[str], *, at_stripe: bool) -> Iterator[str]:
+def _ledger_violations(payment: Payment, kinds: Counter[str], *, at_stripe: bool) -> Iterator[str]:
     status, captures, refunds = payment.status, kinds["capture"], kinds["refund"]
     if status == "captured" and (captures, refunds) != (1, 0):
         yield "captured here, but the provider's ledger does not hold exactly one capture and no refund"
@@ -86,41 +86,41 @@ def _ledger_faults(payment: Payment, kinds: Counter[str], *, at_stripe: bool) ->
         yield "voided here, but the provider would still take a late charge"
 
 
-def _payment(facts: Facts, payment: Payment) -> str:
-    said = ", ".join(f"{entry.kind} {entry.amount}" for entry in facts.entries(payment.id)) or "nothing"
+def _describe_payment(facts: Facts, payment: Payment) -> str:
+    details = ", ".join(f"{entry.kind} {entry.amount}" for entry in facts.entries(payment.id)) or "nothing"
     order = facts.orders.get(payment.id)
     ordered = f"order {order.status} for {order.total}" if order else "no order"
-    return f"{payment.id}: {ordered}, payment {payment.status} for {payment.amount}, ledger: {said}"
+    return f"{payment.id}: {ordered}, payment {payment.status} for {payment.amount}, ledger: {details}"
 
 
 def check_charges(facts: Facts) -> Result:
     """Invariant 15: each request at the provider is for an order, with its total and its customer's card."""
-    requests = list(chain.from_iterable(facts.asked.values()))
+    requests = list(chain.from_iterable(facts.provider_requests.values()))
     result = Result(15, "charges", {"requests": len(requests), "failed there": sum(row.failed for row in requests)})
-    unknown = set(facts.asked) - set(map(str, facts.orders))
+    unknown = set(facts.provider_requests) - set(map(str, facts.orders))
     result.blame(NO_ORDER, unknown)
-    result.judge(facts.orders.values(), partial(_charge_faults, facts), partial(_requests, facts))
+    result.judge(facts.orders.values(), partial(_charge_violations, facts), partial(_describe_requests, facts))
     return result
 
 
-def _charge_faults(facts: Facts, order: Order) -> Iterator[str]:
+def _charge_violations(facts: Facts, order: Order) -> Iterator[str]:
     placed = facts.record.accepted.get(order.id)
-    told = placed or order
+    expected = placed or order
     for row in facts.requests(order.id):
         if row.command != "charge":
             if order.status == "confirmed":
                 yield "a void or refund was requested for a confirmed order"
             continue
-        if (row.amount_cents, row.currency) != (told.total_cents, told.currency):
+        if (row.amount_cents, row.currency) != (expected.total_cents, expected.currency):
             yield "the amount sent to the provider differs from the acknowledged total"
         if placed and row.payment_token != placed.payment_token:
             yield "the payment token sent to the provider differs from the customer's"
-    if placed and placed.payment_token in NEVER_PAY and order.status == "confirmed":
+    if placed and placed.payment_token in DECLINED_TOKENS and order.status == "confirmed":
         yield "confirmed with a card that does not pay"
 
 
-def _requests(facts: Facts, order: Order) -> str:
-    said = ", ".join(
+def _describe_requests(facts: Facts, order: Order) -> str:
+    details = ", ".join(
         f"{row.command} {row.amount} with {row.payment_token}: {row.status}" for row in facts.requests(order.id)
     )
-    return f"{order.id}: {order.status} for {order.total}; provider requests: {said or 'nothing'}"
+    return f"{order.id}: {order.status} for {order.total}; provider requests: {details or 'nothing'}"

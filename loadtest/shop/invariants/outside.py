@@ -11,7 +11,7 @@ from quicksand.clients import mailbox
 from quicksand.clients.http import ask
 from shop.invariants.contents import content_of, read_each, read_sources
 from shop.invariants.mails import DOMAIN
-from shop.invariants.rows import Asked, Entry, Mail
+from shop.invariants.rows import Entry, Mail, ProviderRequest
 
 PAGE = 10_000
 SOURCES_AT_A_TIME = 500
@@ -58,7 +58,7 @@ async def whole_mail_pages(client: aiohttp.ClientSession, url: str) -> Pages:
         for start in range(0, len(page), SOURCES_AT_A_TIME):
             mails = page[start : start + SOURCES_AT_A_TIME]
             sources = await read_sources(client, url, [mail["ID"] for mail in mails])
-            yield [_whole(mail, sources.get(mail["ID"])) for mail in mails]
+            yield [_with_content(mail, sources.get(mail["ID"])) for mail in mails]
 
 
 async def whole_mails(client: aiohttp.ClientSession, url: str, notification_ids: Iterable[object]) -> list[Document]:
@@ -66,17 +66,17 @@ async def whole_mails(client: aiohttp.ClientSession, url: str, notification_ids:
     listed = await mailbox.look_up(client, url, notification_ids)
     sources = {mail["ID"]: mail["Source"].encode("latin-1") for mail in listed if mail.get("Source")}
     sources |= await read_each(client, url, [mail["ID"] for mail in listed if "Source" not in mail])
-    return [_whole(_essentials(mail), sources.get(mail["ID"])) for mail in listed]
+    return [_with_content(_essentials(mail), sources.get(mail["ID"])) for mail in listed]
 
 
-def _whole(mail: Document, source: bytes | None) -> Document:
+def _with_content(mail: Document, source: bytes | None) -> Document:
     if source is None or mail["Text"] is None:
         return mail
     text, html = content_of(source)
     return mail | {"Text": text, "HTML": html}
 
 
-def usual_id(message_id: str, sender: str) -> str:
+def normalized_id(message_id: str, sender: str) -> str:
     """Replace the sender's domain in a Message-ID by the default one, since the sender is configurable."""
     name, _, domain = message_id.rpartition("@")
     return f"{name}@{DOMAIN}" if name and domain == sender.rpartition("@")[2] else message_id
@@ -84,7 +84,7 @@ def usual_id(message_id: str, sender: str) -> str:
 
 def _essentials(mail: Document) -> Document:
     recipients = [to["Address"] for kind in TO for to in mail[kind] or ()]
-    message_id = usual_id(mail["MessageID"], (mail["From"] or {}).get("Address", ""))
+    message_id = normalized_id(mail["MessageID"], (mail["From"] or {}).get("Address", ""))
     own = {"MessageID": message_id, "To": recipients, "Text": mail.get("Snippet"), "HTML": None}
     return {name: mail.get(name) for name in ("ID", "Subject", "Created")} | own
 
@@ -97,13 +97,13 @@ def ledger_of(entries: Iterable[Document]) -> dict[str, list[Entry]]:
     return dict(ledger)
 
 
-def requests_of(requests: Iterable[Document]) -> dict[str, list[Asked]]:
+def requests_of(requests: Iterable[Document]) -> dict[str, list[ProviderRequest]]:
     """Group logged requests by key, oldest first."""
-    asked: defaultdict[str, list[Asked]] = defaultdict(list)
+    by_key: defaultdict[str, list[ProviderRequest]] = defaultdict(list)
     for request in requests:
         fields = request | {"at": datetime.fromisoformat(request["at"])}
-        asked[request["key"]].append(Asked._make([fields[name] for name in Asked._fields]))
-    return dict(asked)
+        by_key[request["key"]].append(ProviderRequest._make([fields[name] for name in ProviderRequest._fields]))
+    return dict(by_key)
 
 
 def failures_of(requests: Iterable[Document]) -> list[datetime]:

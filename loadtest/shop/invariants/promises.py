@@ -16,7 +16,7 @@ NO_RECORD = "no client history: give one with --told FILE"
 OTHER_ADDRESS = "the order's email address differs from the one in the request"
 
 
-def check_told(facts: Facts) -> Result:
+def check_acknowledged(facts: Facts) -> Result:
     """Invariant 1: every order that was acknowledged with a 202 exists, and each idempotency key has one order."""
     result = Result(1, "told", {"keys": len(facts.keys)})
     _check_keys(facts, result)
@@ -24,13 +24,13 @@ def check_told(facts: Facts) -> Result:
         result.remark = NO_RECORD
         return result
     placed = facts.attempts
-    accepted = [told for told in facts.record.placed if told.accepted]
-    result.counts |= {"answers of 202": len(accepted), "repeated": sum(told.replayed for told in accepted)}
-    result.blame_each(_contradictions(told for told in placed if told.accepted))
-    result.blame_each(found for told in accepted for found in _differences(told, facts))
-    refused = {told.identity for told in placed} - {t.identity for t in placed if t.accepted or t.indeterminate}
-    ghosts = [_name(facts.keys[identity]) for identity in refused if identity in facts.keys]
-    result.blame("rejected, but the order exists", ghosts)
+    accepted = [line for line in facts.record.placed if line.accepted]
+    result.counts |= {"answers of 202": len(accepted), "repeated": sum(line.replayed for line in accepted)}
+    result.blame_each(_contradictions(line for line in placed if line.accepted))
+    result.blame_each(found for line in accepted for found in _differences(line, facts))
+    rejected = {line.identity for line in placed} - {t.identity for t in placed if t.accepted or t.indeterminate}
+    unexpected = [_name(facts.keys[identity]) for identity in rejected if identity in facts.keys]
+    result.blame("rejected, but the order exists", unexpected)
     return result
 
 
@@ -39,24 +39,24 @@ def check_indeterminate(facts: Facts) -> Result:
     if not facts.whole.recorded:
         return Result(9, "indeterminate", asked=False, remark=NO_RECORD)
     placed = facts.attempts
-    answered = {told.identity for told in placed if told.accepted}  # a rejected retry would prove nothing
-    unanswered = {told.identity: told for told in placed if told.indeterminate}
-    unknown = {identity: told for identity, told in unanswered.items() if identity not in answered}
-    found = [(told, facts.keys[identity].order_id) for identity, told in unknown.items() if identity in facts.keys]
-    made = [(told, facts.orders[id_]) for told, id_ in found if id_ in facts.orders]
+    acknowledged = {line.identity for line in placed if line.accepted}  # a rejected retry would prove nothing
+    unanswered = {line.identity: line for line in placed if line.indeterminate}
+    unknown = {identity: line for identity, line in unanswered.items() if identity not in acknowledged}
+    found = [(line, facts.keys[identity].order_id) for identity, line in unknown.items() if identity in facts.keys]
+    created = [(line, facts.orders[id_]) for line, id_ in found if id_ in facts.orders]
     result = Result(9, "indeterminate")
     result.counts = {
-        "without an answer": sum(told.indeterminate for told in placed),
+        "without an answer": sum(line.indeterminate for line in placed),
         "answered later": len(unanswered) - len(unknown),
         "made an order": len(found),
         "made none": len(unknown) - len(found),
     }
-    lost = {told.key for told, id_ in found if id_ not in facts.orders}
+    lost = {line.key for line, id_ in found if id_ not in facts.orders}
     result.blame("the idempotency key is used, but there is no order", lost)
     result.blame(
-        "the request created an order with different contents", {o.id for told, o in made if not _agrees(told, o)}
+        "the request created an order with different contents", {o.id for line, o in created if not _matches(line, o)}
     )
-    result.blame(OTHER_ADDRESS, {o.id for told, o in made if not facts.has_address(o.id, o.email, told.email)})
+    result.blame(OTHER_ADDRESS, {o.id for line, o in created if not facts.has_address(o.id, o.email, line.email)})
     return result
 
 
@@ -66,7 +66,7 @@ def _check_keys(facts: Facts, result: Result) -> None:
     lost = {key.order_id for key in keys if key.order_id not in orders}
     result.blame("the idempotency key is stored, but there is no such order", lost)
     result.blame(
-        "the idempotency key's stored response does not name its order", {_name(key) for key in keys if _strays(key)}
+        "the idempotency key's stored response does not name its order", {_name(key) for key in keys if _is_stray(key)}
     )
     used = Counter(key.order_id for key in keys)
     result.blame("the order has more than one idempotency key", {id_ for id_, count in used.items() if count > 1})
@@ -77,7 +77,7 @@ def _check_keys(facts: Facts, result: Result) -> None:
     )
 
 
-def _strays(key: Key) -> bool:
+def _is_stray(key: Key) -> bool:
     """Whether the key's stored response is unreadable, or names another order."""
     try:
         return UUID(json.loads(key.answer)["id"]) != key.order_id
@@ -91,45 +91,45 @@ def _name(key: Key) -> str:
 
 def _contradictions(accepted: Iterable[Placed]) -> Iterator[tuple[str, str]]:
     """Yield the differences between responses to requests with the same key."""
-    answers: defaultdict[tuple[str, str], list[Placed]] = defaultdict(list)
-    for told in accepted:
-        answers[told.identity].append(told)
-    for (customer, key), (first, *others) in answers.items():
+    responses: defaultdict[tuple[str, str], list[Placed]] = defaultdict(list)
+    for line in accepted:
+        responses[line.identity].append(line)
+    for (customer, key), (first, *others) in responses.items():
         name = f"key {key} of customer {customer}"
-        if ids := {told.order_id for told in others} - {first.order_id}:
+        if ids := {line.order_id for line in others} - {first.order_id}:
             yield (
                 "one idempotency key was acknowledged with different orders",
                 f"{name}: {', '.join(sorted(map(str, {*ids, first.order_id})))}",
             )
-        for told in others:
-            if _said(told) != _said(first):
-                words = "a retry got a different response"
-                yield words, f"{name}: first {_said(first)}, then {_said(told)}"
+        for line in others:
+            if _response_fields(line) != _response_fields(first):
+                message = "a retry got a different response"
+                yield message, f"{name}: first {_response_fields(first)}, then {_response_fields(line)}"
 
 
-def _said(told: Placed) -> tuple[object, ...]:
-    return told.total_cents, told.currency, told.expires_at
+def _response_fields(line: Placed) -> tuple[object, ...]:
+    return line.total_cents, line.currency, line.expires_at
 
 
-def _differences(told: Placed, facts: Facts) -> Iterator[tuple[str, str]]:
+def _differences(line: Placed, facts: Facts) -> Iterator[tuple[str, str]]:
     """Yield each difference between an acknowledgement and the stored order, as a message and the order's name."""
-    if None in _said(told):
-        yield "acknowledged (202) without a total, a currency or an expiry time", str(told.order_id)
-    order = facts.orders.get(told.order_id) if told.order_id else None
+    if None in _response_fields(line):
+        yield "acknowledged (202) without a total, a currency or an expiry time", str(line.order_id)
+    order = facts.orders.get(line.order_id) if line.order_id else None
     if order is None:
-        yield "acknowledged (202), but there is no such order", str(told.order_id)
+        yield "acknowledged (202), but there is no such order", str(line.order_id)
         return
-    if not _agrees(told, order):
+    if not _matches(line, order):
         yield "acknowledged (202), but the order differs from the request", str(order.id)
-    if not facts.has_address(order.id, order.email, told.email):
-        yield OTHER_ADDRESS, f"{order.id}: {order.email}, not {told.email}"
-    if (told.total_cents, told.currency) != (order.total_cents, order.currency):
-        amounts = f"acknowledged {written(told.total_cents or 0, told.currency)}, stored {order.total}"
+    if not facts.has_address(order.id, order.email, line.email):
+        yield OTHER_ADDRESS, f"{order.id}: {order.email}, not {line.email}"
+    if (line.total_cents, line.currency) != (order.total_cents, order.currency):
+        amounts = f"acknowledged {written(line.total_cents or 0, line.currency)}, stored {order.total}"
         yield "the acknowledged total differs from the order's", f"{order.id}: {amounts}"
-    if told.expires_at and (first := facts.first_expiry(order)) and told.expires_at != first:
-        yield "the acknowledged expiry time differs from the order's", f"{order.id}: {told.expires_at}, not {first}"
+    if line.expires_at and (first := facts.first_expiry(order)) and line.expires_at != first:
+        yield "the acknowledged expiry time differs from the order's", f"{order.id}: {line.expires_at}, not {first}"
 
 
-def _agrees(told: Placed, order: Order) -> bool:
+def _matches(line: Placed, order: Order) -> bool:
     items = {item["sku"]: item["quantity"] for item in json.loads(order.items)}
-    return told.items == items and told.customer == order.customer
+    return line.items == items and line.customer == order.customer

@@ -29,14 +29,14 @@ def check_reads(facts: Facts) -> Result:
     orders, products, stock = record.orders_seen, record.products_seen, record.stock_seen
     result = Result(14, "reads", {"orders": len(orders), "products": len(products), "stock": len(stock)})
     reads: defaultdict[UUID, list[OrderSeen]] = defaultdict(list)
-    for seen in orders:
-        reads[seen.order_id].append(seen)
+    for read in orders:
+        reads[read.order_id].append(read)
     cancelled: dict[UUID, float] = {}
     for line in record.cancelled:
         if line.status == OK:
             cancelled[line.order_id] = min(line.at, cancelled.get(line.order_id, line.at))
-    result.judge(reads.values(), partial(_order_faults, facts, cancelled), _order_shown)
-    result.judge(products, partial(_product_faults, facts), _product_shown)
+    result.judge(reads.values(), partial(_order_violations, facts, cancelled), _describe_order_reads)
+    result.judge(products, partial(_product_violations, facts), _describe_product_read)
     result.blame(
         "shown with a stock that does not add up",
         {f"{row.sku}: {row.stocked}, {row.available}, {row.reserved}, {row.sold}" for row in stock if _unbalanced(row)},
@@ -44,29 +44,29 @@ def check_reads(facts: Facts) -> Result:
     return result
 
 
-def _order_faults(facts: Facts, cancelled: dict[UUID, float], reads: list[OrderSeen]) -> Iterator[str]:
+def _order_violations(facts: Facts, cancelled: dict[UUID, float], reads: list[OrderSeen]) -> Iterator[str]:
     """Check all reads of one order. `cancelled` has the time at which each cancellation was first acknowledged."""
     id_ = reads[0].order_id
     placed, order = facts.record.accepted.get(id_), facts.orders.get(id_)
-    for seen in reads:
-        own = placed is not None and placed.customer == seen.customer
-        if placed and own and seen.token and seen.status == 404 and placed.at <= seen.sent:
+    for read in reads:
+        own = placed is not None and placed.customer == read.customer
+        if placed and own and read.token and read.status == 404 and placed.at <= read.sent:
             yield "a customer's own order was not found, although the read sent its consistency token"
-        if seen.status != OK:
+        if read.status != OK:
             continue
         if placed and not own:
             yield "shown to another customer"
-        if placed and (seen.total_cents, seen.currency) != (placed.total_cents, placed.currency):
+        if placed and (read.total_cents, read.currency) != (placed.total_cents, placed.currency):
             yield "shown with a total that differs from the acknowledged one"
-        if seen.token and seen.shown != "cancelled" and cancelled.get(id_, inf) <= seen.sent:
+        if read.token and read.shown != "cancelled" and cancelled.get(id_, inf) <= read.sent:
             yield "shown as not cancelled after a cancel request got 200, although the read sent its consistency token"
-        if order and not had_status(facts, order, seen.shown) and not facts.excused(id_):
+        if order and not had_status(facts, order, read.shown) and not facts.excused(id_):
             yield "shown with a status that the order never had"
-    if _went_back(facts, [seen for seen in reads if seen.status == OK and seen.token]):
+    if _is_non_monotonic(facts, [read for read in reads if read.status == OK and read.token]):
         yield "non-monotonic reads: an order went back to an earlier status"
 
 
-def _went_back(facts: Facts, reads: list[OrderSeen]) -> bool:
+def _is_non_monotonic(facts: Facts, reads: list[OrderSeen]) -> bool:
     """Whether a read showed an earlier status than another read that had completed before it was sent.
 
     A token covers writes, not reads, so the replica may still show a status that the primary has already left.
@@ -76,35 +76,35 @@ def _went_back(facts: Facts, reads: list[OrderSeen]) -> bool:
         and STAGES.get(str(later.shown), 0) < STAGES.get(str(earlier.shown), 0)
         and (earlier.served_by, later.served_by) != ("primary", "replica")
         and not facts.record.disturbed(later.at)
-        for earlier, later in combinations(sorted(reads, key=lambda seen: seen.sent), 2)
+        for earlier, later in combinations(sorted(reads, key=lambda read: read.sent), 2)
     )
 
 
-def _product_faults(facts: Facts, seen: ProductSeen) -> Iterator[str]:
-    if seen.status != OK or seen.price_cents is None or seen.currency is None:
+def _product_violations(facts: Facts, read: ProductSeen) -> Iterator[str]:
+    if read.status != OK or read.price_cents is None or read.currency is None:
         return
-    price, shelf = (seen.price_cents, seen.currency), facts.record.shelf
-    right = shelf.prices(seen.sku, seen.sent, seen.at)
-    if seen.token and right and price not in right:
-        yield STALE if price in shelf.ever(seen.sku, seen.at) else PRICE
-    elif shelf.covers(seen.sku, seen.sent - CACHED_SECONDS) and price not in shelf.ever(seen.sku, seen.at):
+    price, shelf = (read.price_cents, read.currency), facts.record.shelf
+    valid = shelf.prices(read.sku, read.sent, read.at)
+    if read.token and valid and price not in valid:
+        yield STALE if price in shelf.ever(read.sku, read.at) else PRICE
+    elif shelf.covers(read.sku, read.sent - CACHED_SECONDS) and price not in shelf.ever(read.sku, read.at):
         yield PRICE
 
 
-def _unbalanced(seen: StockSeen) -> bool:
-    if seen.status != OK or None in (seen.stocked, seen.available, seen.reserved, seen.sold):
-        return seen.status == OK
-    parts = [count or 0 for count in (seen.available, seen.reserved, seen.sold)]
-    return min(parts) < 0 or sum(parts) != seen.stocked
+def _unbalanced(read: StockSeen) -> bool:
+    if read.status != OK or None in (read.stocked, read.available, read.reserved, read.sold):
+        return read.status == OK
+    parts = [count or 0 for count in (read.available, read.reserved, read.sold)]
+    return min(parts) < 0 or sum(parts) != read.stocked
 
 
-def _product_shown(seen: ProductSeen) -> str:
-    return f"{seen.sku}: {written(seen.price_cents or 0, seen.currency)}"
+def _describe_product_read(read: ProductSeen) -> str:
+    return f"{read.sku}: {written(read.price_cents or 0, read.currency)}"
 
 
-def _order_shown(reads: list[OrderSeen]) -> str:
-    said = (
-        f"{seen.shown or seen.status} {'with' if seen.token else 'without'} token from {seen.served_by or '?'}"
-        for seen in reads
+def _describe_order_reads(reads: list[OrderSeen]) -> str:
+    details = (
+        f"{read.shown or read.status} {'with' if read.token else 'without'} token from {read.served_by or '?'}"
+        for read in reads
     )
-    return f"{reads[0].order_id}: {', '.join(said)}"
+    return f"{reads[0].order_id}: {', '.join(details)}"

@@ -27,9 +27,9 @@ BEFORE = {  # for each status of a payment or a notification, the statuses that 
 }
 UNDECIDED = ("pending", "requires_action", "waiting")  # statuses without a reason
 SHOWN = {"requires_action": ("pending", "customer"), "refund_pending": ("refunding", "refund")}  # status, waiting_for
-RETURNING = ("refunding", "refund_pending", "refunded")
+REFUND_STATUSES = ("refunding", "refund_pending", "refunded")
 
-Found = Iterator[tuple[str, str]]  # each violation's message, and the order that it concerns
+Violations = Iterator[tuple[str, str]]  # each violation's message, and the order that it concerns
 
 
 def check_responses(facts: Facts) -> Result:
@@ -39,10 +39,10 @@ def check_responses(facts: Facts) -> Result:
     single: list[OrderSeen | Cancelled] = [*record.orders_seen, *record.cancelled]
     for line in single:
         if line.order and line.order_id in facts.orders and not facts.excused(line.order_id):
-            result.blame_each(_order_faults(facts, facts.orders[line.order_id], line.order))
+            result.blame_each(_order_violations(facts, facts.orders[line.order_id], line.order))
     for overview in record.overviews:
         if overview.order_id and not facts.excused(overview.order_id):
-            result.blame_each(_overview_faults(facts, overview.order_id, overview))
+            result.blame_each(_overview_violations(facts, overview.order_id, overview))
     return result
 
 
@@ -53,7 +53,7 @@ def had_status(facts: Facts, order: Order, status: str | None) -> bool:
     return status in ("pending", order.status)
 
 
-def _overview_faults(facts: Facts, id_: UUID, line: Overview) -> Found:
+def _overview_violations(facts: Facts, id_: UUID, line: Overview) -> Violations:
     if not (line.orders or line.payments or line.notifications):
         return
     if (order := facts.orders.get(id_)) is None:
@@ -62,24 +62,24 @@ def _overview_faults(facts: Facts, id_: UUID, line: Overview) -> Found:
     if order.customer != line.customer:
         yield "shown to another customer", f"{id_}: to {line.customer}"
     for shown in line.orders:
-        yield from _order_faults(facts, order, shown)
+        yield from _order_violations(facts, order, shown)
     for payment in line.payments:
-        yield from _payment_faults(facts, id_, payment)
+        yield from _payment_violations(facts, id_, payment)
     for notification in line.notifications:
-        yield from _notification_faults(id_, facts.notifications.get(notification.id), notification)
+        yield from _notification_violations(id_, facts.notifications.get(notification.id), notification)
 
 
-def _order_faults(facts: Facts, order: Order, shown: OrderShown) -> Found:
-    true = order._asdict() | {
+def _order_violations(facts: Facts, order: Order, shown: OrderShown) -> Violations:
+    expected = order._asdict() | {
         "items": json.loads(order.items),
         "email": shown.email if order.email == ERASED and facts.is_erasing(order.id) else order.email,
         "status": shown.status if had_status(facts, order, shown.status) else order.status,
         "reason": order.reason if shown.status == "cancelled" else None,
     }
-    return _differences("an order", order.id, shown, true | _action_as_it_was(facts, order, shown))
+    return _differences("an order", order.id, shown, expected | _expected_action(facts, order, shown))
 
 
-def _action_as_it_was(facts: Facts, order: Order, shown: OrderShown) -> dict[str, object]:
+def _expected_action(facts: Facts, order: Order, shown: OrderShown) -> dict[str, object]:
     """Return the expected action and expiry: none with the first expiry, or the published one with the last."""
     if shown.status != "pending" or not order.action_required_at:
         return {"action": None}
@@ -89,21 +89,21 @@ def _action_as_it_was(facts: Facts, order: Order, shown: OrderShown) -> dict[str
     return {"action": ActionShown(url=challenge.url) if challenge else shown.action}
 
 
-def _payment_faults(facts: Facts, id_: UUID, shown: PaymentShown) -> Found:
+def _payment_violations(facts: Facts, id_: UUID, shown: PaymentShown) -> Violations:
     if (payment := facts.payments.get(id_)) is None:
         yield "a payment was shown that does not exist", str(id_)
         return
-    meant = next((name for name, pair in SHOWN.items() if pair == (shown.status, shown.waiting_for)), shown.status)
-    true = _as_it_was(payment, meant, *_detours(facts, payment))
-    status, waiting_for = SHOWN.get(str(true["status"]), (true["status"], None))
-    yield from _differences("a payment", id_, shown, true | {"status": status, "waiting_for": waiting_for})
+    stored = next((name for name, pair in SHOWN.items() if pair == (shown.status, shown.waiting_for)), shown.status)
+    expected = _expected_fields(payment, stored, *_other_past_statuses(facts, payment))
+    status, waiting_for = SHOWN.get(str(expected["status"]), (expected["status"], None))
+    yield from _differences("a payment", id_, shown, expected | {"status": status, "waiting_for": waiting_for})
 
 
-def _detours(facts: Facts, payment: Payment) -> Iterator[str]:
+def _other_past_statuses(facts: Facts, payment: Payment) -> Iterator[str]:
     """Yield the earlier statuses that this payment may have had, besides those in `BEFORE`."""
     if payment.id in facts.challenges:
         yield "requires_action"
-    if payment.status not in RETURNING:
+    if payment.status not in REFUND_STATUSES:
         return
     yield "refund_pending"
     if payment.id not in facts.captured:  # the void came after the capture
@@ -112,23 +112,23 @@ def _detours(facts: Facts, payment: Payment) -> Iterator[str]:
         yield "refunded"
 
 
-def _notification_faults(id_: UUID, row: Notification | None, shown: NotificationShown) -> Found:
+def _notification_violations(id_: UUID, row: Notification | None, shown: NotificationShown) -> Violations:
     if row is None or row.order_id != id_:
         yield "a notification was shown that the order does not have", f"{id_}: {shown.kind}"
     else:
-        yield from _differences("a notification", id_, shown, _as_it_was(row, shown.status))
+        yield from _differences("a notification", id_, shown, _expected_fields(row, shown.status))
 
 
-def _as_it_was(row: Payment | Notification, status: str, *detours: str) -> dict[str, object]:
+def _expected_fields(row: Payment | Notification, status: str, *other_statuses: str) -> dict[str, object]:
     """Return the row's fields as they were in this status, or its current ones if it never had that status."""
-    if status not in (*BEFORE.get(row.status, ()), *detours):
+    if status not in (*BEFORE.get(row.status, ()), *other_statuses):
         return row._asdict()
     return row._asdict() | {"status": status, "reason": None if status in UNDECIDED else row.reason}
 
 
 def _differences(
-    what: str, id_: UUID, shown: OrderShown | PaymentShown | NotificationShown, true: dict[str, object]
-) -> Found:
+    what: str, id_: UUID, shown: OrderShown | PaymentShown | NotificationShown, expected: dict[str, object]
+) -> Violations:
     for field in fields(shown):
-        if (said := getattr(shown, field.name)) != true[field.name]:
-            yield f"{what} was shown with a wrong `{field.name}`", f"{id_}: {said}, not {true[field.name]}"
+        if (actual := getattr(shown, field.name)) != expected[field.name]:
+            yield f"{what} was shown with a wrong `{field.name}`", f"{id_}: {actual}, not {expected[field.name]}"

@@ -17,7 +17,7 @@ from shop.history.spellings import address
 from shop.invariants.amounts import written
 
 ERASED = "[erased]"
-CLOCKS = timedelta(seconds=1)  # the tolerated clock skew between hosts
+CLOCK_SKEW = timedelta(seconds=1)  # the tolerated clock skew between hosts
 
 
 class Order(NamedTuple):
@@ -129,7 +129,7 @@ class Charge(NamedTuple):
 
     def changed_before(self, moment: datetime | None) -> bool:
         """Whether it already had its status at `moment`, allowing for clock skew."""
-        return moment is not None and self.changed_at is not None and self.changed_at + CLOCKS < moment
+        return moment is not None and self.changed_at is not None and self.changed_at + CLOCK_SKEW < moment
 
 
 class Entry(NamedTuple):
@@ -148,7 +148,7 @@ class Entry(NamedTuple):
         return self.kind in ("capture", "refund")
 
 
-class Asked(NamedTuple):
+class ProviderRequest(NamedTuple):
     """A request in the provider's log. `status` is the HTTP status, and `outcome` the charge's status afterwards."""
 
     command: str
@@ -213,12 +213,12 @@ def _minute(at: datetime) -> int:
 class MailLog(NamedTuple):
     """The mail server's permanent rejections by recipient and code. `complete` is true if it has always logged them."""
 
-    refusals: Counter[tuple[str, str]]
+    rejections: Counter[tuple[str, str]]
     complete: bool
 
 
 @dataclass(frozen=True)
-class Whole:
+class GlobalFacts:
     """The data that concerns all orders, including the violations that SQL queries have found."""
 
     record: Record  # only the client history's faults and product updates
@@ -244,7 +244,7 @@ class Whole:
 class Facts:
     """All data about one slice of orders."""
 
-    whole: Whole
+    whole: GlobalFacts
     record: Record  # the client history
     attempts: list[Placed]  # every request under the idempotency keys of this slice
     orders: dict[UUID, Order]
@@ -258,9 +258,9 @@ class Facts:
     refunds: dict[UUID, datetime]  # when payment.refunded.v1 was last published
     ledger: dict[str, list[Entry]]  # by key, which is the order's id
     charges: dict[str, Charge]  # by key
-    asked: dict[str, list[Asked]]  # the provider's request log, by key
+    provider_requests: dict[str, list[ProviderRequest]]  # the provider's request log, by key
     mails: dict[str, list[Mail]]  # by Message-ID, the oldest copy first
-    unheard: Counter[str]  # by Message-ID, the acceptances that the sender may not have read
+    unread: Counter[str]  # by Message-ID, the acceptances that the sender may not have read
 
     def is_erasing(self, order_id: UUID) -> bool:
         """Whether an erasure covers the order. Only then may a service have `ERASED` for its address."""
@@ -276,9 +276,9 @@ class Facts:
     def ended(self, order_id: UUID) -> Ends:
         return self.ends.get(order_id, Ends())
 
-    def requests(self, order_id: UUID) -> list[Asked]:
+    def requests(self, order_id: UUID) -> list[ProviderRequest]:
         """Return the provider's logged requests for an order."""
-        return self.asked.get(str(order_id), [])
+        return self.provider_requests.get(str(order_id), [])
 
     def entries(self, order_id: UUID) -> list[Entry]:
         """Return the provider's ledger entries for an order."""

@@ -9,9 +9,9 @@ from quicksand.verify.report import Result
 from shop.history.client_record import Price
 from shop.history.lines import Placed
 from shop.invariants.amounts import written
-from shop.invariants.rows import Facts, Order, Stock, Whole
+from shop.invariants.rows import Facts, GlobalFacts, Order, Stock
 
-FAULTS: dict[str, Callable[[Stock], bool]] = {
+VIOLATIONS: dict[str, Callable[[Stock], bool]] = {
     "more units are confirmed than were stocked": lambda row: row.confirmed > row.stocked,
     "stocked is not available + reserved + sold": lambda row: row.stocked != row.available + row.reserved + row.sold,
     "a count is negative": lambda row: min(row.available, row.reserved, row.sold) < 0,
@@ -29,38 +29,38 @@ def paid_for(facts: Facts) -> Counter[str]:
     return paid
 
 
-def check_stock(whole: Whole, paid: Counter[str]) -> Result:
+def check_stock(whole: GlobalFacts, paid: Counter[str]) -> Result:
     """Invariant 4: stocked = available + reserved + sold, none is negative, and reserved and sold match the orders.
 
     For a product in the client history, `stocked` must be the value that was set, and no more units may be paid for.
     """
     result = Result(4, "stock", {"products": len(whole.stock), "sold": sum(row.sold for row in whole.stock)})
     result.counts["oversold"] = sum(row.confirmed > row.stocked for row in whole.stock)
-    for words, is_wrong in FAULTS.items():
-        result.blame(words, [_shown(row) for row in whole.stock if is_wrong(row)])
+    for message, is_wrong in VIOLATIONS.items():
+        result.blame(message, [_describe(row) for row in whole.stock if is_wrong(row)])
     if whole.recorded:
         _against_record(whole, paid, result)
     return result
 
 
-def _against_record(whole: Whole, paid: Counter[str], result: Result) -> None:
+def _against_record(whole: GlobalFacts, paid: Counter[str], result: Result) -> None:
     """Compare the stock with the client history's updates, and with the units paid for in the provider's ledger."""
     rows = {row.sku: row for row in whole.stock}
     put = {sku: whole.record.shelf.pieces(sku) for sku in whole.record.shelf.skus}
     result.counts["put by the record"] = len(put)
     result.blame("stocked in the client history, but the product has no stock row", set(put) - set(rows))
-    other = [_shown(rows[sku], put[sku]) for sku in put.keys() & rows.keys() if rows[sku].stocked not in put[sku]]
+    other = [_describe(rows[sku], put[sku]) for sku in put.keys() & rows.keys() if rows[sku].stocked not in put[sku]]
     result.blame("stocked differs from the last value in the client history", other)
     over = [
-        f"{sku}: {paid[sku]} paid for, {max(pieces)} stocked" for sku, pieces in put.items() if paid[sku] > max(pieces)
+        f"{sku}: {paid[sku]} paid for, {max(units)} stocked" for sku, units in put.items() if paid[sku] > max(units)
     ]
     result.blame("more units were paid for than were stocked", over)
 
 
-def _shown(row: Stock, put: Collection[int] = ()) -> str:
-    said = f" (client history: {' or '.join(map(str, sorted(put)))})" if put else ""
+def _describe(row: Stock, put: Collection[int] = ()) -> str:
+    note = f" (client history: {' or '.join(map(str, sorted(put)))})" if put else ""
     return (
-        f"{row.sku}: stocked {row.stocked}{said}, available {row.available}, reserved {row.reserved}, sold {row.sold};"
+        f"{row.sku}: stocked {row.stocked}{note}, available {row.available}, reserved {row.reserved}, sold {row.sold};"
         f" confirmed orders hold {row.confirmed}"
     )
 
@@ -70,11 +70,13 @@ def check_prices(facts: Facts) -> Result:
     result = Result(13, "prices", {"orders": len(facts.orders), "recomputed": 0})
     if not facts.whole.recorded:
         result.remark = "only the stored prices were checked: give a client history with --told FILE"
-    result.blame_each(found for order in facts.orders.values() for found in _price_faults(facts, order, result.counts))
+    result.blame_each(
+        found for order in facts.orders.values() for found in _price_violations(facts, order, result.counts)
+    )
     return result
 
 
-def _price_faults(facts: Facts, order: Order, counts: dict[str, int]) -> Iterator[tuple[str, str]]:
+def _price_violations(facts: Facts, order: Order, counts: dict[str, int]) -> Iterator[tuple[str, str]]:
     items = json.loads(order.items)
     lines = sum(int(item["quantity"]) * int(item["unit_price_cents"]) for item in items)
     if lines != order.total_cents:
@@ -87,16 +89,16 @@ def _price_faults(facts: Facts, order: Order, counts: dict[str, int]) -> Iterato
     prices = {sku: facts.record.shelf.prices(sku, placed.sent, placed.at) for sku in placed.items}
     totals = _totals(prices, placed)
     counts["recomputed"] += bool(totals)
-    told = (placed.total_cents, placed.currency)
-    shown = partial(_price_shown, facts, order, placed, totals)
+    acknowledged = (placed.total_cents, placed.currency)
+    describe = partial(_describe_price, facts, order, placed, totals)
     for item in items:
-        right = prices.get(item["sku"])
-        if right and (item["unit_price_cents"], order.currency) not in right:
-            yield "a line's price differs from the price that was set", shown()
-    if any((entry.amount_cents, entry.currency) != told for entry in facts.entries(order.id) if entry.moves):
-        yield "the amount that the provider moved differs from the acknowledged total", shown()
-    if totals and told not in totals:
-        yield "the acknowledged total differs from the prices when the order was placed", shown()
+        valid = prices.get(item["sku"])
+        if valid and (item["unit_price_cents"], order.currency) not in valid:
+            yield "a line's price differs from the price that was set", describe()
+    if any((entry.amount_cents, entry.currency) != acknowledged for entry in facts.entries(order.id) if entry.moves):
+        yield "the amount that the provider moved differs from the acknowledged total", describe()
+    if totals and acknowledged not in totals:
+        yield "the acknowledged total differs from the prices when the order was placed", describe()
 
 
 def _totals(prices: dict[str, set[Price]], placed: Placed) -> set[Price]:
@@ -110,8 +112,8 @@ def _totals(prices: dict[str, set[Price]], placed: Placed) -> set[Price]:
     return found
 
 
-def _price_shown(facts: Facts, order: Order, placed: Placed, totals: set[Price]) -> str:
+def _describe_price(facts: Facts, order: Order, placed: Placed, totals: set[Price]) -> str:
     moved = ", ".join(f"{e.kind} {e.amount}" for e in facts.entries(order.id)) or "nothing"
-    right = " or ".join(written(*total) for total in sorted(totals)) or "unknown"
-    told, stored = written(placed.total_cents or 0, placed.currency), order.total
-    return f"{order.id}: acknowledged {told}, expected {right}, stored {stored}, ledger: {moved}"
+    valid = " or ".join(written(*total) for total in sorted(totals)) or "unknown"
+    acknowledged, stored = written(placed.total_cents or 0, placed.currency), order.total
+    return f"{order.id}: acknowledged {acknowledged}, expected {valid}, stored {stored}, ledger: {moved}"

@@ -5,7 +5,7 @@ from dataclasses import replace
 from payment_ops.stripe_account import KEY, StripeAccount, account_of
 from quicksand.verify.report import Result
 
-__all__ = ["KEY", "StripeAccount", "account_of", "qualified"]
+__all__ = ["KEY", "StripeAccount", "account_of", "with_stripe_remark"]
 
 # By invariant, the checks that need the simulator's request log or its list of charges.
 UNCHECKED = {
@@ -16,7 +16,7 @@ UNCHECKED = {
 }
 
 
-def qualified(result: Result) -> Result:
+def with_stripe_remark(result: Result) -> Result:
     """Add a remark to the result on what was not checked."""
     if result.name not in UNCHECKED:
         return result

@@ -15,7 +15,7 @@ from shop.invariants.stripe_account import StripeAccount
 
 
 @dataclass
-class Witnesses:
+class ExternalReader:
     """The reader of external records. `advance` reports progress, and gets the number of rows of each page."""
 
     client: aiohttp.ClientSession
@@ -47,16 +47,16 @@ class Witnesses:
         async for page in outside.whole_mail_pages(self.client, url):
             self._add([_named(row["MessageID"], "mail", row) for row in page])
             complete &= all(row["Text"] is not None for row in page)
-        refusals: Counter[tuple[str, str]] = Counter()
+        rejections: Counter[tuple[str, str]] = Counter()
         try:
             async for page in outside.reply_pages(self.client, url):
-                unheard = (outside.usual_id(row["message_id"], row["sender"]) for row in page if not row["heard"])
-                self._add([_named(id_, "unheard", id_) for id_ in unheard])
+                unread = (outside.normalized_id(row["message_id"], row["sender"]) for row in page if not row["heard"])
+                self._add([_named(id_, "unheard", id_) for id_ in unread])
                 final = (row for row in page if row["heard"] and row["reply"].startswith("5"))
-                refusals.update((row["recipient"], row["reply"][:3]) for row in final)
+                rejections.update((row["recipient"], row["reply"][:3]) for row in final)
         except NotThereError:
             return
-        self.mail_log = MailLog(refusals, complete)
+        self.mail_log = MailLog(rejections, complete)
 
     def _add(self, rows: list[Row]) -> None:
         self.spool.add(rows)

@@ -47,11 +47,11 @@ IN_FLIGHT_SECONDS = 2.0  # an outage also hits the orders that were placed just 
 def first_line(report: Report, before: Report) -> str:
     """Return `doctor`'s first line, without earlier rows' warnings: it reads two minutes of logs and metrics."""
 
-    def gist(finding: Finding) -> tuple[str, str]:
+    def identity(finding: Finding) -> tuple[str, str]:
         return finding.where, re.sub(r"[\d.]+", "", finding.what)
 
-    old = {gist(finding) for finding in before.findings if finding.severity is Severity.WARNING}
-    new = replace(report, findings=[finding for finding in report.findings if gist(finding) not in old])
+    old = {identity(finding) for finding in before.findings if finding.severity is Severity.WARNING}
+    new = replace(report, findings=[finding for finding in report.findings if identity(finding) not in old])
     return " ".join(next(lines(new, everything=True)).split())
 
 
@@ -88,29 +88,29 @@ class Measuring:
         self._results: dict[str, Result] = {}
 
     async def act(self, plan: Plan) -> list[Check]:
-        self._told, self._run = plan.directory / TOLD, describe(plan.directory)
-        self._recovery = OrderRecovery(self._told, self._target)
+        self._history_file, self._run = plan.directory / TOLD, describe(plan.directory)
+        self._recovery = OrderRecovery(self._history_file, self._target)
         async with self._recovery.watching():
-            calm = await self._calm()
+            calm = await self._measure_baseline()
             print(f"calm: p99 {calm:.2f} s", flush=True)
-            return [await self._checked(row, calm) for row in self._rows]
+            return [await self._check_row(row, calm) for row in self._rows]
 
     def conclude(self, verdict: Verdict) -> None:
         if verdict.broken or not verdict.doubts:
             verified = {"verified": not verdict.broken}
             table.store({row: result.model_copy(update=verified) for row, result in self._results.items()})
 
-    async def _calm(self) -> float:
+    async def _measure_baseline(self) -> float:
         """Measure the p99 latency without a fault."""
         await self._recovery.baseline()
         await asyncio.sleep(WARM_SECONDS)
-        offset, begun = self._told.stat().st_size, time.time()
+        offset, begun = self._history_file.stat().st_size, time.time()
         await asyncio.sleep(CALM_SECONDS)
         placed = self._placed(offset, begun, time.time())
-        await self._settled(_ids(placed))
+        await self._wait_until_settled(_ids(placed))
         return percentile(await self._latencies(placed), 99)
 
-    async def _checked(self, row: Row, calm: float) -> Check:
+    async def _check_row(self, row: Row, calm: float) -> Check:
         """Measure a row and compare it with its targets. If that raises, the row fails, and the others still run."""
         print(f"{row.name}: {row.injected}", flush=True)
         try:
@@ -129,27 +129,27 @@ class Measuring:
         return Check(row.name, "every target, or a known reason", found, not result.misses or bool(row.reason))
 
     async def _measure(self, row: Row, calm: float) -> Result:
-        await self._quiet()
+        await self._wait_for_alerts_to_end()
         before = await examine(self._patient)
-        record_fault(self._told, row.name)
-        offset = self._told.stat().st_size
+        record_fault(self._history_file, row.name)
+        offset = self._history_file.stat().st_size
         await asyncio.sleep(IN_FLIGHT_SECONDS)
         alerts: set[str] = set()
-        collecting = asyncio.create_task(self._collect(alerts, await asyncio.to_thread(self._firing)))
+        collecting = asyncio.create_task(self._collect_alerts(alerts, await asyncio.to_thread(self._firing)))
         try:
-            course = await self._inject(row, before)
-            hit = self._placed(offset, course.begun - IN_FLIGHT_SECONDS, course.over)
-            recovery = await self._recovered(course.over, _ids(hit) | course.victims)
-            await asyncio.sleep(course.healthy[1] + IN_FLIGHT_SECONDS - time.time())
+            injection = await self._inject(row, before)
+            hit = self._placed(offset, injection.begun - IN_FLIGHT_SECONDS, injection.over)
+            recovery = await self._recovery_seconds(injection.over, _ids(hit) | injection.victims)
+            await asyncio.sleep(injection.healthy[1] + IN_FLIGHT_SECONDS - time.time())
         finally:
             collecting.cancel()
-        placed = self._placed(offset, *course.healthy)
-        healthy = [one for one in placed if one.order_id not in course.victims and row.sku not in one.items]
-        await self._settled(_ids(healthy), RECOVERY_SECONDS if recovery is not None else POLL_SECONDS)
+        placed = self._placed(offset, *injection.healthy)
+        healthy = [one for one in placed if one.order_id not in injection.victims and row.sku not in one.items]
+        await self._wait_until_settled(_ids(healthy), RECOVERY_SECONDS if recovery is not None else POLL_SECONDS)
         seconds, pids = await self._latencies(healthy), await asyncio.to_thread(self._pids)
-        victims = len(course.victims) + sum(row.sku in one.items for one in placed)
+        victims = len(injection.victims) + sum(row.sku in one.items for one in placed)
         if row.afterwards:
-            victims = len(self._placed(offset, course.begun, course.over))
+            victims = len(self._placed(offset, injection.begun, injection.over))
         if not victims and (row.sku or isinstance(row.injected, Buggy | Customer)):
             raise StackError("the fault has hit no order, so the row would prove nothing")
         return Result(
@@ -158,41 +158,41 @@ class Measuring:
             completed=len(seconds),
             p99=round(percentile(seconds, 99), 3) if seconds else None,
             calm_p99=round(calm, 3),
-            errors=sum(line.status == 500 for line in requests_since(self._told, course.begun, offset)),
-            exits=[instance for instance, pid in course.pids.items() if pids.get(instance) != pid],
+            errors=sum(line.status == 500 for line in requests_since(self._history_file, injection.begun, offset)),
+            exits=[instance for instance, pid in injection.pids.items() if pids.get(instance) != pid],
             alerts=sorted(alerts),
-            doctor=course.doctor,
+            doctor=injection.doctor,
             recovery=recovery,
             run=self._run,
         )
 
     async def _inject(self, row: Row, before: Report) -> Injection:
-        course, stack = Injection(time.time()), self._target.stack
+        injection, stack = Injection(time.time()), self._target.stack
         async with row.injected.at_work(stack) as victims:
             active = time.time()
-            course.victims = set() if victims is None else victims
+            injection.victims = set() if victims is None else victims
             doctor = asyncio.create_task(self._doctor(row.doctor if row.afterwards else row.seconds, before))
             pids = asyncio.create_task(asyncio.to_thread(self._pids))  # it must not prolong a short stall
             await asyncio.sleep(active + row.seconds - time.time())
-            course.healthy = active, time.time()
+            injection.healthy = active, time.time()
             if not row.afterwards:  # `doctor` runs after the measurement, which its CPU use would disturb
                 await doctor
-            course.over = time.time()
+            injection.over = time.time()
         if row.afterwards:  # an outage lasts until the fault is fully removed
-            course.over = time.time()
-            course.healthy = course.over, course.over + row.afterwards
-        course.doctor, course.pids = await doctor, await pids
-        return course
+            injection.over = time.time()
+            injection.healthy = injection.over, injection.over + row.afterwards
+        injection.doctor, injection.pids = await doctor, await pids
+        return injection
 
     async def _doctor(self, after: float, before: Report) -> str:
         await asyncio.sleep(after)
         return first_line(await examine(self._patient), before)
 
-    async def _recovered(self, over: float, orders: set[UUID]) -> float | None:
+    async def _recovery_seconds(self, over: float, orders: set[UUID]) -> float | None:
         """Return the seconds until these orders settled, all components served, and new orders completed, or `None`."""
         with suppress(TimeoutError):
             async with asyncio.timeout(over + RECOVERY_SECONDS - time.time()):
-                if await self._settled(orders):
+                if await self._wait_until_settled(orders):
                     seconds = time.time() - over
                     while not await asyncio.to_thread(whole, self._target.stack):
                         await asyncio.sleep(POLL_SECONDS)
@@ -200,9 +200,9 @@ class Measuring:
                     return round(max(seconds, await self._recovery.since(over)), 1)
         return None
 
-    async def _settled(self, ids: set[UUID], patience: float = RECOVERY_SECONDS) -> bool:
+    async def _wait_until_settled(self, ids: set[UUID], timeout_seconds: float = RECOVERY_SECONDS) -> bool:
         """Wait until these orders are settled. Return False on a timeout."""
-        deadline = time.time() + patience
+        deadline = time.time() + timeout_seconds
         while ids and time.time() < deadline:
             with self._failures.attempt("Reading the orders", *OUTAGES):
                 async with Orders(self._target.stack) as orders:
@@ -216,7 +216,7 @@ class Measuring:
             return latencies(placed, await orders.ends(_ids(placed)))
 
     def _placed(self, offset: int, begin: float, end: float) -> list[Placed]:
-        requests = requests_since(self._told, begin, offset)
+        requests = requests_since(self._history_file, begin, offset)
         return [line for line in requests if isinstance(line, Placed) and line.sent < end]
 
     def _pids(self) -> dict[str, int]:
@@ -229,7 +229,7 @@ class Measuring:
         firing = (each for each in self._prometheus.alerts() if each["state"] == "firing")
         return {(frozenset(each["labels"].items()), each["activeAt"]) for each in firing}
 
-    async def _quiet(self) -> None:
+    async def _wait_for_alerts_to_end(self) -> None:
         """Wait for the alerts to end, except error-budget alerts, which last for minutes."""
         deadline = time.time() + QUIET_SECONDS
         while time.time() < deadline:
@@ -237,7 +237,7 @@ class Measuring:
                 return
             await asyncio.sleep(POLL_SECONDS)
 
-    async def _collect(self, alerts: set[str], before: set[tuple[Labels, str]]) -> None:
+    async def _collect_alerts(self, alerts: set[str], before: set[tuple[Labels, str]]) -> None:
         while True:
             with self._failures.attempt("Reading the alerts", StackError):
                 alerts.update(alert_name(labels) for labels, _ in await asyncio.to_thread(self._firing) - before)

@@ -85,7 +85,7 @@ class Result(Declared):
             "recovery": self.recovery is None,
             "invariants": self.verified is False,
         }
-        return [words for words, miss in missed.items() if miss]
+        return [target for target, miss in missed.items() if miss]
 
 
 _STORED = TypeAdapter(dict[str, Result])

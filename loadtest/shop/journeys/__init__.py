@@ -4,14 +4,14 @@ from quicksand.base.errors import StackError
 from quicksand.load.session import Session
 from shop.journeys import bank
 from shop.journeys.options import Options, product
-from shop.journeys.wishes import Wish, wish
+from shop.journeys.wishes import Choices, draw_choices
 
 __all__ = ["ENDS", "START", "SUCCESSFUL_END", "Options", "probe", "set_up", "visit", "visits_per_saga"]
 
 START = "POST /orders"
 ENDS = ("order.confirmed", "order.cancelled")
 SUCCESSFUL_END = "order.confirmed"
-REGRET_SECONDS = 0.3
+CANCEL_AFTER_SECONDS = 0.3
 
 
 def set_up(admin: Session) -> list[str]:
@@ -20,8 +20,8 @@ def set_up(admin: Session) -> list[str]:
     if (mix.confirmations or mix.cards.get(bank.CARD)) and "provider" not in admin.plan.simulators:
         raise StackError("customers cannot confirm payments without the provider's simulator: set PROVIDER_URL")
     stock = admin.options.shelf.stock(admin.plan.run, admin.plan.expected)
-    for sku, pieces in stock.items():
-        admin.put("/products/{sku}", product(sku, pieces), sku=sku)
+    for sku, units in stock.items():
+        admin.put("/products/{sku}", product(sku, units), sku=sku)
     return list(stock)
 
 
@@ -30,38 +30,38 @@ def visits_per_saga(options: Options) -> float:
 
 
 def visit(user: Session) -> None:
-    wanted = wish(user.plan, user.number)
-    user.name = wanted.customer
-    if wanted.card is None:
+    choices = draw_choices(user.plan, user.number)
+    user.name = choices.customer
+    if choices.card is None:
         user.get("/products?limit=20")
-        user.get("/products/{sku}", sku=wanted.sku)
-        user.get("/products/{sku}/stock", sku=wanted.sku)
-    elif order := _place(user, wanted, wanted.card):
-        if wanted.card == bank.CARD:
-            bank.visit(user, order, wanted.reaction)
-        elif wanted.regrets:
-            user.wait(REGRET_SECONDS)
+        user.get("/products/{sku}", sku=choices.sku)
+        user.get("/products/{sku}/stock", sku=choices.sku)
+    elif order := _place(user, choices, choices.card):
+        if choices.card == bank.CARD:
+            bank.visit(user, order, choices.reaction)
+        elif choices.cancels:
+            user.wait(CANCEL_AFTER_SECONDS)
             user.post("/orders/{id}/cancel", id=order)
-        if wanted.watches:
+        if choices.polls:
             _outcome(user, order)
-        if wanted.looks_back:
+        if choices.reads_timeline:
             user.get("/orders/{id}/timeline", id=order)
 
 
 def probe(user: Session) -> bool:
     """Place an order with a good card, and return whether it is confirmed."""
-    wanted = wish(user.plan, user.number)
-    user.name = wanted.customer
-    order = _place(user, wanted, "tok_ok")
+    choices = draw_choices(user.plan, user.number)
+    user.name = choices.customer
+    order = _place(user, choices, "tok_ok")
     return order is not None and _outcome(user, order) == "confirmed"
 
 
-def _place(user: Session, wanted: Wish, card: str) -> str | None:
-    items = [{"sku": wanted.sku, "quantity": wanted.quantity}]
-    placed = user.command("/orders", {"items": items, "payment_token": card, "email": wanted.email})
+def _place(user: Session, choices: Choices, card: str) -> str | None:
+    items = [{"sku": choices.sku, "quantity": choices.quantity}]
+    placed = user.command("/orders", {"items": items, "payment_token": card, "email": choices.email})
     return placed.json["id"] if placed.ok else None
 
 
 def _outcome(user: Session, order: str) -> str | None:
-    seen = user.poll("/orders/{id}", lambda found: found["status"] != "pending", id=order)
-    return seen.json["status"] if seen.ok else None
+    response = user.poll("/orders/{id}", lambda found: found["status"] != "pending", id=order)
+    return response.json["status"] if response.ok else None

@@ -25,8 +25,8 @@ REACTIONS: dict[Reaction, int] = {  # in percent
 
 def visit(user: Session, order: str, reaction: Reaction) -> None:
     """Wait until the order shows the bank's page, and react. Returns at once if the order ends without one."""
-    seen = user.poll("/orders/{id}", lambda found: found["status"] != "pending" or found.get("action"), id=order)
-    if not (action := seen.ok and seen.json.get("action")):
+    response = user.poll("/orders/{id}", lambda found: found["status"] != "pending" or found.get("action"), id=order)
+    if not (action := response.ok and response.json.get("action")):
         return
     user.wait(THINK_SECONDS)
     if reaction.startswith("cancels"):
@@ -52,12 +52,12 @@ def decide(url: str, *, confirmed: bool) -> bool:
 
     The bank is not under test, so this request is left out of the statistics.
     """
-    place = urlsplit(url)
-    connect = HTTPSConnection if place.scheme == "https" else HTTPConnection
+    address = urlsplit(url)
+    connect = HTTPSConnection if address.scheme == "https" else HTTPConnection
     try:
-        with closing(connect(place.netloc, timeout=TIMEOUT_SECONDS)) as connection:
+        with closing(connect(address.netloc, timeout=TIMEOUT_SECONDS)) as connection:
             body = json.dumps({"confirmed": confirmed})
-            connection.request("POST", place.path, body, {"Content-Type": "application/json"})
+            connection.request("POST", address.path, body, {"Content-Type": "application/json"})
             with connection.getresponse() as response:
                 return response.status < 500
     except (OSError, HTTPException):

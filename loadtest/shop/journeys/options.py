@@ -64,6 +64,6 @@ class Options:
     shelf: Shelf = Shelf()
 
 
-def product(sku: str, pieces: int) -> dict[str, Any]:
+def product(sku: str, units: int) -> dict[str, Any]:
     """Build the body of PUT /products/{sku}. It is deterministic, so a retry sends the same."""
-    return {"name": f"Load test {sku}"[:200], "price_cents": 1000, "stocked": pieces}
+    return {"name": f"Load test {sku}"[:200], "price_cents": 1000, "stocked": units}

@@ -11,11 +11,11 @@ from quicksand.load.target import Target
 from shop.journeys.options import product
 
 
-async def shelve(target: Target, stock: Mapping[str, int]) -> None:
+async def stock_products(target: Target, stock: Mapping[str, int]) -> None:
     """Set the stock, given as units by SKU. Raises `StackError` if the shop rejects a product."""
 
     def put(admin: Session) -> None:
-        for sku, pieces in stock.items():
-            admin.put("/products/{sku}", product(sku, pieces), sku=sku)
+        for sku, units in stock.items():
+            admin.put("/products/{sku}", product(sku, units), sku=sku)
 
     await asyncio.to_thread(as_admin, target.edge, target.tokens, target.plan(PROFILES["smoke"], Path(), "1"), put)

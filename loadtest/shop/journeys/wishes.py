@@ -6,20 +6,20 @@ from random import Random
 from quicksand.load.plan import Plan
 from shop.journeys import bank
 
-MOST_PIECES = 3
+MAX_UNITS = 3
 
 
 @dataclass(frozen=True)
-class Wish:
+class Choices:
     """One virtual user's choices. `card` is `None` for a user who only browses."""
 
     customer: str
     sku: str
     quantity: int
     card: str | None
-    watches: bool
-    regrets: bool
-    looks_back: bool
+    polls: bool
+    cancels: bool
+    reads_timeline: bool
     reaction: bank.Reaction  # used only if the bank asks for a confirmation
 
     @property
@@ -27,23 +27,23 @@ class Wish:
         return f"{self.customer}@mail.example"
 
 
-def wish(plan: Plan, number: int) -> Wish:
+def draw_choices(plan: Plan, number: int) -> Choices:
     """Draw a user's choices. They depend only on the seed and the user's number, so a run is reproducible."""
     random, mix = Random(f"{plan.seed}/{number}"), plan.options.mix  # noqa: S311  seeded, and no secret
     orders = random.random() < 1 / (1 + mix.browses_per_order)
     on_sale = plan.options.shelf.on_sale
-    wanted = Wish(
+    choices = Choices(
         customer=f"load-{random.randrange(plan.customers)}",
         sku=_sku(plan, random),
-        quantity=1 if on_sale else random.randint(1, MOST_PIECES),
+        quantity=1 if on_sale else random.randint(1, MAX_UNITS),
         card=random.choices(list(mix.cards), list(mix.cards.values()))[0] if orders else None,
-        watches=random.random() < mix.watched,
-        regrets=random.random() < mix.cancelled,
-        looks_back=random.random() < mix.timelines,
+        polls=random.random() < mix.watched,
+        cancels=random.random() < mix.cancelled,
+        reads_timeline=random.random() < mix.timelines,
         reaction=random.choices(list(bank.REACTIONS), list(bank.REACTIONS.values()))[0],
     )
     # Drawn last, so that the share changes none of a seed's other choices.
-    return replace(wanted, card=bank.CARD) if orders and random.random() < mix.confirmations else wanted
+    return replace(choices, card=bank.CARD) if orders and random.random() < mix.confirmations else choices
 
 
 def _sku(plan: Plan, random: Random) -> str:

@@ -30,20 +30,20 @@ from shop.reconcile import witnesses
 from shop.reconcile.cases import Case
 from shop.reconcile.search import search
 
-AT_ONCE = 8
+CONCURRENCY = 8
 TO_DO = {"refund": "to be paid back", "cancel": "to be cancelled", "wait": "still pending"}
 DONE = {"refund": "paid back now", "cancel": "cancelled now"}
 
 
 async def reconcile(stack: str | None, spool: Spool, *, apply: bool, wait_seconds: float) -> int:
     """Print the cases, repair them if `apply`, and return how many repairs remain. `spool` has the client history."""
-    addresses, tokens, turns = Addresses.load(stack), Tokens.load(stack), asyncio.Semaphore(AT_ONCE)
+    addresses, tokens, slots = Addresses.load(stack), Tokens.load(stack), asyncio.Semaphore(CONCURRENCY)
 
     async def settle(client: aiohttp.ClientSession, case: Case) -> str:
         if not (case.remedy in DONE and apply):
             return TO_DO.get(case.remedy, "")
         try:
-            async with turns:
+            async with slots:
                 if case.remedy == "refund":
                     await providers.refund(case.order_id)
                 else:
@@ -61,10 +61,10 @@ async def reconcile(stack: str | None, spool: Spool, *, apply: bool, wait_second
             cases, compared = await search(node, witnesses.slices(spool), providers.is_kept, wait_seconds)
         outcomes = await asyncio.gather(*(settle(client, case) for case in cases))
     for case, outcome in zip(cases, outcomes, strict=True):
-        print(f"{case.order_id}  {case.words}" + (f"; {outcome}" if outcome else ""))
+        print(f"{case.order_id}  {case.description}" + (f"; {outcome}" if outcome else ""))
     counts = Counter(outcome.partition(":")[0] or "reported only" for outcome in outcomes)
-    left = sum(counts[words] for words in TO_DO.values())
-    summary = "".join(f", {count:,} {words}" for words, count in sorted(counts.items()))
+    left = sum(counts[label] for label in TO_DO.values())
+    summary = "".join(f", {count:,} {label}" for label, count in sorted(counts.items()))
     advice = "; --apply does that" if left and not apply else "; repeat the command" if left else ""
     if failure := next((outcome for outcome in outcomes if ":" in outcome), None):
         print(f"the first repair that has failed is still {failure}", file=sys.stderr)  # stdout is usually a file
@@ -74,9 +74,9 @@ async def reconcile(stack: str | None, spool: Spool, *, apply: bool, wait_second
 
 async def _cancel(case: Case, shop: Client) -> None:
     """Cancel through the shop's API, as the customer did, so that the stock, the payment and the emails follow."""
-    answer = await shop.ask("POST", f"/orders/{case.order_id}/cancel", customer=case.customer)
-    if answer.status != 200:
-        raise StackError(f"the shop has responded {answer.status}")
+    response = await shop.ask("POST", f"/orders/{case.order_id}/cancel", customer=case.customer)
+    if response.status != 200:
+        raise StackError(f"the shop has responded {response.status}")
 
 
 def main() -> None:
@@ -88,7 +88,7 @@ def main() -> None:
     parser.add_argument("--stack", help="stack name (default: $STACK, unless addresses are set)")
     arguments = parser.parse_args()
     with sentences(), spooling() as spool:
-        spool.add(witnesses.told(client_record.stream(arguments.told) if arguments.told else ()))
+        spool.add(witnesses.history_rows(client_record.stream(arguments.told) if arguments.told else ()))
         left = asyncio.run(reconcile(arguments.stack, spool, apply=arguments.apply, wait_seconds=arguments.wait))
     sys.exit(int(left > 0))
 

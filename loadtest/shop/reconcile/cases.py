@@ -11,7 +11,7 @@ from uuid import UUID
 
 from quicksand.base.errors import StackError
 from shop.invariants.amounts import written
-from shop.reconcile.witnesses import Heard, Stored
+from shop.reconcile.witnesses import Observed, Stored
 
 Remedy = Literal["refund", "cancel", "wait", ""]
 
@@ -21,39 +21,39 @@ class Case:
     """One disagreement. The remedy `wait` means compare again, and "" that an operator must inform the customer."""
 
     order_id: UUID
-    words: str
+    description: str
     remedy: Remedy
     customer: str = ""
 
 
-def compare(heard: Mapping[UUID, Heard], stored: Mapping[UUID, Stored]) -> list[Case]:
+def compare(observed: Mapping[UUID, Observed], stored: Mapping[UUID, Stored]) -> list[Case]:
     """Return the cases, oldest order first. Raises `StackError` if orders were deleted, not lost by a restore."""
     if deleted := sorted(id_ for id_, order in stored.items() if not order.status):
         raise StackError(
             f"payment knows orders that order has not, such as {deleted[0]}: they were deleted, so"
             " nothing is paid back; restore them first: quicksand restore"
         )
-    return [case for id_, one in sorted(heard.items()) if (case := _case(id_, one, stored.get(id_)))]
+    return [case for id_, one in sorted(observed.items()) if (case := _case(id_, one, stored.get(id_)))]
 
 
-def _case(id_: UUID, heard: Heard, order: Stored | None) -> Case | None:
+def _case(id_: UUID, observed: Observed, order: Stored | None) -> Case | None:
     status = order.status if order else "lost"
-    mailed = ", who has received an email about it" if heard.mails else ""
-    whose = f"{status}, of {heard.email or 'an unknown customer'}{mailed}"
-    if status == "pending" and (heard.kept_cents or heard.called_off):
+    mailed = ", who has received an email about it" if observed.mails else ""
+    whose = f"{status}, of {observed.email or 'an unknown customer'}{mailed}"
+    if status == "pending" and (observed.kept_cents or observed.voided):
         return Case(id_, f"{whose}: the provider has had its charge", "wait")
-    if status != "confirmed" and heard.kept_cents:
-        return Case(id_, f"{whose}: {written(heard.kept_cents, heard.currency)} were taken", "refund")
-    if order is None or (status == "cancelled" and heard.refunded and not order.aware):
-        return Case(id_, f"{whose}: {'paid back' if heard.refunded else 'nothing was taken'}", "")
-    if status != "cancelled" and (heard.cancelled or heard.called_off):
+    if status != "confirmed" and observed.kept_cents:
+        return Case(id_, f"{whose}: {written(observed.kept_cents, observed.currency)} were taken", "refund")
+    if order is None or (status == "cancelled" and observed.refunded and not order.may_be_charged):
+        return Case(id_, f"{whose}: {'paid back' if observed.refunded else 'nothing was taken'}", "")
+    if status != "cancelled" and (observed.cancelled or observed.voided):
         return Case(id_, f"{status} again, although it was cancelled", "cancel", order.customer)
-    return _mailed(id_, heard, order)
+    return _mailed(id_, observed, order)
 
 
-def _mailed(id_: UUID, heard: Heard, order: Stored) -> Case | None:
-    if heard.mails.keys() - order.mails:
-        return Case(id_, f"{order.status}, but {heard.email} has received an email that says otherwise", "")
-    if any(len(copies) > 1 for copies in heard.mails.values()):
-        return Case(id_, f"{order.status}, and {heard.email} has received an email twice", "")
+def _mailed(id_: UUID, observed: Observed, order: Stored) -> Case | None:
+    if observed.mails.keys() - order.mails:
+        return Case(id_, f"{order.status}, but {observed.email} has received an email that says otherwise", "")
+    if any(len(copies) > 1 for copies in observed.mails.values()):
+        return Case(id_, f"{order.status}, and {observed.email} has received an email twice", "")
     return None

@@ -12,7 +12,7 @@ from quicksand.clients.database import Node
 from quicksand.verify.progress import progress
 from quicksand.verify.quiescence import say
 from shop.reconcile.cases import Case, compare
-from shop.reconcile.witnesses import Heard, inside
+from shop.reconcile.witnesses import Observed, read_stored
 
 POLL_SECONDS = 0.5
 
@@ -20,7 +20,7 @@ IsKept = Callable[[UUID], Awaitable[bool]]
 
 
 async def search(
-    node: Node, slices: Iterable[dict[UUID, Heard]], is_kept: IsKept, wait_seconds: float
+    node: Node, slices: Iterable[dict[UUID, Observed]], is_kept: IsKept, wait_seconds: float
 ) -> tuple[list[Case], int]:
     """Return the cases, oldest order first, and the number of orders compared. Raises `StackError`.
 
@@ -28,29 +28,29 @@ async def search(
     `is_kept` asks the provider whether it holds an order's money now.
     """
     cases: list[Case] = []
-    pending: dict[UUID, Heard] = {}
+    pending: dict[UUID, Observed] = {}
     compared = 0
 
-    async def examine(heard: dict[UUID, Heard]) -> list[Case]:
-        stored = await inside(node, list(heard))
+    async def examine(observed: dict[UUID, Observed]) -> list[Case]:
+        stored = await read_stored(node, list(observed))
         for id_, order in stored.items():
             # The payment service may have refunded the order since the ledger was read.
-            if order.status == "cancelled" and heard[id_].kept_cents:
+            if order.status == "cancelled" and observed[id_].kept_cents:
                 with suppress(StackError):
                     if not await is_kept(id_):
-                        heard[id_] = replace(heard[id_], kept_cents=0, refunded=True, called_off=True)
-        found = compare(heard, stored)
+                        observed[id_] = replace(observed[id_], kept_cents=0, refunded=True, voided=True)
+        found = compare(observed, stored)
         cases.extend(case for case in found if case.remedy != "wait")
         return [case for case in found if case.remedy == "wait"]
 
     undecided: list[Case] = []
     with progress("orders ") as advance:
-        for heard in slices:
-            found = await examine(heard)
+        for observed in slices:
+            found = await examine(observed)
             undecided += found
-            pending |= {case.order_id: heard[case.order_id] for case in found}
-            compared += len(heard)
-            advance(len(heard))
+            pending |= {case.order_id: observed[case.order_id] for case in found}
+            compared += len(observed)
+            advance(len(observed))
     deadline = time.monotonic() + wait_seconds
     if undecided and wait_seconds:
         say(f"waiting for the end of {len(undecided):,} pending orders, for at most {wait_seconds:g} s")

@@ -25,23 +25,23 @@ NOTIFICATIONS = "SELECT id, order_id FROM notifications WHERE order_id = ANY($1)
 
 
 @dataclass
-class Heard:
+class Observed:
     """The external records of one order. `kept_cents` is the captured amount minus the refunds."""
 
     kept_cents: int = 0
     currency: str = ""
     refunded: bool = False
-    called_off: bool = False  # voided or refunded, so the provider would reject a charge
+    voided: bool = False  # voided or refunded, so the provider would reject a charge
     cancelled: bool = False  # a cancellation was acknowledged to the customer
     email: str = ""
     mails: dict[str, set[str]] = field(default_factory=lambda: defaultdict(set))  # by Message-ID, its copies
 
-    def book(self, kind: str, cents: int, currency: str | None) -> None:
+    def add_entry(self, kind: str, cents: int, currency: str | None) -> None:
         """Apply a ledger entry."""
         self.kept_cents += {"capture": 1, "refund": -1}.get(kind, 0) * cents
         self.currency = currency or self.currency
         self.refunded |= kind == "refund"
-        self.called_off |= kind in ("refund", "void")
+        self.voided |= kind in ("refund", "void")
 
 
 class Stored(NamedTuple):
@@ -50,7 +50,7 @@ class Stored(NamedTuple):
     status: str
     customer: str
     mails: frozenset[str]  # their Message-IDs, without the domain
-    aware: bool = True  # whether the payment service has a payment that may have been charged
+    may_be_charged: bool = True  # whether the payment service has a payment that may have been charged
 
 
 async def collect(spool: Spool, client: aiohttp.ClientSession, ledger: outside.Pages, mailsink: str) -> None:
@@ -66,7 +66,7 @@ async def collect(spool: Spool, client: aiohttp.ClientSession, ledger: outside.P
                 advance(len(page))
 
 
-def told(lines: Iterable[Line]) -> Iterator[Row]:
+def history_rows(lines: Iterable[Line]) -> Iterator[Row]:
     """Convert the client history's acknowledged orders and cancellations to spool rows."""
     for line in lines:
         if isinstance(line, Placed) and line.accepted:
@@ -86,31 +86,31 @@ def _row(kind: str, order_id: str, *values: object) -> Row:
     return Row(UUID(order_id).bytes, kind, json.dumps([order_id, *values]).encode())
 
 
-def slices(spool: Spool) -> Iterator[dict[UUID, Heard]]:
+def slices(spool: Spool) -> Iterator[dict[UUID, Observed]]:
     """Yield the external records of all spooled orders, a few thousand at a time, oldest first."""
     spool.sort()
     low: UUID | None = FIRST
     while low is not None:
         subjects = Slice(low, spool.end(low, SLICE_ROWS))
-        yield _heard({kind: json.loads(array(rows)) for kind, rows in spool.read(subjects).items()})
+        yield _group_by_order({kind: json.loads(array(rows)) for kind, rows in spool.read(subjects).items()})
         low = subjects.next_low
 
 
-def _heard(rows: dict[str, list[list[Any]]]) -> dict[UUID, Heard]:
-    heard: defaultdict[str, Heard] = defaultdict(Heard)
+def _group_by_order(rows: dict[str, list[list[Any]]]) -> dict[UUID, Observed]:
+    observed: defaultdict[str, Observed] = defaultdict(Observed)
     for id_, *entry in rows.get("entry", ()):
-        heard[id_].book(*entry)
+        observed[id_].add_entry(*entry)
     for id_, name, copy, email in rows.get("mail", ()):
-        heard[id_].mails[name].add(copy)
-        heard[id_].email = email or heard[id_].email
+        observed[id_].mails[name].add(copy)
+        observed[id_].email = email or observed[id_].email
     for id_, email in rows.get("placed", ()):
-        heard[id_].email = email
+        observed[id_].email = email
     for (id_,) in rows.get("cancelled", ()):
-        heard[id_].cancelled = True
-    return {UUID(id_): one for id_, one in heard.items()}
+        observed[id_].cancelled = True
+    return {UUID(id_): one for id_, one in observed.items()}
 
 
-async def inside(node: Node, ids: list[UUID]) -> dict[UUID, Stored]:
+async def read_stored(node: Node, ids: list[UUID]) -> dict[UUID, Stored]:
     """Read these orders from the databases. The order's own row is written first, so it is read last."""
     paid = await node["payment"].fetch(PAYMENTS, ids)
     aware, mails = {row["id"] for row in paid if row["aware"]}, defaultdict(set)

@@ -18,10 +18,10 @@ from mailsink.search import EVERYTHING, Filter, SearchError
 from simulator import page
 from simulator.expiry import Expiry
 
-DEFAULT_PAGE, LARGEST_PAGE = 50, 10_000
-LARGEST_NUMBER = 2**63 - 1
+DEFAULT_PAGE, MAX_PAGE = 50, 10_000
+MAX_NUMBER = 2**63 - 1
 BODY_LIMIT_BYTES = 1024 * 1024
-MOST_SOURCES = 1000
+MAX_SOURCES = 1000
 # An email's HTML is untrusted: it may use inline styles, but runs no script, loads nothing, and has its own origin.
 VIEW_POLICY = "sandbox; default-src 'none'; style-src 'unsafe-inline'; img-src data:"
 
@@ -48,8 +48,8 @@ class Api:
             Route("/api/v1/chaos", self.show_chaos, methods=["GET"]),
             Route("/api/v1/chaos", self.set_chaos, methods=["PUT"]),
             Route("/api/v1/log", self.read_log, methods=["GET"]),
-            Route("/livez", self.be_alive, methods=["GET"]),
-            Route("/readyz", self.be_ready, methods=["GET"]),
+            Route("/livez", self.live, methods=["GET"]),
+            Route("/readyz", self.ready, methods=["GET"]),
         ]
 
     async def list_all(self, request: Request) -> Response:
@@ -64,50 +64,50 @@ class Api:
 
     async def show(self, request: Request) -> Response:
         """Return one email with its body, and mark it as read. The ID `latest` selects the newest."""
-        if (row := self._named(request)) is None:
+        if (row := self._find_by_id(request)) is None:
             return PlainTextResponse("404 page not found", 404)
         body = read_body(self._mailbox.source(row["n"]))
         await self._mailbox.mark_read(row["n"])
-        document = {**_show(row), "ReturnPath": row["sender"], "Inline": [], **body}
+        document = {**_summary(row), "ReturnPath": row["sender"], "Inline": [], **body}
         document["Date"] = body["Date"] or row["received_at"]
         del document["Created"], document["Read"]
         return JSONResponse(document)
 
     async def view(self, request: Request) -> Response:
         """Serve an email's HTML part to a browser."""
-        row = self._named(request)
+        row = self._find_by_id(request)
         if row is None or not (html := read_body(self._mailbox.source(row["n"]))["HTML"]):
             return PlainTextResponse("there is no such mail, or it has no HTML part", 404)
         return HTMLResponse(html, headers={"Content-Security-Policy": VIEW_POLICY, "Cache-Control": "no-store"})
 
     async def read_sources(self, request: Request) -> Response:
         """Return the raw emails with IDs from `first` to `last`, one character per byte (Latin-1)."""
-        first, last = (_number(request.query_params.get(name)) for name in ("first", "last"))
+        first, last = (_row_number(request.query_params.get(name)) for name in ("first", "last"))
         if not first or not last:
             raise BadRequest("first and last must be IDs of emails")
-        sources = self._mailbox.sources(first, last, MOST_SOURCES)
+        sources = self._mailbox.sources(first, last, MAX_SOURCES)
         return JSONResponse({f"{number:022d}": raw.decode("latin-1") for number, raw in sources.items()})
 
     async def look_up(self, request: Request) -> Response:
         """Return the emails, with sources, whose Message-ID has one of `IDs` before its `@`. Not in Mailpit."""
-        if len(wanted := _ids(await request.body())) > MOST_SOURCES:
-            raise BadRequest(f"IDs must have at most {MOST_SOURCES} entries")
+        if len(wanted := _parse_ids(await request.body())) > MAX_SOURCES:
+            raise BadRequest(f"IDs must have at most {MAX_SOURCES} entries")
         rows = self._mailbox.with_local_parts([*map(str, wanted)])
         return JSONResponse(
-            {"messages": [_show(row) | {"Source": (row["raw"] or b"").decode("latin-1")} for row in rows]}
+            {"messages": [_summary(row) | {"Source": (row["raw"] or b"").decode("latin-1")} for row in rows]}
         )
 
     async def delete(self, request: Request) -> Response:
         """Delete the emails named in `IDs`, or all emails."""
         body = await request.body()
-        wanted = _ids(body) if body else []
-        await self._mailbox.delete([_number(one) for one in wanted] if wanted else None)
+        wanted = _parse_ids(body) if body else []
+        await self._mailbox.delete([_row_number(one) for one in wanted] if wanted else None)
         return PlainTextResponse("ok")
 
     async def read_log(self, request: Request) -> Response:
         """Return a page of the SMTP reply log; `next` is the `after` of the following page. Not in Mailpit."""
-        after = _whole(request, "after", 0, LARGEST_NUMBER)
-        limit = _whole(request, "limit", DEFAULT_PAGE, LARGEST_PAGE)
+        after = _int_parameter(request, "after", 0, MAX_NUMBER)
+        limit = _int_parameter(request, "limit", DEFAULT_PAGE, MAX_PAGE)
         replies = self._mailbox.replies(after, limit + 1)
         following = replies[limit - 1]["n"] if len(replies) > limit > 0 else None
         return JSONResponse({"replies": replies[:limit], "next": following})
@@ -121,33 +121,33 @@ class Api:
             triggers = Triggers.model_validate_json(await request.body())
             self._expiry.set(request.query_params.get("seconds"))
         except ValidationError as error:
-            fault = error.errors(include_url=False)[0]
-            raise BadRequest(f"{'.'.join(map(str, fault['loc']))}: {fault['msg']}") from None
+            first = error.errors(include_url=False)[0]
+            raise BadRequest(f"{'.'.join(map(str, first['loc']))}: {first['msg']}") from None
         except ValueError as error:
             raise BadRequest(str(error)) from None
         self._chaos.triggers = triggers
         get_logger().info("chaos set", **self._chaos.triggers.model_dump())
         return await self.show_chaos(request)
 
-    async def be_alive(self, _: Request) -> Response:
+    async def live(self, _: Request) -> Response:
         return PlainTextResponse("ok")
 
-    async def be_ready(self, _: Request) -> Response:
+    async def ready(self, _: Request) -> Response:
         """Respond with 200 if the mailbox can be read. SMTP starts before HTTP, so it is ready too."""
         self._mailbox.count(Filter("false"))
         return PlainTextResponse("ok")
 
-    def _named(self, request: Request) -> Row | None:
+    def _find_by_id(self, request: Request) -> Row | None:
         wanted = request.path_params["id"]
-        where = EVERYTHING if wanted == "latest" else Filter("n = ?", (str(_number(wanted)),))
+        where = EVERYTHING if wanted == "latest" else Filter("n = ?", (str(_row_number(wanted)),))
         return next(iter(self._mailbox.page(where, 0, 1)), None)
 
     def _page(self, request: Request, where: Filter) -> Response:
-        start = _whole(request, "start", 0, LARGEST_NUMBER)
-        limit = _whole(request, "limit", DEFAULT_PAGE, LARGEST_PAGE)
+        start = _int_parameter(request, "start", 0, MAX_NUMBER)
+        limit = _int_parameter(request, "limit", DEFAULT_PAGE, MAX_PAGE)
         total, unread = self._mailbox.count(EVERYTHING)
         matching, matching_unread = (total, unread) if where is EVERYTHING else self._mailbox.count(where)
-        messages = [_show(row) for row in self._mailbox.page(where, start, limit)]
+        messages = [_summary(row) for row in self._mailbox.page(where, start, limit)]
         return JSONResponse(
             {
                 "total": total,
@@ -166,16 +166,16 @@ def create_app(mailbox: Mailbox, chaos: Chaos) -> Starlette:
     """Mailpit's API over a mailbox and its chaos, and a page in place of Mailpit's."""
     return Starlette(
         routes=[*Api(mailbox, chaos).routes(), *page("mailsink")],
-        exception_handlers={BadRequest: _answer_bad_request},
+        exception_handlers={BadRequest: _handle_bad_request},
         max_body_size=BODY_LIMIT_BYTES,
     )
 
 
-def _answer_bad_request(_: Request, error: Exception) -> Response:
+def _handle_bad_request(_: Request, error: Exception) -> Response:
     return PlainTextResponse(str(error), 400)
 
 
-def _show(row: Row) -> dict[str, Any]:
+def _summary(row: Row) -> dict[str, Any]:
     addresses = json.loads(row["addresses"])
     addresses["From"] = addresses["From"][0] if addresses["From"] else None
     return {
@@ -191,22 +191,22 @@ def _show(row: Row) -> dict[str, Any]:
     }
 
 
-def _whole(request: Request, name: str, default: int, largest: int) -> int:
+def _int_parameter(request: Request, name: str, default: int, maximum: int) -> int:
     given = request.query_params.get(name)
     if not given:
         return default
-    if not (given.isascii() and given.isdigit() and len(given) <= 19 and int(given) <= largest):
-        raise BadRequest(f"{name} must be a whole number from 0 to {largest}")
+    if not (given.isascii() and given.isdigit() and len(given) <= 19 and int(given) <= maximum):
+        raise BadRequest(f"{name} must be a whole number from 0 to {maximum}")
     return int(given)
 
 
-def _number(identifier: object) -> int:
+def _row_number(identifier: object) -> int:
     """Convert an email's ID to its row number. An invalid ID gives 0, which no email has."""
     known = isinstance(identifier, str) and len(identifier) == 22 and identifier.isascii() and identifier.isdigit()
-    return min(int(str(identifier)), LARGEST_NUMBER) if known else 0
+    return min(int(str(identifier)), MAX_NUMBER) if known else 0
 
 
-def _ids(body: bytes) -> list[object]:
+def _parse_ids(body: bytes) -> list[object]:
     try:
         ids = json.loads(body)["IDs"]
     except (ValueError, KeyError, TypeError, RecursionError):

@@ -20,7 +20,7 @@ class Trigger(BaseModel):
     ErrorCode: SmtpError = 451
     Probability: Percent = 0
 
-    def strikes(self) -> bool:
+    def fires(self) -> bool:
         """Decide at random whether this command fails."""
         return self.Probability > 0 and random.random() * 100 < self.Probability  # noqa: S311  a fault, not a secret
 

@@ -33,7 +33,7 @@ def summarise(raw: bytes, recipients: list[str]) -> Summary:
     addresses = {name: _addresses(message, header) for header, name in ADDRESS_HEADERS.items()}
     addresses["From"] = addresses["From"][:1]
     named = {address["Address"].lower() for name in ("To", "Cc", "Bcc") for address in addresses[name]}
-    addresses["Bcc"] += [{"Name": "", "Address": text(one)} for one in recipients if one.lower() not in named]
+    addresses["Bcc"] += [{"Name": "", "Address": safe_text(one)} for one in recipients if one.lower() not in named]
     message_id = _header(message, "Message-ID").strip().removeprefix("<").removesuffix(">")
     snippet = " ".join(_parts(with_text)["Text"][: 4 * SNIPPET_LENGTH].split())[:SNIPPET_LENGTH]
     return Summary(message_id, _header(message, "Subject"), addresses, snippet)
@@ -59,18 +59,18 @@ def _parts(message: Message) -> dict[str, Any]:
     return {"Text": texts["text/plain"], "HTML": texts["text/html"], "Attachments": attachments}
 
 
-def text(value: object) -> str:
+def safe_text(value: object) -> str:
     """Convert to a string that is safe to store and send, replacing invalid Unicode."""
     return str(value).encode("utf-8", "replace").decode()
 
 
 def _header(message: Message, name: str) -> str:
-    return _words(message.get(name, ""))
+    return _decode_words(message.get(name, ""))
 
 
 def _addresses(message: Message, name: str) -> list[Address]:
     found = _parsed_addresses(*map(str, message.get_all(name, [])))
-    return [{"Name": _words(name), "Address": text(address)} for name, address in found if address]
+    return [{"Name": _decode_words(name), "Address": safe_text(address)} for name, address in found if address]
 
 
 @lru_cache(maxsize=8)  # emails mostly have the same sender, and lack the same headers
@@ -78,21 +78,21 @@ def _parsed_addresses(*values: str) -> tuple[tuple[str, str], ...]:
     return tuple(getaddresses(list(values)))
 
 
-def _words(value: object) -> str:
+def _decode_words(value: object) -> str:
     """Decode a header's encoded words (RFC 2047). If that fails, return the header as it is."""
     if "=?" not in str(value):
-        return text(value)
+        return safe_text(value)
     try:
-        return text(make_header(decode_header(str(value))))
+        return safe_text(make_header(decode_header(str(value))))
     except (MessageError, LookupError, ValueError):
-        return text(value)
+        return safe_text(value)
 
 
 def _decoded(part: Message) -> str:
     payload = part.get_payload(decode=True)
     content = payload if isinstance(payload, bytes) else b""
     try:
-        return text(content.decode(str(part.get_param("charset", "utf-8")), "replace"))
+        return safe_text(content.decode(str(part.get_param("charset", "utf-8")), "replace"))
     except (LookupError, ValueError):
         return content.decode("utf-8", "replace")
 
@@ -101,9 +101,9 @@ def _attachment(part: Message, number: int) -> dict[str, Any]:
     payload = part.get_payload(decode=True)
     return {
         "PartID": str(number),
-        "FileName": text(part.get_filename("")),
-        "ContentType": text(part.get_content_type()),
-        "ContentID": text(part.get("Content-ID", "")).strip("<>"),
+        "FileName": safe_text(part.get_filename("")),
+        "ContentType": safe_text(part.get_content_type()),
+        "ContentID": safe_text(part.get("Content-ID", "")).strip("<>"),
         "Size": len(payload) if isinstance(payload, bytes) else 0,
     }
 

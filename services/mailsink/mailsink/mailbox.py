@@ -28,7 +28,7 @@ CREATE TABLE IF NOT EXISTS log (
     message_id TEXT NOT NULL, reply TEXT NOT NULL, heard INTEGER NOT NULL, at TEXT NOT NULL
 ) STRICT;
 """
-KEEP = """
+INSERT_MAIL = """
     INSERT INTO mails (message_id, subject, addresses, sender, size, received_at, snippet) VALUES (?, ?, ?, ?, ?, ?, ?)
 """
 # "A" follows "@", so this range has the Message-IDs of one local part at any domain.
@@ -55,8 +55,8 @@ class Reply:
 
     def write(self, db: sqlite3.Connection) -> int:
         """Insert the reply into the log, and return its row number."""
-        said = (self.command, self.sender, self.recipient, self.message_id, self.text, int(self.heard), now())
-        return db.execute(LOG, said).lastrowid or 0
+        values = (self.command, self.sender, self.recipient, self.message_id, self.text, int(self.heard), now())
+        return db.execute(LOG, values).lastrowid or 0
 
 
 class Mailbox(Store):
@@ -65,20 +65,20 @@ class Mailbox(Store):
     name = "mailbox"
     schema = SCHEMA
 
-    async def keep(self, sender: str, recipients: list[str], raw: bytes) -> int:
+    async def store(self, sender: str, recipients: list[str], raw: bytes) -> int:
         """Store an email, and return its number once it is durable. Raises `StoreError` if it was not stored."""
         summary = summarise(raw, recipients)
         addresses = json.dumps(summary.addresses, ensure_ascii=False)
         row = (summary.message_id, summary.subject, addresses, sender, len(raw), now(), summary.snippet)
 
         def write(db: sqlite3.Connection) -> int:
-            number = db.execute(KEEP, row).lastrowid
+            number = db.execute(INSERT_MAIL, row).lastrowid
             db.execute("INSERT INTO sources VALUES (?, ?)", (number, raw))
             return number or 0
 
         return await self.write(write)
 
-    def note(self, reply: Reply) -> asyncio.Future[int]:
+    def log(self, reply: Reply) -> asyncio.Future[int]:
         """Log a reply, even if the caller does not wait. The returned future completes once it is durable."""
         return self.write(reply.write)
 
@@ -89,7 +89,7 @@ class Mailbox(Store):
     async def delete(self, numbers: Sequence[int] | None = None) -> int:
         """Delete these emails, or by default all emails and the log. Return the number of deleted emails."""
         if numbers is None:
-            return await self.write(_empty)
+            return await self.write(_delete_all)
         rows = [(number,) for number in numbers]
         return await self.write(lambda db: db.executemany("DELETE FROM mails WHERE n = ?", rows).rowcount)
 
@@ -122,6 +122,6 @@ class Mailbox(Store):
         return bytes(raw)
 
 
-def _empty(db: sqlite3.Connection) -> int:
+def _delete_all(db: sqlite3.Connection) -> int:
     db.execute("DELETE FROM log")
     return db.execute("DELETE FROM mails").rowcount

@@ -10,8 +10,8 @@ ALTERNATIVES = re.compile(r'multipart/alternative; boundary="([\w=]+)"')
 
 def headers_and_text(raw: bytes) -> tuple[Message, Message]:
     """Return a message with the email's headers, and a message with all of its `text/plain` content."""
-    if raw.isascii() and (mail := _entity(raw.decode())) is not None:
-        if _is(mail, "text/plain"):
+    if raw.isascii() and (mail := _parse_entity(raw.decode())) is not None:
+        if _has_type(mail, "text/plain"):
             return mail, mail
         if (text := _text_beside_html(mail)) is not None:
             return mail, text
@@ -27,11 +27,11 @@ def _text_beside_html(mail: Message) -> Message | None:
     pieces = body.split(f"\r\n{delimiter}\r\n")
     if len(pieces) != 3 or pieces[0] or body.count(delimiter) != 3 or not body.endswith(f"\r\n{delimiter}--\r\n"):
         return None
-    text, html = _entity(pieces[1]), _entity(pieces[2])
-    return text if _is(text, "text/plain") and _is(html, "text/html") else None
+    text, html = _parse_entity(pieces[1]), _parse_entity(pieces[2])
+    return text if _has_type(text, "text/plain") and _has_type(html, "text/html") else None
 
 
-def _entity(source: str) -> Message | None:
+def _parse_entity(source: str) -> Message | None:
     """Parse the headers and leave the body unparsed. Return None unless the headers are plain, unfolded ASCII."""
     if not (head := HEAD.match(source)):
         return None
@@ -43,5 +43,5 @@ def _entity(source: str) -> Message | None:
     return entity
 
 
-def _is(entity: Message | None, content_type: str) -> bool:
+def _has_type(entity: Message | None, content_type: str) -> bool:
     return entity is not None and entity.get_content_type() == content_type

@@ -14,7 +14,7 @@ from aiosmtpd.smtp import SMTP, Envelope, Session
 from chassis.runtime import listen
 from chassis.telemetry import get_logger
 from mailsink.chaos import Chaos
-from mailsink.mail import summarise, text
+from mailsink.mail import safe_text, summarise
 from mailsink.mailbox import Mailbox, Reply
 from simulator import StoreError
 
@@ -34,21 +34,21 @@ class Receiver:
     def __init__(self, mailbox: Mailbox, chaos: Chaos) -> None:
         self._mailbox = mailbox
         self._chaos = chaos
-        self._answered: dict[SMTP, tuple[Envelope, bytes]] = {}  # each connection's last email, until its next command
+        self._last_mail: dict[SMTP, tuple[Envelope, bytes]] = {}  # each connection's last email, until its next command
         self.storing = 0
         self.idle = asyncio.Event()
         self.idle.set()
 
     async def handle_QUIT(self, server: SMTP, _: Session, __: Envelope) -> str:  # noqa: N802
-        self._answered.pop(server, None)
+        self._last_mail.pop(server, None)
         return "221 Bye"
 
     async def handle_MAIL(self, server: SMTP, _: Session, envelope: Envelope, sender: str, options: list[str]) -> str:  # noqa: N802
         """Accept the sender, unless a chaos trigger fires."""
-        self._answered.pop(server, None)
+        self._last_mail.pop(server, None)
         trigger = self._chaos.triggers.Sender
-        if trigger.strikes():
-            return await self._refuse(Reply("MAIL", f"{trigger.ErrorCode} Chaos sender error", text(sender)))
+        if trigger.fires():
+            return await self._reject(Reply("MAIL", f"{trigger.ErrorCode} Chaos sender error", safe_text(sender)))
         envelope.mail_from = sender
         envelope.mail_options.extend(options)
         return "250 2.1.0 Ok"
@@ -56,13 +56,13 @@ class Receiver:
     async def handle_RCPT(self, _: SMTP, __: Session, envelope: Envelope, recipient: str, options: list[str]) -> str:  # noqa: N802
         """Accept a recipient, unless a chaos trigger fires or the address starts with `refused`."""
         trigger = self._chaos.triggers.Recipient
-        refusal = ""
-        if trigger.strikes():
-            refusal = f"{trigger.ErrorCode} Chaos recipient error"
+        rejection = ""
+        if trigger.fires():
+            rejection = f"{trigger.ErrorCode} Chaos recipient error"
         elif recipient.lower().startswith(REFUSED_PREFIX):
-            refusal = "550 5.1.1 Mailbox unavailable: this recipient is always refused"
-        if refusal:
-            return await self._refuse(Reply("RCPT", refusal, text(envelope.mail_from), text(recipient)))
+            rejection = "550 5.1.1 Mailbox unavailable: this recipient is always refused"
+        if rejection:
+            return await self._reject(Reply("RCPT", rejection, safe_text(envelope.mail_from), safe_text(recipient)))
         envelope.rcpt_tos.append(recipient)
         envelope.rcpt_options.extend(options)
         return "250 2.1.5 Ok"
@@ -72,43 +72,43 @@ class Receiver:
         self.storing += 1
         self.idle.clear()
         try:
-            return await self._keep(server, envelope)
+            return await self._store(server, envelope)
         finally:
             self.storing -= 1
             if not self.storing:
                 self.idle.set()
 
-    async def _keep(self, server: SMTP, envelope: Envelope) -> str:
+    async def _store(self, server: SMTP, envelope: Envelope) -> str:
         raw = bytes(envelope.original_content or b"")
         try:
-            number = await self._mailbox.keep(text(envelope.mail_from), envelope.rcpt_tos, raw)
+            number = await self._mailbox.store(safe_text(envelope.mail_from), envelope.rcpt_tos, raw)
         except asyncio.CancelledError:  # the sender disconnected, but the write still completes
-            self._note_unheard(envelope, raw)
+            self._log_unread_reply(envelope, raw)
             raise
         except Exception as error:  # noqa: BLE001  any failure here is ours, so the client must retry
             get_logger().error("a mail could not be kept", error=f"{type(error).__name__}: {error}")
             return "451 4.3.0 Not kept, try again later"
         if server.transport is None or server.transport.is_closing():
-            self._note_unheard(envelope, raw)
+            self._log_unread_reply(envelope, raw)
         else:
-            self._answered[server] = envelope, raw
+            self._last_mail[server] = envelope, raw
         return f"250 2.0.0 Ok: kept as {number}"
 
-    def lost(self, server: SMTP) -> None:
+    def on_disconnect(self, server: SMTP) -> None:
         """Handle a disconnect. A sender that sent nothing after our 250 may have timed out before reading it."""
-        if answered := self._answered.pop(server, None):
-            self._note_unheard(*answered)
+        if accepted := self._last_mail.pop(server, None):
+            self._log_unread_reply(*accepted)
 
-    def _note_unheard(self, envelope: Envelope, raw: bytes) -> None:
-        recipients = [text(one) for one in envelope.rcpt_tos]
+    def _log_unread_reply(self, envelope: Envelope, raw: bytes) -> None:
+        recipients = [safe_text(one) for one in envelope.rcpt_tos]
         message_id = summarise(raw, recipients).message_id
         for recipient in recipients:
-            self._mailbox.note(Reply("DATA", "250", text(envelope.mail_from), recipient, message_id, heard=False))
+            self._mailbox.log(Reply("DATA", "250", safe_text(envelope.mail_from), recipient, message_id, heard=False))
 
-    async def _refuse(self, reply: Reply) -> str:
+    async def _reject(self, reply: Reply) -> str:
         """Log a rejection, and return its reply text once the log is durable."""
         try:
-            await self._mailbox.note(reply)
+            await self._mailbox.log(reply)
         except StoreError as error:
             get_logger().error("a refusal could not be logged", error=str(error))
             return "451 4.3.0 Not now, try again later"
@@ -135,7 +135,7 @@ class Connection(SMTP):
         return super()._getaddr(arg)
 
     def connection_lost(self, error: Exception | None) -> None:
-        self.event_handler.lost(self)
+        self.event_handler.on_disconnect(self)
         super().connection_lost(error)
 
 

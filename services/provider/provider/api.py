@@ -19,9 +19,9 @@ from provider import charges
 from provider.bank import Bank
 from provider.charges import Charge, Status, Step
 from provider.connection import hang_up
-from provider.faults import REGISTRY, Faults, Mishap, Mishaps
-from provider.ledger import Asked, Ledger
-from provider.problems import Problem, answer_defect, answer_problem, answer_routing
+from provider.faults import REGISTRY, FaultInjector, Faults, InjectedFault
+from provider.ledger import Ledger, LoggedRequest
+from provider.problems import Problem, handle_defect, handle_problem, handle_routing
 from provider.processor import Processor
 from provider.requests import (
     ChargeRequest,
@@ -31,22 +31,22 @@ from provider.requests import (
     LogQuery,
     RefundRequest,
     key_of,
-    read,
+    read_json,
     read_query,
 )
 from simulator import page
 from simulator.expiry import Expiry
 
-OWN_MACHINE = r"http://(localhost|127\.0\.0\.1)(:\d+)?"
+LOCALHOST_ORIGIN = r"http://(localhost|127\.0\.0\.1)(:\d+)?"
 
 
 class Api:
     """The endpoints. Faults affect only `/v1/charges`, so that operators can always reach the ledger and `/faults`."""
 
-    def __init__(self, ledger: Ledger, mishaps: Mishaps, processor: Processor, public_url: str) -> None:
+    def __init__(self, ledger: Ledger, injector: FaultInjector, processor: Processor, public_url: str) -> None:
         self._ledger = ledger
-        self._mishaps = mishaps
-        self._expiry = Expiry(lambda: mishaps.choose(Faults()))
+        self._injector = injector
+        self._expiry = Expiry(lambda: injector.set_faults(Faults()))
         self._processor = processor
         self._public_url = public_url
 
@@ -63,41 +63,42 @@ class Api:
             Route("/faults", self.show_faults, methods=["GET"]),
             Route("/faults", self.set_faults, methods=["PUT"]),
             Route("/metrics", self.show_metrics, methods=["GET"]),
-            Route("/healthz", self.be_healthy, methods=["GET"]),
+            Route("/healthz", self.health, methods=["GET"]),
         ]
 
     async def charge(self, request: Request) -> Response:
         """Create a charge: 201 for a new one (even if declined), 200 with the current state for a replay."""
         key = key_of(request.headers.get("idempotency-key"), "Idempotency-Key")
         try:
-            body = await read(request, ChargeRequest)  # read first, so that a disconnect cannot abort the charge
+            body = await read_json(request, ChargeRequest)  # read first, so that a disconnect cannot abort the charge
         except Problem as problem:
-            await self._ledger.note(Asked(key, "charge"), problem)
+            await self._ledger.log_rejection(LoggedRequest(key, "charge"), problem)
             raise
-        asked = Asked(key, "charge", body.amount_cents, body.currency, body.payment_token)
-        await self._meet_mishaps(asked)
+        logged = LoggedRequest(key, "charge", body.amount_cents, body.currency, body.payment_token)
+        await self._inject_faults(logged)
         wanted = body.of(key)
-        if self._mishaps.declines():
-            asked, wanted = replace(asked, fault="decline_rate"), replace(wanted, decline_reason="card_declined")
-        return await self._record(request, asked, charges.charge(wanted))
+        if self._injector.should_decline():
+            logged, wanted = replace(logged, fault="decline_rate"), replace(wanted, decline_reason="card_declined")
+        return await self._record(request, logged, charges.charge(wanted))
 
     async def void(self, request: Request) -> Response:
         """Void a charge. After the 200 it holds no money and never will, unless its refund is still pending."""
-        return await self._give_back(request, "void", partial(charges.void, slow=self._mishaps.slow_refund()))
+        return await self._void_or_refund(request, "void", partial(charges.void, slow=self._injector.slow_refund()))
 
     async def refund(self, request: Request) -> Response:
         """Refund a charge, partially if the body has an amount. After the 200 the refund is done or pending."""
-        cents, slow = (await read(request, RefundRequest, optional=True)).amount_cents, self._mishaps.slow_refund()
+        cents = (await read_json(request, RefundRequest, optional=True)).amount_cents
+        slow = self._injector.slow_refund()
         if cents is None:
-            return await self._give_back(request, "refund", partial(charges.refund, slow=slow))
+            return await self._void_or_refund(request, "refund", partial(charges.refund, slow=slow))
         key = key_of(request.headers.get("idempotency-key", request.path_params["key"]), "Idempotency-Key")
         step = partial(charges.refund_part, key=key, amount_cents=cents, slow=slow)
-        return await self._give_back(request, "refund", step, cents)
+        return await self._void_or_refund(request, "refund", step, cents)
 
     async def look_up(self, request: Request) -> Response:
         """Return the charge, or 404 if no charge has this key."""
         key = key_of(request.path_params["key"], "key")
-        await self._mishaps.before_money()
+        await self._injector.apply_general_faults()
         charge = self._ledger.find(key)
         if charge is None:
             raise Problem(404, "no charge has this key")
@@ -111,7 +112,7 @@ class Api:
 
     async def search(self, request: Request) -> Response:
         """Return the ledger entries, logged requests and charges of up to 1,000 keys."""
-        return JSONResponse(self._ledger.about((await read(request, Keys)).keys))
+        return JSONResponse(self._ledger.search((await read_json(request, Keys)).keys))
 
     async def read_charges(self, request: Request) -> Response:
         """Return a page of charges. Unlike the ledger, this shows pending and failed steps too."""
@@ -123,54 +124,54 @@ class Api:
         query = read_query(request, LogQuery)
         after = query.after or (self._ledger.last_before("requests", query.since) if query.since else 0)
         rows = self._ledger.requests(after, query.limit + 1)
-        return _page("requests", [{**row, "amount": _written(row)} for row in rows], query.limit)
+        return _page("requests", [{**row, "amount": _format_amount(row)} for row in rows], query.limit)
 
     async def show_faults(self, _: Request) -> Response:
-        return JSONResponse(self._mishaps.faults.model_dump())
+        return JSONResponse(self._injector.faults.model_dump())
 
     async def set_faults(self, request: Request) -> Response:
         """Replace the active faults; omitted ones end. With `?seconds=`, all of them expire after that time."""
-        faults = await read(request, Faults)
+        faults = await read_json(request, Faults)
         try:
             self._expiry.set(request.query_params.get("seconds"))
         except ValueError as error:
             raise Problem(422, str(error), "seconds") from None
-        self._mishaps.choose(faults)
-        get_logger().info("faults set", **self._mishaps.faults.model_dump())
+        self._injector.set_faults(faults)
+        get_logger().info("faults set", **self._injector.faults.model_dump())
         return await self.show_faults(request)
 
     async def show_metrics(self, _: Request) -> Response:
         return Response(generate_latest(REGISTRY), media_type=CONTENT_TYPE_LATEST)
 
-    async def be_healthy(self, _: Request) -> Response:
+    async def health(self, _: Request) -> Response:
         """Respond with 200, even while the fault `down` is active."""
         return JSONResponse({"status": "ok"})
 
-    async def _give_back(
+    async def _void_or_refund(
         self, request: Request, command: Literal["void", "refund"], step: Step, cents: int = 0
     ) -> Response:
-        asked = Asked(key_of(request.path_params["key"], "key"), command, cents)
-        await self._meet_mishaps(asked)
-        return await self._record(request, asked, step)
+        logged = LoggedRequest(key_of(request.path_params["key"], "key"), command, cents)
+        await self._inject_faults(logged)
+        return await self._record(request, logged, step)
 
-    async def _meet_mishaps(self, asked: Asked) -> None:
+    async def _inject_faults(self, logged: LoggedRequest) -> None:
         """Apply the faults that precede any movement of money. If one fails the request, log it and raise it."""
         try:
-            await self._mishaps.before_money()
-            if asked.command == "refund":
-                self._mishaps.before_refund()
-            if asked.payment_token is not None:
-                await self._mishaps.before_charge(asked.payment_token, asked.key)
-        except Mishap as mishap:
-            await self._ledger.note(replace(asked, fault=mishap.fault), mishap)
+            await self._injector.apply_general_faults()
+            if logged.command == "refund":
+                self._injector.apply_refund_faults()
+            if logged.payment_token is not None:
+                await self._injector.apply_test_token(logged.payment_token, logged.key)
+        except InjectedFault as injected:
+            await self._ledger.log_rejection(replace(logged, fault=injected.fault), injected)
             raise
 
-    async def _record(self, request: Request, asked: Asked, step: Step) -> Response:
-        loses = self._mishaps.loses_answer(asked.payment_token, asked.key)
-        if loses:
-            asked = replace(asked, fault="lost_answer_rate")
-        outcome = await self._processor.request(asked, step)
-        if loses:
+    async def _record(self, request: Request, logged: LoggedRequest, step: Step) -> Response:
+        lose_response = self._injector.should_lose_response(logged.payment_token, logged.key)
+        if lose_response:
+            logged = replace(logged, fault="lost_answer_rate")
+        outcome = await self._processor.request(logged, step)
+        if lose_response:
             await hang_up(request)
         return self._show(outcome.charge, outcome.http_status)
 
@@ -179,14 +180,14 @@ class Api:
         return JSONResponse({**charge.document(), "action": action}, status)
 
 
-def create_app(ledger: Ledger, mishaps: Mishaps, processor: Processor, public_url: str) -> Starlette:
+def create_app(ledger: Ledger, injector: FaultInjector, processor: Processor, public_url: str) -> Starlette:
     """Build the app: the API, the provider's page, and the bank's page, which browsers reach at `public_url`."""
-    api, bank = Api(ledger, mishaps, processor, public_url), Bank(ledger, processor)
+    api, bank = Api(ledger, injector, processor, public_url), Bank(ledger, processor)
     return Starlette(
         routes=[*api.routes(), *bank.routes(), *page("provider")],
-        exception_handlers={Problem: answer_problem, HTTPException: answer_routing, Exception: answer_defect},
+        exception_handlers={Problem: handle_problem, HTTPException: handle_routing, Exception: handle_defect},
         # Pages served from localhost may switch the faults.
-        middleware=[Middleware(CORSMiddleware, allow_origin_regex=OWN_MACHINE, allow_methods=["GET", "PUT"])],
+        middleware=[Middleware(CORSMiddleware, allow_origin_regex=LOCALHOST_ORIGIN, allow_methods=["GET", "PUT"])],
     )
 
 
@@ -195,5 +196,5 @@ def _page(name: str, rows: list[dict[str, Any]], limit: int, cursor: str = "n") 
     return JSONResponse({name: rows[:limit], "next": rows[limit - 1][cursor] if len(rows) > limit else None})
 
 
-def _written(asked: dict[str, Any]) -> str | None:
-    return amount(asked["amount_cents"], asked["currency"]) if asked["currency"] else None
+def _format_amount(logged: dict[str, Any]) -> str | None:
+    return amount(logged["amount_cents"], logged["currency"]) if logged["currency"] else None

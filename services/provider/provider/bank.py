@@ -18,7 +18,7 @@ from provider.charges import Charge, Status
 from provider.ledger import Ledger
 from provider.problems import Problem
 from provider.processor import Processor
-from provider.requests import Decision, is_form, read, read_form
+from provider.requests import Decision, is_form, read_form, read_json
 
 PAGE = Template((files("provider") / "bank.html").read_text(encoding="utf-8"))
 HEADERS = {
@@ -62,7 +62,7 @@ class Bank:
     async def decide(self, request: Request) -> Response:
         """Record the decision, sent as JSON or as a form. Respond with 409 after a void or the opposite decision."""
         if not is_form(request):
-            charge = await self._decide(request, await read(request, Decision))
+            charge = await self._decide(request, await read_json(request, Decision))
             return JSONResponse({"id": charge.id, "status": charge.status})
         try:
             charge = await self._decide(request, await read_form(request, Decision))
@@ -71,14 +71,14 @@ class Bank:
         return RedirectResponse(f"/bank/{charge.id}", 303)  # so that a reload does not submit the form again
 
     async def _decide(self, request: Request, decision: Decision) -> Charge:
-        charge = self._ledger.challenged(request.path_params["id"])
+        charge = self._ledger.find_challenged(request.path_params["id"])
         if charge is None:
             raise Problem(404, "no charge that needs confirmation has this id")
         step = charges.confirm if decision.confirmed else charges.reject
-        return (await self._processor.announce(charge.key, step)).charge
+        return (await self._processor.record_and_notify(charge.key, step)).charge
 
     def _page(self, request: Request, problem: Problem | None = None) -> Response:
-        charge = self._ledger.challenged(request.path_params["id"])
+        charge = self._ledger.find_challenged(request.path_params["id"])
         if charge is None:
             return _html(404, "Payment not found", "This link belongs to no payment.", RETURN)
         title, text = TEXTS[charge.status]

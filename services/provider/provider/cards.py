@@ -45,7 +45,7 @@ class SlowRefund:
 
 
 SLOW_REFUNDS: Mapping[str, SlowRefund] = {TOK_SLOW_REFUND: SlowRefund(), TOK_REFUND_FAILS_ONCE: SlowRefund(fails=True)}
-REMEMBERED = frozenset({TOK_3DS, *SLOW_REFUNDS})  # stored with the charge, because they affect its later steps
+STORED_WITH_CHARGE = frozenset({TOK_3DS, *SLOW_REFUNDS})  # stored with the charge, because they affect its later steps
 
 
 def decline_reason(payment_token: str) -> str | None:
@@ -59,6 +59,6 @@ def save(payment_token: str, charge_id: str) -> str:
     return f"card_{charge_id.removeprefix('ch_')}.{later}"
 
 
-def behind(saved_card: str) -> str:
+def token_of_saved_card(saved_card: str) -> str:
     """Return the test token in a saved card's token, or "" for any other token."""
     return found[1] if (found := SAVED_CARD.fullmatch(saved_card)) else ""

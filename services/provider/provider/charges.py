@@ -60,22 +60,22 @@ class Change:
 
 
 @dataclass(frozen=True, slots=True)
-class Refusal:
+class Rejection:
     """The error response to a command that is invalid in this status. The charge does not change."""
 
     http_status: int
-    why: str
+    detail: str
 
 
-SHOWN = ("key", "id", "status", "decline_reason", "amount_cents", "currency", "failed_refunds")
-SHOWN_OF_PART = ("status", "amount_cents", "failures")
+API_FIELDS = ("key", "id", "status", "decline_reason", "amount_cents", "currency", "failed_refunds")
+PART_FIELDS = ("status", "amount_cents", "failures")
 
 STAY = None
-UNKNOWN = Refusal(404, "no charge has this key")
-ALREADY_CONFIRMED = Refusal(409, "the charge was already confirmed")
-ALREADY_VOIDED = Refusal(409, "the charge was voided: the merchant no longer wants this payment")
+UNKNOWN = Rejection(404, "no charge has this key")
+ALREADY_CONFIRMED = Rejection(409, "the charge was already confirmed")
+ALREADY_VOIDED = Rejection(409, "the charge was voided: the merchant no longer wants this payment")
 
-TRANSITIONS: Mapping[tuple[Status, Command], Change | Refusal | None] = {
+TRANSITIONS: Mapping[tuple[Status, Command], Change | Rejection | None] = {
     (Status.UNSEEN, Command.CAPTURE): Change(Status.CAPTURED, (Entry.CAPTURE,)),
     (Status.UNSEEN, Command.DECLINE): Change(Status.DECLINED, (Entry.DECLINE,)),
     (Status.UNSEEN, Command.CHALLENGE): Change(Status.REQUIRES_ACTION),
@@ -90,7 +90,7 @@ TRANSITIONS: Mapping[tuple[Status, Command], Change | Refusal | None] = {
     (Status.REQUIRES_ACTION, Command.DECLINE): STAY,
     (Status.REQUIRES_ACTION, Command.CHALLENGE): STAY,
     (Status.REQUIRES_ACTION, Command.VOID): Change(Status.VOIDED, (Entry.VOID,)),
-    (Status.REQUIRES_ACTION, Command.REFUND): Refusal(409, "the charge is not confirmed: void it instead"),
+    (Status.REQUIRES_ACTION, Command.REFUND): Rejection(409, "the charge is not confirmed: void it instead"),
     (Status.REQUIRES_ACTION, Command.CONFIRM): Change(Status.CAPTURED, (Entry.CAPTURE,)),
     (Status.REQUIRES_ACTION, Command.REJECT): Change(Status.DECLINED, (Entry.DECLINE,)),
     (Status.REQUIRES_ACTION, Command.START_REFUND): STAY,
@@ -110,8 +110,8 @@ TRANSITIONS: Mapping[tuple[Status, Command], Change | Refusal | None] = {
     (Status.DECLINED, Command.DECLINE): STAY,
     (Status.DECLINED, Command.CHALLENGE): STAY,
     (Status.DECLINED, Command.VOID): STAY,
-    (Status.DECLINED, Command.REFUND): Refusal(409, "the charge was declined: there is nothing to refund"),
-    (Status.DECLINED, Command.CONFIRM): Refusal(409, "the charge was already declined"),
+    (Status.DECLINED, Command.REFUND): Rejection(409, "the charge was declined: there is nothing to refund"),
+    (Status.DECLINED, Command.CONFIRM): Rejection(409, "the charge was already declined"),
     (Status.DECLINED, Command.REJECT): STAY,
     (Status.DECLINED, Command.START_REFUND): STAY,
     (Status.DECLINED, Command.COMPLETE_REFUND): STAY,
@@ -120,7 +120,7 @@ TRANSITIONS: Mapping[tuple[Status, Command], Change | Refusal | None] = {
     (Status.VOIDED, Command.DECLINE): STAY,
     (Status.VOIDED, Command.CHALLENGE): STAY,
     (Status.VOIDED, Command.VOID): STAY,
-    (Status.VOIDED, Command.REFUND): Refusal(409, "the charge was voided: there is nothing to refund"),
+    (Status.VOIDED, Command.REFUND): Rejection(409, "the charge was voided: there is nothing to refund"),
     (Status.VOIDED, Command.CONFIRM): ALREADY_VOIDED,
     (Status.VOIDED, Command.REJECT): ALREADY_VOIDED,
     (Status.VOIDED, Command.START_REFUND): STAY,
@@ -195,11 +195,11 @@ class Charge:
 
     def document(self) -> dict[str, object]:
         """Return the charge as the API shows it. `saved_card` and `parts` are omitted if there are none."""
-        shown: dict[str, object] = {name: getattr(self, name) for name in SHOWN}
+        shown: dict[str, object] = {name: getattr(self, name) for name in API_FIELDS}
         if self.card_to_save and self.status not in (Status.REQUIRES_ACTION, Status.DECLINED, Status.VOIDED):
             shown["saved_card"] = self.card_to_save
         if self.parts:
-            shown["parts"] = {part.key: {name: getattr(part, name) for name in SHOWN_OF_PART} for part in self.parts}
+            shown["parts"] = {part.key: {name: getattr(part, name) for name in PART_FIELDS} for part in self.parts}
         return shown
 
 
@@ -209,12 +209,12 @@ class Outcome:
 
     charge: Charge
     entries: tuple[Entry, ...]
-    was: Status
+    previous_status: Status
     parts: tuple[Part, ...] = ()  # the partial refunds that the command changed
 
     @property
     def changed(self) -> bool:
-        return self.charge.status is not self.was or bool(self.parts)
+        return self.charge.status is not self.previous_status or bool(self.parts)
 
     def lines(self) -> Iterator[tuple[Entry, int, str | None]]:
         """Yield each new ledger entry as its kind, its amount, and the key of its partial refund, if any."""
@@ -228,7 +228,7 @@ class Outcome:
     @property
     def http_status(self) -> int:
         """201 if the command created the charge, otherwise 200."""
-        return 201 if self.was is Status.UNSEEN and self.charge.status is not Status.VOIDED else 200
+        return 201 if self.previous_status is Status.UNSEEN and self.charge.status is not Status.VOIDED else 200
 
 
 Step = Callable[[Charge], Outcome]
@@ -244,29 +244,29 @@ def charge(request: Charge) -> Step:
     def step(before: Charge) -> Outcome:
         if before.fingerprint not in (None, request.fingerprint):
             raise Problem(422, "this key was used with another request: use a new one", "Idempotency-Key")
-        return _move(before, command, request)
+        return _transition(before, command, request)
 
     return step
 
 
 def confirm(before: Charge) -> Outcome:
     """Capture the money, because the customer has confirmed at the bank."""
-    return _move(before, Command.CONFIRM)
+    return _transition(before, Command.CONFIRM)
 
 
 def reject(before: Charge) -> Outcome:
     """Decline the charge, because the customer has rejected it at the bank."""
-    return _move(before, Command.REJECT, replace(before, decline_reason="authentication_failed"))
+    return _transition(before, Command.REJECT, replace(before, decline_reason="authentication_failed"))
 
 
 def void(before: Charge, slow: SlowRefund | None = None) -> Outcome:
     """Make sure that no money is or will be kept under this key, whether or not the charge has arrived."""
-    return _give_back(before, Command.VOID, slow)
+    return _void_or_refund(before, Command.VOID, slow)
 
 
 def refund(before: Charge, slow: SlowRefund | None = None) -> Outcome:
     """Refund what is left of a captured charge, unless that is pending or done."""
-    return _give_back(before, Command.REFUND, slow)
+    return _void_or_refund(before, Command.REFUND, slow)
 
 
 def refund_part(before: Charge, key: str, amount_cents: int, slow: SlowRefund | None = None) -> Outcome:
@@ -276,8 +276,8 @@ def refund_part(before: Charge, key: str, amount_cents: int, slow: SlowRefund | 
         raise Problem(422, "this key was used with another amount: use a new one", "Idempotency-Key")
     if earlier.status != "failed":
         return Outcome(before, (), before.status)
-    is_kept = bool(_move(before, Command.REFUND).entries)
-    left_cents = before.amount_cents - before.parts_cents("pending", "succeeded") if is_kept else 0
+    is_refundable = bool(_transition(before, Command.REFUND).entries)
+    left_cents = before.amount_cents - before.parts_cents("pending", "succeeded") if is_refundable else 0
     if amount_cents > left_cents:
         raise Problem(
             409, f"only {left_cents} of the charge's {before.amount_cents} are left to refund", "amount_cents"
@@ -311,26 +311,26 @@ def end_refund(before: Charge) -> Outcome:
     """Complete or fail the pending refund, as decided when it started."""
     ended = replace(before, refund_due=None, refund_fails=False)
     if before.refund_fails:
-        return _move(before, Command.FAIL_REFUND, replace(ended, failed_refunds=before.failed_refunds + 1))
-    return _move(before, Command.COMPLETE_REFUND, ended)
+        return _transition(before, Command.FAIL_REFUND, replace(ended, failed_refunds=before.failed_refunds + 1))
+    return _transition(before, Command.COMPLETE_REFUND, ended)
 
 
-def _give_back(before: Charge, command: Command, slow: SlowRefund | None) -> Outcome:
+def _void_or_refund(before: Charge, command: Command, slow: SlowRefund | None) -> Outcome:
     """Void or refund immediately, unless the card or a fault delays it. Only a charge's first refund can fail."""
-    at_once = _move(before, command)
+    immediate = _transition(before, command)
     slow = SLOW_REFUNDS.get(before.card or "", slow)
-    if slow is None or Entry.REFUND not in at_once.entries:
-        return at_once
+    if slow is None or Entry.REFUND not in immediate.entries:
+        return immediate
     fails = slow.fails and not before.failed_refunds
     pending = replace(before, refund_due=time.time() + slow.seconds, refund_fails=fails)
-    return _move(before, Command.START_REFUND, pending)
+    return _transition(before, Command.START_REFUND, pending)
 
 
-def _move(before: Charge, command: Command, after: Charge | None = None) -> Outcome:
+def _transition(before: Charge, command: Command, after: Charge | None = None) -> Outcome:
     """Apply the transition table. If the status changes, the charge takes its other fields from `after`."""
     transition = TRANSITIONS[before.status, command]
-    if isinstance(transition, Refusal):
-        raise Problem(transition.http_status, transition.why)
+    if isinstance(transition, Rejection):
+        raise Problem(transition.http_status, transition.detail)
     if transition is STAY:
         return Outcome(before, (), before.status)
     outcome = Outcome(replace(after or before, status=transition.status), transition.entries, before.status)

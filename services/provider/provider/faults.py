@@ -42,7 +42,7 @@ class Faults(BaseModel):
     webhook_loss_rate: Rate = 0
 
 
-class Mishap(Problem):
+class InjectedFault(Problem):
     """An injected failure. `fault` is a field name of `Faults`, or the test token that caused the failure."""
 
     def __init__(self, fault: str, status: int, detail: str) -> None:
@@ -50,69 +50,71 @@ class Mishap(Problem):
         self.fault = fault
 
 
-class Mishaps:
+class FaultInjector:
     """Applies the active faults and the test tokens to requests."""
 
     def __init__(self) -> None:
-        self.choose(Faults())
-        self._met: set[tuple[str, str]] = set()
-        self._hurrying = asyncio.Event()
+        self.set_faults(Faults())
+        self._triggered: set[tuple[str, str]] = set()
+        self._stopping = asyncio.Event()
         self._tokens, self._refilled_at = 0.0, 0.0
 
-    def choose(self, faults: Faults) -> None:
+    def set_faults(self, faults: Faults) -> None:
         """Replace the active faults, and export them as metrics, which the dashboards show as annotations."""
         self.faults = faults
         for name, value in faults.model_dump().items():
             ACTIVE.labels(name, "provider").set(bool(value))
 
-    def hurry(self) -> None:
+    def end_delays(self) -> None:
         """End all injected delays, so that the requests in flight can finish at shutdown."""
-        self._hurrying.set()
+        self._stopping.set()
 
-    async def before_money(self) -> None:
+    async def apply_general_faults(self) -> None:
         """Apply the outage, rate limit, latency and error faults. Raises if one of them fails the request."""
         faults = self.faults
         if faults.down:
-            raise Mishap("down", 503, "the provider is down: an injected fault")
+            raise InjectedFault("down", 503, "the provider is down: an injected fault")
         if faults.requests_per_second:
             self._limit_rate(faults.requests_per_second)
         delay_ms = faults.latency_ms + faults.jitter_ms * random.random()  # noqa: S311  a fault, not a secret
         if delay_ms:
             await self._delay(delay_ms / 1000)
-        if _happens(faults.error_rate):
-            raise Mishap("error_rate", 500, "the provider failed before any money moved: an injected fault")
+        if _roll(faults.error_rate):
+            raise InjectedFault("error_rate", 500, "the provider failed before any money moved: an injected fault")
 
-    def before_refund(self) -> None:
+    def apply_refund_faults(self) -> None:
         """Apply `refund_error_rate`. Raises if it fails the request."""
-        if _happens(self.faults.refund_error_rate):
-            raise Mishap("refund_error_rate", 500, "the provider failed before the refund began: an injected fault")
+        if _roll(self.faults.refund_error_rate):
+            raise InjectedFault(
+                "refund_error_rate", 500, "the provider failed before the refund began: an injected fault"
+            )
 
-    async def before_charge(self, payment_token: str, key: str) -> None:
+    async def apply_test_token(self, payment_token: str, key: str) -> None:
         """Apply the test tokens: `tok_hangs` to every attempt, `tok_slow` and `tok_down_once` to a key's first."""
         if payment_token == TOK_HANGS:
             await self._delay(HANG_SECONDS)
-            raise Mishap(TOK_HANGS, 504, f"the card's bank does not respond for {TOK_HANGS}")
-        if payment_token not in (TOK_SLOW, TOK_DOWN_ONCE) or (payment_token, key) in self._met:
+            raise InjectedFault(TOK_HANGS, 504, f"the card's bank does not respond for {TOK_HANGS}")
+        if payment_token not in (TOK_SLOW, TOK_DOWN_ONCE) or (payment_token, key) in self._triggered:
             return
-        self._met.add((payment_token, key))
+        self._triggered.add((payment_token, key))
         if payment_token == TOK_DOWN_ONCE:
-            raise Mishap(TOK_DOWN_ONCE, 503, f"the provider is down once for {TOK_DOWN_ONCE}: try again")
+            raise InjectedFault(TOK_DOWN_ONCE, 503, f"the provider is down once for {TOK_DOWN_ONCE}: try again")
         await self._delay(SLOW_SECONDS)
 
-    def declines(self) -> bool:
+    def should_decline(self) -> bool:
         """Decide whether `decline_rate` declines this charge, whatever its card."""
-        return _happens(self.faults.decline_rate)
+        return _roll(self.faults.decline_rate)
 
-    def loses_answer(self, payment_token: str | None, key: str) -> bool:
+    def should_lose_response(self, payment_token: str | None, key: str) -> bool:
         """Decide whether to drop this response. `tok_answer_lost` drops the first one for each key."""
-        if payment_token == TOK_ANSWER_LOST and (TOK_ANSWER_LOST, key) not in self._met:
-            self._met.add((TOK_ANSWER_LOST, key))
+        if payment_token == TOK_ANSWER_LOST and (TOK_ANSWER_LOST, key) not in self._triggered:
+            self._triggered.add((TOK_ANSWER_LOST, key))
             return True
-        return _happens(self.faults.lost_answer_rate)
+        return _roll(self.faults.lost_answer_rate)
 
     def slow_refund(self) -> SlowRefund | None:
         """Decide the delay and outcome of a new refund. None means that it succeeds immediately."""
-        fails = _happens(self.faults.refund_failure_rate)
+        fails = _roll(self.faults.refund_failure_rate)
         if self.faults.refund_delay_ms:
             return SlowRefund(self.faults.refund_delay_ms / 1000, fails)
         return SlowRefund(fails=True) if fails else None
@@ -120,9 +122,9 @@ class Mishaps:
     def webhook_delays(self) -> list[float]:
         """Return the delay in seconds of each delivery of a new webhook: none if it is lost, two if duplicated."""
         faults = self.faults
-        if _happens(faults.webhook_loss_rate):
+        if _roll(faults.webhook_loss_rate):
             return []
-        copies = 2 if _happens(faults.webhook_duplicate_rate) else 1
+        copies = 2 if _roll(faults.webhook_duplicate_rate) else 1
         return [faults.webhook_delay_ms / 1000 * random.random() for _ in range(copies)]  # noqa: S311  not a secret
 
     def _limit_rate(self, per_second: int) -> None:
@@ -130,16 +132,18 @@ class Mishaps:
         now = time.monotonic()
         self._tokens, self._refilled_at = min(per_second, self._tokens + per_second * (now - self._refilled_at)), now
         if self._tokens < 1:
-            mishap = Mishap("requests_per_second", 429, f"more than {per_second} requests a second: an injected fault")
-            mishap.headers = {"Retry-After": "1"}
-            raise mishap
+            injected = InjectedFault(
+                "requests_per_second", 429, f"more than {per_second} requests a second: an injected fault"
+            )
+            injected.headers = {"Retry-After": "1"}
+            raise injected
         self._tokens -= 1
 
     async def _delay(self, seconds: float) -> None:
         with contextlib.suppress(TimeoutError):
             async with asyncio.timeout(seconds):
-                await self._hurrying.wait()
+                await self._stopping.wait()
 
 
-def _happens(rate: float) -> bool:
+def _roll(rate: float) -> bool:
     return rate > 0 and random.random() < rate  # noqa: S311  a fault, not a secret

@@ -51,8 +51,8 @@ CHALLENGED = "SELECT * FROM charges WHERE id = ? AND card = 'tok_3ds'"
 PENDING_REFUNDS = """
     SELECT * FROM charges WHERE refund_due IS NOT NULL UNION SELECT * FROM charges WHERE parts IS NOT NULL
 """
-PLAIN = [column.name for column in fields(Charge) if column.name != "parts"]
-SAVE = f"INSERT OR REPLACE INTO charges ({', '.join(PLAIN)}, parts, changed_at) VALUES ({'?, ' * len(PLAIN)}?, ?)"  # noqa: S608  our own names
+COLUMNS = [column.name for column in fields(Charge) if column.name != "parts"]
+SAVE = f"INSERT OR REPLACE INTO charges ({', '.join(COLUMNS)}, parts, changed_at) VALUES ({'?, ' * len(COLUMNS)}?, ?)"  # noqa: S608  our own names
 CHARGES = """
     SELECT key, id, status, coalesce(failed_refunds, 0) AS failed_refunds, changed_at,
            (SELECT at FROM ledger WHERE key = charges.key AND kind IN ('capture', 'decline')) AS decided_at
@@ -64,12 +64,12 @@ APPEND = "INSERT INTO ledger VALUES (NULL, ?, ?, ?, ?, ?, ?)"
 LOG = "INSERT INTO requests VALUES (NULL, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)"
 PAGE_OF_DAY = "SELECT * FROM ledger WHERE substr(at, 1, 10) = ? AND n > ? ORDER BY n LIMIT ?"
 LAST = "SELECT coalesce(max(n), 0) FROM requests"
-AS_ROW = attrgetter(*PLAIN)
+AS_ROW = attrgetter(*COLUMNS)
 T = TypeVar("T")
 
 
 @dataclass(frozen=True, slots=True)
-class Asked:
+class LoggedRequest:
     """A merchant's request, for the log. `fault` names the injected fault or test token that affected it."""
 
     key: str
@@ -78,12 +78,12 @@ class Asked:
     currency: str | None = None
     payment_token: str | None = None
     fault: str | None = None
-    began: float = field(default_factory=time.monotonic)
+    started: float = field(default_factory=time.monotonic)
 
     def write(self, db: sqlite3.Connection, at: str, status: int, outcome: str) -> None:
         """Log the request with the HTTP status of its response. `outcome` is the charge's status afterwards."""
-        said = (self.key, self.command, self.amount_cents, self.currency, self.payment_token)
-        db.execute(LOG, (*said, status, outcome, self.fault, round(time.monotonic() - self.began, 4), at))
+        sent = (self.key, self.command, self.amount_cents, self.currency, self.payment_token)
+        db.execute(LOG, (*sent, status, outcome, self.fault, round(time.monotonic() - self.started, 4), at))
 
 
 @dataclass(frozen=True, slots=True)
@@ -102,45 +102,45 @@ class Ledger(Store):
     name = "ledger"
     schema = SCHEMA
 
-    async def record(self, key: str, step: Step, asked: Asked | None = None) -> Outcome:
+    async def record(self, key: str, step: Step, logged: LoggedRequest | None = None) -> Outcome:
         """Apply a step to a charge and log its request. Return once both are durable.
 
         Raises `Problem` if the step is rejected or cannot be written.
         """
-        return await self._commit(lambda db: _take(db, key, step, asked))
+        return await self._commit(lambda db: _apply_step(db, key, step, logged))
 
-    async def announce(self, key: str, step: Step, delays: list[float]) -> tuple[Outcome, list[Webhook]]:
+    async def record_and_notify(self, key: str, step: Step, delays: list[float]) -> tuple[Outcome, list[Webhook]]:
         """Like `record`. If the charge changes, store a delivery of its webhook for each delay, in seconds."""
 
         def change(db: sqlite3.Connection) -> tuple[Outcome, list[Webhook]] | Problem:
-            outcome = _take(db, key, step, None)
+            outcome = _apply_step(db, key, step, None)
             if isinstance(outcome, Problem):
                 return outcome
             return outcome, _enqueue(db, outcome.charge, delays) if outcome.changed else []
 
         return await self._commit(change)
 
-    async def forget(self, webhook: Webhook) -> None:
+    async def delete_webhook(self, webhook: Webhook) -> None:
         """Delete a delivery. Raises `StoreError`."""
         await self.write(lambda db: db.execute("DELETE FROM webhooks WHERE n = ?", (webhook.n,)).rowcount)
 
-    async def note(self, asked: Asked, refused: Problem) -> None:
+    async def log_rejection(self, logged: LoggedRequest, rejection: Problem) -> None:
         """Log a request that was rejected before it reached the state machine. Return once that is durable."""
 
-        def refuse(_: Charge) -> Outcome:
-            raise refused
+        def reject(_: Charge) -> Outcome:
+            raise rejection
 
         try:
-            await self.record(asked.key, refuse, asked)
+            await self.record(logged.key, reject, logged)
         except Problem as problem:
-            if problem is not refused:  # the log could not be written
+            if problem is not rejection:  # the log could not be written
                 raise
 
     def find(self, key: str) -> Charge | None:
         """Return the charge's committed state."""
         return _find(self.reader, key)
 
-    def challenged(self, charge_id: str) -> Charge | None:
+    def find_challenged(self, charge_id: str) -> Charge | None:
         """The charge with this id, if its card needs confirmation."""
         row = self.reader.execute(CHALLENGED, (charge_id,)).fetchone()
         return None if row is None else _charge(row)
@@ -163,7 +163,7 @@ class Ledger(Store):
         """At most `limit` charges with keys above `after`, by key."""
         return [dict(row) for row in self.reader.execute(CHARGES.format("key > ?"), (after, limit))]
 
-    def about(self, keys: list[str]) -> dict[str, list[dict[str, Any]]]:
+    def search(self, keys: list[str]) -> dict[str, list[dict[str, Any]]]:
         """Return the entries, requests and charges of these keys, at a cost independent of the ledger's size."""
         wanted = json.dumps(keys)
         found = {
@@ -195,19 +195,19 @@ class Ledger(Store):
         return result
 
 
-def _take(db: sqlite3.Connection, key: str, step: Step, asked: Asked | None) -> Outcome | Problem:
+def _apply_step(db: sqlite3.Connection, key: str, step: Step, logged: LoggedRequest | None) -> Outcome | Problem:
     """Apply the step and store its outcome. The request is logged even if the step rejects it."""
     at = _now()
     charge = _find(db, key) or Charge(key)
     try:
         result: Outcome | Problem = step(charge)
-    except Problem as refusal:
-        result = refusal
+    except Problem as problem:
+        result = problem
     if isinstance(result, Outcome) and result.changed:
         _write(db, result, at)
-    if asked is not None:
+    if logged is not None:
         status, after = (result.status, charge) if isinstance(result, Problem) else (result.http_status, result.charge)
-        asked.write(db, at, status, after.status)
+        logged.write(db, at, status, after.status)
     return result
 
 
@@ -219,7 +219,7 @@ def _find(db: sqlite3.Connection, key: str) -> Charge | None:
 def _charge(row: sqlite3.Row) -> Charge:
     """Build a charge from its row. Columns that an older release lacked are NULL."""
     refunds = {"failed_refunds": row["failed_refunds"] or 0, "refund_fails": bool(row["refund_fails"])}
-    stored = {name: row[name] for name in PLAIN}
+    stored = {name: row[name] for name in COLUMNS}
     parts = tuple(Part(**part) for part in json.loads(row["parts"])) if row["parts"] else ()
     return Charge(**{**stored, **refunds, "status": Status(row["status"]), "parts": parts})
 

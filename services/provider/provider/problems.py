@@ -20,18 +20,18 @@ class Problem(Exception):  # noqa: N818  the name RFC 9457 gives it
         self.field = field
 
 
-def answer_problem(_: Request, error: Exception) -> Response:
+def handle_problem(_: Request, error: Exception) -> Response:
     assert isinstance(error, Problem)
     return _document(error.status, error.detail, error.field, headers=error.headers)
 
 
-def answer_routing(_: Request, error: Exception) -> Response:
+def handle_routing(_: Request, error: Exception) -> Response:
     """Respond to Starlette's own errors: an unknown path, or a method that is not allowed."""
     assert isinstance(error, HTTPException)
     return _document(error.status_code, error.detail, headers=error.headers)
 
 
-def answer_defect(_: Request, __: Exception) -> Response:
+def handle_defect(_: Request, __: Exception) -> Response:
     """Respond to an unexpected exception. The server logs its traceback."""
     return _document(500, "the provider has a defect: see its log")
 

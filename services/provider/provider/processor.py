@@ -11,8 +11,8 @@ from typing import Self
 
 from provider import charges
 from provider.charges import Charge, Outcome, Part, Step
-from provider.faults import Mishaps
-from provider.ledger import Asked, Ledger, Webhook
+from provider.faults import FaultInjector
+from provider.ledger import Ledger, LoggedRequest, Webhook
 from provider.problems import Problem
 from provider.webhooks import Endpoint
 from simulator import StoreError
@@ -23,9 +23,9 @@ RETRY_SECONDS = 1.0
 class Processor:
     """Runs the delayed work while it is entered. Without an `endpoint`, it neither creates nor delivers webhooks."""
 
-    def __init__(self, ledger: Ledger, mishaps: Mishaps, endpoint: Endpoint | None) -> None:
+    def __init__(self, ledger: Ledger, injector: FaultInjector, endpoint: Endpoint | None) -> None:
         self._ledger = ledger
-        self._mishaps = mishaps
+        self._injector = injector
         self._endpoint = endpoint
         self._tasks: set[asyncio.Task[None]] = set()
 
@@ -41,29 +41,29 @@ class Processor:
             task.cancel()
         await asyncio.gather(*self._tasks, return_exceptions=True)
 
-    async def request(self, asked: Asked, step: Step) -> Outcome:
+    async def request(self, logged: LoggedRequest, step: Step) -> Outcome:
         """Apply a step that the merchant requested. It sends no webhook: the response reports it. Raises `Problem`."""
-        outcome = await self._ledger.record(asked.key, step, asked)
-        if outcome.charge.status is not outcome.was:
+        outcome = await self._ledger.record(logged.key, step, logged)
+        if outcome.charge.status is not outcome.previous_status:
             self._end_refund_later(outcome.charge)
-        self._end_parts_later(asked.key, outcome.parts)
+        self._end_parts_later(logged.key, outcome.parts)
         return outcome
 
-    async def announce(self, key: str, step: Step) -> Outcome:
+    async def record_and_notify(self, key: str, step: Step) -> Outcome:
         """Apply a step of the customer or the bank, and notify the merchant by webhook. Raises `Problem`."""
-        delays = self._mishaps.webhook_delays() if self._endpoint else []
-        outcome, webhooks = await self._ledger.announce(key, step, delays)
+        delays = self._injector.webhook_delays() if self._endpoint else []
+        outcome, webhooks = await self._ledger.record_and_notify(key, step, delays)
         self._deliver_later(webhooks)
         return outcome
 
     def _end_refund_later(self, charge: Charge) -> None:
         if charge.refund_due is not None:
-            self._schedule(charge.refund_due, partial(self.announce, charge.key, charges.end_refund))
+            self._schedule(charge.refund_due, partial(self.record_and_notify, charge.key, charges.end_refund))
 
     def _end_parts_later(self, key: str, parts: tuple[Part, ...]) -> None:
         for part in parts:
             if part.due is not None:
-                self._schedule(part.due, partial(self.announce, key, partial(charges.end_part, key=part.key)))
+                self._schedule(part.due, partial(self.record_and_notify, key, partial(charges.end_part, key=part.key)))
 
     def _deliver_later(self, webhooks: list[Webhook]) -> None:
         if self._endpoint:

@@ -19,7 +19,7 @@ BODY_LIMIT_BYTES = 64 * 1024
 AMOUNT_LIMIT_CENTS = 10**12
 KEY = re.compile(r"[A-Za-z0-9][A-Za-z0-9._:-]{0,127}")
 
-Moment = Annotated[AwareDatetime, Field(ge=datetime(1970, 1, 1, tzinfo=UTC), le=datetime(9999, 1, 1, tzinfo=UTC))]
+Timestamp = Annotated[AwareDatetime, Field(ge=datetime(1970, 1, 1, tzinfo=UTC), le=datetime(9999, 1, 1, tzinfo=UTC))]
 Model = TypeVar("Model", bound=BaseModel)
 
 
@@ -34,17 +34,18 @@ class ChargeRequest(BaseModel):
 
     def of(self, key: str) -> Charge:
         """Build the requested charge. Its fingerprint distinguishes a replay from a different request."""
-        said = f"{self.amount_cents} {self.currency} {self.payment_token}"
-        said += " save_card" * self.save_card + " off_session" * self.off_session
-        id_, card = f"ch_{token_hex(12)}", cards.behind(self.payment_token) if self.off_session else self.payment_token
+        content = f"{self.amount_cents} {self.currency} {self.payment_token}"
+        content += " save_card" * self.save_card + " off_session" * self.off_session
+        id_ = f"ch_{token_hex(12)}"
+        card = cards.token_of_saved_card(self.payment_token) if self.off_session else self.payment_token
         return Charge(
             key,
             amount_cents=self.amount_cents,
             currency=self.currency,
             decline_reason=cards.decline_reason(card),
-            fingerprint=blake2b(said.encode(), digest_size=16).hexdigest(),
+            fingerprint=blake2b(content.encode(), digest_size=16).hexdigest(),
             id=id_,
-            card=card if card in cards.REMEMBERED else None,
+            card=card if card in cards.STORED_WITH_CHARGE else None,
             card_to_save=cards.save(card, id_) if self.save_card else None,
         )
 
@@ -71,7 +72,7 @@ class LogQuery(BaseModel):
     model_config = ConfigDict(frozen=True, extra="forbid")
 
     after: Annotated[int, Field(gt=-(2**63), lt=2**63)] = 0
-    since: Moment | None = None  # the time at which the first page begins
+    since: Timestamp | None = None  # the time at which the first page begins
     limit: Annotated[int, Field(ge=1, le=10_000)] = 1000
 
 
@@ -108,7 +109,7 @@ def key_of(text: str | None, field: str) -> str:
     return text
 
 
-async def read(request: Request, model: type[Model], *, optional: bool = False) -> Model:
+async def read_json(request: Request, model: type[Model], *, optional: bool = False) -> Model:
     """Parse the JSON body. If it is `optional`, an empty one gives the model's defaults."""
     body = await _body(request)
     if optional and body.strip() in (b"", b"null", b"{}"):
@@ -117,7 +118,7 @@ async def read(request: Request, model: type[Model], *, optional: bool = False) 
         raise Problem(415, "Content-Type must be application/json", "Content-Type")
     if request.headers.get("content-encoding", "identity").lower() != "identity":
         raise Problem(415, "Content-Encoding is not supported: send the body as it is", "Content-Encoding")
-    return _checked(model, body)
+    return _validate(model, body)
 
 
 def read_query(request: Request, model: type[Model]) -> Model:
@@ -143,7 +144,7 @@ def _from_pairs(model: type[Model], pairs: Iterable[tuple[str, str]]) -> Model:
     for name, value in pairs:
         if value and given.setdefault(name, value) != value:
             raise Problem(422, f"{name} has two different values: send one", name)
-    return _checked(model, given)
+    return _validate(model, given)
 
 
 async def _body(request: Request) -> bytes:
@@ -158,12 +159,12 @@ async def _body(request: Request) -> bytes:
     return bytes(parts)
 
 
-def _checked(model: type[Model], given: bytes | dict[str, Any]) -> Model:
+def _validate(model: type[Model], given: bytes | dict[str, Any]) -> Model:
     try:
         return model.model_validate_json(given) if isinstance(given, bytes) else model.model_validate(given)
     except ValidationError as error:
-        fault = error.errors(include_url=False, include_input=False)[0]
-        if fault["type"] == "json_invalid":
-            raise Problem(400, f"the body is not JSON: {fault['ctx']['error']}") from None
-        field = ".".join(str(part) for part in fault["loc"]) or "body"
-        raise Problem(422, f"{field}: {fault['msg']}", field) from None
+        first = error.errors(include_url=False, include_input=False)[0]
+        if first["type"] == "json_invalid":
+            raise Problem(400, f"the body is not JSON: {first['ctx']['error']}") from None
+        field = ".".join(str(part) for part in first["loc"]) or "body"
+        raise Problem(422, f"{field}: {first['msg']}", field) from None

@@ -47,7 +47,7 @@ class Endpoint:
                 break
             await asyncio.sleep(backoff_seconds * random.uniform(0.5, 1))  # noqa: S311  jitter, not a secret
             backoff_seconds = min(2 * backoff_seconds, MAX_BACKOFF_SECONDS)
-        await self._ledger.forget(webhook)
+        await self._ledger.delete_webhook(webhook)
 
     async def _attempt(self, webhook: Webhook) -> str | None:
         """Send the webhook once, and return the error or None. An outage is logged once, not for each webhook."""

@@ -10,7 +10,7 @@ from uuid import uuid4
 import aiohttp
 import pytest
 
-from provider.faults import Mishap, Mishaps
+from provider.faults import FaultInjector, InjectedFault
 from provider.testing import RunningProvider
 
 NO_FAULTS = {
@@ -169,13 +169,13 @@ async def test_tok_down_once_fails_the_first_attempt_only(client: aiohttp.Client
 
 
 async def test_tok_hangs_hangs_at_every_attempt_and_then_fails() -> None:
-    mishaps = Mishaps()
-    attempts = [asyncio.create_task(mishaps.before_charge("tok_hangs", "key")) for _ in range(2)]
+    injector = FaultInjector()
+    attempts = [asyncio.create_task(injector.apply_test_token("tok_hangs", "key")) for _ in range(2)]
     done, _ = await asyncio.wait(attempts, timeout=0.05)
     assert not done
-    mishaps.hurry()
+    injector.end_delays()
     for attempt in attempts:
-        with pytest.raises(Mishap):
+        with pytest.raises(InjectedFault):
             await attempt
 
 

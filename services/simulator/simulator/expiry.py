@@ -4,7 +4,7 @@ import asyncio
 import math
 from collections.abc import Callable
 
-LONGEST_SECONDS = 86_400
+MAX_SECONDS = 86_400
 
 
 class Expiry:
@@ -16,17 +16,17 @@ class Expiry:
 
     def set(self, seconds: str | None) -> None:
         """Replace the deadline; `None` removes it. An invalid value raises `ValueError` and changes nothing."""
-        delay = None if seconds is None else _parsed(seconds)
+        delay = None if seconds is None else _parse_seconds(seconds)
         if self._timer:
             self._timer.cancel()
         self._timer = None if delay is None else asyncio.get_running_loop().call_later(delay, self._end)
 
 
-def _parsed(text: str) -> float:
+def _parse_seconds(text: str) -> float:
     try:
         seconds = float(text)
     except ValueError:
         seconds = math.nan
-    if not 0 < seconds <= LONGEST_SECONDS:
-        raise ValueError(f"seconds: give a number above 0 and up to {LONGEST_SECONDS}")
+    if not 0 < seconds <= MAX_SECONDS:
+        raise ValueError(f"seconds: give a number above 0 and up to {MAX_SECONDS}")
     return seconds

@@ -26,7 +26,7 @@ def page(package: str) -> list[Route]:
 def _file(path: str, package: str, name: str, media_type: str) -> Route:
     content = (files(package) / name).read_bytes()
 
-    async def answer(_: Request) -> Response:
+    async def respond(_: Request) -> Response:
         return Response(content, headers=HEADERS, media_type=media_type)
 
-    return Route(path, answer, methods=["GET"], name=name)
+    return Route(path, respond, methods=["GET"], name=name)

@@ -15,10 +15,10 @@ from quicksand.clients.tokens import Tokens
 from quicksand.stack import Stack
 from quicksand.verify import checks
 from quicksand.verify.report import Report
-from shop.bench.shop import PRICE_CENTS, Shop, Wanted
+from shop.bench.shop import PRICE_CENTS, OrderRequest, Shop
 from shop.experiments.contrast import books, scenario
 from shop.experiments.contrast.books import Count, lines
-from shop.experiments.contrast.orders import draw, shelf
+from shop.experiments.contrast.orders import draw, initial_stock
 from shop.experiments.contrast.running import Baseline, DualWrite, Minimal
 from shop.history.client_record import Record
 
@@ -26,8 +26,8 @@ ORDERS = 1600
 
 
 def main() -> None:
-    words = "The same orders and kills for Quicksand, a baseline with a dual write, and the minimal saga."
-    parser = Parser(prog="quicksand contrast", description=words)
+    description = "The same orders and kills for Quicksand, a baseline with a dual write, and the minimal saga."
+    parser = Parser(prog="quicksand contrast", description=description)
     parser.add_argument("--seed", type=int, default=1, help="random seed (1)")
     parser.add_argument("--orders", type=int, default=ORDERS, help=f"number of orders ({ORDERS})")
     parser.add_argument("--stack", help="stack name (default: $STACK)")
@@ -39,35 +39,35 @@ def main() -> None:
 
 async def _contrast(stack: Stack, seed: int, number: int) -> bool:
     orders = draw(seed, number)
-    theirs = await _baseline(DualWrite, stack, orders)
+    dual_write = await _baseline(DualWrite, stack, orders)
     minimal = await _baseline(Minimal, stack, orders)
-    ours, report = await _quicksand(stack, orders)
+    quicksand, report = await _quicksand(stack, orders)
     verified = report.lines[-1:] if report.ok else report.lines
-    print("", *lines(ours, theirs, minimal), "", "verify of Quicksand:", *verified, sep="\n")
+    print("", *lines(quicksand, dual_write, minimal), "", "verify of Quicksand:", *verified, sep="\n")
     return report.ok and not minimal.violations
 
 
-async def _baseline(kind: type[Baseline], stack: Stack, orders: list[Wanted]) -> Count:
+async def _baseline(kind: type[Baseline], stack: Stack, orders: list[OrderRequest]) -> Count:
     with kind.running(stack) as baseline:
-        baseline.stock(shelf(orders), PRICE_CENTS)
+        baseline.stock(initial_stock(orders), PRICE_CENTS)
         print(f"The {kind.title}:", flush=True)
         async with Shop(stack, baseline.addresses).slow_provider():
             record = await scenario.run(baseline, Tokens.load(stack.name), orders)
             baseline.settle()
         found = await books.read(stack, baseline.database("order"), baseline.addresses)
-    return books.count(record.accepted, found, shelf(orders))
+    return books.count(record.accepted, found, initial_stock(orders))
 
 
-async def _quicksand(stack: Stack, orders: list[Wanted]) -> tuple[Count, Report]:
+async def _quicksand(stack: Stack, orders: list[OrderRequest]) -> tuple[Count, Report]:
     print("Quicksand:", flush=True)
     shop = Shop(stack)
-    await shop.stock(shelf(orders))
+    await shop.stock(initial_stock(orders))
     async with shop.slow_provider():
         record = await scenario.run(stack, Tokens.load(stack.name), orders)
-    record = Record([*shop.told, *record.lines])
+    record = Record([*shop.history, *record.lines])
     report = await checks.run(Addresses.load(stack.name), record)
     found = await books.read(stack, SERVICES["order"].database, stack.addresses)
-    return books.count(record.accepted, found, shelf(orders)), report
+    return books.count(record.accepted, found, initial_stock(orders)), report
 
 
 if __name__ == "__main__":

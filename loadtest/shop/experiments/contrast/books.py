@@ -16,7 +16,7 @@ from shop.invariants.outside import read_ledger, read_mails
 
 ID = re.compile(r"[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}")
 ENDED = ("confirmed", "cancelled")
-FAULTS = {  # for each field of `Count`: its label, and its cause in the baseline
+VIOLATIONS = {  # for each field of `Count`: its label, and its cause in the baseline
     "lost": ("neither confirmed nor cancelled", "The service committed, and then could not publish, or died first."),
     "paid_for_nothing": ("paid for, but not confirmed", "The payment was committed, and the order never heard of it."),
     "charged_twice": (
@@ -33,14 +33,14 @@ FAULTS = {  # for each field of `Count`: its label, and its cause in the baselin
         "The connection to the broker was lost before the email's event was acknowledged, so it was delivered again.",
     ),
 }
-NOT_NOW = "Not in this run."
+NOT_OBSERVED = "Not in this run."
 COPIES = """
 Quicksand and the minimal saga resend an email if the mail server's reply was late or lost. The copies have the same
 Message-ID, by which a mailbox can deduplicate them; the baseline's have none."""
 
 
 @dataclass(frozen=True)
-class Books:
+class FinalState:
     """The final state by order: its status, its captures minus refunds, and the copies of each email by subject."""
 
     status: Mapping[UUID, str]
@@ -48,7 +48,7 @@ class Books:
     mails: Mapping[tuple[UUID, str], int]
 
 
-async def read(stack: Stack, database: str, addresses: Mapping[str, str]) -> Books:
+async def read(stack: Stack, database: str, addresses: Mapping[str, str]) -> FinalState:
     """Read all orders, ledger entries and emails. Raises `StackError`."""
     paid: Counter[UUID] = Counter()
     mails: Counter[tuple[UUID, str]] = Counter()
@@ -61,7 +61,7 @@ async def read(stack: Stack, database: str, addresses: Mapping[str, str]) -> Boo
             for mail in copies:
                 if named := ID.search(mail.subject):
                     mails[UUID(named[0]), mail.subject] += 1
-    return Books(by_id(stack, "SELECT id, status FROM orders", database), paid, mails)
+    return FinalState(by_id(stack, "SELECT id, status FROM orders", database), paid, mails)
 
 
 def by_id(stack: Stack, sql: str, database: str) -> dict[UUID, str]:
@@ -90,40 +90,40 @@ class Count:
         return self.lost + self.paid_for_nothing + self.charged_twice + self.oversold + self.without_mail
 
 
-def count(accepted: Mapping[UUID, Placed], books: Books, shelf: Mapping[str, int]) -> Count:
+def count(accepted: Mapping[UUID, Placed], final: FinalState, stock: Mapping[str, int]) -> Count:
     """Compare the final state with the accepted orders and the initial stock."""
-    status = {id_: books.status.get(id_, "missing") for id_ in accepted}
+    status = {id_: final.status.get(id_, "missing") for id_ in accepted}
     sold: Counter[str] = Counter()
     for id_, placed in accepted.items():
         if status[id_] == "confirmed":
             sold.update(placed.items)
-    mailed = Counter(id_ for id_, _ in books.mails)
+    mailed = Counter(id_ for id_, _ in final.mails)
     return Count(
         accepted=len(accepted),
         confirmed=sum(state == "confirmed" for state in status.values()),
         cancelled=sum(state == "cancelled" for state in status.values()),
         lost=sum(state not in ENDED for state in status.values()),
-        paid_for_nothing=sum(books.paid.get(id_, 0) > 0 and state != "confirmed" for id_, state in status.items()),
-        charged_twice=sum(books.paid.get(id_, 0) > 1 for id_ in accepted),
-        oversold=sum(max(0, pieces - shelf[sku]) for sku, pieces in sold.items()),
+        paid_for_nothing=sum(final.paid.get(id_, 0) > 0 and state != "confirmed" for id_, state in status.items()),
+        charged_twice=sum(final.paid.get(id_, 0) > 1 for id_ in accepted),
+        oversold=sum(max(0, units - stock[sku]) for sku, units in sold.items()),
         without_mail=sum(state in ENDED and not mailed[id_] for id_, state in status.items()),
-        mailed_twice=sum(copies > 1 for (id_, _), copies in books.mails.items() if id_ in accepted),
+        mailed_twice=sum(copies > 1 for (id_, _), copies in final.mails.items() if id_ in accepted),
     )
 
 
-def lines(ours: Count, theirs: Count, minimal: Count) -> Iterator[str]:
+def lines(quicksand: Count, dual_write: Count, minimal: Count) -> Iterator[str]:
     """Yield the table of the three counts, and the cause of each kind of violation in the baseline."""
     yield _line("accepted orders", "Quicksand", "baseline", "minimal")
     for name in ("accepted", *ENDED):
-        yield _line(f"  {name}", getattr(ours, name), getattr(theirs, name), getattr(minimal, name))
+        yield _line(f"  {name}", getattr(quicksand, name), getattr(dual_write, name), getattr(minimal, name))
     yield "of them"
-    for name, (words, _) in FAULTS.items():
-        yield _line(f"  {words}", getattr(ours, name), getattr(theirs, name), getattr(minimal, name))
+    for name, (label, _) in VIOLATIONS.items():
+        yield _line(f"  {label}", getattr(quicksand, name), getattr(dual_write, name), getattr(minimal, name))
     yield ""
     yield "Causes in the baseline:"
-    for name, (words, cause) in FAULTS.items():
-        yield f"  {words}: {cause if getattr(theirs, name) else NOT_NOW}"
-    if ours.mailed_twice or minimal.mailed_twice:
+    for name, (label, cause) in VIOLATIONS.items():
+        yield f"  {label}: {cause if getattr(dual_write, name) else NOT_OBSERVED}"
+    if quicksand.mailed_twice or minimal.mailed_twice:
         yield COPIES
 
 

@@ -11,7 +11,7 @@ from shop.experiments.contrast.books import ID
 from shop.invariants.outside import read_ledger, read_mails
 
 SENDER = "shop@quicksand.example"
-WORDS = """We are sorry: we have lost your order {id}, although we had accepted it. Nothing will be delivered.
+APOLOGY = """We are sorry: we have lost your order {id}, although we had accepted it. Nothing will be delivered.
 What you paid for it is on its way back to you. Please order again.
 """
 
@@ -24,7 +24,7 @@ class Apology:
     written: frozenset[UUID]
 
 
-async def apologise(addresses: Mapping[str, str], orders: Mapping[UUID, str], emails: Mapping[UUID, str]) -> Apology:
+async def compensate(addresses: Mapping[str, str], orders: Mapping[UUID, str], emails: Mapping[UUID, str]) -> Apology:
     """Refund the paid orders that are not confirmed, and email the customers of lost orders.
 
     `orders` has the status of each surviving order, and `emails` the payment service's addresses. The provider's ledger
@@ -41,15 +41,15 @@ async def apologise(addresses: Mapping[str, str], orders: Mapping[UUID, str], em
     named = [(ID.search(mail.subject), mail.recipients) for copies in mails.values() for mail in copies]
     known = {UUID(found[0]): ", ".join(recipients) for found, recipients in named if found} | dict(emails)
     lost = {id_: email for id_, email in known.items() if id_ not in orders}
-    _write(addresses["SMTP_ADDRESS"], lost)
+    _send_apologies(addresses["SMTP_ADDRESS"], lost)
     return Apology(frozenset(refunded), frozenset(lost))
 
 
-def _write(address: str, emails: Mapping[UUID, str]) -> None:
+def _send_apologies(address: str, emails: Mapping[UUID, str]) -> None:
     host, _, port = address.partition(":")
     with smtplib.SMTP(host, int(port)) as server:
         for id_, email in emails.items():
             mail = EmailMessage()
             mail["Subject"], mail["From"], mail["To"] = f"We have lost your order {id_}", SENDER, email
-            mail.set_content(WORDS.format(id=id_))
+            mail.set_content(APOLOGY.format(id=id_))
             server.send_message(mail)

@@ -28,15 +28,15 @@ from quicksand.verify import checks
 from quicksand.verify.report import Report
 from shop.bench.shop import Shop
 from shop.experiments.contrast.books import by_id
-from shop.experiments.contrast.orders import Customers, draw, shelf
-from shop.experiments.contrast.reconciliation import Apology, apologise
+from shop.experiments.contrast.orders import Customers, draw, initial_stock
+from shop.experiments.contrast.reconciliation import Apology, compensate
 from shop.history.client_record import Record
 
 NAME = "replication"
 ORDERS = 800
-BEHIND_SECONDS = 2.0  # shorter than the time after which the primary stops waiting for the standby
+LAG_SECONDS = 2.0  # shorter than the time after which the primary stops waiting for the standby
 SETTINGS = {"order": {"QS_ORDER_TTL_SECONDS": "60"}}  # an order whose payment is lost expires sooner than by default
-WAYS = {"synchronous": "on", "asynchronous": "local"}  # PostgreSQL's synchronous_commit
+MODES = {"synchronous": "on", "asynchronous": "local"}  # PostgreSQL's synchronous_commit
 
 
 @dataclass(frozen=True)
@@ -56,15 +56,15 @@ def main() -> None:
     arguments = parser.parse_args()
     outcomes = {}
     with sentences():
-        for way in WAYS:
+        for mode in MODES:
             with _new_stack() as stack:
-                outcomes[way] = uvloop.run(_tried(stack, way, arguments.seed, arguments.orders))
+                outcomes[mode] = uvloop.run(_run_trial(stack, mode, arguments.seed, arguments.orders))
     print("\n".join(lines(outcomes)))
     sys.exit(0 if outcomes["synchronous"].report.ok else 1)
 
 
 def lines(outcomes: dict[str, Outcome]) -> Iterator[str]:
-    yield f"\n{'':36}" + "".join(f"{way:>14}" for way in outcomes)
+    yield f"\n{'':36}" + "".join(f"{mode:>14}" for mode in outcomes)
     rows = {
         "orders accepted": [outcome.accepted for outcome in outcomes.values()],
         "  lost": [len(outcome.missing) for outcome in outcomes.values()],
@@ -73,8 +73,8 @@ def lines(outcomes: dict[str, Outcome]) -> Iterator[str]:
     }
     for name, values in rows.items():
         yield f"{name:36}" + "".join(f"{value:>14,}" for value in values)
-    for way, outcome in outcomes.items():
-        yield f"\nverify, {way}:"
+    for mode, outcome in outcomes.items():
+        yield f"\nverify, {mode}:"
         yield from outcome.report.lines[-1:] if outcome.report.ok else outcome.report.lines
 
 
@@ -90,31 +90,31 @@ def _new_stack() -> Iterator[NativeStack]:
         stack.down(volumes=True)
 
 
-async def _tried(stack: NativeStack, way: str, seed: int, number: int) -> Outcome:
+async def _run_trial(stack: NativeStack, mode: str, seed: int, number: int) -> Outcome:
     """Lose the primary halfway through the orders, then check which accepted orders have survived."""
-    leader = stack.primary
-    setting = f"ALTER SYSTEM SET synchronous_commit = {WAYS[way]}"
-    stack.control(leader, "-c", setting, "-c", "SELECT pg_reload_conf()")
+    primary = stack.primary
+    setting = f"ALTER SYSTEM SET synchronous_commit = {MODES[mode]}"
+    stack.control(primary, "-c", setting, "-c", "SELECT pg_reload_conf()")
     orders = draw(seed, number)
     shop = Shop(stack)
-    await shop.stock(shelf(orders))
+    await shop.stock(initial_stock(orders))
     customers = Customers(stack.addresses["EDGE_URL"], Tokens.load(stack.name), orders)
 
     async def lose() -> None:
-        await customers.reached(number // 2)
+        await customers.wait_for(number // 2)
         os.kill(int(stack.sql("SELECT pid FROM pg_stat_replication")), signal.SIGSTOP)
-        await asyncio.sleep(BEHIND_SECONDS)
-        customers.told.append(Fault(at=time.time(), name=f"lose {leader}"))
-        await asyncio.to_thread(stack.lose, leader)
-        print(f"{way}: the primary is lost after {customers.answered} responses", flush=True)
+        await asyncio.sleep(LAG_SECONDS)
+        customers.history.append(Fault(at=time.time(), name=f"lose {primary}"))
+        await asyncio.to_thread(stack.lose, primary)
+        print(f"{mode}: the primary is lost after {customers.completed} responses", flush=True)
 
     await asyncio.gather(customers.place(), lose())
-    await asyncio.to_thread(stack.start, leader)
-    record = Record([*shop.told, *customers.told])
+    await asyncio.to_thread(stack.start, primary)
+    record = Record([*shop.history, *customers.history])
     report = await checks.run(Addresses.load(stack.name), record)
     status = by_id(stack, "SELECT id, status FROM orders", SERVICES["order"].database)
     emails = by_id(stack, "SELECT id, email FROM payments", SERVICES["payment"].database)
-    apology = await apologise(stack.addresses, status, emails)
+    apology = await compensate(stack.addresses, status, emails)
     return Outcome(len(record.accepted), frozenset(record.accepted) - status.keys(), report, apology)
 
 

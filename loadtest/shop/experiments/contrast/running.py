@@ -46,24 +46,24 @@ class Baseline(ABC):
 
     @classmethod
     @contextmanager
-    def running(cls, beside: stack.Stack, name: str = "contrast") -> Iterator[Self]:
+    def running(cls, host: stack.Stack, name: str = "contrast") -> Iterator[Self]:
         """Run the baseline on a native stack's servers during the block. Only its logs remain. Raises `StackError`."""
-        if not isinstance(beside, native.NativeStack):
+        if not isinstance(host, native.NativeStack):
             raise StackError(
-                f"'{beside.name}' runs in containers, and the {cls.title} needs the native runtime: start another"
+                f"'{host.name}' runs in containers, and the {cls.title} needs the native runtime: start another"
                 f" stack with: quicksand up --runtime native --stack {name} --base-port 9080"
             )
-        with TemporaryDirectory(prefix="quicksand-contrast-") as data, workspace.prepared(beside, name) as variables:
-            baseline = cls(beside, name, Path(data), variables)
+        with TemporaryDirectory(prefix="quicksand-contrast-") as data, workspace.prepared(host, name) as variables:
+            baseline = cls(host, name, Path(data), variables)
             try:
                 baseline.start()
                 yield baseline
             finally:
                 baseline.end()
 
-    def __init__(self, beside: native.NativeStack, name: str, data: Path, variables: dict[str, dict[str, str]]) -> None:
+    def __init__(self, host: native.NativeStack, name: str, data: Path, variables: dict[str, dict[str, str]]) -> None:
         self.name = name
-        self._stack = beside
+        self._stack = host
         self._running: dict[str, subprocess.Popen[bytes]] = {}
         self._ports = _ports()
         provider, mailsink, smtp = (self._ports[each] for each in ("provider", "mailsink", "smtp"))
@@ -110,8 +110,8 @@ class Baseline(ABC):
     def sql(self, service: str, statement: str) -> str:
         return self._stack.sql(statement, self.database(service))
 
-    def stock(self, pieces: Mapping[str, int], price_cents: int) -> None:
-        rows = ", ".join(f"('{sku}', {price_cents}, {count})" for sku, count in pieces.items())
+    def stock(self, units: Mapping[str, int], price_cents: int) -> None:
+        rows = ", ".join(f"('{sku}', {price_cents}, {count})" for sku, count in units.items())
         self.sql("order", f"INSERT INTO products (sku, price_cents, available) VALUES {rows}")  # noqa: S608  our own names
 
     def kill(self, component: str) -> None:
@@ -180,11 +180,11 @@ class DualWrite(Baseline):
         while (now := time.monotonic()) - quiet_since < QUIET_SECONDS:
             if now > deadline:
                 raise StackError(f"the baseline still has messages {SETTLE_SECONDS:.0f} s after the last order")
-            if self._waiting():
+            if self._has_messages():
                 quiet_since = time.monotonic()
             time.sleep(POLL_SECONDS)
 
-    def _waiting(self) -> bool:
+    def _has_messages(self) -> bool:
         """Whether there are messages in its queues, by statistics that may be seconds old."""
         try:
             queues = workspace.management(self._stack).get("queues", self.name)
@@ -214,8 +214,8 @@ class Minimal(Baseline):
     title = "minimal saga"
     source = CHECKOUT / "docs" / "minimal"
 
-    def __init__(self, beside: native.NativeStack, name: str, data: Path, variables: dict[str, dict[str, str]]) -> None:
-        super().__init__(beside, name, data, variables | {"redis": {}})
+    def __init__(self, host: native.NativeStack, name: str, data: Path, variables: dict[str, dict[str, str]]) -> None:
+        super().__init__(host, name, data, variables | {"redis": {}})
         self._socket = data / "redis"
         self._variables["order"]["REDIS_URL"] = f"unix://{quote(str(self._socket))}"
 

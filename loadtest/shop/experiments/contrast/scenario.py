@@ -17,58 +17,58 @@ from quicksand.clients.history import Fault
 from quicksand.clients.http import ask, session
 from quicksand.clients.tokens import Tokens
 from quicksand.stack import Stack
-from shop.bench.shop import Wanted
+from shop.bench.shop import OrderRequest
 from shop.experiments.contrast.orders import Customers
 from shop.experiments.contrast.running import Baseline
 from shop.history.client_record import Record
 from shop.invariants.outside import PAGE
 
 COMPONENTS = ("rabbitmq", "order", "payment")  # a baseline's service cannot start without the broker
-LOOK_SECONDS = 0.005
-STILL_SECONDS = 0.25
-PATIENCE_SECONDS = 30.0
+POLL_SECONDS = 0.005
+STALL_SECONDS = 0.25
+TIMEOUT_SECONDS = 30.0
 
 
-async def run(shop: Stack | Baseline, tokens: Tokens, orders: list[Wanted]) -> Record:
+async def run(shop: Stack | Baseline, tokens: Tokens, orders: list[OrderRequest]) -> Record:
     """Place the orders and run the kills. Return the client history."""
     customers = Customers(shop.addresses["EDGE_URL"], tokens, orders)
 
     async def kill(component: str) -> None:
-        customers.told.append(Fault(at=time.time(), name=f"kill {component}"))
+        customers.history.append(Fault(at=time.time(), name=f"kill {component}"))
         await asyncio.to_thread(shop.kill, component)
-        print(f"  {component} killed after {customers.answered} responses", flush=True)
+        print(f"  {component} killed after {customers.completed} responses", flush=True)
 
-    async def strike() -> None:
+    async def run_kills() -> None:
         async with session() as client:
-            outside = Outside(client, shop.addresses)
-            await customers.reached(len(orders) // 4)
+            progress = Progress(client, shop.addresses)
+            await customers.wait_for(len(orders) // 4)
             await kill("order")
-            await customers.reached(len(orders) // 2)
+            await customers.wait_for(len(orders) // 2)
             await kill("payment")
-            await moves_again(outside.charges)
+            await wait_until_resumed(progress.charges)
             await kill("payment")
-            await moves_again(outside.mails)
+            await wait_until_resumed(progress.mails)
             await kill("rabbitmq")
         for component in COMPONENTS:
             await asyncio.to_thread(shop.wait_ready, component)
 
-    await asyncio.gather(customers.place(), strike())
-    return Record(customers.told)
+    await asyncio.gather(customers.place(), run_kills())
+    return Record(customers.history)
 
 
-async def moves_again(count: Callable[[], Awaitable[int]]) -> None:
+async def wait_until_resumed(count: Callable[[], Awaitable[int]]) -> None:
     """Wait until a count stops changing, and then until it changes again. Give up at the timeout."""
-    deadline = time.monotonic() + PATIENCE_SECONDS
+    deadline = time.monotonic() + TIMEOUT_SECONDS
     before, now = -1, await count()
     while before != now and time.monotonic() < deadline:
-        await asyncio.sleep(STILL_SECONDS)
+        await asyncio.sleep(STALL_SECONDS)
         before, now = now, await count()
     while before == now and time.monotonic() < deadline:
-        await asyncio.sleep(LOOK_SECONDS)
+        await asyncio.sleep(POLL_SECONDS)
         now = await count()
 
 
-class Outside:
+class Progress:
     """Reads the progress of the orders from the provider and the mail server."""
 
     def __init__(self, client: aiohttp.ClientSession, addresses: Mapping[str, str]) -> None:

@@ -9,7 +9,7 @@ from quicksand.base.errors import StackError
 from quicksand.clients.command import Parser, sentences
 from quicksand.load.runs import alone
 from quicksand.load.statistics import percentile
-from shop.experiments.twophase.run import CUSTOMERS, UNDECIDED_SECONDS, Outcome, compare
+from shop.experiments.twophase.run import CUSTOMERS, IN_DOUBT_SECONDS, Outcome, compare
 from shop.experiments.twophase.workspace import PRODUCTS, addresses
 
 
@@ -35,7 +35,7 @@ def lines(outcomes: dict[str, Outcome]) -> Iterator[str]:
     yield "a process is killed with an order of each product half done:"
     yield _line("  products locked afterwards", *(str(each.locked) for each in both))
     yield _line(
-        f"  later orders that waited {UNDECIDED_SECONDS:.0f} s",
+        f"  later orders that waited {IN_DOUBT_SECONDS:.0f} s",
         *(f"{each.waiting} of {CUSTOMERS}" for each in both),
     )
     yield _line("  the longest took", *(_milliseconds(each.longest_seconds) for each in both))

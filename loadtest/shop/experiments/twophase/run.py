@@ -10,13 +10,13 @@ from multiprocessing import get_context
 from uuid import UUID, uuid4
 
 from quicksand.stack import StackError
-from shop.experiments.twophase.ways import Saga, TwoPhaseCommit, Way
+from shop.experiments.twophase.ways import Approach, Saga, TwoPhaseCommit
 from shop.experiments.twophase.workspace import PRODUCTS, Databases, connected, prepared
 
 CUSTOMERS = 16
 TURNS, TURN_SECONDS = 3, 3.0
-UNDECIDED_SECONDS = 5.0  # the simulated operator's delay; only recovery ends an in-doubt transaction
-WAYS: dict[str, Way] = {"two-phase commit": TwoPhaseCommit(), "saga": Saga()}
+IN_DOUBT_SECONDS = 5.0  # the simulated operator's delay; only recovery ends an in-doubt transaction
+APPROACHES: dict[str, Approach] = {"two-phase commit": TwoPhaseCommit(), "saga": Saga()}
 FREE = "SELECT count(*) FROM (SELECT FROM products FOR UPDATE SKIP LOCKED) AS free"
 
 
@@ -37,62 +37,64 @@ class Outcome:
 
 async def compare(urls: tuple[str, str]) -> dict[str, Outcome]:
     """Measure both approaches. They take turns, so that other load on the host affects both equally."""
-    took: dict[str, list[float]] = {name: [] for name in WAYS}
+    latencies: dict[str, list[float]] = {name: [] for name in APPROACHES}
     async with prepared(urls) as databases, AsyncExitStack() as opened:
         customers = [await opened.enter_async_context(connected(urls)) for _ in range(CUSTOMERS)]
         for _ in range(TURNS):
-            for name, way in WAYS.items():
-                orders = await asyncio.gather(*(_orders(way, customer) for customer in customers))
-                took[name] += [seconds for each in orders for seconds in each]
+            for name, approach in APPROACHES.items():
+                orders = await asyncio.gather(*(_orders(approach, customer) for customer in customers))
+                latencies[name] += [seconds for each in orders for seconds in each]
         return {
             name: Outcome(
-                took[name], len(took[name]) / TURNS / TURN_SECONDS, *await _death(way, urls, databases, customers)
+                latencies[name],
+                len(latencies[name]) / TURNS / TURN_SECONDS,
+                *await _crash_and_recover(approach, urls, databases, customers),
             )
-            for name, way in WAYS.items()
+            for name, approach in APPROACHES.items()
         }
 
 
-async def _orders(way: Way, databases: Databases) -> list[float]:
-    took, until = [], time.perf_counter() + TURN_SECONDS
+async def _orders(approach: Approach, databases: Databases) -> list[float]:
+    latencies, until = [], time.perf_counter() + TURN_SECONDS
     while time.perf_counter() < until:
-        took.append(await _order(way, databases))
-    return took
+        latencies.append(await _order(approach, databases))
+    return latencies
 
 
-async def _order(way: Way, databases: Databases) -> float:
+async def _order(approach: Approach, databases: Databases) -> float:
     """Place and confirm an order for a random product. Return its latency in seconds."""
     order, began = uuid4(), time.perf_counter()
-    await way.begin(databases, order, order.int % PRODUCTS)
-    await way.finish(databases, order)
+    await approach.begin(databases, order, order.int % PRODUCTS)
+    await approach.finish(databases, order)
     return time.perf_counter() - began
 
 
-async def _death(
-    way: Way, urls: tuple[str, str], databases: Databases, customers: list[Databases]
+async def _crash_and_recover(
+    approach: Approach, urls: tuple[str, str], databases: Databases, customers: list[Databases]
 ) -> tuple[int, int, float]:
     """Crash a process mid-order, place more orders, and recover. Return the last three fields of `Outcome`."""
     lost = [uuid4() for _ in range(PRODUCTS)]
-    process = get_context("spawn").Process(target=_die, args=(way, urls, lost))
+    process = get_context("spawn").Process(target=_crash, args=(approach, urls, lost))
     process.start()
     process.join()  # blocking is fine: no other task is running
     if process.exitcode != -signal.SIGKILL:
         raise StackError("the process that was to be killed has failed before: see above")
     free = await databases.orders.fetchval(FREE)
     async with asyncio.TaskGroup() as group:
-        orders = [group.create_task(_order(way, customer)) for customer in customers]
-        _, waiting = await asyncio.wait(orders, timeout=UNDECIDED_SECONDS)
+        orders = [group.create_task(_order(approach, customer)) for customer in customers]
+        _, waiting = await asyncio.wait(orders, timeout=IN_DOUBT_SECONDS)
         for order in lost:
-            await way.recover(databases, order)
+            await approach.recover(databases, order)
     return PRODUCTS - free, len(waiting), max(order.result() for order in orders)
 
 
-def _die(way: Way, urls: tuple[str, str], orders: list[UUID]) -> None:
+def _crash(approach: Approach, urls: tuple[str, str], orders: list[UUID]) -> None:
     """Begin one order for each product, then kill this process. Runs in a child process."""
 
     async def begin() -> None:
         async with connected(urls) as databases:
             for sku, order in enumerate(orders):
-                await way.begin(databases, order, sku)
+                await approach.begin(databases, order, sku)
             os.kill(os.getpid(), signal.SIGKILL)
 
     asyncio.run(begin())

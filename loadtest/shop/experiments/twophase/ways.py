@@ -14,7 +14,7 @@ class TwoPhaseCommit:
     """Both databases prepare their part, then both commit it. The commit of the order is the decision."""
 
     async def begin(self, databases: Databases, order: UUID, sku: int) -> None:
-        take, charge = _take(order, sku, "confirmed"), _charge(order)
+        take, charge = _take_stock(order, sku, "confirmed"), _charge(order)
         await asyncio.gather(
             databases.orders.execute(f"BEGIN; {take}; PREPARE TRANSACTION 'two_phase/{order}/order'"),
             databases.payments.execute(f"BEGIN; {charge}; PREPARE TRANSACTION 'two_phase/{order}/charge'"),
@@ -36,7 +36,7 @@ class Saga:
     """Each step is a separate, repeatable transaction. The status `pending` marks an order with work left."""
 
     async def begin(self, databases: Databases, order: UUID, sku: int) -> None:
-        await databases.orders.execute(_take(order, sku, "pending"))
+        await databases.orders.execute(_take_stock(order, sku, "pending"))
         await databases.payments.execute(_charge(order))
 
     async def finish(self, databases: Databases, order: UUID) -> None:
@@ -48,10 +48,10 @@ class Saga:
         await self.finish(databases, order)
 
 
-Way = TwoPhaseCommit | Saga
+Approach = TwoPhaseCommit | Saga
 
 
-def _take(order: UUID, sku: int, status: str) -> str:
+def _take_stock(order: UUID, sku: int, status: str) -> str:
     take = f"UPDATE products SET available = available - 1 WHERE sku = {sku}"  # noqa: S608  our own number
     return f"{take}; INSERT INTO orders VALUES ('{order}', {sku}, '{status}')"  # noqa: S608  likewise
 

@@ -15,7 +15,7 @@ ORDERS = """
     CREATE TABLE products (sku int PRIMARY KEY, available int NOT NULL);
     CREATE TABLE orders (id uuid PRIMARY KEY, sku int NOT NULL, status text NOT NULL);
 """
-SHELF = "INSERT INTO products SELECT number - 1, 1000000000 FROM generate_series(1, $1) AS number"
+STOCK = "INSERT INTO products SELECT number - 1, 1000000000 FROM generate_series(1, $1) AS number"
 PAYMENTS = "CREATE SCHEMA two_phase; CREATE TABLE charges (order_id uuid PRIMARY KEY, cents int NOT NULL);"
 PREPARED = """
     SELECT gid FROM pg_prepared_xacts WHERE database = current_database() AND starts_with(gid, 'two_phase/')
@@ -67,7 +67,7 @@ async def prepared(urls: tuple[str, str]) -> AsyncIterator[Databases]:
         try:
             await databases.orders.execute(ORDERS)
             await databases.payments.execute(PAYMENTS)
-            await databases.orders.execute(SHELF, PRODUCTS)
+            await databases.orders.execute(STOCK, PRODUCTS)
             yield databases
         finally:
             await _clear(databases)

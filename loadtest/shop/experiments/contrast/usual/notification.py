@@ -9,21 +9,21 @@ import uvloop
 
 from shop.experiments.contrast.usual.broker import Broker, Event
 
-WORDS = {"order.confirmed": "is confirmed", "order.cancelled": "was cancelled"}
+PHRASES = {"order.confirmed": "is confirmed", "order.cancelled": "was cancelled"}
 
 
 async def send_mail(name: str, event: Event) -> None:
     mail = EmailMessage()
     mail["From"], mail["To"] = "shop@quicksand.example", event["email"]
-    mail["Subject"] = f"Your order {event['order_id']} {WORDS[name]}"
-    mail.set_content(f"Your order {event['order_id']} over {event['total_cents'] / 100:.2f} EUR {WORDS[name]}.")
+    mail["Subject"] = f"Your order {event['order_id']} {PHRASES[name]}"
+    mail.set_content(f"Your order {event['order_id']} over {event['total_cents'] / 100:.2f} EUR {PHRASES[name]}.")
     await aiosmtplib.send(mail, hostname="127.0.0.1", port=int(os.environ["SMTP_PORT"]))
 
 
 async def main() -> None:
     broker = Broker()
     await broker.connect()
-    await broker.consume("notification", list(WORDS), send_mail)
+    await broker.consume("notification", list(PHRASES), send_mail)
     await asyncio.Future()
 
 

@@ -39,8 +39,8 @@ async def main() -> None:
                 card = event["card"]
                 # A new key for each call, as Stripe's client generates by default. The prefix stands in for metadata.
                 headers = {"Idempotency-Key": f"{event['order_id']}:{uuid4()}"}
-                async with provider.post("/v1/charges", json=card, headers=headers, raise_for_status=True) as answer:
-                    status = (await answer.json())["status"]
+                async with provider.post("/v1/charges", json=card, headers=headers, raise_for_status=True) as response:
+                    status = (await response.json())["status"]
                 session.add(Payment(order_id=UUID(event["order_id"]), amount_cents=card["amount_cents"], status=status))
                 await session.commit()
             await broker.publish(f"payment.{status}", {"order_id": event["order_id"]})
