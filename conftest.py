@@ -16,7 +16,7 @@ from outside.servers import only_servers
 from quicksand.base.ports import Ports
 from quicksand.dev.stacks import verified_stack
 from quicksand.runtimes.native import NativeStack
-from quicksand.stack.settings import traced
+from quicksand.stack.settings import with_otlp_endpoints
 
 pytest_plugins = [
     "chassis.fixtures",  # its entry point is not there, because packages are not installed here
@@ -48,7 +48,7 @@ def stack(pytestconfig: pytest.Config) -> Iterator[NativeStack]:
 
     def up(stack: NativeStack, ports: Ports) -> None:
         endpoint = f"http://127.0.0.1:{ports['collector']}"
-        stack.up(replicas=2, settings=measured(traced(SETTINGS, endpoint)), patroni=False)
+        stack.up(replicas=2, settings=measured(with_otlp_endpoints(SETTINGS, endpoint)), patroni=False)
 
     with only_servers() if pytestconfig.option.only_servers else verified_stack("tests", up) as stack:
         yield stack

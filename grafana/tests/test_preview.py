@@ -11,7 +11,7 @@ from quicksand.clients.prometheus import Prometheus, Series, Window
 from quicksand.observe.boards import boards
 from quicksand.observe.boards.grafana import panels as panels_of
 from quicksand.observe.boards.grafana import render
-from quicksand.observe.preview import panels, words
+from quicksand.observe.preview import formatting, panels
 from quicksand.observe.preview.sheet import Sheet, save
 from quicksand.stack import StackError
 
@@ -83,7 +83,7 @@ def test_a_server_that_does_not_answer_is_named() -> None:
     ],
 )
 def test_numbers_are_shown_as_a_person_reads_them(number: float, unit: str, shown: str) -> None:
-    assert words.value(number, unit) == shown
+    assert formatting.value(number, unit) == shown
 
 
 def test_a_fault_is_a_band_from_its_first_to_its_last_value() -> None:

@@ -9,7 +9,7 @@ from xml.etree import ElementTree
 import pytest
 
 from quicksand.base.checkout import CHECKOUT
-from quicksand.dev.stacks import alone
+from quicksand.dev.stacks import lock_stack
 from quicksand.runtimes.native import NativeStack, free_base
 
 SKIPPED = {
@@ -78,7 +78,7 @@ def test_phases_order_a_folder_and_a_failure_is_printed_before_the_next_test(run
 def test_a_stack_whose_fixture_fails_is_stopped():
     stack = NativeStack("abandoned", base_port=free_base())
     try:
-        with pytest.raises(ZeroDivisionError), alone(stack, "TEST_STACK"):
+        with pytest.raises(ZeroDivisionError), lock_stack(stack, "TEST_STACK"):
             stack.up(patroni=False)
             raise ZeroDivisionError
         assert not stack.running

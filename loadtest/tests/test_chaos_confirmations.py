@@ -12,7 +12,7 @@ import pytest
 
 from outside.terminal import CTRL_C, terminal
 from quicksand.base.checkout import PYTHON
-from quicksand.dev.stacks import alone
+from quicksand.dev.stacks import lock_stack
 from quicksand.drill import chaos
 from quicksand.drill.__main__ import main
 from quicksand.load import results
@@ -34,7 +34,7 @@ def own_stack() -> Iterator[NativeStack]:
     """With the services' default settings, and with Patroni, because chaos may take the primary away."""
     stack = NativeStack(f"{os.environ.get('TEST_STACK', 'tests')}-chaos", base_port=free_base())
     handlers = {number: signal.getsignal(number) for number in (signal.SIGINT, signal.SIGTERM)}  # `main` sets its own
-    with alone(stack, "TEST_STACK"):
+    with lock_stack(stack, "TEST_STACK"):
         try:
             stack.down(volumes=True)
             stack.up(replicas=2, patroni=True)

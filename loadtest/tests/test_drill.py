@@ -25,12 +25,12 @@ from quicksand.drill import files, pictures, published, results
 from quicksand.drill.__main__ import main
 from quicksand.drill.chaos import OTHERS, kinds, schedule
 from quicksand.drill.declared import Drill, chosen, drills
-from quicksand.drill.faults import named
+from quicksand.drill.faults import resolve_targets
 from quicksand.drill.recovery import longest_pause
 from quicksand.drill.results import Result, check_completion, check_minimum
 from quicksand.drill.running import gates
 from quicksand.load.results import ACCEPTED, OFFERED
-from quicksand.load.runs import RUNS, alone
+from quicksand.load.runs import RUNS, exclusive_run
 from quicksand.load.verdict import judge
 from quicksand.runtimes import compose
 from quicksand.runtimes.native import Stack
@@ -206,7 +206,7 @@ def test_a_wrong_amendment_is_named(tmp_path: Path, monkeypatch: pytest.MonkeyPa
 
 def test_a_services_pattern_hits_no_service_with_a_longer_name() -> None:
     stack = SimpleNamespace(names=lambda: ["order", "order-2", "orderbook"])
-    assert named(stack, ["order*"]) == ["order", "order-2"]
+    assert resolve_targets(stack, ["order*"]) == ["order", "order-2"]
 
 
 def test_a_clock_that_a_container_cannot_have_is_refused() -> None:
@@ -217,7 +217,7 @@ def test_a_clock_that_a_container_cannot_have_is_refused() -> None:
 def test_one_drill_at_a_time_and_none_on_what_is_not_there(
     stack: Stack, drill: Call, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    with alone(stack.name):
+    with exclusive_run(stack.name):
         status, said = drill("run", "payment-killed", "--stack", stack.name)
     assert (status, "is running" in said) == (2, True), said
     declare(tmp_path, monkeypatch, fault={"action": "kill", "targets": ["shipping"]})

@@ -14,7 +14,7 @@ from aiohttp import web
 from load_kit import locust, plan
 
 from quicksand.base import keys
-from quicksand.base.ports import ASIDE, free_base
+from quicksand.base.ports import SPARE_BASE, free_base
 from quicksand.load import record
 from quicksand.load.arrivals import Phase
 from quicksand.load.plan import VARIABLE
@@ -74,7 +74,7 @@ def key(tmp_path: Path) -> Path:
 async def test_an_open_loop_reports_the_freeze_that_a_closed_loop_hides(tmp_path: Path, key: Path) -> None:
     quiet = {"mix": {"watched": 0, "cancelled": 0, "timelines": 0, "browses_per_order": 0}}
     load = plan(tmp_path, phases=(Phase(PER_SECOND, SECONDS),), customers=5, **quiet)
-    ui = {"LOADTEST_DIRECTORY": str(tmp_path / "ui"), "LOAD_METRICS_PORT": str(free_base(ASIDE))}
+    ui = {"LOADTEST_DIRECTORY": str(tmp_path / "ui"), "LOAD_METRICS_PORT": str(free_base(SPARE_BASE))}
     rate = (*("-u", str(USERS), "-r", str(USERS)), *("-t", f"{SECONDS:.0f}s"))
     async with serving() as (server, url), serving() as (_, other):
         generators = asyncio.gather(

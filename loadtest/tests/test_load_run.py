@@ -19,7 +19,7 @@ from quicksand.clients.tokens import Tokens
 from quicksand.load.__main__ import main
 from quicksand.load.profiles import PROFILES
 from quicksand.load.record import TOLD
-from quicksand.load.runs import RUNS, alone
+from quicksand.load.runs import RUNS, exclusive_run
 from quicksand.load.verdict import judge
 from quicksand.runtimes.native import Stack
 from shop.history import client_record
@@ -172,7 +172,7 @@ def test_what_cannot_be_done_is_refused_in_a_sentence(words, sentence, load, tmp
 
 
 def test_a_stack_is_loaded_by_one_run_at_a_time(stack: Stack, load: Load) -> None:
-    with alone(stack.name):
+    with exclusive_run(stack.name):
         status, said = load("run", "smoke", "--stack", stack.name, "--rate", "5", "--id", NAME + "-second")
     assert (status, f"another load test of '{stack.name}' is running" in said) == (2, True), said
     assert not (RUNS / f"{NAME}-second").exists()

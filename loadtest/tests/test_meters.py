@@ -9,7 +9,7 @@ from http.server import BaseHTTPRequestHandler, HTTPServer
 import pytest
 from prometheus_client.parser import text_string_to_metric_families
 
-from quicksand.base.ports import ASIDE, free_base
+from quicksand.base.ports import SPARE_BASE, free_base
 from quicksand.metrics import LoadMeter, fault, tell
 from quicksand.metrics.faults import end_all
 from quicksand.metrics.load import result_of
@@ -78,7 +78,7 @@ def gateway() -> Iterator[Gateway]:
 
 
 def test_a_generator_is_asked_while_it_runs() -> None:
-    meter, port = LoadMeter(), free_base(ASIDE)
+    meter, port = LoadMeter(), free_base(SPARE_BASE)
     meter.due()
     meter.done("POST /orders", "refused", 0.25)
     meter.drop()

@@ -9,7 +9,7 @@ from quicksand import runtimes
 from quicksand.base.checkout import PYTHON
 from quicksand.clients.addresses import Addresses
 from quicksand.demo.stage import breakable_stack
-from quicksand.load.resources import System
+from quicksand.load.resources import ResourceSampler
 from quicksand.runtimes.native import Stack
 from quicksand.stack import Stack as AnyStack
 from quicksand.stack import StackError
@@ -71,7 +71,7 @@ def test_a_stack_is_looked_at_by_its_addresses(stack: Stack) -> None:
 
 
 async def test_both_nodes_are_found_by_what_they_are_now(remote: AnyStack) -> None:
-    async with System(remote) as system:
+    async with ResourceSampler(remote) as system:
         assert await system.primary.fetchval("SELECT pg_is_in_recovery()") is False
 
 

@@ -41,9 +41,9 @@ async def check_recent(databases, since):
 
 @pytest.fixture
 def no_verdict(world: World) -> Iterator[None]:
-    gateway.forget(world.addresses.pushgateway, job="verify")
+    gateway.delete(world.addresses.pushgateway, job="verify")
     yield
-    gateway.forget(world.addresses.pushgateway, job="verify")
+    gateway.delete(world.addresses.pushgateway, job="verify")
 
 
 async def check(world: World, *, since: datetime | None = None, **options: object) -> Report:

@@ -8,7 +8,7 @@ from uuid import UUID, uuid4
 import pytest
 from verify_world import World, harmed, red
 
-from quicksand.verify.bounds import COUNTED, Bounds
+from quicksand.verify.bounds import UNBOUNDED, Bounds
 from shop.history.lines import Placed
 from shop.invariants.liveness import liveness
 from shop.invariants.rows import Ends, Order
@@ -19,14 +19,14 @@ STRICT = Bounds(max_unasked=0, max_gap_seconds=3600)
 
 
 def accepting_gap(placed: list[Placed]) -> float:
-    with liveness(COUNTED, recorded=True) as waits:
+    with liveness(UNBOUNDED, recorded=True) as waits:
         for one in reversed(placed):  # slices do not come in the order of time
             waits.add_requests([one])
         return waits.gap("accepted")
 
 
 def confirming_gap(orders: list[Order], ends: dict[UUID, Ends]) -> float:
-    with liveness(COUNTED, recorded=True) as waits:
+    with liveness(UNBOUNDED, recorded=True) as waits:
         waits.add_orders(orders, ends)
         return waits.gap("confirmed")
 

@@ -35,7 +35,7 @@ async def stage(stack: Stack, addresses: Addresses, record: Path) -> AsyncIterat
             shop = Shop(http, addresses.edge, recorder, Tokens.load(stack.name))
             for product in stories.PRODUCTS:
                 await shop.stock_up(product)
-            chains = Chains(databases.primary, broker.declared())
+            chains = Chains(databases.primary, broker.subscriptions())
             yield Stage(shop, addresses.simulators["provider"], chains, stack, None)
 
 

@@ -14,7 +14,7 @@ from uuid import UUID, uuid5
 from quicksand.clients.addresses import Addresses
 from quicksand.runtimes.native import Stack
 from quicksand.verify import checks
-from quicksand.verify.bounds import COUNTED, Bounds
+from quicksand.verify.bounds import UNBOUNDED, Bounds
 from quicksand.verify.report import Report
 from shop.history import client_record
 from shop.invariants.mails import message_id
@@ -40,7 +40,7 @@ class World:
         wait_seconds: float = 20,
         record: client_record.Record | None = None,
         explained: str = "",
-        bounds: Bounds = COUNTED,
+        bounds: Bounds = UNBOUNDED,
     ) -> Report:
         """What `verify` says."""
         record = client_record.read(self.record) if record is None else record

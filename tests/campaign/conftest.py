@@ -6,7 +6,7 @@ import pytest
 
 from campaign.recorder import record
 from campaign.recording import Recording
-from quicksand.dev.stacks import alone
+from quicksand.dev.stacks import lock_stack
 from quicksand.drill import results
 from quicksand.drill.declared import Drill, chosen, drills
 from quicksand.drill.running import LONGEST_SECONDS
@@ -36,7 +36,7 @@ async def recording(tmp_path_factory: pytest.TempPathFactory) -> Recording:
     if run := os.environ.get("RECORDING"):
         return Recording(RUNS / run)
     stack = Stack(os.environ.get("CAMPAIGN_STACK", "campaign"))
-    with alone(stack, "CAMPAIGN_STACK"):
+    with lock_stack(stack, "CAMPAIGN_STACK"):
         stack.down(volumes=True)  # what an interrupted run has left
         stack = Stack(stack.name, base_port=free_base())
         try:

@@ -91,7 +91,7 @@ def test_selected_secrets_last_and_switch_the_control_room_off(dot_env, tmp_path
 def test_new_passwords_are_not_selected_for_a_stack_with_data(tmp_path, monkeypatch):
     monkeypatch.setattr(containers, "volumes", lambda _: {"postgres-1-data"})
     with pytest.raises(StackError, match="have other passwords"):
-        production.refuse_switch("shop", tmp_path)
+        production.check_can_switch("shop", tmp_path)
 
 
 @pytest.mark.parametrize(

@@ -115,7 +115,7 @@ def test_services_accept_a_new_key_and_the_one_before_without_a_restart(
 ) -> None:
     key, public = made / preflight.SIGNING_KEY, made / preflight.TOKEN_KEYS
     seen = KeyFile(public, production=True)
-    seen.look_seconds = 0
+    seen.check_seconds = 0
     issued = [Tokens(key).of("me")]
     monkeypatch.setattr(time, "sleep", lambda _: issued.append(Tokens(key).of("you")))  # while services look
     for _ in range(2):
@@ -166,7 +166,7 @@ def test_a_place_that_is_a_file(tmp_path: Path) -> None:
 
 @pytest.mark.parametrize("place", ["rabbitmq/order", "patroni/api", "tokens"])
 def test_a_copy_from_before_a_rotation_is_not_current(made, tmp_path, monkeypatch, place):
-    monkeypatch.setattr(keys, "SEEN_SECONDS", 0)
+    monkeypatch.setattr(keys, "RELOAD_SECONDS", 0)
     copy, before = shutil.copytree(made, tmp_path / "copy"), secret.contents(made, environment="production")
     if place == "tokens":
         rotate_key(made)

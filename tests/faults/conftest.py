@@ -16,7 +16,7 @@ from outside.books import open_books
 from outside.measured import measured
 from outside.shop import Shop
 from quicksand.clients.tokens import Tokens
-from quicksand.dev.stacks import alone
+from quicksand.dev.stacks import lock_stack
 from quicksand.runtimes.native import Stack, free_base
 
 # Every time is shortened: call < lease < charge give-up < order expiry. A broker hands the queues of a frozen consumer
@@ -50,7 +50,7 @@ def faults_stack() -> Iterator[Stack]:
 def own_stack(name: str, *, patroni: bool) -> Iterator[Stack]:
     """Two replicas of each service; KEEP_STACK=1 leaves them running."""
     stack = Stack(name)
-    with alone(stack, "FAULTS_STACK"):
+    with lock_stack(stack, "FAULTS_STACK"):
         if not stack.running:
             stack = Stack(name, base_port=free_base())
         stack.up(replicas=2, settings=measured(SETTINGS), patroni=patroni)

@@ -10,7 +10,7 @@ from faults.commands import chassis
 from faults.system import SKUS, System
 from outside.shop import fresh
 from outside.waiting import eventually
-from quicksand.ops.doctor.examination import Patient, examine
+from quicksand.ops.doctor.examination import ExaminedStack, examine
 from quicksand.runtimes.native import Stack
 
 pytestmark = pytest.mark.long
@@ -22,7 +22,7 @@ PATIENT = {"order": {"QS_ORDER_TTL_SECONDS": "600"}, "payment": {"QS_CHARGE_GIVE
 
 
 async def doctor(system: System) -> str:
-    report = await examine(Patient.load(system.stack.name))
+    report = await examine(ExaminedStack.load(system.stack.name))
     return "\n".join(f"{finding.where}: {finding.what}" for finding in report.findings)
 
 

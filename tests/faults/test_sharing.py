@@ -68,5 +68,5 @@ async def test_a_partition_is_added_and_retired_while_orders_flow(system: System
     # As a service that is added afterwards, whose migration knows only the declared partitions.
     sql = partial(system.stack.sql, database="notifications")
     await asyncio.to_thread(sql, f"DELETE FROM partitions WHERE number = {PARTITIONS}")  # noqa: S608  a constant
-    await asyncio.to_thread(partitions.level, system.stack)
+    await asyncio.to_thread(partitions.equalize, system.stack)
     assert await asyncio.to_thread(sql, "SELECT max(number) FROM partitions") == str(PARTITIONS)

@@ -9,7 +9,7 @@ import pytest
 
 from front.chromium import Page, chromium
 from front.room import Room
-from quicksand.dev.stacks import alone
+from quicksand.dev.stacks import lock_stack
 from quicksand.runtimes.native import Stack, free_base
 
 Keep = Callable[[str, bytes], None]
@@ -29,7 +29,7 @@ async def page(tmp_path: Path) -> AsyncIterator[Page]:
 def room_stack() -> Iterator[Stack]:
     """With two instances of each service, or ROOM_REPLICAS. ROOM_STACK names it, and KEEP_STACK=1 leaves it running."""
     stack, keep = Stack(os.environ.get("ROOM_STACK", "room")), "KEEP_STACK" in os.environ
-    with alone(stack, "ROOM_STACK"):
+    with lock_stack(stack, "ROOM_STACK"):
         if not keep:
             stack.down(volumes=True)  # what a run that was broken off has left
         if not stack.running:

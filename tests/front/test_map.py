@@ -16,9 +16,9 @@ from front.chromium import Page
 from front.conftest import Keep
 from large.growth import NAMES
 from quicksand.control_room.app import PAGE
-from quicksand.control_room.books import Verdict
-from quicksand.control_room.seen import Flow, Instance, Lane, Node, Outside, Seen
 from quicksand.control_room.sentence import Sentences
+from quicksand.control_room.snapshot import Flow, Instance, Lane, Node, Outside, Seen
+from quicksand.control_room.verification import VerifyResult
 
 SIZES = {"wide": (1440, 900), "narrow": (360, 780)}
 # Services (external with a star, with their simulators after a colon), and lanes with their event types.
@@ -100,7 +100,7 @@ def busy(system: dict[str, Any]) -> dict[str, Any]:
         "sentence": Sentences().say(seen)._asdict(),
         "visitors": {"per_second": 0},
         "run": None,
-        "books": asdict(Verdict()),
+        "books": asdict(VerifyResult()),
         "failures": [],
         "running": [],
     }

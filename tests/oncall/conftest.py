@@ -10,7 +10,7 @@ import pytest
 
 from faults.system import SKUS, STOCKED, System
 from outside.books import open_books
-from quicksand.dev.stacks import alone
+from quicksand.dev.stacks import lock_stack
 from quicksand.runtimes.native import Stack, free_base
 from quicksand.stack import remembered
 
@@ -21,7 +21,7 @@ ORDERS_A_SECOND = 1.0
 def oncall_stack() -> Iterator[Stack]:
     """ONCALL_STACK gives it another name, and KEEP_STACK=1 leaves it running."""
     stack = Stack(os.environ.get("ONCALL_STACK", "oncall"))
-    with alone(stack, "ONCALL_STACK"):
+    with lock_stack(stack, "ONCALL_STACK"):
         if not stack.running:
             stack = Stack(stack.name, base_port=free_base())
         stack.up()

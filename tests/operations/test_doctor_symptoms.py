@@ -14,7 +14,7 @@ from quicksand.base.errors import DeclarationError
 from quicksand.clients.addresses import Addresses
 from quicksand.ops.doctor import progress, project, snapshots
 from quicksand.ops.doctor.__main__ import document, lines, status
-from quicksand.ops.doctor.examination import Report, arranged
+from quicksand.ops.doctor.examination import Report, sort_findings
 from quicksand.ops.doctor.findings import Severity, broken, hint, warning
 from quicksand.ops.doctor.requests import Step, outage
 from quicksand.ops.doctor.symptoms import FAILS_REQUESTS, REQUEST_FAILED, LoggedException, Symptom
@@ -66,7 +66,7 @@ def test_an_outage_is_seen_at_any_rate_and_ends_with_the_repair(history):
 
 def test_a_hint_follows_the_alerts_and_is_no_cause():
     past, alert = hint("order", "has republished", "BrokerDataLost"), warning("alert", "it lags", "ReplicaLagHigh")
-    assert arranged([past], [alert]) == [alert, past]
+    assert sort_findings([past], [alert]) == [alert, past]
     symptom = Symptom("requests", "fail", "", suspects={"order"}, runbooks={"BrokerDataLost"})
     assert symptom.explained([past]).what == "fail; the cause is unknown"
 

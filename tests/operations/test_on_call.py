@@ -21,7 +21,7 @@ from quicksand.drill.mistakes import Locked
 from quicksand.observe.runbooks import DIRECTORY
 from quicksand.ops.doctor import database, disks, signals
 from quicksand.ops.doctor.__main__ import lines
-from quicksand.ops.doctor.examination import Patient, Report, arranged, examine
+from quicksand.ops.doctor.examination import ExaminedStack, Report, examine, sort_findings
 from quicksand.ops.doctor.findings import broken, warning
 from quicksand.ops.doctor.overdue import Overdue
 from quicksand.ops.doctor.project import Declared, declarations
@@ -77,7 +77,7 @@ async def test_a_locked_product_gets_503_is_named_and_does_not_make_the_edge_thr
             await eventually(lambda: asyncio.sleep(0, rejected), lambda count: count > 100)
             statuses = [(await shop.place(fresh("customer"), {sku: 1})).status for _ in range(30)]
             await eventually(
-                lambda: examine(Patient.load(stack.name)),
+                lambda: examine(ExaminedStack.load(stack.name)),
                 lambda report: any("forgotten) keeps rows of stock locked" in one.what for one in report.findings),
             )
         finally:
@@ -89,7 +89,10 @@ async def test_a_locked_product_gets_503_is_named_and_does_not_make_the_edge_thr
 
 
 async def test_doctor_names_an_operator_policy_until_it_is_gone(stack: Stack) -> None:
-    broker, patient = Management(stack.url("rabbitmq"), "topology", stack.secret("topology")), Patient.load(stack.name)
+    broker, patient = (
+        Management(stack.url("rabbitmq"), "topology", stack.secret("topology")),
+        ExaminedStack.load(stack.name),
+    )
     words = "unexpected operator policy tight on queue payment.p00 in vhost orders"
 
     async def named() -> bool:
@@ -107,7 +110,7 @@ async def test_doctor_names_an_operator_policy_until_it_is_gone(stack: Stack) ->
 async def test_doctor_names_a_full_disk_even_without_a_prometheus(stack, monkeypatch):
     assert disks.full(stack, None) == []
     monkeypatch.setattr(disks, "FULL_BYTES", 2**60)
-    report = await examine(replace(Patient.load(stack.name), prometheus=""))
+    report = await examine(replace(ExaminedStack.load(stack.name), prometheus=""))
     printed = "\n".join(lines(report, everything=True))
     for node in stack.nodes:
         assert f"broken   {node}: its disk is full: {stack.layout.data(node)} has " in printed
@@ -133,8 +136,8 @@ def test_doctor_fits_on_one_screen_and_says_what_it_leaves_out() -> None:
 
 def test_doctor_does_not_advise_to_restart_a_node_while_etcd_is_away() -> None:
     etcd, node = broken("etcd", "is stopped", "EtcdAway"), broken("postgres-2", "is unready", "NoSynchronousStandby")
-    assert arranged([node], []) == [node]
-    found = arranged([warning("order", "logs errors"), etcd, node], [warning("alert", "etcd is away", "EtcdAway")])
+    assert sort_findings([node], []) == [node]
+    found = sort_findings([warning("order", "logs errors"), etcd, node], [warning("alert", "etcd is away", "EtcdAway")])
     assert [(one.where, one.runbook) for one in found] == [
         ("etcd", "EtcdAway"),
         ("postgres-2", "EtcdAway"),
@@ -144,7 +147,11 @@ def test_doctor_does_not_advise_to_restart_a_node_while_etcd_is_away() -> None:
 
 def test_the_runbooks_that_doctor_names_exist() -> None:
     slow = {declarations().slow_runbook, Declared().slow_runbook}
-    named = {database.REFUSED, *slow, *(sign.runbook for sign in (*signals.SIGNS, *signals.UNSEEN))} - {""}
+    named = {
+        database.SYSTEMIC_FAULT,
+        *slow,
+        *(sign.runbook for sign in (*signals.CHECKS, *signals.COMPONENT_CHECKS)),
+    } - {""}
     assert named <= {file.stem for file in DIRECTORY.glob("*.md")}
 
 
@@ -209,7 +216,7 @@ async def test_a_mistake_is_one_sentence(words: str, sentence: str) -> None:
 
 
 async def test_doctor_says_what_it_cannot_see_without_a_prometheus(stack):
-    patient = Patient.load(stack.name)
+    patient = ExaminedStack.load(stack.name)
     for url, sentence in (("", "PROMETHEUS_URL is not set"), ("prometheus", "does not respond")):
         report = await examine(replace(patient, prometheus=url))
         assert any(sentence in finding.what for finding in report.findings), report.findings

@@ -17,10 +17,10 @@ from pydantic import TypeAdapter
 
 from quicksand.clients.prometheus import Prometheus
 from quicksand.control_room import edge, rules
-from quicksand.control_room.books import Verdict
 from quicksand.control_room.drills import Run
-from quicksand.control_room.seen import Alert, Fault, Flow, Instance, Lane, Node, Outside, Seen
 from quicksand.control_room.sentence import Sentences
+from quicksand.control_room.snapshot import Alert, Fault, Flow, Instance, Lane, Node, Outside, Seen
+from quicksand.control_room.verification import VerifyResult
 from quicksand.drill.declared import AnyFault, drills
 from quicksand.drill.offers import offers
 from quicksand.runtimes.native import Stack
@@ -149,13 +149,13 @@ def test_a_broken_rule_is_said_before_everything_else() -> None:
 def test_a_drill_shows_the_alerts_that_its_fault_has_caused_until_they_end() -> None:
     run = Run("payment-gone", facts=[{"what": "fault in", "at": 100.0}])
     others = [Alert("RedisAway", 99.0), Alert("OrdersLatencyBurning (lab)", 110.0)]
-    run.hear(
+    run.record_alerts(
         [*others, Alert("TargetDown", 105.0), Alert("SagasInTimeBurning (lab)", 110.0)], ["SagasInTimeBurning (lab)"]
     )
-    run.over, run.verdict = True, Verdict()
-    run.hear([*others, Alert("TargetDown", 105.0), Alert("LoadShed", 150.0)], [])
+    run.over, run.verdict = True, VerifyResult()
+    run.record_alerts([*others, Alert("TargetDown", 105.0), Alert("LoadShed", 150.0)], [])
     assert (list(run.alerts), run.alerts_ended is None) == (["SagasInTimeBurning (lab)", "TargetDown"], True)
-    run.hear(others, [])
+    run.record_alerts(others, [])
     assert run.alerts_ended
 
 

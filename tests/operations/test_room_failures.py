@@ -20,7 +20,7 @@ from quicksand.base.errors import DeclarationError, StackError
 from quicksand.base.failures import Failures
 from quicksand.base.project import Project
 from quicksand.base.simulators import SIMULATORS
-from quicksand.control_room import drills, extension, links, lookout
+from quicksand.control_room import drills, extension, links, poller
 from quicksand.control_room.places import VARIABLES, Places
 from quicksand.control_room.room import LEAVE_SECONDS, Room
 
@@ -35,7 +35,7 @@ def address(of: socket.socket) -> str:
 @pytest.fixture
 async def places(monkeypatch: pytest.MonkeyPatch) -> AsyncIterator[Places]:
     """Of a stack that is down: a port that refuses connections. The tools that the control room starts find none."""
-    monkeypatch.setattr(lookout, "START_SECONDS", 0)
+    monkeypatch.setattr(poller, "START_SECONDS", 0)
     monkeypatch.setenv("RUNTIME", "native")
     monkeypatch.setenv("STACK", "there-is-none")
     with socket.socket() as closed:
@@ -59,7 +59,7 @@ async def test_a_missing_library_is_shown_until_it_is_there_and_logged_once(
     attempts = tmp_path / "attempts"
     (tmp_path / "yaml.py").write_text(f"print(end='.', file=open({str(attempts)!r}, 'a')); import not_installed")
     monkeypatch.setenv("PYTHONPATH", str(tmp_path))
-    monkeypatch.setattr(drills, "AGAIN_SECONDS", 0)
+    monkeypatch.setattr(drills, "RETRY_SECONDS", 0)
     said = "Listing the drills failed: ModuleNotFoundError: No module named 'not_installed'"
     room = Room(places)
     async with room.open():
@@ -92,7 +92,7 @@ async def test_a_drill_outlasts_a_slow_update_and_ends_when_the_page_stays_close
     places: Places, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     """The edge closes a stream that is silent. The page needs its grace period to reconnect after that update."""
-    now, look = 0.0, lookout.Lookout.look
+    now, look = 0.0, poller.Poller.look
     cancelled = asyncio.Future()
 
     def monotonic() -> float:
@@ -100,7 +100,7 @@ async def test_a_drill_outlasts_a_slow_update_and_ends_when_the_page_stays_close
         now += 0.5
         return now
 
-    async def slow_look(self: lookout.Lookout, curve: str) -> object:
+    async def slow_look(self: poller.Poller, curve: str) -> object:
         nonlocal now
         now += 10 * LEAVE_SECONDS
         return await look(self, curve)
@@ -112,7 +112,7 @@ async def test_a_drill_outlasts_a_slow_update_and_ends_when_the_page_stays_close
             cancelled.set_result(now)
 
     monkeypatch.setattr("quicksand.control_room.room.time", SimpleNamespace(monotonic=monotonic, time=time.time))
-    monkeypatch.setattr(lookout.Lookout, "look", slow_look)
+    monkeypatch.setattr(poller.Poller, "look", slow_look)
     room = Room(places)
     room.drills.offered = {"some": {"cannot": "", "alerts": []}}
     monkeypatch.setattr(room.drills, "play", play)
@@ -125,7 +125,7 @@ async def test_a_drill_outlasts_a_slow_update_and_ends_when_the_page_stays_close
 
 
 async def test_an_optional_server_is_linked_while_it_runs(places: Places, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(links, "AGAIN_SECONDS", 0)
+    monkeypatch.setattr(links, "POLL_SECONDS", 0)
     grafana = socket.create_server(("127.0.0.1", 0))
     room = Room(replace(places, optional={"loadtest": places.redis, "grafana": address(grafana)}))
     room.drills.offered = {"some": {}}
@@ -184,7 +184,7 @@ async def test_the_drills_are_listed_before_the_first_visit_and_again_at_it(plac
     async def offered():
         return room.drills.offered
 
-    monkeypatch.setattr(drills, "document", document)
+    monkeypatch.setattr(drills, "run_for_json", document)
     monkeypatch.setattr("quicksand.control_room.room.ROUTES_POLL_SECONDS", 0)
     app = web.Application()
     app.router.add_get("/routes", routes)

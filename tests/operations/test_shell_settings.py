@@ -11,7 +11,7 @@ from chassis.data.settings import DatabaseSettings
 from quicksand.base.ports import HOST
 from quicksand.clients.addresses import Addresses
 from quicksand.clients.database import connect
-from quicksand.load.resources import System
+from quicksand.load.resources import ResourceSampler
 from quicksand.runtimes.native import Stack
 from quicksand.runtimes.native.postgres import PRIMARY
 from shop.bench.watch import Watch
@@ -41,7 +41,7 @@ def shell(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
 
 
 async def test_bench_and_load_look_at_the_stacks_own_databases(stack: Stack) -> None:
-    async with Watch(stack) as watch, System(stack) as system:
+    async with Watch(stack) as watch, ResourceSampler(stack) as system:
         await watch.wait_until_done(0)
         assert await system.primary.fetchval("SELECT current_database()") == "orders"
 

@@ -20,7 +20,7 @@ GO_BACK = """
 
 @pytest.fixture
 def server(tmp_path, monkeypatch):
-    monkeypatch.setattr(sidecars, "declared", lambda: {"depot": {"item.counted.v1": {"reader"}}})
+    monkeypatch.setattr(sidecars, "subscriptions", lambda: {"depot": {"item.counted.v1": {"reader"}}})
     monkeypatch.setattr(sidecars, "PAGE", 2)
     for module in (doctor, verify):
         monkeypatch.setattr(module, "SIDECARS", ["depot"])

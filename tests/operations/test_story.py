@@ -7,7 +7,7 @@ import asyncpg
 import pytest
 
 from quicksand.control_room import subjects
-from quicksand.control_room.story import tell
+from quicksand.control_room.story import load_story
 from quicksand.ops.story import steps
 
 EVENT = """
@@ -50,5 +50,5 @@ async def test_a_lease_without_a_call_is_no_attempt(sql, leases, outcome, calls,
 
     history = await steps.read(ask, subject)
     assert line in [*(step.words for step in history.steps()), *history.outstanding()]
-    assert (await tell(SimpleNamespace(ask=ask), None, subject, ())).calls == [{"kind": "mail", "tries": calls}]
+    assert (await load_story(SimpleNamespace(ask=ask), None, subject, ())).calls == [{"kind": "mail", "tries": calls}]
     assert [row["tries"] for row in await sql.fetch(subjects.EFFECTS, [subject])] == ([calls] if calls > 1 else [])

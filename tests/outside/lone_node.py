@@ -12,9 +12,9 @@ from pathlib import Path
 
 from quicksand.base.waiting import until
 from quicksand.ops.backup.catalog import survey
-from quicksand.ops.backup.nodes import ask, attached
+from quicksand.ops.backup.nodes import attached, run_on_node
 from quicksand.runtimes.native import patroni, postgres
-from quicksand.runtimes.native.temporary import INITDB, OPTIONS, WITH_ITS_PARENT
+from quicksand.runtimes.native.temporary import DIE_WITH_PARENT, INITDB, OPTIONS
 from quicksand.stack import READY_SECONDS
 
 NODE = "postgres-1"
@@ -55,13 +55,13 @@ class LoneNode:
         user = postgres.user()
         owner = [f"--reuid={user}", f"--regid={user}", "--clear-groups"] if user else []
         variables = (f"{name}={value}" for name, value in self.variables.items())
-        return [*WITH_ITS_PARENT, *owner, "env", "--ignore-environment", "--chdir=/", *variables, *command]
+        return [*DIE_WITH_PARENT, *owner, "env", "--ignore-environment", "--chdir=/", *variables, *command]
 
     def archive(self, _: str, command: str) -> list[str]:
         return self.words(PYTHON, "-m", "quicksand.archive", command)
 
     def ask(self, command: str) -> str:
-        return ask(self, NODE, command)
+        return run_on_node(self, NODE, command)
 
     def sql(self, script: str, database: str = "postgres") -> str:
         words = self.words("psql", "-XqAt", "-v", "ON_ERROR_STOP=1", "-h", str(self.place), "-U", "postgres", database)

@@ -16,7 +16,7 @@ from quicksand.base.ports import HOST
 from quicksand.base.waiting import until
 from quicksand.runtimes.native import jobs, postgres
 from quicksand.runtimes.native.program import installed
-from quicksand.runtimes.native.temporary import INITDB, WITH_ITS_PARENT
+from quicksand.runtimes.native.temporary import DIE_WITH_PARENT, INITDB
 from quicksand.stack import READY_SECONDS, probes
 from simulator.testing import free_port
 
@@ -41,7 +41,7 @@ def open_directory() -> Iterator[Path]:
 @contextmanager
 def serving(port: int, *command: str | Path, user: str | None = None, stop: int = signal.SIGKILL) -> Iterator[None]:
     """This program runs, and listens on the port."""
-    words = [*WITH_ITS_PARENT, *map(str, command)]
+    words = [*DIE_WITH_PARENT, *map(str, command)]
     with (
         tempfile.TemporaryFile("w+") as log,
         subprocess.Popen(words, stdout=log, stderr=log, cwd="/", user=user, group=user) as server,

@@ -8,7 +8,7 @@ import os
 from collections.abc import Iterator, Mapping
 from contextlib import contextmanager
 
-from quicksand.dev.stacks import alone
+from quicksand.dev.stacks import lock_stack
 from quicksand.runtimes.native import NativeStack, free_base, lifecycle, postgres
 from quicksand.runtimes.native.plan import Plan
 from quicksand.runtimes.native.starting import Start
@@ -20,7 +20,7 @@ LAST_STEPS = (postgres.REPLICA, "rabbitmq", "redis-users")
 @contextmanager
 def only_servers() -> Iterator[NativeStack]:
     stack = NativeStack(f"{os.environ.get('TEST_STACK', 'tests')}-servers")
-    with alone(stack, "TEST_STACK"):
+    with lock_stack(stack, "TEST_STACK"):
         stack.down(volumes=True)  # what an interrupted run has left
         try:
             plan = Plan(free_base(), patroni=False)

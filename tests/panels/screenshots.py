@@ -23,7 +23,7 @@ from quicksand.clients.prometheus import RATE_SECONDS, Prometheus, Window
 from quicksand.drill.campaign import Campaign
 from quicksand.drill.declared import chosen
 from quicksand.drill.progress import Kind, Step, terminal_reporter
-from quicksand.drill.running import loaded
+from quicksand.drill.running import run_under_load
 from quicksand.load.plan import Plan
 from quicksand.load.target import Target
 from quicksand.load.verdict import Check
@@ -122,7 +122,7 @@ def main() -> None:
         subprocess.run([PYTHON, "-m", "quicksand.verify", "--stack", stack.name], check=True)  # for its tile
         target = Target.of(stack)
         incident = Incident(target, arguments)
-        loaded(arguments, target, arguments.drill, incident.act)
+        run_under_load(arguments, target, arguments.drill, incident.act)
         assert incident.window, "the load generator ended before the drill"
         draw(Prometheus(target.prometheus), incident.window, arguments.out, during=arguments.during)
 

@@ -21,7 +21,7 @@ from outside.waiting import eventually
 from quicksand.base.checkout import PYTHON
 from quicksand.clients.tokens import Tokens
 from quicksand.dev.compatibility.release import RELEASES
-from quicksand.dev.stacks import alone
+from quicksand.dev.stacks import lock_stack
 from quicksand.runtimes.native import Stack, StackError, free_base, services
 from released import asynchronous
 from released.dump import ALL_ERASED, STORES
@@ -63,7 +63,7 @@ SCHEMA = """
 def own_stack() -> Iterator[Stack]:
     """One that may lose what it has stored."""
     stack = Stack(f"{os.environ.get('TEST_STACK', 'tests')}-released")
-    with alone(stack, "TEST_STACK"):
+    with lock_stack(stack, "TEST_STACK"):
         if not stack.running:
             stack = Stack(stack.name, base_port=free_base())
         stack.up(replicas=1, patroni=False)

@@ -10,7 +10,7 @@ from outside.checkout import python, run
 from outside.project import quicksand
 from quicksand.base.checkout import CHECKOUT, PYTHON
 from quicksand.dev.compatibility.release import RELEASES
-from quicksand.dev.stacks import alone
+from quicksand.dev.stacks import lock_stack
 from quicksand.runtimes.native import Stack, free_base
 from released import project
 from released.orders import ENDS
@@ -51,7 +51,7 @@ def clone(request, tmp_path):
 @pytest.fixture
 def own_stack():
     stack = Stack(f"{os.environ.get('TEST_STACK', 'tests')}-upgraded")
-    with alone(stack, "TEST_STACK"):
+    with lock_stack(stack, "TEST_STACK"):
         stack.down(volumes=True)
         yield stack
         if "KEEP_STACK" not in os.environ:

@@ -9,8 +9,8 @@ from quicksand.base.checkout import CHECKOUT
 from quicksand.base.errors import StackError
 from quicksand.contracts.schema import Schema
 from quicksand.dev.compatibility import commands, release
-from quicksand.dev.compatibility.__main__ import breaks, compare, judge
-from quicksand.dev.compatibility.schemas import accepts_less, says_less
+from quicksand.dev.compatibility.__main__ import breaks, compare, unexpected_results
+from quicksand.dev.compatibility.schemas import request_breaks, response_breaks
 
 LEFT_OUT = ("tests", "__pycache__", "*.png", "node_modules", "runs")
 # A file, what stands in it, what somebody makes of that, and what is said of it.
@@ -141,7 +141,7 @@ def test_a_command_and_an_option_of_a_release_without_a_tag_are_guarded(copy: Pa
 def test_a_correction_counts_for_its_release_and_earlier_ones_only() -> None:
     first, second, third = (each.name for each in release.RELEASES[:3])
     found = {first: ["a"], second: ["a"], third: ["a"]}
-    assert [*judge(found, {second: {"a": "why", "b": "why"}, "v0": {}})] == [
+    assert [*unexpected_results(found, {second: {"a": "why", "b": "why"}, "v0": {}})] == [
         "corrections.yml names v0, which is not in releases.toml",
         f"is no break of {second}, remove it from corrections.yml: b",
         f"breaks {third}: a",
@@ -206,8 +206,8 @@ def test_a_changed_schema_breaks_whoever_sends_or_reads_it(
     old: dict[str, object], new: dict[str, object], asked: list[str], answered: list[str]
 ) -> None:
     schemas = Schema({}, old), Schema({}, new)
-    assert [*accepts_less("x", *schemas)] == asked
-    assert [*says_less("x", *schemas)] == answered
+    assert [*request_breaks("x", *schemas)] == asked
+    assert [*response_breaks("x", *schemas)] == answered
 
 
 def test_only_a_new_subcommand_may_require_a_new_argument(tmp_path):

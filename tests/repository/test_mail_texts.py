@@ -13,9 +13,9 @@ from notification.message import write
 from notification.models import Kind
 from notification.templates import compose
 from shop.invariants import endings
-from shop.invariants.amounts import written
+from shop.invariants.amounts import format_amount
 from shop.invariants.contents import content_of
-from shop.invariants.mails import untold
+from shop.invariants.mails import content_violations
 from shop.invariants.rows import Mail
 
 ORDER = uuid7()
@@ -39,16 +39,16 @@ def composed(kind, reason=None):
 @pytest.mark.parametrize(("kind", "reason"), CASES)
 def test_a_mail_is_true_of_its_own_case_and_of_no_other(kind, reason):
     mail = composed(kind, reason)
-    assert [case for case in CASES if not any(untold(mail, case[0], ORDER, "25.00 EUR", reason=case[1]))] == [
-        (kind, reason)
-    ]
+    assert [
+        case for case in CASES if not any(content_violations(mail, case[0], ORDER, "25.00 EUR", reason=case[1]))
+    ] == [(kind, reason)]
 
 
 @pytest.mark.parametrize("amount", ["125.00 EUR", "-25.00 EUR", "1,025.00 EUR", "25.00 EUR and a fee of 5.00 EUR"])
 def test_an_amount_that_only_contains_the_true_one_is_false(amount):
     mail = composed("order_confirmed")
     mail = mail._replace(text=mail.text.replace("25.00 EUR", amount))
-    assert list(untold(mail, "order_confirmed", ORDER, "25.00 EUR")) == ["it names a wrong amount"]
+    assert list(content_violations(mail, "order_confirmed", ORDER, "25.00 EUR")) == ["it names a wrong amount"]
 
 
 @pytest.mark.parametrize(
@@ -62,7 +62,7 @@ def test_an_amount_that_only_contains_the_true_one_is_false(amount):
 def test_a_statement_is_checked_in_any_spelling(addition, true):
     mail = composed("order_confirmed")
     mail = mail._replace(text=f"{mail.text} {addition}")
-    assert any(untold(mail, "order_confirmed", ORDER, "25.00 EUR")) != true
+    assert any(content_violations(mail, "order_confirmed", ORDER, "25.00 EUR")) != true
 
 
 @pytest.mark.parametrize(
@@ -84,10 +84,12 @@ def test_a_statement_is_checked_in_any_spelling(addition, true):
 def test_the_html_part_is_checked_as_a_recipient_reads_it(html, findings):
     true = composed("order_confirmed")
     mail = received(write(uuid7(), "a@b.example", true.subject, true.text, html.format(order=ORDER, other=uuid7())))
-    assert list(untold(mail, "order_confirmed", ORDER, "25.00 EUR")) == [f"as HTML, {words}" for words in findings]
+    assert list(content_violations(mail, "order_confirmed", ORDER, "25.00 EUR")) == [
+        f"as HTML, {words}" for words in findings
+    ]
 
 
 def test_verify_writes_amounts_as_the_services_do() -> None:
     for currency in (*MINOR_UNITS, "BGN", "XXX"):
         for units in (0, 1, 12, 123, 5000, 10**11):
-            assert written(units, currency) == amount(units, currency)
+            assert format_amount(units, currency) == amount(units, currency)

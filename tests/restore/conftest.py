@@ -6,7 +6,7 @@ from collections.abc import AsyncIterator, Iterator
 import aiohttp
 import pytest
 
-from quicksand.dev.stacks import alone
+from quicksand.dev.stacks import lock_stack
 from quicksand.runtimes.native import Stack, free_base
 from restore.bucket import bucket
 from restore.story import Scene
@@ -21,7 +21,7 @@ def s3() -> Iterator[dict[str, str]]:
 @pytest.fixture(scope="module")
 def restore_stack() -> Iterator[Stack]:
     stack = Stack("restore", base_port=free_base())
-    with alone(stack, "QUICKSAND_STATE"):
+    with lock_stack(stack, "QUICKSAND_STATE"):
         stack.down(volumes=True)
         stack.up()
         yield stack

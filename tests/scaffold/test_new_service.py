@@ -48,7 +48,7 @@ print(json.dumps({
     "backend": edge.backend(plan, "shipping"),
     "targets": monitoring.targets(plan)["services"],
     "database": database.DATABASES["shipping"],
-    "hears": "shipping" in broker.declared()["order"]["order.confirmed.v1"],
+    "hears": "shipping" in broker.subscriptions()["order"]["order.confirmed.v1"],
     "job": "migrate-shipping" in containers.JOBS,
     "image": "shipping" in images.BUILT,
 }))

@@ -8,8 +8,8 @@ import pytest
 from outside.checkout import copied, run
 from quicksand.base.errors import StackError
 from quicksand.dev.scaffold.answers import Answers
+from quicksand.dev.scaffold.plurals import forms
 from quicksand.dev.scaffold.trial import apply
-from quicksand.dev.scaffold.words import forms
 
 COMMIT = ("-c", "user.name=test", "-c", "user.email=test@quicksand.example", "commit", "--quiet", "--message", "all")
 

@@ -15,7 +15,7 @@ from quicksand.ops.doctor.broker import findings
 from quicksand.runtimes.native import Stack, StackError, lifecycle, patroni, rabbitmq
 from quicksand.runtimes.native.layout import Layout
 from quicksand.stack import READY_SECONDS
-from quicksand.stack.alarms import alarm_of
+from quicksand.stack.alarms import first_alarm
 from quicksand.topology.management import Management
 
 NO_DISK, DISK = ("set_disk_free_limit", "1000000GB"), ("set_disk_free_limit", "512MiB")
@@ -58,7 +58,7 @@ def test_doctor_sees_an_alarm_and_its_end_as_early_as_the_health_check(broker, w
     assert until(lambda: not broker.is_ready("rabbitmq"), READY_SECONDS)
     assert f"takes no messages, because its {resource} is full" in str(findings(management))
 
-    assert until(lambda: f"its {resource} is" in alarm_of(management.get("nodes")), READY_SECONDS)
+    assert until(lambda: f"its {resource} is" in first_alarm(management.get("nodes")), READY_SECONDS)
     assert re.search(r"is full: .*\d+ MB", str(findings(management)))
 
     broker.control("rabbitmq", *undone)

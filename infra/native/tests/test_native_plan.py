@@ -8,7 +8,7 @@ from quicksand.runtimes.native import plan as plans
 from quicksand.runtimes.native.layout import Layout
 from quicksand.runtimes.native.plan import Plan
 from quicksand.stack import Settings, StackError
-from quicksand.stack.settings import parse, traced
+from quicksand.stack.settings import parse, with_otlp_endpoints
 
 
 def test_settings_are_read_as_typed() -> None:
@@ -21,13 +21,13 @@ def test_settings_are_read_as_typed() -> None:
 
 def test_every_service_is_told_where_traces_go_unless_it_was_told_otherwise() -> None:
     told = {"order": {"QS_A": "1"}, "payment": {"QS_OTLP_ENDPOINT": ""}, "provider": {"QS_B": "2"}}
-    assert traced(told, "http://a:1") == {
+    assert with_otlp_endpoints(told, "http://a:1") == {
         **{name: {"QS_OTLP_ENDPOINT": "http://a:1"} for name in SERVICES},
         "order": {"QS_A": "1", "QS_OTLP_ENDPOINT": "http://a:1"},
         "payment": {"QS_OTLP_ENDPOINT": ""},
         "provider": {"QS_B": "2"},
     }
-    assert traced(told, None) == traced(told, "") == told
+    assert with_otlp_endpoints(told, None) == with_otlp_endpoints(told, "") == told
 
 
 @pytest.mark.parametrize("text", ["order", "order.QS_X", "QS_X=1", "order.=1"])

@@ -14,7 +14,7 @@ from quicksand.base.ports import (
     free_base,
     instance,
     parse_base,
-    refuse_taken,
+    require_free,
     taken,
 )
 from quicksand.base.services import SERVICES
@@ -67,7 +67,7 @@ def test_a_taken_port_is_refused_with_its_component_and_a_way_out() -> None:
     with socket.create_server(("127.0.0.1", 0)) as taken:
         port = taken.getsockname()[1]
         with pytest.raises(StackError, match=f"port {port}, wanted by redis, .* quicksand up --base-port "):
-            refuse_taken([("redis", port)])
+            require_free([("redis", port)])
 
 
 def test_a_port_that_only_the_second_loopback_has_is_taken() -> None:

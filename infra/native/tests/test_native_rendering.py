@@ -102,7 +102,7 @@ def test_a_simulator_shares_its_secret_with_its_service_alone_and_knows_the_edge
 
 
 def test_keys_are_rotated_and_only_public_ones_are_handed_out(layout: Layout, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(keys, "SEEN_SECONDS", 0)
+    monkeypatch.setattr(keys, "RELOAD_SECONDS", 0)
     layout.root.mkdir()
     tokens.generate(layout)
     first = json.loads(tokens.signing_key(layout).read_text())

@@ -10,7 +10,7 @@ from quicksand.archive.node import Primary
 from quicksand.archive.pgbackrest import option_in
 from quicksand.archive.store import DAY_SECONDS, Backup
 from quicksand.base import backup_settings
-from quicksand.ops.backup.catalog import Cluster, Stored, Survey
+from quicksand.ops.backup.catalog import Cluster, StoredBackup, Survey
 from quicksand.ops.backup.times import parse_moment
 from quicksand.runtimes.native import patroni
 from quicksand.runtimes.native.layout import Layout
@@ -18,8 +18,8 @@ from quicksand.runtimes.native.plan import Plan
 from quicksand.stack import StackError
 
 
-def stored(ended: int, timeline: int, stanza: str = "shop-1") -> Stored:
-    return Stored("postgres-1", {"stanza": stanza, "ended": ended, "timeline": timeline})
+def stored(ended: int, timeline: int, stanza: str = "shop-1") -> StoredBackup:
+    return StoredBackup("postgres-1", {"stanza": stanza, "ended": ended, "timeline": timeline})
 
 
 def at(seconds: int) -> datetime:

@@ -18,11 +18,11 @@ from quicksand.base.passwords import POSTGRES_ROLES
 from quicksand.base.waiting import until
 from quicksand.failover import Node
 from quicksand.ops.backup import restore
-from quicksand.ops.backup.nodes import ask
+from quicksand.ops.backup.nodes import run_on_node
 from quicksand.runtimes.native import patroni, postgres
 from quicksand.runtimes.native.layout import Layout
 from quicksand.runtimes.native.program import installed
-from quicksand.runtimes.native.temporary import WITH_ITS_PARENT
+from quicksand.runtimes.native.temporary import DIE_WITH_PARENT
 from quicksand.runtimes.remote import network_faults
 from quicksand.stack import probes
 from simulator.testing import free_port
@@ -86,7 +86,7 @@ class Pod:
         user = postgres.user()
         owner = [f"--reuid={user}", f"--regid={user}", "--clear-groups"] if user else []
         variables = (f"{name}={value}" for name, value in self.variables.items())
-        return [*WITH_ITS_PARENT, *owner, "env", "--ignore-environment", "--chdir=/", *variables, *command]
+        return [*DIE_WITH_PARENT, *owner, "env", "--ignore-environment", "--chdir=/", *variables, *command]
 
     def start(self) -> None:
         reaper = (self.python, f"{self.place}/reaper.py", f"{self.place}/data")
@@ -153,7 +153,7 @@ def cluster() -> Iterator[StatefulSet]:
         port, peers = free_port(), f"http://127.0.0.1:{free_port()}"
         options = {f"{name}-client-urls": f"http://127.0.0.1:{port}" for name in ("listen", "advertise")}
         options |= {"listen-peer-urls": peers, "data-dir": f"{place}/etcd", "log-level": "error"}
-        words = [*WITH_ITS_PARENT, installed("etcd"), *(f"--{name}={value}" for name, value in options.items())]
+        words = [*DIE_WITH_PARENT, installed("etcd"), *(f"--{name}={value}" for name, value in options.items())]
         running.callback(running.enter_context(subprocess.Popen(words)).terminate)
         assert until(lambda: probes.http_ok(port, "/health"), WAIT_SECONDS)
         pods = [Pod(place / f"postgres-{number}", port) for number in range(1, 6)]
@@ -219,7 +219,7 @@ def test_a_reached_stack_finds_the_roles_and_counts_every_standby_as_ready(clust
 def test_a_restore_replaces_the_databases_of_nodes_that_are_held(cluster: StatefulSet) -> None:
     old = cluster.primary()
     old.sql("CREATE TABLE notes AS SELECT 'kept' AS note")
-    ask(cluster, old.place.name, "take")
+    run_on_node(cluster, old.place.name, "take")
     assert (old.place / "repository" / "backup").exists()  # as $SECRETS/backup_conf says
     moment = old.sql("SELECT clock_timestamp() FROM pg_sleep(1.1)")
     old.sql("DROP TABLE notes")

@@ -11,7 +11,7 @@ from quicksand.base.files import write_atomically
 
 Jwk = dict[str, Any]
 
-SEEN_SECONDS = 2.0  # until every service has reloaded a changed key file
+RELOAD_SECONDS = 2.0  # until every service has reloaded a changed key file
 
 
 def new_key() -> Jwk:
@@ -39,7 +39,7 @@ def replace(private: Path, public: Iterable[Path], tell_services: Callable[[], N
     for file in public:
         write(file, jwks(new, old))
     tell_services()
-    time.sleep(SEEN_SECONDS)  # services must know the new key before it signs a token
+    time.sleep(RELOAD_SECONDS)  # services must know the new key before it signs a token
     write(private, new)
 
 

@@ -6,7 +6,7 @@ During a rotation (rotation.py), a file has the new password in its first line a
 from pathlib import Path
 
 from quicksand.base.errors import StackError
-from quicksand.base.secret_files import flaw
+from quicksand.base.secret_files import secret_problem
 from quicksand.base.services import DECLARED, EXTERNAL, SERVICES, names
 
 POSTGRES_ROLES = names.postgres_roles(SERVICES)
@@ -27,7 +27,7 @@ def read(directory: Path, user: str) -> str:
     if not file.exists():
         raise StackError(f"there is no password for '{user}' yet: start the stack first (quicksand up)")
     content = file.read_bytes()
-    if reason := flaw(FILES[user], content, production=False):
+    if reason := secret_problem(FILES[user], content, production=False):
         raise StackError(reason)
     return first(content.decode(errors="replace"))
 

@@ -16,7 +16,7 @@ DEFAULT_BASE = 8080
 STEP = 100
 _DECLARED = (*(one.port_offset for one in SERVICES.values()), *(port.offset for port in simulators.PORTS))
 BLOCK = STEP * (max(_DECLARED, default=0) // STEP + 1)
-ASIDE = 30_000  # far from the default blocks: for code that needs a free port while a stack is starting
+SPARE_BASE = 30_000  # far from the default blocks: for code that needs a free port while a stack is starting
 HOST = "127.0.0.1"
 LOOPBACKS = {HOST: socket.AF_INET, "::1": socket.AF_INET6}  # both are `localhost`
 ABSENT = {errno.EAFNOSUPPORT, errno.EADDRNOTAVAIL}  # errors on a host without IPv6
@@ -97,7 +97,7 @@ def parse_base(text: str | None) -> int | None:
     return int(text) if text else None
 
 
-def refuse_taken(wanted: Iterable[tuple[str, int]], hosts: Collection[str] = tuple(LOOPBACKS)) -> None:
+def require_free(wanted: Iterable[tuple[str, int]], hosts: Collection[str] = tuple(LOOPBACKS)) -> None:
     """Raise `StackError` naming the first component whose port is in use on one of these loopback addresses."""
     for component, port in wanted:
         if any(_taken(host, port) for host in hosts):

@@ -6,7 +6,7 @@ import json
 DEV_SECRET_MARK = "dev-only-"  # noqa: S105  a mark, not a secret
 
 
-def flaw(name: str, content: bytes, *, production: bool) -> str:
+def secret_problem(name: str, content: bytes, *, production: bool) -> str:
     """Return why this secret is unusable and how to fix it, or an empty string if it is fine.
 
     A secret is a password or a key file. Each runtime checks every secret before it starts anything.

@@ -8,14 +8,14 @@ from contextlib import contextmanager
 
 from quicksand.base.checkout import PYTHON
 from quicksand.base.errors import StackError
-from quicksand.base.parser import CANNOT, UsageError
+from quicksand.base.parser import EXIT_USAGE, UsageError
 
 PROGRAM, CONTAINER = "quicksand", "docker compose run --rm tools"
 BESIDE_CONTAINER = {"up": "docker compose up --wait", "status": "docker compose ps", "logs": "docker compose logs"}
 BESIDE_CONTAINER["explore"] = "docker compose run --rm --build explore-sagas"
 WITH_DOCKER = f"hint: for `quicksand COMMAND`, type `{CONTAINER} COMMAND`, or `docker compose up --wait`, `ps`, `logs`"
 BY_MAKE = "QUICKSAND_MAKE"  # the Makefile sets it
-FAILED = (1, CANNOT)
+FAILED = (1, EXIT_USAGE)
 
 
 def for_make() -> str:

@@ -38,7 +38,7 @@ BACKFILL = ".#"  # a queue's binding for events republished to it alone
 Subscribers = Mapping[str, Mapping[str, Collection[str]]]
 
 
-def declared(among: Mapping[str, Service] = SERVICES) -> Subscribers:
+def subscriptions(among: Mapping[str, Service] = SERVICES) -> Subscribers:
     """Return the subscriptions: publishing service -> event type -> subscribing services.
 
     From the generated definitions.json, because the live broker may have lost a binding. By default, external services

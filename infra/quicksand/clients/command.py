@@ -10,10 +10,10 @@ import asyncpg
 
 from quicksand.base import output
 from quicksand.base.errors import StackError
-from quicksand.base.parser import CANNOT, Parser
+from quicksand.base.parser import EXIT_USAGE, Parser
 from quicksand.topology.management import ManagementError
 
-__all__ = ["CANNOT", "Parser", "positive", "sentences"]
+__all__ = ["EXIT_USAGE", "Parser", "positive", "sentences"]
 
 
 @contextmanager
@@ -41,7 +41,7 @@ def sentences() -> Iterator[None]:
         for number, handler in before.items():
             signal.signal(number, handler)
     print(message, file=sys.stderr)
-    sys.exit(CANNOT)
+    sys.exit(EXIT_USAGE)
 
 
 def _hang_up(number: int, _: object) -> None:

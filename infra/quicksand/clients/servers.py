@@ -14,7 +14,7 @@ from pydantic import ValidationError
 from chassis.data import DatabaseSettings
 from chassis.messaging import BrokerSettings
 from chassis.runtime import CheckedSettings, SettingsGroup
-from chassis.runtime.settings import PREFIX, sentence
+from chassis.runtime.settings import PREFIX, format_errors
 from chassis.schema.namespace import sidecar_role
 from quicksand.base import own_servers
 from quicksand.base.errors import StackError
@@ -92,4 +92,4 @@ def _load_settings(kind: type[GroupT], group: str, variables: Mapping[str, str],
     try:
         return kind.model_validate({field: variables[name] for field, name in names.items() if name in variables} | own)
     except ValidationError as error:
-        raise StackError(sentence(CheckedSettings, error, group)) from None
+        raise StackError(format_errors(CheckedSettings, error, group)) from None

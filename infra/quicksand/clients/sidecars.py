@@ -10,7 +10,7 @@ from uuid import UUID
 
 import asyncpg
 
-from quicksand.clients.broker import declared
+from quicksand.clients.broker import subscriptions
 from quicksand.clients.database import Connection, Node, kept_since
 
 RUNBOOK = "SidecarRestored"
@@ -71,7 +71,7 @@ async def compare(
     elif start:
         since = max(since, UUID(int=int(start.timestamp() * 1000) << 80))
     missing: dict[UUID, asyncpg.Record] = {}
-    for subscriber in databases.keys() & {name for names in declared()[sidecar].values() for name in names}:
+    for subscriber in databases.keys() & {name for names in subscriptions()[sidecar].values() for name in names}:
         async for page in _received(databases[subscriber], sidecar, since, pages):
             events = {event["id"]: event for event in page}
             rows = await own.fetch(MISSING, [*events], [event["subject"] for event in page])

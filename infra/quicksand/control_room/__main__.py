@@ -44,7 +44,11 @@ def main() -> None:
     except StackError as error:
         sys.exit(str(error))
     if gateway := os.environ.get("PUSHGATEWAY_URL"):  # no other permanent process may inspect the broker
-        arguments = (lambda: drift.monitor(places.broker, places.password(drift.USER)), gateway, room.failures)
+        arguments = (
+            lambda: drift.management_client(places.broker, places.password(drift.USER)),
+            gateway,
+            room.failures,
+        )
         threading.Thread(target=drift.export, args=arguments, name="broker drift", daemon=True).start()
     config = uvicorn.Config(
         create_app(room),

@@ -42,7 +42,7 @@ async def run_module(*arguments: str) -> AsyncIterator[Process]:
                 await process.wait()
 
 
-async def document(*arguments: str) -> Any:
+async def run_for_json(*arguments: str) -> Any:
     """Run a module, and return the JSON that it prints. Raises `StackError` with its last error line otherwise."""
     async with run_module(*arguments) as process:
         output, errors = await process.communicate()

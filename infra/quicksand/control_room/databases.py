@@ -13,7 +13,7 @@ from quicksand.base.errors import StackError
 from quicksand.base.failures import Failures
 from quicksand.base.services import HOSTED, SERVICES, SIDECARS
 from quicksand.control_room.places import Places
-from quicksand.control_room.seen import Node
+from quicksand.control_room.snapshot import Node
 
 if TYPE_CHECKING:
     from chassis.data import DatabaseSettings

@@ -1,4 +1,4 @@
-"""Lists, runs and repairs the page's drills, through the subprocess `quicksand.drill.steered`."""
+"""Lists, runs and repairs the page's drills, through the subprocess `quicksand.drill.controlled`."""
 
 import asyncio
 import json
@@ -11,11 +11,11 @@ from typing import Any
 
 from quicksand.base.errors import StackError
 from quicksand.base.failures import Failures
-from quicksand.control_room.books import Verdict
-from quicksand.control_room.children import Process, document, failure, run_module
-from quicksand.control_room.seen import Alert
+from quicksand.control_room.children import Process, failure, run_for_json, run_module
+from quicksand.control_room.snapshot import Alert
+from quicksand.control_room.verification import VerifyResult
 
-AGAIN_SECONDS = 5.0
+RETRY_SECONDS = 5.0
 INTERRUPTED_SECONDS = 60.0  # how long the page reports a repair; Prometheus shows the fault for part of that time
 REPAIRING = "Repairing the fault of an interrupted drill"
 SLO_MARK = "Burning"  # marks the names of SLO alerts, which also fire on a busy host
@@ -35,7 +35,7 @@ class Run:
     alerts: dict[str, float] = field(default_factory=dict)  # by name: when each was first seen to fire
     alerts_ended: float | None = None
     over: bool = False
-    verdict: Verdict | None = None
+    verdict: VerifyResult | None = None
     refusal: str = ""  # why the drill could not run
 
     def happened(self, what: str) -> Step | None:
@@ -45,7 +45,7 @@ class Run:
     def at_work(self) -> bool:
         return self.happened("fault in") is not None and self.happened("fault out") is None
 
-    def hear(self, firing: Collection[Alert], expected: Collection[str]) -> None:
+    def record_alerts(self, firing: Collection[Alert], expected: Collection[str]) -> None:
         """Record the alerts that the fault has caused, and when they resolve. SLO alerts count only if expected."""
         if (fault := self.happened("fault in")) is None or self.alerts_ended:
             return
@@ -94,7 +94,7 @@ class Drills:
         with self._failures.attempt(REPAIRING):
             with suppress(OSError, ValueError, LookupError, TypeError):  # the repair says what is wrong with the record
                 self._interrupted = Interrupted(json.loads(self._journal.read_text())["name"])
-            async with run_module("quicksand.drill.steered", "--repair") as process:
+            async with run_module("quicksand.drill.controlled", "--repair") as process:
                 _, errors = await process.communicate()
             self._journal.unlink(missing_ok=True)  # a repair that has failed for minutes is an operator's job
             if process.returncode:
@@ -121,17 +121,17 @@ class Drills:
                 with self._failures.attempt("Listing the drills"):
                     await self._list(provisional=False)
                 if not self.listed:
-                    await asyncio.sleep(AGAIN_SECONDS)
+                    await asyncio.sleep(RETRY_SECONDS)
 
     async def _list(self, *, provisional: bool) -> None:
-        self.offered |= {each["name"]: each for each in await document("quicksand.drill.steered")}
+        self.offered |= {each["name"]: each for each in await run_for_json("quicksand.drill.controlled")}
         self._provisional = provisional
 
     async def play(self, run: Run, history: Path) -> None:
         """Run a drill until its alerts resolve. A cancellation undoes the fault first. Raises `StackError`."""
         self._interrupted = None
         self._failures.clear(REPAIRING)
-        async with run_module("quicksand.drill.steered", run.name, str(history)) as process:
+        async with run_module("quicksand.drill.controlled", run.name, str(history)) as process:
             assert process.stdout is not None
             assert process.stderr is not None
             self._process = process

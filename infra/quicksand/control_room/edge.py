@@ -8,7 +8,7 @@ from collections.abc import Collection, Iterable
 import aiohttp
 
 from quicksand.base.services import SERVICES
-from quicksand.control_room.seen import Instance, State
+from quicksand.control_room.snapshot import Instance, State
 
 PATH = "/;csv;norefresh"
 NOT_INSTANCES = ("FRONTEND", "BACKEND", "any")  # totals, and the backup server at a Kubernetes Service

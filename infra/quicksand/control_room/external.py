@@ -11,7 +11,7 @@ from quicksand.base.services import DECLARED, EXTERNAL
 from quicksand.control_room.lanes import by_partition
 from quicksand.control_room.outside import FAILURES, MONITOR
 from quicksand.control_room.places import Places
-from quicksand.control_room.seen import Outside
+from quicksand.control_room.snapshot import Outside
 
 
 class ExternalPoller:

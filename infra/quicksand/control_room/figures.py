@@ -11,8 +11,8 @@ import aiohttp
 from quicksand.base.failures import Failures
 from quicksand.control_room.outside import FAILURES, GRACE_SECONDS
 from quicksand.control_room.places import Places
-from quicksand.control_room.seen import Alert
-from quicksand.metrics.drill import AT_WORK
+from quicksand.control_room.snapshot import Alert
+from quicksand.metrics.drill import ACTIVE
 
 ACTIVITY = "Querying Prometheus"
 REFRESH_SECONDS = 2.5  # Prometheus scrapes every 5 s
@@ -22,7 +22,7 @@ FIGURES = {
     "cache_reads": CACHE_READS,
     "cache_found": f'sum(rate(cache_requests_total{{result=~"hit|negative|absent"}}[30s])) / {CACHE_READS}',
 }
-FAULTS = f"faults_active == 1 or ({AT_WORK})"
+FAULTS = f"faults_active == 1 or ({ACTIVE})"
 
 
 class PrometheusPoller:

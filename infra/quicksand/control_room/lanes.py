@@ -12,9 +12,9 @@ from typing import NamedTuple
 from uuid import UUID
 
 from quicksand.base.services import DECLARED, EXTERNAL, SERVICES
-from quicksand.clients.broker import declared
+from quicksand.clients.broker import subscriptions
 from quicksand.control_room.databases import Databases
-from quicksand.control_room.seen import SLOW_SECONDS, Lane
+from quicksand.control_room.snapshot import SLOW_SECONDS, Lane
 
 MIN_EVENTS, MAX_EVENTS = 100, 6400  # the range of how many of a service's newest events are read
 LATE_SECONDS = 1.0
@@ -45,7 +45,7 @@ class LanePoller:
 
     def __init__(self, databases: Databases) -> None:
         self._databases = databases
-        self._subscribers = declared(DECLARED)
+        self._subscribers = subscriptions(DECLARED)
         self._limits = dict.fromkeys(SERVICES, MIN_EVENTS)
         began = least_id(time.time())
         self._newest: defaultdict[str, UUID] = defaultdict(lambda: began)  # by lane, and by publisher

@@ -4,7 +4,7 @@ import asyncio
 import socket
 from collections.abc import Mapping
 
-AGAIN_SECONDS = 10.0
+POLL_SECONDS = 10.0
 CONNECT_SECONDS = 2.0
 
 

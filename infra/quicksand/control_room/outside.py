@@ -9,7 +9,7 @@ import aiohttp
 from quicksand.base.failures import Failures
 from quicksand.base.simulators import SIMULATORS
 from quicksand.control_room.places import Places
-from quicksand.control_room.seen import Outside
+from quicksand.control_room.snapshot import Outside
 
 TIMEOUT_SECONDS = 1.0
 GRACE_SECONDS = 10.0  # a failing poll is shown only after this long, because a busy host misses single ones

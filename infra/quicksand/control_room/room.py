@@ -19,14 +19,14 @@ from pydantic import BaseModel
 
 from quicksand.base.errors import StackError
 from quicksand.base.failures import Failures
-from quicksand.control_room import books, extension, links, system
-from quicksand.control_room.books import Verdict
+from quicksand.control_room import extension, links, system, verification
 from quicksand.control_room.drills import Drills, Point, Run
-from quicksand.control_room.lookout import Lookout
 from quicksand.control_room.places import Places
+from quicksand.control_room.poller import Poller
 from quicksand.control_room.rules import RULES, Rule
-from quicksand.control_room.seen import Fault, Seen
-from quicksand.control_room.story import tell
+from quicksand.control_room.snapshot import Fault, Seen
+from quicksand.control_room.story import load_story
+from quicksand.control_room.verification import VerifyResult
 from quicksand.control_room.visitors import CHECKING, REQUEST_SECONDS, TrafficGenerator
 
 POLL_SECONDS = 0.5
@@ -61,7 +61,7 @@ class Room:
         self._viewers = 0
         self._updated = asyncio.Condition()
         self._latest = b""
-        self._verdict = Verdict()
+        self._verdict = VerifyResult()
         self._checking = False
         self._recovering = False
         self._run: Run | None = None
@@ -80,7 +80,7 @@ class Room:
                 for seconds in (POLL_TIMEOUT_SECONDS, REQUEST_SECONDS)
             ]
             directory = stack.enter_context(tempfile.TemporaryDirectory(prefix="quicksand-room-"))
-            self._lookout = Lookout(self._poll_http, self.places, self.failures, self._extension)
+            self._poller = Poller(self._poll_http, self.places, self.failures, self._extension)
             self.traffic = TrafficGenerator(
                 traffic_http,
                 self.places,
@@ -89,7 +89,7 @@ class Room:
                 kind=self._extension.client,
                 options=self.options(),
             )
-            stack.callback(self._lookout.databases.close)
+            stack.callback(self._poller.databases.close)
             stack.callback(self.traffic.close)
             for loop in (self._poll_forever(), self._poll_links(), self.traffic.generate()):
                 task = asyncio.create_task(loop)
@@ -117,7 +117,7 @@ class Room:
     async def start(self, options: BaseModel) -> UUID | None:
         """Start one saga, and list it. Returns its subject, if known. Raises `StackError` if it was rejected."""
         if subject := await self.traffic.start(options):
-            self._lookout.subjects.show(subject)
+            self._poller.subjects.show(subject)
         return subject
 
     def set_traffic(self, per_second: int, options: BaseModel) -> None:
@@ -128,8 +128,8 @@ class Room:
 
     async def story(self, subject: UUID) -> dict[str, Any]:
         """Return a subject's `Story` with the extension's details. Raises `StackError` if it does not exist."""
-        databases, details = self._lookout.databases, self._extension.details
-        story = asdict(await tell(databases, self.places.logs, subject, self._extension.compensations))
+        databases, details = self._poller.databases, self._extension.details
+        story = asdict(await load_story(databases, self.places.logs, subject, self._extension.compensations))
         more = await details(databases, self._poll_http, self.places, subject) if details else {}
         return story | more | {"steps": [*story["steps"], *map(asdict, more.get("steps", ()))]}
 
@@ -199,7 +199,7 @@ class Room:
         self._checking = True
         try:
             async with self.traffic.paused():
-                self._verdict = await books.check(self.traffic.told, self.failures)
+                self._verdict = await verification.check(self.traffic.told, self.failures)
             for number, name in self._verdict.names.items():
                 self.rules.setdefault(number, Rule.named(name))
         finally:
@@ -243,7 +243,7 @@ class Room:
             await cancel_and_wait(playing)
             self._recover_soon()  # its process may have been killed
 
-    async def _verify_with_retries(self) -> Verdict:
+    async def _verify_with_retries(self) -> VerifyResult:
         """Run `verify`, with retries: it reads every Postgres node, and the services may recover before one is back."""
         deadline = time.monotonic() + VERIFY_DEADLINE_SECONDS
         await self._check()
@@ -287,7 +287,7 @@ class Room:
                 last_viewed, idle = began, False  # a client without a page has started a drill or traffic
             elif not idle and began - last_viewed > LEAVE_SECONDS:
                 idle = True
-                self._lookout.databases.close()
+                self._poller.databases.close()
                 self._spawn("Undoing the faults", self._stop_activity())
             if self.traffic.recorded > MAX_RECORDED and not self._lock.locked():
                 self._spawn("Starting a new client history", self._rotate_history())
@@ -298,18 +298,18 @@ class Room:
             async with self._updated:
                 await self._updated.wait()  # nothing is polled while all pages are closed
             await self._links.look()
-            await asyncio.sleep(links.AGAIN_SECONDS)
+            await asyncio.sleep(links.POLL_SECONDS)
 
     async def _state(self) -> dict[str, Any]:
         playing = self.drills.offered[self._run.name] if self._run and self._is_busy else {}
-        snapshot = await self._lookout.look(playing.get("curve", ""))
+        snapshot = await self._poller.look(playing.get("curve", ""))
         traffic, run, now = self.traffic, self._run, time.time()
         snapshot.fault = self._fault(snapshot)
         snapshot.rejected = bool(traffic.per_second and traffic.refusal)
         interrupted = self.drills.interrupted
         self._recent.append((round(now, 1), snapshot.flow.waiting, None))
         if run:
-            run.hear(snapshot.alerts, self.drills.offered[run.name]["alerts"])
+            run.record_alerts(snapshot.alerts, self.drills.offered[run.name]["alerts"])
             if self._is_busy and not run.over:
                 run.curve.append((round(now, 1), snapshot.flow.waiting, snapshot.figures.get("symptom")))
         broken = [] if self._is_busy else [self.rules[number].broken for number in self._verdict.broken]

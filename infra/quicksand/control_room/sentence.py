@@ -4,7 +4,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from typing import ClassVar, NamedTuple
 
 from quicksand.base.project import PROJECT
-from quicksand.control_room.seen import SLOW_SECONDS, Outside, Seen, State
+from quicksand.control_room.snapshot import SLOW_SECONDS, Outside, Seen, State
 
 MIN_BACKLOG = 5  # the headline mentions sagas in flight only above this number
 MAX_NAMED = 3  # how many of the starting parts the headline names

@@ -15,7 +15,7 @@ import aiohttp
 from quicksand.base.errors import StackError
 from quicksand.base.project import PROJECT
 from quicksand.base.services import SERVICES
-from quicksand.clients.broker import declared
+from quicksand.clients.broker import subscriptions
 from quicksand.control_room.databases import Databases
 from quicksand.control_room.places import Places
 from quicksand.control_room.waterfall import Step, steps
@@ -49,13 +49,13 @@ class Story:
     trace: str | None  # the trace id, if it was traced
 
 
-async def tell(databases: Databases, logs: Path | None, subject: UUID, compensations: Collection[str]) -> Story:
+async def load_story(databases: Databases, logs: Path | None, subject: UUID, compensations: Collection[str]) -> Story:
     """Read a subject's history. Raises `StackError` if there is no such subject, or no node responds."""
     history = await read(databases.ask, subject)
     rows, inbox, effects, handled = history.events, history.deliveries, history.effects, history.handled
     if not rows:
         raise StackError(f"there is no {PROJECT.subject} {subject}")
-    began, subscribers = min(row["at"] for _, row in rows), declared()
+    began, subscribers = min(row["at"] for _, row in rows), subscriptions()
 
     def after(moment: float | None) -> float | None:
         return None if moment is None else round(moment - began, 3)

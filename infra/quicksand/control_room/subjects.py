@@ -14,10 +14,10 @@ import asyncpg
 
 from quicksand.base.errors import StackError
 from quicksand.base.services import SERVICES
-from quicksand.clients.broker import declared
+from quicksand.clients.broker import subscriptions
 from quicksand.control_room.databases import Databases
 from quicksand.control_room.lanes import KEPT_SECONDS, STARTS, LanePoller, least_id
-from quicksand.control_room.seen import SLOW_SECONDS, Flow, Subject
+from quicksand.control_room.snapshot import SLOW_SECONDS, Flow, Subject
 from quicksand.control_room.waterfall import unversioned
 from quicksand.load.script import script
 from quicksand.ops.story.steps import TRIES
@@ -64,7 +64,7 @@ class Subjects:
     def __init__(self, databases: Databases) -> None:
         self.databases = databases
         self._ends = self.ends()
-        self._subscribers = declared()
+        self._subscribers = subscriptions()
         self._lanes = LanePoller(databases)
         self._shown: list[Subject] = []  # newest first
         self._newest = least_id(time.time() - KEPT_SECONDS)

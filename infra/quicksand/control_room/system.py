@@ -7,13 +7,13 @@ from quicksand.base.addresses import DASHBOARDS
 from quicksand.base.project import PROJECT
 from quicksand.base.services import DECLARED, ROOM
 from quicksand.base.simulators import SIMULATORS
-from quicksand.clients.broker import declared
+from quicksand.clients.broker import subscriptions
 
 
 def describe() -> dict[str, Any]:
     """Return the description as JSON data. `lanes` has the event types by "publisher>subscriber"."""
     lanes: defaultdict[str, list[str]] = defaultdict(list)
-    for publisher, types in declared(DECLARED).items():
+    for publisher, types in subscriptions(DECLARED).items():
         for type_, subscribers in types.items():
             for subscriber in sorted(subscribers):
                 lanes[f"{publisher}>{subscriber}"].append(type_.removesuffix(".v1"))

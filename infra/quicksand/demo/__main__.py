@@ -106,7 +106,7 @@ async def _demonstrate(name: str | None, play: Play, history_file: Path) -> int:
     stack = breakable_stack(addresses, name or remembered.name_or_default())
     with history.Recorder(history_file) as recorder:
         async with database.connect(addresses) as databases, aiohttp.ClientSession(timeout=timeout) as http:
-            chains = Chains(databases.primary, broker.declared())
+            chains = Chains(databases.primary, broker.subscriptions())
             try:
                 await play(Demo(addresses, Tokens.load(name), http, recorder, chains, stack))
             except PROJECT_ERRORS as error:

@@ -16,7 +16,7 @@ DRAIN_SECONDS = 60
 
 
 @contextmanager
-def alone(stack: NativeStack, variable: str) -> Iterator[None]:
+def lock_stack(stack: NativeStack, variable: str) -> Iterator[None]:
     """Lock the stack's name for this run. If another run holds it, exit pytest with advice to set `variable`.
 
     If the block raises, as after a failed `up`, the stack is stopped so that it cannot slow later tests. Its logs stay.
@@ -41,7 +41,7 @@ def verified_stack(default_name: str, up: Callable[[NativeStack, Ports], object]
     """Yield a native stack that `up` starts on free ports. After the block, the test fails if `verify` does."""
     keep = "KEEP_STACK" in os.environ
     stack = NativeStack(os.environ.get("TEST_STACK", default_name))
-    with alone(stack, "TEST_STACK"):
+    with lock_stack(stack, "TEST_STACK"):
         if not keep:
             stack.down(volumes=True)  # left by an interrupted run, or by KEEP_STACK
         ports = stack.ports if stack.running else Ports(free_base())

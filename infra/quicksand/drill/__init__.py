@@ -5,5 +5,5 @@
 - Running drills: `running` starts the load, and a `campaign` injects one fault after another. It observes them through
   `monitor` and `recovery`, and reports its `progress`. `chaos` and `comparison` are the other experiments.
 - Afterwards: the `results` are recorded and judged. The manual shows the `published` ones, and their `pictures`.
-- The control room lists the `offers`, and runs one through `steered`.
+- The control room lists the `offers`, and runs one through `controlled`.
 """

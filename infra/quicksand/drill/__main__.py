@@ -25,7 +25,7 @@ from quicksand.drill.declared import Drill, chosen, drills
 from quicksand.drill.extension import scenario
 from quicksand.drill.faults import Fault
 from quicksand.drill.progress import ENDED
-from quicksand.drill.running import load_options, loaded, stack_option
+from quicksand.drill.running import load_options, run_under_load, stack_option
 from quicksand.drill.safety import confirm_production, run_to_undo
 from quicksand.load.profiles import PROFILES
 from quicksand.load.runs import RUNS
@@ -74,7 +74,9 @@ def _without(arguments: argparse.Namespace) -> int:
     drill.fault.check(target.stack)
     drill.switch.off.check(target.stack)
     act, panel = partial(compare, target, drill, drill.switch), drill.symptom.shown()[1]
-    return EXIT[loaded(arguments, target, f"{drill.name}-without", act, load=drill.load, panels=[panel]).outcome]
+    return EXIT[
+        run_under_load(arguments, target, f"{drill.name}-without", act, load=drill.load, panels=[panel]).outcome
+    ]
 
 
 def _all(arguments: argparse.Namespace) -> int:
@@ -108,7 +110,7 @@ def _run_drills(arguments: argparse.Namespace, wanted: Sequence[Drill]) -> int:
         campaign = Campaign(target, list(same))
         name = campaign.drills[0].name if len(campaign.drills) == 1 else "drills"
         try:
-            verdict = loaded(
+            verdict = run_under_load(
                 arguments, target, name, campaign.act, load=load, rate=rate or None, panels=campaign.panels
             )
         finally:
@@ -143,7 +145,7 @@ def _chaos(arguments: argparse.Namespace) -> int:
     for fault in lasting:
         fault.check(target.stack)
     act = partial(chaos, target, int(arguments.sagas), faults=arguments.faults, lasting=lasting)
-    return EXIT[loaded(arguments, target, "chaos", act, options=options).outcome]
+    return EXIT[run_under_load(arguments, target, "chaos", act, options=options).outcome]
 
 
 def _pictures(arguments: argparse.Namespace) -> int:

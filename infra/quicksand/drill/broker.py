@@ -6,11 +6,11 @@ from contextlib import asynccontextmanager, suppress
 from typing import Literal
 
 from quicksand.base.services import DECLARED, SERVICES
-from quicksand.drill.faults import Fault, each, marked, named
+from quicksand.drill.faults import Fault, each, marked, resolve_targets
 from quicksand.stack import Stack, StackError
 from quicksand.topology.files import read_definitions
 from quicksand.topology.management import Management, ManagementError
-from quicksand.topology.partitions import as_grown
+from quicksand.topology.partitions import with_live_partitions
 
 BROKER, USER, EXCHANGE = "rabbitmq", "topology", "events"
 LIMIT = "max-connections"
@@ -23,7 +23,7 @@ class BrokerFault(Fault):
         return (BROKER,)
 
     def check(self, stack: Stack) -> None:
-        named(stack, [BROKER])
+        resolve_targets(stack, [BROKER])
 
 
 class Closed(BrokerFault):
@@ -116,12 +116,12 @@ def _wipe(api: Management, vhosts: Sequence[str]) -> None:
     """Delete these vhosts, and declare the whole topology again."""
     from quicksand.topology import apply  # noqa: PLC0415  it imports the chassis, which does not load on Windows
 
-    definitions = as_grown(read_definitions(), api)
+    definitions = with_live_partitions(read_definitions(), api)
     try:
         for vhost in vhosts:
             api.delete("vhosts", vhost)
     finally:
-        errors = apply.attempt(definitions, api)
+        errors = apply.import_definitions(definitions, api)
     if errors:
         raise StackError(f"the broker {errors[0]}: quicksand up declares the rest")
 

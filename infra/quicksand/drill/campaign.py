@@ -14,7 +14,7 @@ from quicksand.clients.history import record_fault
 from quicksand.drill import results
 from quicksand.drill.declared import Drill
 from quicksand.drill.extension import extension
-from quicksand.drill.faults import Fault, gateway, whole
+from quicksand.drill.faults import Fault, gateway, is_all_ready
 from quicksand.drill.monitor import POLL_SECONDS, Labels, Monitor, alert_name, seconds_until
 from quicksand.drill.progress import ENDED, INJECTING, Kind, Reporter, Step, terminal_reporter
 from quicksand.drill.recovery import Recovery, longest_pause
@@ -23,8 +23,8 @@ from quicksand.load.plan import Plan
 from quicksand.load.record import TOLD
 from quicksand.load.target import Target
 from quicksand.load.verdict import Check
-from quicksand.metrics.drill import Phase, registry, show
-from quicksand.ops.doctor.examination import Patient, examine
+from quicksand.metrics.drill import Phase, publish, registry
+from quicksand.ops.doctor.examination import ExaminedStack, examine
 
 INTERACTIVE_SECONDS = 20.0  # the minimum duration of a fault whose symptom may be left from an earlier one
 # Later faults can keep a drill's alerts firing. From this long after its end, new faults wait until they resolve.
@@ -106,7 +106,7 @@ class Campaign:
             nonlocal ready, active
             if any(time.time() > self.results[name].fault_ended_at + OVERLAP_SECONDS for name in [*self._unfinished]):
                 return False
-            if (active := self._monitor.active_drills()) or not whole(self._target.stack):
+            if (active := self._monitor.active_drills()) or not is_all_ready(self._target.stack):
                 return False
             ready = first if self._interactive else self._monitor.first_quiet(remaining)
             return ready is not None
@@ -187,7 +187,7 @@ class Campaign:
     async def _diagnose(self, drill: Drill, result: Result) -> None:
         """Record the findings of `doctor`, as an operator would see them right after the alerts."""
         try:
-            patient = await asyncio.to_thread(Patient.load, self._target.stack.name)
+            patient = await asyncio.to_thread(ExaminedStack.load, self._target.stack.name)
             result.diagnosis = (await examine(replace(patient, prometheus=self._target.prometheus))).findings
             message = next((f"{one.severity} {one.where}: {one.what}" for one in result.diagnosis), "no finding")
         except StackError as error:
@@ -233,7 +233,7 @@ class Campaign:
             del self._unfinished[drill.name]
         passed = None if result is None else all(check.ok for check in result.checks(drill))
         metrics = registry(phase, result.durations(drill) if result else {}, passed=passed)
-        await asyncio.to_thread(show, gateway(self._target.stack), drill.name, metrics)
+        await asyncio.to_thread(publish, gateway(self._target.stack), drill.name, metrics)
 
     def _report(self, drill: str, kind: Kind, message: str, seconds: float | None = None) -> None:
         self._reporter(Step(drill, kind, message, None if seconds == inf else seconds))

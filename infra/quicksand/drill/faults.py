@@ -105,7 +105,7 @@ class Broken(Fault):
     @asynccontextmanager
     async def at_work(self, stack: Stack) -> AsyncIterator[None]:
         """Apply the action, and undo it afterwards. A momentary one, such as a kill, is over when the block begins."""
-        components = await asyncio.to_thread(named, stack, self.targets)
+        components = await asyncio.to_thread(resolve_targets, stack, self.targets)
         try:
             await each(partial(perform, stack, self.action), components)
             yield
@@ -114,7 +114,7 @@ class Broken(Fault):
                 await each(partial(perform, stack, UNDO_ACTIONS[self.action]), components)
 
     def pinned(self, stack: Stack) -> Self:
-        return self.model_copy(update={"targets": tuple(named(stack, self.targets))})
+        return self.model_copy(update={"targets": tuple(resolve_targets(stack, self.targets))})
 
     async def repair(self, stack: Stack) -> None:
         if self.action == "freeze":
@@ -142,7 +142,7 @@ class Starved(Fault):
 
     @asynccontextmanager
     async def at_work(self, stack: Stack) -> AsyncIterator[None]:
-        components = await asyncio.to_thread(named, stack, self.starve)
+        components = await asyncio.to_thread(resolve_targets, stack, self.starve)
         alternating = asyncio.create_task(self._alternate(stack, components))
         try:
             with marked(stack, "starve", " ".join(self.starve)):
@@ -153,7 +153,7 @@ class Starved(Fault):
                 await alternating
 
     def pinned(self, stack: Stack) -> Self:
-        return self.model_copy(update={"starve": tuple(named(stack, self.starve))})
+        return self.model_copy(update={"starve": tuple(resolve_targets(stack, self.starve))})
 
     async def repair(self, stack: Stack) -> None:
         await each(stack.resume, self.starve)
@@ -186,13 +186,15 @@ class Cut(Fault):
         return list(product(self.cut, self.servers))
 
     def check(self, stack: Stack) -> None:
-        servers = named(stack, self.servers)
-        for instance in named(stack, self.cut):
+        servers = resolve_targets(stack, self.servers)
+        for instance in resolve_targets(stack, self.cut):
             stack.cut(instance, servers)  # only validates: the partition begins when the context is entered
 
     @asynccontextmanager
     async def at_work(self, stack: Stack) -> AsyncIterator[None]:
-        instances, servers = await asyncio.to_thread(lambda: (named(stack, self.cut), named(stack, self.servers)))
+        instances, servers = await asyncio.to_thread(
+            lambda: (resolve_targets(stack, self.cut), resolve_targets(stack, self.servers))
+        )
         cuts = ExitStack()
         with marked(stack, "cut", " ".join(self.cut)):
             try:
@@ -253,7 +255,7 @@ def marked(stack: Stack, name: str, target: str) -> AbstractContextManager[bool]
     return fault(gateway(stack), name, target)
 
 
-def named(stack: Stack, targets: Iterable[str]) -> list[str]:
+def resolve_targets(stack: Stack, targets: Iterable[str]) -> list[str]:
     """Resolve names, patterns and roles to current components. Raises `StackError` if a target matches none."""
     known = stack.names()
     found = []
@@ -276,7 +278,7 @@ def _matches(component: str, target: str) -> bool:
 
 def require_action(stack: Stack, action: str, targets: Iterable[str]) -> None:
     """Raise `StackError` unless each target exists, and the stack can apply the action to it."""
-    for component in named(stack, targets):
+    for component in resolve_targets(stack, targets):
         if action in stack.actions(component):
             continue
         if action == "control":
@@ -286,7 +288,7 @@ def require_action(stack: Stack, action: str, targets: Iterable[str]) -> None:
         raise StackError(f"only the container engine can {action} {component}: use the profile hands, or make")
 
 
-def whole(stack: Stack) -> bool:
+def is_all_ready(stack: Stack) -> bool:
     """Whether every component is ready. Until then, another fault may be fatal: Postgres needs its standby."""
     return all(component.state == "ready" for component in stack.components())
 

@@ -21,14 +21,14 @@ from quicksand.base.locks import try_lock
 from quicksand.drill.declared import AnyFault
 from quicksand.drill.faults import Fault, gateway
 from quicksand.metrics import drill, faults
-from quicksand.metrics.gateway import forget, groups
+from quicksand.metrics.gateway import delete, groups
 from quicksand.stack import Stack, StackError
 from quicksand.topology.management import ManagementError
 
 RETRY_SECONDS = 1.0
 REPAIR_SECONDS = 90.0  # the servers may be starting, too
 # The shell exits at once, which takes its background job out of our process tree. That job waits for a line or for EOF.
-WATCHDOG = 'exec 3<&0; { read -r _ <&3 || exec "$0" -m quicksand.drill.steered --repair; } &'
+WATCHDOG = 'exec 3<&0; { read -r _ <&3 || exec "$0" -m quicksand.drill.controlled --repair; } &'
 
 
 class Record(BaseModel):
@@ -89,8 +89,8 @@ class Journal:
     def _clear_metrics(self, record: Record) -> None:
         """Remove the fault's annotations from the Pushgateway, and mark its drill as over."""
         for group in set(self._pushed_faults()) - set(record.others):
-            forget(gateway(self._stack), job=faults.JOB, drill=group)
-        drill.show(gateway(self._stack), record.name, drill.registry("over", {}, passed=None))
+            delete(gateway(self._stack), job=faults.JOB, drill=group)
+        drill.publish(gateway(self._stack), record.name, drill.registry("over", {}, passed=None))
 
     def _write(self, record: Record) -> None:
         write_atomically(self._file, record.model_dump_json())

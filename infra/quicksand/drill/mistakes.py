@@ -11,7 +11,7 @@ import asyncpg
 from pydantic import Field
 
 from quicksand.base.services import SERVICES
-from quicksand.drill.faults import ROLES, Fault, each, marked, named, require_action
+from quicksand.drill.faults import ROLES, Fault, each, marked, require_action, resolve_targets
 from quicksand.stack import Extra, Stack, StackError
 
 POLL_SECONDS = 0.1
@@ -44,7 +44,7 @@ class Commanded(Fault):
 
     @asynccontextmanager
     async def at_work(self, stack: Stack) -> AsyncIterator[None]:
-        servers = await asyncio.to_thread(named, stack, [self.server])
+        servers = await asyncio.to_thread(resolve_targets, stack, [self.server])
         end = await asyncio.to_thread(self._undo_command, stack, servers[0])
         with marked(stack, "settings", self.server):
             try:
@@ -54,7 +54,7 @@ class Commanded(Fault):
                 await each(lambda server: stack.control(server, *end), servers)
 
     def pinned(self, stack: Stack) -> Self:
-        first = named(stack, [self.server])[0]
+        first = resolve_targets(stack, [self.server])[0]
         server = first if self.server in ROLES else self.server
         return self.model_copy(update={"server": server, "end": self._undo_command(stack, first), "current": ()})
 
@@ -63,7 +63,7 @@ class Commanded(Fault):
         return (*self.end[:-1], output[-1]) if output else self.end
 
     async def repair(self, stack: Stack) -> None:
-        servers = await asyncio.to_thread(named, stack, [self.server])
+        servers = await asyncio.to_thread(resolve_targets, stack, [self.server])
         await each(lambda server: stack.control(server, *self.end), servers)
 
 

@@ -9,7 +9,7 @@ from quicksand.base.errors import StackError
 from quicksand.base.failures import Failures
 from quicksand.clients.prometheus import Prometheus
 from quicksand.drill.declared import Drill
-from quicksand.metrics.drill import AT_WORK
+from quicksand.metrics.drill import ACTIVE
 
 POLL_SECONDS = 1.0
 UNSCRAPED = 'up{job="services"} == 0'  # Prometheus cannot see the restart of a process whose start it has not seen
@@ -35,7 +35,7 @@ class Monitor:
 
     def active_drills(self) -> list[str]:
         """Return the drills, of any process, from whose faults the stack has not recovered yet."""
-        return [series.labels["drill"] for series in self._prometheus.at(AT_WORK, time.time())]
+        return [series.labels["drill"] for series in self._prometheus.at(ACTIVE, time.time())]
 
     def first_quiet(self, drills: Iterable[Drill]) -> Drill | None:
         """Return the first drill whose symptom is absent, and whose alerts are neither pending nor firing."""

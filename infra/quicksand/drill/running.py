@@ -12,7 +12,7 @@ from quicksand.load.arrivals import Phase
 from quicksand.load.profiles import PROFILES, Gates, Profile
 from quicksand.load.report import page
 from quicksand.load.run import Act, RunOptions, run
-from quicksand.load.runs import alone, new_directory
+from quicksand.load.runs import exclusive_run, new_directory
 from quicksand.load.target import Target
 from quicksand.load.verdict import EXIT, Verdict
 from quicksand.observe.boards.kit import Panel
@@ -28,7 +28,7 @@ def stack_option() -> Parser:
 
 
 def load_options() -> Parser:
-    """Return a parent parser with the arguments that `loaded` reads."""
+    """Return a parent parser with the arguments that `run_under_load` reads."""
     parser = Parser(add_help=False, parents=[stack_option()])
     parser.add_argument(
         "--rate", type=positive, help=f"{PROJECT.subjects}/s (default: a share of the measured capacity)"
@@ -44,7 +44,7 @@ def gates() -> Gates:
     return replace(PROFILES["ramp"].gates, rejected=None)
 
 
-def loaded(
+def run_under_load(
     arguments: argparse.Namespace,
     target: Target,
     name: str,
@@ -64,7 +64,7 @@ def loaded(
     profile = Profile(name, "as long as the drill takes", (Phase(load, LONGEST_SECONDS),), options or {}, gates=gates())
     directory = new_directory(arguments.id, name)
     window = getattr(arguments, "verify_window", False)  # a caller may have a parser of its own
-    with alone(target.stack.name):
+    with exclusive_run(target.stack.name):
         wanted = RunOptions(
             profile, directory, arguments.rate or rate, seconds=None, seed=arguments.seed, verify_window=window
         )

@@ -21,7 +21,7 @@ from quicksand.system.logs import described
 from quicksand.system.steps import Retry, Wait
 from quicksand.system.system import started
 from quicksand.system.world import World
-from quicksand.verify.own import shown
+from quicksand.verify.own import describe
 
 INSTANT_SECONDS = 0.5  # a deviation that takes longer has changed the time
 GROWTH = 4  # factor between the final pauses, so that a timer which sets itself again costs few steps
@@ -205,7 +205,7 @@ def _distant_timer(world: World) -> datetime | None:
 async def _check(system: System, workload: Workload) -> None:
     for check in workload.checks:
         try:
-            found = sorted(system.world.names.within(shown(each)) for each in await check(system))
+            found = sorted(system.world.names.within(describe(each)) for each in await check(system))
         except Exception as error:
             raise StackError(f"{check.__name__} in {PLACE} could not be run: {described(error)}") from error
         if found:

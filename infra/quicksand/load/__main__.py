@@ -19,7 +19,7 @@ from quicksand.load.plan import Plan
 from quicksand.load.profiles import PROFILES
 from quicksand.load.report import page
 from quicksand.load.run import RunOptions, conclude, run
-from quicksand.load.runs import RUNS, alone, new_directory
+from quicksand.load.runs import RUNS, exclusive_run, new_directory
 from quicksand.load.target import Target
 from quicksand.load.verdict import EXIT, Verdict
 from quicksand.load.words import SUBJECTS
@@ -43,7 +43,7 @@ def _run(arguments: argparse.Namespace) -> int:
         verify_window=arguments.verify_window,
     )
     target = Target.of(starting.with_new_services(arguments.stack))
-    with alone(target.stack.name):
+    with exclusive_run(target.stack.name):
         return _report_verdict(run_cancelling_once(run(target, options)), options.directory.name)
 
 

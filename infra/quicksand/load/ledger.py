@@ -14,7 +14,7 @@ from quicksand.clients.history import Recorder
 from quicksand.load.plan import Plan
 from quicksand.load.record import REQUESTS, SECONDS, TOLD, Lines, Request, Second
 from quicksand.load.statistics import percentile
-from quicksand.metrics.load import PLACE, LoadMeter, Result
+from quicksand.metrics.load import DEFAULT_START, LoadMeter, Result
 
 SHOWN_SECONDS = 5.0
 MIN_SERVED_SHARE = 0.7  # a ramp goes on while this share of a step's virtual users is served
@@ -29,7 +29,7 @@ GAUGES = {  # in the order in which `tick` sets them
 class Ledger:
     """Counts virtual users and responses, and writes them to the run's files and to Prometheus metrics."""
 
-    def __init__(self, directory: Path, starts: Collection[str] = (PLACE,)) -> None:
+    def __init__(self, directory: Path, starts: Collection[str] = (DEFAULT_START,)) -> None:
         self.recorder = Recorder(directory / TOLD)
         self.meter = LoadMeter(starts)
         self.responses: Counter[Result] = Counter()

@@ -11,7 +11,7 @@ from pydantic import BaseModel, ConfigDict, TypeAdapter
 from quicksand.load.arrivals import Phase
 from quicksand.load.profiles import Profile
 from quicksand.load.script import script
-from quicksand.metrics.load import PLACE
+from quicksand.metrics.load import DEFAULT_START
 
 VARIABLE = "LOAD_PLAN"  # the environment variable that names the file
 
@@ -31,7 +31,7 @@ class Plan(BaseModel):
     directory: Path
     stack: str
     seed: str
-    starts: tuple[str, ...] = (PLACE,)
+    starts: tuple[str, ...] = (DEFAULT_START,)
     successful_ends: tuple[str, ...] = ()
     data: Any = None
     simulators: dict[str, str] = {}

@@ -42,7 +42,7 @@ class Sample(NamedTuple):
     instances: dict[str, dict[str, float]] = {}  # noqa: RUF012  a field's default, which nothing changes
 
 
-class System(Reading):
+class ResourceSampler(Reading):
     @property
     def primary(self) -> "asyncpg.Connection[Any]":
         """A connection to the primary, in any of the services' databases."""

@@ -21,7 +21,7 @@ from quicksand.metrics.load import Result
 from quicksand.observe.slos import Objective
 
 FILE = "results.json"
-PLACE = metrics.load.PLACE
+PLACE = metrics.load.DEFAULT_START
 OFFERED, ACCEPTED, FINISHED = (f"{what}_{SUBJECTS}_per_second" for what in ("offered", "accepted", "finished"))
 SATURATED_CPU, SATURATED_LAG_SECONDS = 0.85, 0.5
 SUSTAINED_SHARE = 0.9  # a step is sustained if this share of its offered sagas is accepted, and as many end

@@ -24,7 +24,7 @@ from quicksand.load.manifest import manifest
 from quicksand.load.plan import VARIABLE, Plan
 from quicksand.load.profiles import Profile, capacity_for, fitted
 from quicksand.load.record import TOLD
-from quicksand.load.resources import Sample, System
+from quicksand.load.resources import ResourceSampler, Sample
 from quicksand.load.target import Target
 from quicksand.load.verdict import Check, Verdict, judge
 from quicksand.load.words import SUBJECTS
@@ -75,7 +75,7 @@ async def run(target: Target, options: RunOptions, act: Act | None = None, panel
         since = datetime.now(UTC) - timedelta(seconds=sagas.CLOCKS_SECONDS)
         plan = plan.model_copy(update={"verify_since": since})
     plan, exchanges = await asyncio.to_thread(set_up, target.edge, target.tokens, plan)
-    async with System(target.stack) as system:
+    async with ResourceSampler(target.stack) as system:
         before = await system.sample()
     directory.mkdir(parents=True)
     with Recorder(directory / TOLD) as recorder:
@@ -115,7 +115,7 @@ async def _measure(
         await asyncio.gather(sampling, return_exceptions=True)  # it has connections to close
     if plan.interrupted:
         await _wait_for_primary(target.stack)
-    async with System(target.stack) as system, tracker:  # reconnect: another node may be the primary by now
+    async with ResourceSampler(target.stack) as system, tracker:  # reconnect: another node may be the primary by now
         started = float((directory / "started").read_text())
         backlog = await _backlog(tracker, plan)
         after = await system.sample()
@@ -220,7 +220,7 @@ async def _wait_for_primary(stack: Stack) -> None:
     deadline = time.monotonic() + ELECTION_SECONDS
     while time.monotonic() < deadline:
         with suppress(*sagas.OUTAGES):
-            async with System(stack):
+            async with ResourceSampler(stack):
                 return
         await asyncio.sleep(1)
 
@@ -240,7 +240,7 @@ async def _sample_forever(stack: Stack, samples: list[Sample]) -> None:
     while True:
         await asyncio.sleep(SAMPLE_SECONDS)
         with failures.attempt("Sampling the resource usage", *sagas.OUTAGES):
-            async with System(stack) as system:
+            async with ResourceSampler(stack) as system:
                 samples.append(await system.sample())
 
 

@@ -26,7 +26,7 @@ def new_directory(wanted: str | None, profile: str) -> Path:
 
 
 @contextmanager
-def alone(stack: str) -> Iterator[None]:
+def exclusive_run(stack: str) -> Iterator[None]:
     """Hold this user's lock on load tests of the stack. Raises `StackError` if another process holds it."""
     user = os.getuid() if os.name == "posix" else ""  # Windows has a temporary directory for each user
     with try_lock(Path(tempfile.gettempdir()) / f"quicksand-load-{stack}-{user}.lock") as held:

@@ -18,7 +18,7 @@ import asyncpg
 
 from quicksand.base.project import PROJECT
 from quicksand.base.services import HOSTED
-from quicksand.clients.broker import declared
+from quicksand.clients.broker import subscriptions
 from quicksand.load.plan import Plan
 from quicksand.load.record import Saga
 from quicksand.load.script import FILE, script, unversioned
@@ -149,7 +149,7 @@ class Sagas(Reading):
             steps[subject].append(at)
             if dead:
                 parked[subject] = Progress(began[subject], None, None, f"{unversioned(dead)} parked in {service}")
-        subscribers = declared()
+        subscribers = subscriptions()
         for service, (subject, id_, type_, at, published) in await self._query_all(EVENTS, began):
             events[subject].append((at, type_))
             listeners = (name for name in subscribers[service].get(type_, ()) if name in HOSTED)

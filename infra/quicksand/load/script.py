@@ -17,7 +17,7 @@ from pydantic import BaseModel
 from quicksand.base.checkout import CHECKOUT, INFRA
 from quicksand.base.errors import StackError
 from quicksand.base.project import PROJECT
-from quicksand.metrics.load import PLACE
+from quicksand.metrics.load import DEFAULT_START
 
 FILE = f"loadtest/{PROJECT.package}/journeys"
 OPENAPI = INFRA / "edge" / "pages" / "openapi.json"
@@ -34,7 +34,7 @@ class Script:
     """The parts of a load script, with their defaults: docs/how-to/load-testing.md#the-load-script."""
 
     visit: Callable[[Any], object]
-    starts: tuple[str, ...] = (PLACE,)
+    starts: tuple[str, ...] = (DEFAULT_START,)
     ends: tuple[str, ...] = ()
     set_up: Callable[[Any], Any] = lambda _: None
     probe: Callable[[Any], object] | None = None
@@ -68,7 +68,7 @@ def of_module(module: ModuleType) -> Script:
             raise StackError(f"{FILE}: {names[field]} must be a {kind}")
         if iscoroutinefunction(part):
             raise StackError(f"{FILE}: {field} is async: write a plain def, because a Session's calls block")
-    starts = _strings(module, "START", REQUEST, '"POST /bookings"') or (PLACE,)
+    starts = _strings(module, "START", REQUEST, '"POST /bookings"') or (DEFAULT_START,)
     ends = _strings(module, "ENDS", EVENT, '("booking.confirmed", "booking.cancelled")')
     successful = _strings(module, "SUCCESSFUL_END", EVENT, '"booking.confirmed"')
     for event in successful:

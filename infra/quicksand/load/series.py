@@ -7,7 +7,7 @@ from typing import Any, NamedTuple
 
 from quicksand.clients.prometheus import SCRAPE_SECONDS, Prometheus, Series, Window
 from quicksand.observe.boards.kit import Panel
-from quicksand.observe.preview.words import legend
+from quicksand.observe.preview.formatting import legend
 from quicksand.stack import StackError
 
 FIRING = 'max by (alertname, severity, set) (ALERTS{alertstate="firing"})'

@@ -15,7 +15,7 @@ from quicksand.load import record
 from quicksand.load.plan import Plan
 from quicksand.load.record import Request, Saga
 from quicksand.load.statistics import PERCENTS, percentile, rank
-from quicksand.metrics.load import PLACE
+from quicksand.metrics.load import DEFAULT_START
 from quicksand.verify.spool import scratch
 
 SCHEMA = """
@@ -68,7 +68,9 @@ class Tables:
 
 
 @contextmanager
-def tables(requests: Iterable[Request], sagas: Iterable[Saga], starts: Iterable[str] = (PLACE,)) -> Iterator[Tables]:
+def tables(
+    requests: Iterable[Request], sagas: Iterable[Saga], starts: Iterable[str] = (DEFAULT_START,)
+) -> Iterator[Tables]:
     with scratch(SCHEMA) as database:
         request_rows = ((row.due, row.name, row.status, row.result, row.seconds, row.service) for row in requests)
         database.executemany("INSERT INTO requests VALUES (?, ?, ?, ?, ?, ?)", request_rows)

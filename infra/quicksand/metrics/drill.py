@@ -10,7 +10,7 @@ from quicksand.metrics.gateway import push
 Phase = Literal["over", "broken", "recovering", "alerts ending"]
 PHASES: tuple[Phase, ...] = ("over", "broken", "recovering", "alerts ending")
 # Selects the drill whose fault is active. The phase alone is not enough: a killed drill leaves it behind.
-AT_WORK = "drill_phase == 1 and on () faults_active == 1"
+ACTIVE = "drill_phase == 1 and on () faults_active == 1"
 
 
 def registry(phase: Phase, seconds: Mapping[str, float], *, passed: bool | None) -> CollectorRegistry:
@@ -27,6 +27,6 @@ def registry(phase: Phase, seconds: Mapping[str, float], *, passed: bool | None)
     return metrics
 
 
-def show(gateway: str, drill: str, metrics: CollectorRegistry) -> bool:
+def publish(gateway: str, drill: str, metrics: CollectorRegistry) -> bool:
     """Push a drill's metrics to the Pushgateway. Return whether that succeeded."""
     return push(gateway, metrics, job="drills", drill=drill)

@@ -8,7 +8,7 @@ from contextlib import contextmanager
 
 from prometheus_client import CollectorRegistry, Gauge
 
-from quicksand.metrics.gateway import forget, groups, push
+from quicksand.metrics.gateway import delete, groups, push
 
 JOB = "drill"
 
@@ -33,10 +33,10 @@ def begin(gateway: str, name: str, target: str) -> bool:
 
 def end(gateway: str, name: str, target: str) -> bool:
     """Delete a fault's metric, if there is one. Return whether the request succeeded."""
-    return forget(gateway, job=JOB, drill=f"{name} {target}")
+    return delete(gateway, job=JOB, drill=f"{name} {target}")
 
 
 def end_all(gateway: str) -> bool:
     """Delete the metrics of all faults. Return whether every request succeeded."""
     found = groups(gateway, JOB)
-    return found is not None and all(forget(gateway, job=JOB, drill=group["drill"]) for group in found)
+    return found is not None and all(delete(gateway, job=JOB, drill=group["drill"]) for group in found)

@@ -16,7 +16,7 @@ def push(gateway: str, registry: CollectorRegistry, **group: str) -> bool:
     return _request(f"{gateway}{_path(group)}", "PUT", generate_latest(registry)) is not None
 
 
-def forget(gateway: str, **group: str) -> bool:
+def delete(gateway: str, **group: str) -> bool:
     """Delete the metrics of a group, if it has any. Return whether that succeeded."""
     return _request(f"{gateway}{_path(group)}", "DELETE") is not None
 

@@ -14,14 +14,14 @@ from quicksand.base.project import PROJECT
 
 Result = Literal["ok", "rejected", "refused", "failed", "timeout"]
 RESULTS: tuple[Result, ...] = ("ok", "rejected", "refused", "failed", "timeout")
-PLACE = f"POST /{PROJECT.subjects}"  # the request that starts a saga, unless the load script names another
+DEFAULT_START = f"POST /{PROJECT.subjects}"  # the request that starts a saga, unless the load script names another
 BUCKETS = (0.005, 0.01, 0.025, 0.05, 0.1, 0.2, 0.3, 0.5, 1.0, 2.5, 5.0, 10.0, 30.0)  # as in the services, to compare
 
 
 class LoadMeter:
     """One load generator's metrics, in a separate registry. `starts` are the routes that start a saga."""
 
-    def __init__(self, starts: Collection[str] = (PLACE,)) -> None:
+    def __init__(self, starts: Collection[str] = (DEFAULT_START,)) -> None:
         self._starts = starts
         disable_created_metrics()  # type: ignore[no-untyped-call]  # the library has no annotation
         registry = self.registry = CollectorRegistry()

@@ -21,7 +21,7 @@ from quicksand.clients.prometheus import Prometheus
 from quicksand.observe.boards import boards as dashboards
 from quicksand.observe.boards.kit import Board, Panel
 from quicksand.observe.boards.palette import ALARMING, colour
-from quicksand.observe.preview import words
+from quicksand.observe.preview import formatting
 
 REFRESH_SECONDS = 2.0
 MAX_CONCURRENCY = 8  # concurrent queries to Prometheus
@@ -68,7 +68,7 @@ def _line(prometheus: Prometheus, now: float, panel: Panel) -> str:
 
 
 def _name(panel: Panel, legend: str, labels: dict[str, str]) -> str:
-    return words.legend(legend or " ".join(f"{{{{{label}}}}}" for label in panel.columns), labels)
+    return formatting.legend(legend or " ".join(f"{{{{{label}}}}}" for label in panel.columns), labels)
 
 
 def _value(panel: Panel, name: str, number: float) -> Value:
@@ -76,7 +76,7 @@ def _value(panel: Panel, name: str, number: float) -> Value:
         text, meaning = state
     else:
         steps = {-math.inf if start is None else start: meaning for start, meaning in panel.steps.items()}
-        text, meaning = words.value(number, panel.unit), steps[max(start for start in steps if start <= number)]
+        text, meaning = formatting.value(number, panel.unit), steps[max(start for start in steps if start <= number)]
     if panel.columns.get("Value") == "":  # a table of labels only
         text = ""
     return Value(colour(meaning) not in ALARMING, number, f"{name} {text}".strip())

@@ -7,7 +7,7 @@ from chassis.backfill.options import ABOUT, add_arguments
 from quicksand.base.errors import StackError
 from quicksand.base.parser import Parser
 from quicksand.base.services import SERVICES
-from quicksand.clients.broker import declared
+from quicksand.clients.broker import subscriptions
 from quicksand.ops.as_service import output_as, run_as
 
 
@@ -20,7 +20,7 @@ def main() -> None:
 
 
 def _publishers(subscriber: str) -> dict[str, str]:
-    subscribers = declared()
+    subscribers = subscriptions()
     publishers = [name for name in SERVICES if any(subscriber in names for names in subscribers[name].values())]
     if not publishers:
         raise StackError(f"{subscriber} consumes no event of this project's services, so there is nothing to backfill")

@@ -4,7 +4,7 @@ from quicksand.base.services import Service
 from quicksand.stack import Stack, StackError
 from quicksand.topology.files import read_definitions
 from quicksand.topology.management import Management, ManagementError
-from quicksand.topology.partitions import as_grown
+from quicksand.topology.partitions import with_live_partitions
 
 
 def variables(stack: Stack, service: Service) -> dict[str, str]:
@@ -14,7 +14,7 @@ def variables(stack: Stack, service: Service) -> dict[str, str]:
     try:
         if service.vhost not in {row["name"] for row in management.get("vhosts")}:
             raise StackError(f"the broker does not know {service.name} yet: run quicksand generate, then quicksand up")
-        queues = as_grown(read_definitions(), management)["queues"]
+        queues = with_live_partitions(read_definitions(), management)["queues"]
     except ManagementError as error:
         raise StackError(f"the broker cannot be queried for the queues of {service.name}: {error}") from None
     host, _, port = addresses["AMQP_ADDRESS"].rpartition(":")

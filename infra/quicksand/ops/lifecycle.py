@@ -232,7 +232,7 @@ def _secrets(arguments: argparse.Namespace) -> None:
 
     directory = home.expanded(arguments.directory)
     if arguments.production:
-        production.refuse_switch(arguments.stack or remembered.name_or_default(), directory)
+        production.check_can_switch(arguments.stack or remembered.name_or_default(), directory)
     made = production.make_secrets(directory)
     print(f"{made} secrets made in {directory}, readable only by you; existing files are kept")
     for shared in SHARED_SECRETS:

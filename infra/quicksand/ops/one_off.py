@@ -53,7 +53,7 @@ def python_in(stack: Stack, service: str, *argv: str) -> Client:
     elif isinstance(stack, ContainerStack):
         for container in stack.containers.values():
             if container.service == service and container.ready:
-                return Client(docker.words(*container.exec_arguments("python", *argv)))
+                return Client(docker.command_line(*container.exec_arguments("python", *argv)))
     else:
         return Client([sys.executable, "-P", *argv], os.environ | stack.variables(service))
     raise StackError(f"no instance of {service} is ready: see quicksand status")

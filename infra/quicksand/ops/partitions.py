@@ -27,7 +27,7 @@ from quicksand.topology import apply
 from quicksand.topology.drift import differences
 from quicksand.topology.files import is_marker, read_definitions
 from quicksand.topology.management import Management
-from quicksand.topology.partitions import as_grown, extended
+from quicksand.topology.partitions import extended, with_live_partitions
 
 # A single instance writes no heartbeats. It is alive if the broker has its consumer: $1 has the consumed partitions.
 HOLDERS = """
@@ -126,11 +126,11 @@ async def _in_sidecars(stack: Stack, statement: str) -> None:
 def _declare(management: Management, count: int) -> set[str]:
     """Declare the missing partitions on the broker, and return the names of all subscribers' queues."""
     declared = read_definitions()
-    if apply.bound_already(declared, management.get("definitions")) != declared:
+    if apply.without_new_bindings(declared, management.get("definitions")) != declared:
         # The services that run would park the events of such a binding.
         raise StackError("the broker lacks bindings that this checkout declares: run quicksand up first")
-    definitions = extended(as_grown(declared, management), count)
-    if lines := apply.attempt(definitions, management) + differences(definitions, management):
+    definitions = extended(with_live_partitions(declared, management), count)
+    if lines := apply.import_definitions(definitions, management) + differences(definitions, management):
         raise StackError("\n".join(lines))
     return {QUEUE.format_map(row) for row in definitions["queues"] if not is_marker(row["name"])}
 

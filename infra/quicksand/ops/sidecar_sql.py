@@ -73,7 +73,7 @@ def _secrets(runtime: str, name: str) -> Path:
     from quicksand.runtimes.native.passwords import generate  # noqa: PLC0415  likewise
 
     layout = NativeStack(name).layout
-    layout.refuse_foreign()
+    layout.require_stack_directory()
     generate(layout)
     return layout.secrets
 

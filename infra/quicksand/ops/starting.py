@@ -77,7 +77,7 @@ def _start(
             raise
         remembered.started(name, runtime, base_port)
     with suppress(StackError):  # external databases cannot be queried from here
-        partitions.level(stack)
+        partitions.equalize(stack)
     return stack
 
 

@@ -12,10 +12,10 @@ NODES = "/api/nodes?columns=disk_free_alarm,disk_free,disk_free_limit,mem_alarm,
 def alarm(management_port: int, user: str, password: str) -> str:
     """Return an error message for the broker's alarm. Empty if it has none, or does not respond."""
     response = probes.http_get(management_port, NODES, user=user, password=password)
-    return alarm_of(json.loads(response[1]) if response and response[0] == 200 else [])
+    return first_alarm(json.loads(response[1]) if response and response[0] == 200 else [])
 
 
-def alarm_of(nodes: list[dict[str, Any]]) -> str:
+def first_alarm(nodes: list[dict[str, Any]]) -> str:
     """Return an error message for the first alarm in the management API's list of nodes, or an empty string."""
     for node in filter(None, nodes):  # a booting node has no statistics yet
         if node.get("disk_free_alarm"):

@@ -22,7 +22,7 @@ def use(stack: Stack, count: int) -> None:
         stack.sql(USE.format(last=count - 1), service.database)
 
 
-def level(stack: Stack) -> None:
+def equalize(stack: Stack) -> None:
     """Give every service the highest partition count, so that a new service catches up. Raises `StackError`."""
     counts = {int(stack.sql("SELECT count(*) FROM partitions", service.database)) for service in HOSTED.values()}
     if len(counts) > 1:

@@ -23,7 +23,7 @@ from pathlib import Path
 from secrets import token_urlsafe
 
 from quicksand.base.errors import StackError
-from quicksand.base.keys import SEEN_SECONDS
+from quicksand.base.keys import RELOAD_SECONDS
 from quicksand.base.locks import try_lock
 from quicksand.base.passwords import FILES
 from quicksand.base.passwords import read as read_password
@@ -60,7 +60,7 @@ def _replace(stack: Stack, directory: Path, old: Lines) -> None:
     _update_redis(stack, new)
     write(directory, {path: [password, *old[path]] for path, password in new.items()})
     stack.tell_services()
-    time.sleep(SEEN_SECONDS)  # for clients that read the old file just before, and are connecting now
+    time.sleep(RELOAD_SECONDS)  # for clients that read the old file just before, and are connecting now
     _update_postgres(stack, new)
     _update_rabbitmq(stack, new)
     stack.tell_servers(kinds)

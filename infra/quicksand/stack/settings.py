@@ -24,7 +24,7 @@ def require_development(*, in_production: bool) -> None:
         raise StackError("no service gets other settings for a while in production: use a stack of your own")
 
 
-def traced(settings: Settings, endpoint: str | None, logs: str | None = None) -> Settings:
+def with_otlp_endpoints(settings: Settings, endpoint: str | None, logs: str | None = None) -> Settings:
     """Return the settings plus the OTLP endpoints for every service's traces and logs, if any are given."""
     wanted = {name: url for name, url in (("QS_OTLP_ENDPOINT", endpoint), ("QS_OTLP_LOGS_ENDPOINT", logs)) if url}
     if not wanted:

@@ -47,7 +47,7 @@ async def pending(world: World) -> int:
     if (count := project.invariants().pending) is None:
         return 0
     databases = await world.databases()
-    with project.running("pending"):
+    with project.reporting_errors("pending"):
         return await count(databases)
 
 

@@ -12,7 +12,7 @@ from quicksand.topology.drift import contains, differences
 from quicksand.topology.environment import reject_unknown_settings, secret
 from quicksand.topology.files import Definitions, Row, is_marker, users_of
 from quicksand.topology.management import Management, ManagementError
-from quicksand.topology.partitions import as_grown
+from quicksand.topology.partitions import with_live_partitions
 
 USER = "topology"
 QUEUES_PER_REQUEST = 50  # each starts a Raft cluster, so hundreds would exceed the request's timeout
@@ -45,10 +45,10 @@ def run(
     management.wait(problem, wait_seconds)
     lines = []
     try:
-        definitions = as_grown(definitions, management)
+        definitions = with_live_partitions(definitions, management)
         if while_serving:
-            definitions = bound_already(definitions, management.get("definitions"))
-        lines = attempt(definitions, management) if change else []
+            definitions = without_new_bindings(definitions, management.get("definitions"))
+        lines = import_definitions(definitions, management) if change else []
         lines += differences(definitions, management)
         gone = leftovers.removed_services(definitions, management.get("definitions"))
         if brokers > 1:
@@ -63,7 +63,7 @@ def run(
     return 1 if lines else 0
 
 
-def attempt(definitions: Definitions, management: Management) -> list[str]:
+def import_definitions(definitions: Definitions, management: Management) -> list[str]:
     """Import the definitions, section by section, so that a job that dies half-way has left no partial bindings.
 
     A rejected import is returned as one line; the differences printed after it show the cause. The markers' bindings
@@ -85,7 +85,7 @@ def attempt(definitions: Definitions, management: Management) -> list[str]:
     return []
 
 
-def bound_already(definitions: Definitions, live: Definitions) -> Definitions:
+def without_new_bindings(definitions: Definitions, live: Definitions) -> Definitions:
     """Return the definitions without the new bindings of existing queues.
 
     If that leaves an event without any of the broker's current bindings, it is not bound to new queues either. Its

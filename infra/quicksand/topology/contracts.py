@@ -85,7 +85,7 @@ def publishers(contracts: Sequence[Contract]) -> dict[tuple[str, str], type[Even
     return {(contract.vhost, event.type): event for contract in contracts for event in contract.publishes}
 
 
-def refuse_contradictions(contracts: Sequence[Contract]) -> None:
+def check_contracts(contracts: Sequence[Contract]) -> None:
     """Raise `ContractError` for the first contradiction between the contracts."""
     for contradiction in _contradictions(contracts):
         raise ContractError(contradiction)

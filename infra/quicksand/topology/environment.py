@@ -3,7 +3,7 @@
 import os
 from pathlib import Path
 
-from quicksand.base.secret_files import flaw
+from quicksand.base.secret_files import secret_problem
 
 KNOWN = {"QS_SECRETS_DIR", "QS_MANAGEMENT_URL"}
 
@@ -24,7 +24,7 @@ def secret(user: str) -> str:
 
 
 def read_secret(file: Path) -> str:
-    """A password. Raises `SystemExit` if its file is missing or unreadable, or has a `flaw`."""
+    """A password. Raises `SystemExit` if its file is missing or unreadable, or has invalid content."""
     try:
         content = file.read_bytes()
     except OSError as error:
@@ -32,6 +32,6 @@ def read_secret(file: Path) -> str:
             f"secret {file.name} cannot be read ({error.strerror}): let its file be readable for everybody (chmod 644)"
             " in a directory that is yours alone"
         ) from None
-    if reason := flaw(file.name, content, production=os.environ.get("ENVIRONMENT") == "production"):
+    if reason := secret_problem(file.name, content, production=os.environ.get("ENVIRONMENT") == "production"):
         raise SystemExit(reason)
     return content.decode(errors="replace").partition("\n")[0].strip()  # a second line holds the old password

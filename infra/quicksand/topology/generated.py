@@ -4,7 +4,7 @@ import json
 
 from chassis.schema.tables import PARTITIONS
 from quicksand.topology import asyncapi, definitions
-from quicksand.topology.contracts import load, refuse_contradictions
+from quicksand.topology.contracts import check_contracts, load
 from quicksand.topology.files import dump_definitions
 
 PATTERNS: list[str] = []
@@ -13,7 +13,7 @@ PATTERNS: list[str] = []
 def files() -> dict[str, str]:
     """Return each file's text by its path. Raises `ContractError` if the contracts contradict each other."""
     contracts = load()
-    refuse_contradictions(contracts)
+    check_contracts(contracts)
     return {
         "infra/rabbitmq/definitions.json": dump_definitions(definitions.build(contracts, PARTITIONS)),
         "docs/asyncapi.json": json.dumps(asyncapi.build(contracts, PARTITIONS), indent=2) + "\n",

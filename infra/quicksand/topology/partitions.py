@@ -30,7 +30,7 @@ def extended(definitions: Definitions, partitions: int) -> Definitions:
     }
 
 
-def as_grown(definitions: Definitions, management: Management) -> Definitions:
+def with_live_partitions(definitions: Definitions, management: Management) -> Definitions:
     """Extend the definitions to the number of partitions that the broker has. Raises `ManagementError`."""
     queues = management.get("queues", columns="vhost,name", disable_stats="true")
     own = [row for row in queues if row["vhost"] in vhosts_of(definitions)]

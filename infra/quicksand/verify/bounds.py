@@ -11,4 +11,4 @@ class Bounds:
     max_gap_seconds: float | None = None
 
 
-COUNTED = Bounds()
+UNBOUNDED = Bounds()

@@ -13,7 +13,7 @@ from quicksand.clients.addresses import Addresses
 from quicksand.clients.history import Line
 from quicksand.metrics import tell
 from quicksand.verify import commands, messages, outage, project, quiescence, sidecars
-from quicksand.verify.bounds import COUNTED, Bounds
+from quicksand.verify.bounds import UNBOUNDED, Bounds
 from quicksand.verify.history import History, history
 from quicksand.verify.own import FIRST_NUMBER, check_own
 from quicksand.verify.progress import progress
@@ -33,7 +33,7 @@ async def run(
     *,
     wait_seconds: float | None = None,
     explained: Collection[str] = (),
-    bounds: Bounds = COUNTED,
+    bounds: Bounds = UNBOUNDED,
 ) -> Report:
     """Check all invariants, and push the result to the Pushgateway. Raises `StackError` if they cannot be checked.
 
@@ -90,7 +90,7 @@ async def build_report(results: list[Result], seconds: float, unseen: Iterable[s
     for result in results:
         result.wording = result.wording or BUILT_IN.get((result.number, result.name))
     report = Report(sorted(results, key=lambda result: result.number), seconds, unseen=tuple(unseen))
-    with project.running("conclude"):
+    with project.reporting_errors("conclude"):
         return await (project.invariants().conclude or outage.conclude)(report, addresses)
 
 

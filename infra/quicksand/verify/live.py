@@ -17,7 +17,7 @@ from quicksand.clients.database import KEPT_DAYS, from_each
 from quicksand.clients.history import Line
 from quicksand.metrics import verdict
 from quicksand.verify import carryover, checks, commands, messages, own, project, quiescence, sagas, sidecars
-from quicksand.verify.bounds import COUNTED, Bounds
+from quicksand.verify.bounds import UNBOUNDED, Bounds
 from quicksand.verify.history import History, history
 from quicksand.verify.report import Report, Result, Wording
 from quicksand.verify.row_security import see_all_rows
@@ -53,7 +53,7 @@ async def run(
     wait_seconds: float | None = 0,
     overdue_seconds: float = quiescence.DEFAULT_TIMEOUT_SECONDS,
     explained: Collection[str] = (),
-    bounds: Bounds = COUNTED,
+    bounds: Bounds = UNBOUNDED,
 ) -> Report:
     """Check the subjects with an event after `since`, and all unfinished ones. Raises `StackError` if it cannot.
 

@@ -51,7 +51,7 @@ class Check:
         """Run the check, and add its violations to `result`. Raises `StackError` if it cannot be run."""
         with _reporting_errors(f"{self.name} in {self.file}"):
             found = await self.function(databases, **{name: arguments[name] for name in self.needs})
-            wrong = [shown(each) for each in found]
+            wrong = [describe(each) for each in found]
         result.blame((inspect.getdoc(self.function) or self.name).splitlines()[0].removesuffix("."), wrong)
 
 
@@ -94,7 +94,7 @@ def _reporting_errors(what: str) -> Iterator[None]:
         raise StackError(f"{what} could not be run: {type(error).__name__}: {error}") from error
 
 
-def shown(found: object) -> str:
+def describe(found: object) -> str:
     if isinstance(found, asyncpg.Record):
         return ", ".join(f"{column} {value}" for column, value in found.items())
     return str(found)

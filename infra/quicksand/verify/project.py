@@ -59,13 +59,13 @@ def invariants() -> Invariants:
 
 def store(lines: Sequence[Line], spool: Spool) -> None:
     if hook := invariants().store:
-        with running("store"):
+        with reporting_errors("store"):
             hook(lines, spool)
 
 
 async def results(function: str, check: Callable[..., AsyncIterator[Result]], given: object) -> AsyncIterator[Result]:
     """Yield the results of `check(given)`, the project's hook named `function`. Raises `StackError` for a bug in it."""
-    with running(function):
+    with reporting_errors(function):
         async for result in check(given):
             if result.number in (0, 8) and (result.number, result.name) != (0, "rest"):
                 raise ValueError(f"the number {result.number} is taken: choose one of 2 to 5, 9, or from 12 on")
@@ -73,7 +73,7 @@ async def results(function: str, check: Callable[..., AsyncIterator[Result]], gi
 
 
 @contextmanager
-def running(function: str) -> Iterator[None]:
+def reporting_errors(function: str) -> Iterator[None]:
     """Turn a bug in the block into a `StackError` that names the project's hook. Server errors pass unchanged."""
     try:
         yield

@@ -17,7 +17,7 @@ from dataclasses import dataclass, field, replace
 
 from quicksand.base.project import PROJECT
 from quicksand.base.services import SIDECARS
-from quicksand.clients.broker import STATISTICS_AGE_SECONDS, Broker, declared
+from quicksand.clients.broker import STATISTICS_AGE_SECONDS, Broker, subscriptions
 from quicksand.clients.database import INBOX_EVENTS, PARKED_ROWS, Node, from_each, kept_since, with_timers
 from quicksand.verify import project
 from quicksand.verify.backlog import Backlog, subscribers_of
@@ -86,14 +86,14 @@ class Sample:
 
 async def take_sample(primary: Node, broker: Broker, explained: Collection[str] = ()) -> Sample:
     """Sample the work in flight. The queues are read last, so that an event leaving an outbox is counted there."""
-    since, subscribers = await kept_since(primary), declared()
+    since, subscribers = await kept_since(primary), subscriptions()
     retried = await from_each(primary, RETRIED, list(explained))
     polls = project.invariants().polls
     intakes = await from_each({name: primary[name] for name in SIDECARS}, INTAKE)
     opened = await from_each(primary, OPEN, polls)
     due = await from_each(await with_timers(primary), DUE, polls)
     count_pending = project.invariants().pending
-    with project.running("pending"):
+    with project.reporting_errors("pending"):
         pending = await count_pending(primary) if count_pending else 0
     outboxes = await from_each(primary, PUBLISHED, since)
     inboxes = await from_each(primary, RECEIVED, since)

@@ -9,7 +9,7 @@ from uuid import UUID
 import asyncpg
 
 from quicksand.base.services import SIDECARS
-from quicksand.clients.broker import Subscribers, declared
+from quicksand.clients.broker import Subscribers, subscriptions
 from quicksand.clients.database import INBOX_EVENTS, IS_WEBHOOK, PARKED_ROWS, Node, first_id, from_each, with_timers
 from quicksand.verify import project
 from quicksand.verify.deliveries import Event
@@ -92,7 +92,7 @@ class Reader:
     since: UUID
     joined: Mapping[str, UUID]
     explained: Collection[str]
-    subscribers: Subscribers = field(default_factory=declared)
+    subscribers: Subscribers = field(default_factory=subscriptions)
 
     async def read(self, subjects: Sequence[UUID]) -> dict[UUID, Saga]:
         """Read the sagas of these subjects. Call this inside a snapshot."""
@@ -134,7 +134,7 @@ async def _work(primary: Node, subjects: Sequence[UUID] | None, explained: Colle
     )
     work = [(row[0], Wait(name, row[1], row[2])) for each in results for name, rows in each.items() for row in rows]
     if hook := project.invariants().unfinished:
-        with project.running("unfinished"):
+        with project.reporting_errors("unfinished"):
             pending = await hook(primary, subjects)
             work += [(id_, Wait("its saga", "has not ended", since)) for id_, since in pending.items()]
     wanted = None if subjects is None else {*subjects}

@@ -16,7 +16,7 @@ import asyncpg
 
 from quicksand.clients import database
 from quicksand.clients.addresses import Addresses
-from quicksand.clients.broker import Broker, declared
+from quicksand.clients.broker import Broker, subscriptions
 from quicksand.clients.database import INBOX_EVENTS, Node, from_each, kept_since
 from quicksand.verify.backlog import Backlog
 from quicksand.verify.bounds import Bounds
@@ -152,7 +152,7 @@ async def open_snapshot(
             parked=parked,
             ready=await broker.ready(),
             deliveries=Deliveries(
-                declared(),
+                subscriptions(),
                 {name: {row["id"] for row in rows} for name, rows in parked.items()},
                 await database.joined(primary),
             ),

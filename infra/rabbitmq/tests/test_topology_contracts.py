@@ -8,7 +8,7 @@ import pytest
 from chassis.messaging.events import Contract, Event
 from quicksand.base.services import SERVICES, Service
 from quicksand.topology import asyncapi, definitions
-from quicksand.topology.contracts import ContractError, load, refuse_contradictions
+from quicksand.topology.contracts import ContractError, check_contracts, load
 from quicksand.topology.files import dump_definitions, users_of
 
 
@@ -51,18 +51,18 @@ TABLE = contract("table", consumes={"kitchens": (BrewedAsHeard,)})
 
 def refused(*contracts: Contract) -> str:
     with pytest.raises(ContractError) as caught:
-        refuse_contradictions(contracts)
+        check_contracts(contracts)
     return str(caught.value)
 
 
 def test_the_services_contracts_fit_together() -> None:
     contracts = load()
     assert [contract.service for contract in contracts] == sorted(SERVICES)
-    refuse_contradictions(contracts)
+    check_contracts(contracts)
 
 
 def test_a_listener_may_know_optional_fields_that_nobody_sends() -> None:
-    refuse_contradictions([KITCHEN, TABLE])
+    check_contracts([KITCHEN, TABLE])
 
 
 def test_an_event_that_nobody_publishes_cannot_be_consumed() -> None:
@@ -78,12 +78,12 @@ def test_an_event_cannot_be_consumed_from_a_vhost_that_it_is_not_published_in() 
 
 def test_an_event_that_nobody_consumes_must_be_declared_so() -> None:
     assert refused(KITCHEN).startswith("kitchen publishes tea.brewed.v1, which no service consumes")
-    refuse_contradictions([contract("kitchen", (Brewed,), without_subscribers=(Brewed,))])
+    check_contracts([contract("kitchen", (Brewed,), without_subscribers=(Brewed,))])
 
 
 def test_a_new_subscriber_needs_no_edit_in_the_publisher() -> None:
     contracts = [contract("kitchen", (Brewed,), without_subscribers=(Brewed,)), TABLE]
-    refuse_contradictions(contracts)
+    check_contracts(contracts)
     assert "table.p00" in {row["destination"] for row in definitions.build(contracts, 1)["bindings"]}
 
 
@@ -94,7 +94,7 @@ def external(name: str, **events: list[str]) -> Service:
 def test_an_external_service_gets_queues_where_its_events_are_published() -> None:
     pager = external("pager", publishes=["pager.sent.v1"], consumes=["order.confirmed.v1", "payment.declined.v1"])
     contracts = load({**SERVICES, "pager": pager})
-    refuse_contradictions(contracts)
+    check_contracts(contracts)
     built = definitions.build(contracts, 1)
     assert {row["vhost"] for row in built["queues"] if row["name"] == "pager.p00"} == {"orders", "payments"}
     assert {row["vhost"]: row["write"] for row in built["permissions"] if row["user"] == "pager"} == {
@@ -106,7 +106,7 @@ def test_an_external_service_gets_queues_where_its_events_are_published() -> Non
 
 
 def test_the_fields_of_an_external_event_are_the_consumers_to_say() -> None:
-    refuse_contradictions([*load({"kitchen": external("kitchen", publishes=["tea.brewed.v1"])}), TABLE])
+    check_contracts([*load({"kitchen": external("kitchen", publishes=["tea.brewed.v1"])}), TABLE])
 
 
 def test_an_external_service_cannot_consume_what_nobody_publishes() -> None:

@@ -7,7 +7,7 @@ import pytest
 
 from chassis.messaging import Contract
 from quicksand.base.services import SERVICES
-from quicksand.topology.apply import bound_already
+from quicksand.topology.apply import without_new_bindings
 from quicksand.topology.contracts import load
 from quicksand.topology.definitions import MARKER_ARGUMENTS, build
 from quicksand.topology.files import Definitions, dump_definitions, is_marker
@@ -68,7 +68,7 @@ def test_a_service_that_only_the_broker_knows_is_one_that_is_gone(definitions: D
 def test_while_services_run_only_new_queues_are_bound_to_more_events(definitions: Definitions) -> None:
     queues = [row for row in definitions["queues"] if row["name"] != "payment.p00"]
     known = [row for row in definitions["bindings"] if not row["routing_key"].endswith("order.placed.v1")]
-    now = bound_already(definitions, {**definitions, "queues": queues, "bindings": known})
+    now = without_new_bindings(definitions, {**definitions, "queues": queues, "bindings": known})
     new = [row for row in now["bindings"] if row not in known]
     assert [(row["destination"], row["routing_key"]) for row in new] == [("payment.p00", "p00.order.placed.v1")]
 
@@ -80,7 +80,7 @@ def test_a_new_event_is_not_bound_for_its_new_subscriber_alone(is_routed):
 
     bound = [binding("audit.p00")] if is_routed else []
     live = {"queues": [{"vhost": "v", "name": name} for name in ("audit.p00", "billing.p00")], "bindings": bound}
-    now = bound_already({"bindings": [*bound, binding("billing.p00"), binding("claims.p00")]}, live)
+    now = without_new_bindings({"bindings": [*bound, binding("billing.p00"), binding("claims.p00")]}, live)
     assert now["bindings"] == ([*bound, binding("claims.p00")] if is_routed else [])
 
 

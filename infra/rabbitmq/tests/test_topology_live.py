@@ -193,10 +193,10 @@ def test_a_wrong_password_is_named(definitions: Definitions, tmp_path: Path) -> 
 
 def test_only_a_section_that_differs_is_imported(definitions, applied):
     with patch.object(applied, "post", wraps=applied.post) as post:
-        assert apply.attempt(definitions, applied) == []
+        assert apply.import_definitions(definitions, applied) == []
         post.assert_not_called()
         applied.put("policies", VHOST, "payment.partitions", body=WEAK)
-        assert apply.attempt(definitions, applied) == []
+        assert apply.import_definitions(definitions, applied) == []
         post.assert_called_once_with("definitions", body={"policies": definitions["policies"]})
 
 
@@ -214,7 +214,7 @@ def test_a_user_that_the_broker_does_not_know_is_named(definitions: Definitions)
 
 def test_partitions_that_were_added_are_part_of_the_topology(definitions: Definitions, applied: Management) -> None:
     more = extended(definitions, 3)
-    assert apply.attempt(more, applied) == []
+    assert apply.import_definitions(more, applied) == []
     applied.delete("bindings", VHOST, "e", "events", "q", "payment.p02", PLACED.replace("p00", "p02"))
     assert apply.run(definitions, change=False, wait_seconds=5) == 1
     assert apply.run(definitions, change=True, wait_seconds=5) == 0

@@ -12,7 +12,7 @@ import aiohttp
 from quicksand.control_room.databases import Databases
 from quicksand.control_room.outside import FAILURES
 from quicksand.control_room.places import Places
-from quicksand.control_room.seen import SLOW_SECONDS, Flow, Subject
+from quicksand.control_room.snapshot import SLOW_SECONDS, Flow, Subject
 from quicksand.control_room.subjects import Subjects
 from quicksand.control_room.waterfall import Bar, Step
 

@@ -3,8 +3,8 @@
 from collections.abc import Iterator, Mapping
 from typing import ClassVar
 
-from quicksand.control_room.seen import Seen
 from quicksand.control_room.sentence import Sentence, Sentences, server, service, waiting
+from quicksand.control_room.snapshot import Seen
 
 
 class ShopSentences(Sentences):

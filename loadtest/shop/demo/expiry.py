@@ -10,7 +10,7 @@ from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager
 from dataclasses import dataclass
 
-from quicksand.base.ports import ASIDE, HOST, free_base
+from quicksand.base.ports import HOST, SPARE_BASE, free_base
 from quicksand.stack import Extra, Stack, StackError, probes
 
 TTL_SECONDS = 2
@@ -38,7 +38,7 @@ class ShortTtlInstance:
 @asynccontextmanager
 async def short_ttl_instance(stack: Stack) -> AsyncIterator[ShortTtlInstance]:
     """Start the instance without waiting for it to be ready, and remove it after the block."""
-    port = free_base(ASIDE)
+    port = free_base(SPARE_BASE)
     internal_port = port + 1
     settings = {"QS_ORDER_TTL_SECONDS": str(TTL_SECONDS)}
     extra = await asyncio.to_thread(stack.start_extra, "order", port, internal_port, settings)

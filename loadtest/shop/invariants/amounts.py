@@ -12,7 +12,7 @@ DECIMALS = {
 DEFAULT_DECIMALS = 2
 
 
-def written(units: int, currency: str | None) -> str:
+def format_amount(units: int, currency: str | None) -> str:
     """Format an amount in minor units: 5000 gives "5000 JPY" or "50.00 EUR"."""
     return with_decimals(units, currency, DECIMALS.get(currency or "", DEFAULT_DECIMALS))
 

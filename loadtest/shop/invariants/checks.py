@@ -16,7 +16,7 @@ from quicksand.verify.report import Result
 from quicksand.verify.scope import Scoped
 from quicksand.verify.snapshot import Snapshot
 from quicksand.verify.window import Batch, Window
-from shop.invariants import asynchronous, emitted, endings, facts, live, lost, mails, money, promises, stock
+from shop.invariants import acknowledgements, asynchronous, emitted, endings, facts, live, lost, mails, money, stock
 from shop.invariants.failed_mails import FailedMails
 from shop.invariants.liveness import Liveness, liveness
 from shop.invariants.reads import check_reads
@@ -27,11 +27,11 @@ from shop.invariants.stripe_account import StripeAccount, with_stripe_remark
 from shop.invariants.wording import WORDING
 
 SLICE_CHECKS = (
-    promises.check_acknowledged,
+    acknowledgements.check_acknowledged,
     endings.check_terminal,
     money.check_money,
     asynchronous.check_waiting,
-    promises.check_indeterminate,
+    acknowledgements.check_indeterminate,
     emitted.check_versions,
     endings.check_endings,
     stock.check_prices,

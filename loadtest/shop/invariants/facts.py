@@ -25,11 +25,11 @@ from quicksand.verify.spool import FIRST, LAST, Row, Spool, array, spooling
 from shop.history import on_disk
 from shop.history.client_record import Record
 from shop.invariants import charges, outside, rows
+from shop.invariants.external_reader import ExternalReader
 from shop.invariants.mails import ORDER_ID, message_id
 from shop.invariants.rows import Facts, GlobalFacts
 from shop.invariants.statements import RULES, read_statements
 from shop.invariants.stripe_account import account_of
-from shop.invariants.witnesses import ExternalReader
 
 SLICE = 1_000  # orders
 ROWS_PER_ORDER = 10  # a slice also ends once a source has this many rows per order, as when the orders were deleted

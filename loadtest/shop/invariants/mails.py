@@ -14,7 +14,7 @@ from uuid import UUID, uuid5
 
 from quicksand.verify.report import Result
 from shop.history.spellings import address, matches
-from shop.invariants.amounts import DEFAULT_DECIMALS, with_decimals, written
+from shop.invariants.amounts import DEFAULT_DECIMALS, format_amount, with_decimals
 from shop.invariants.rows import ERASED, Facts, Mail, Notification, Order
 
 DOMAIN = "quicksand.example"
@@ -180,14 +180,16 @@ def _violations(facts: Facts, expected: Expected, unlogged: set[UUID], row: Noti
         recorded = placed if placed and placed.total_cents is not None else order
         amounts = _amounts(recorded.total_cents or 0, recorded.currency, exact=row.exact)
         yield from {
-            phrase for mail in copies for phrase in untold(mail, row.kind, order.id, *amounts, reason=order.reason)
+            phrase
+            for mail in copies
+            for phrase in content_violations(mail, row.kind, order.id, *amounts, reason=order.reason)
         }
 
 
 def _amounts(units: int, currency: str | None, *, exact: bool) -> list[str]:
     """Return the acceptable spellings of an amount in an email."""
     legacy = [] if exact else [with_decimals(units, currency, DEFAULT_DECIMALS)]
-    return [written(units, currency), *legacy]
+    return [format_amount(units, currency), *legacy]
 
 
 def _late_copies(copies: list[Mail]) -> int:
@@ -195,7 +197,9 @@ def _late_copies(copies: list[Mail]) -> int:
     return sum(later.arrived - mail.arrived >= LATE for mail, later in pairwise(copies))
 
 
-def untold(mail: Mail, kind: str, order_id: UUID, *amounts: str, reason: str | None = None) -> Iterator[str]:
+def content_violations(
+    mail: Mail, kind: str, order_id: UUID, *amounts: str, reason: str | None = None
+) -> Iterator[str]:
     """Yield each required statement that the email lacks, and each false one that it makes.
 
     Any of `amounts` is correct. `reason` is why the order was cancelled. A recipient sees either the text or the HTML

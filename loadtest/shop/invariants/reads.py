@@ -9,8 +9,8 @@ from uuid import UUID
 
 from quicksand.verify.report import Result
 from shop.history.lines import OK, OrderSeen, ProductSeen, StockSeen
-from shop.invariants.amounts import written
-from shop.invariants.promises import NO_RECORD
+from shop.invariants.acknowledgements import NO_RECORD
+from shop.invariants.amounts import format_amount
 from shop.invariants.responses import had_status
 from shop.invariants.rows import Facts
 
@@ -99,7 +99,7 @@ def _unbalanced(read: StockSeen) -> bool:
 
 
 def _describe_product_read(read: ProductSeen) -> str:
-    return f"{read.sku}: {written(read.price_cents or 0, read.currency)}"
+    return f"{read.sku}: {format_amount(read.price_cents or 0, read.currency)}"
 
 
 def _describe_order_reads(reads: list[OrderSeen]) -> str:

@@ -14,7 +14,7 @@ from quicksand.verify.deliveries import Event
 from shop.history.client_record import Record
 from shop.history.lines import Placed
 from shop.history.spellings import address
-from shop.invariants.amounts import written
+from shop.invariants.amounts import format_amount
 
 ERASED = "[erased]"
 CLOCK_SKEW = timedelta(seconds=1)  # the tolerated clock skew between hosts
@@ -40,7 +40,7 @@ class Order(NamedTuple):
 
     @property
     def total(self) -> str:
-        return written(self.total_cents, self.currency)
+        return format_amount(self.total_cents, self.currency)
 
 
 class Payment(NamedTuple):
@@ -62,7 +62,7 @@ class Payment(NamedTuple):
 
     @property
     def amount(self) -> str:
-        return written(self.amount_cents, self.currency)
+        return format_amount(self.amount_cents, self.currency)
 
 
 class Notification(NamedTuple):
@@ -141,7 +141,7 @@ class Entry(NamedTuple):
 
     @property
     def amount(self) -> str:
-        return written(self.amount_cents, self.currency)
+        return format_amount(self.amount_cents, self.currency)
 
     @property
     def moves(self) -> bool:
@@ -163,7 +163,7 @@ class ProviderRequest(NamedTuple):
 
     @property
     def amount(self) -> str:
-        return written(self.amount_cents, self.currency)
+        return format_amount(self.amount_cents, self.currency)
 
     @property
     def failed(self) -> bool:

@@ -8,7 +8,7 @@ from functools import partial
 from quicksand.verify.report import Result
 from shop.history.client_record import Price
 from shop.history.lines import Placed
-from shop.invariants.amounts import written
+from shop.invariants.amounts import format_amount
 from shop.invariants.rows import Facts, GlobalFacts, Order, Stock
 
 VIOLATIONS: dict[str, Callable[[Stock], bool]] = {
@@ -82,7 +82,7 @@ def _price_violations(facts: Facts, order: Order, counts: dict[str, int]) -> Ite
     if lines != order.total_cents:
         yield (
             "the order's total is not the sum of its lines",
-            f"{order.id}: total {order.total}, its lines {written(lines, order.currency)}",
+            f"{order.id}: total {order.total}, its lines {format_amount(lines, order.currency)}",
         )
     if (placed := facts.record.accepted.get(order.id)) is None:
         return
@@ -114,6 +114,6 @@ def _totals(prices: dict[str, set[Price]], placed: Placed) -> set[Price]:
 
 def _describe_price(facts: Facts, order: Order, placed: Placed, totals: set[Price]) -> str:
     moved = ", ".join(f"{e.kind} {e.amount}" for e in facts.entries(order.id)) or "nothing"
-    valid = " or ".join(written(*total) for total in sorted(totals)) or "unknown"
-    acknowledged, stored = written(placed.total_cents or 0, placed.currency), order.total
+    valid = " or ".join(format_amount(*total) for total in sorted(totals)) or "unknown"
+    acknowledged, stored = format_amount(placed.total_cents or 0, placed.currency), order.total
     return f"{order.id}: acknowledged {acknowledged}, expected {valid}, stored {stored}, ledger: {moved}"

@@ -3,7 +3,7 @@
 import sys
 
 from quicksand.clients.command import Parser, sentences
-from quicksand.drill.running import load_options, loaded
+from quicksand.drill.running import load_options, run_under_load
 from quicksand.load.target import Target
 from quicksand.load.verdict import EXIT
 from shop.isolation import table
@@ -18,7 +18,7 @@ def main() -> None:
         rows = table.chosen(arguments.rows)
         target = Target.find(arguments.stack)
         measuring, arguments.rate = Measuring(target, rows), arguments.rate or RATE
-        verdict = loaded(arguments, target, "isolation", measuring.act, options=MIX)
+        verdict = run_under_load(arguments, target, "isolation", measuring.act, options=MIX)
         measuring.conclude(verdict)
         print(f"results: {table.RESULTS}; quicksand generate writes docs/reference/measurements.md from them")
         sys.exit(EXIT[verdict.outcome])

@@ -12,7 +12,7 @@ from quicksand.base.failures import Failures
 from quicksand.base.services import SERVICES
 from quicksand.clients.history import record_fault
 from quicksand.clients.prometheus import Prometheus
-from quicksand.drill.faults import whole
+from quicksand.drill.faults import is_all_ready
 from quicksand.drill.gray import Buggy
 from quicksand.drill.monitor import Labels, alert_name
 from quicksand.drill.recovery import requests_since
@@ -24,7 +24,7 @@ from quicksand.load.statistics import percentile
 from quicksand.load.target import Target
 from quicksand.load.verdict import Check, Verdict
 from quicksand.ops.doctor.__main__ import lines
-from quicksand.ops.doctor.examination import Patient, Report, examine
+from quicksand.ops.doctor.examination import ExaminedStack, Report, examine
 from quicksand.ops.doctor.findings import Finding, Severity
 from quicksand.stack import StackError
 from shop.faults.customer import Customer
@@ -82,7 +82,7 @@ class Measuring:
                     f"{row.name} cannot be measured (the table needs quicksand up --replicas 2): {error}"
                 ) from None
         self._target, self._rows = target, rows
-        self._patient = Patient.load(target.stack.name)
+        self._patient = ExaminedStack.load(target.stack.name)
         self._prometheus = Prometheus(target.prometheus)
         self._failures = Failures()
         self._results: dict[str, Result] = {}
@@ -194,7 +194,7 @@ class Measuring:
             async with asyncio.timeout(over + RECOVERY_SECONDS - time.time()):
                 if await self._wait_until_settled(orders):
                     seconds = time.time() - over
-                    while not await asyncio.to_thread(whole, self._target.stack):
+                    while not await asyncio.to_thread(is_all_ready, self._target.stack):
                         await asyncio.sleep(POLL_SECONDS)
                         seconds = time.time() - over
                     return round(max(seconds, await self._recovery.since(over)), 1)

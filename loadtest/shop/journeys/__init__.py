@@ -3,8 +3,8 @@
 from quicksand.base.errors import StackError
 from quicksand.load.session import Session
 from shop.journeys import bank
+from shop.journeys.choices import Choices, draw_choices
 from shop.journeys.options import Options, product
-from shop.journeys.wishes import Choices, draw_choices
 
 __all__ = ["ENDS", "START", "SUCCESSFUL_END", "Options", "probe", "set_up", "visit", "visits_per_saga"]
 

@@ -10,7 +10,7 @@ from typing import Literal
 from uuid import UUID
 
 from quicksand.base.errors import StackError
-from shop.invariants.amounts import written
+from shop.invariants.amounts import format_amount
 from shop.reconcile.witnesses import Observed, Stored
 
 Remedy = Literal["refund", "cancel", "wait", ""]
@@ -43,7 +43,7 @@ def _case(id_: UUID, observed: Observed, order: Stored | None) -> Case | None:
     if status == "pending" and (observed.kept_cents or observed.voided):
         return Case(id_, f"{whose}: the provider has had its charge", "wait")
     if status != "confirmed" and observed.kept_cents:
-        return Case(id_, f"{whose}: {written(observed.kept_cents, observed.currency)} were taken", "refund")
+        return Case(id_, f"{whose}: {format_amount(observed.kept_cents, observed.currency)} were taken", "refund")
     if order is None or (status == "cancelled" and observed.refunded and not order.may_be_charged):
         return Case(id_, f"{whose}: {'paid back' if observed.refunded else 'nothing was taken'}", "")
     if status != "cancelled" and (observed.cancelled or observed.voided):

@@ -14,7 +14,7 @@ from chassis_kit import PATIENCE_SECONDS, connected, eventually
 from chassis.data import DatabaseSettings
 from chassis.data.errors import DRIVER_ERRORS
 from quicksand.runtimes.native import postgres
-from quicksand.runtimes.native.temporary import OPTIONS, WITH_ITS_PARENT
+from quicksand.runtimes.native.temporary import DIE_WITH_PARENT, OPTIONS
 
 WAITING = "SELECT pid FROM pg_stat_activity WHERE wait_event = 'SyncRep'"
 STREAMING = "SELECT sync_state = 'sync' AND state = 'streaming' FROM pg_stat_replication"
@@ -89,7 +89,7 @@ async def with_standby(primary: DatabaseSettings) -> AsyncIterator[Nodes]:
     copy = [programs / "pg_basebackup", "-h", nodes.place, "-U", "postgres", "-D", "standby", "-RN", "-c", "fast"]
     await asyncio.to_thread(subprocess.run, copy, check=True, **there)
     options = ["-D", "standby", "-k", nodes.place, "-p", "5433", "--wal_retrieve_retry_interval=20ms", *OPTIONS]
-    with subprocess.Popen([*WITH_ITS_PARENT, programs / "postgres", *options], **there) as server:  # noqa: ASYNC220  it returns at once
+    with subprocess.Popen([*DIE_WITH_PARENT, programs / "postgres", *options], **there) as server:  # noqa: ASYNC220  it returns at once
         try:
             await configure(primary, "synchronous_standby_names", "*")
             await once_true(nodes.standby, "SELECT true")

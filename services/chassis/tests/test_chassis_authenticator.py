@@ -84,7 +84,7 @@ def _expired(*_: Any, **__: Any) -> dict[str, Any]:
 async def test_a_token_is_worth_nothing_once_its_key_was_replaced(
     issuer: Issuer, authenticator: Authenticator, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr(KeyFile, "look_seconds", 0)
+    monkeypatch.setattr(KeyFile, "check_seconds", 0)
     header = issuer.header("me")
     await authenticator.caller(header)
     issuer.rotate()

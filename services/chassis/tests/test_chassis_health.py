@@ -15,7 +15,7 @@ from starlette.routing import Route
 
 from chassis.runtime.health import Health
 from chassis.runtime.server import Server
-from quicksand.base.ports import ASIDE, free_base
+from quicksand.base.ports import SPARE_BASE, free_base
 
 
 async def started(server: Server) -> bool:
@@ -88,7 +88,7 @@ async def test_a_request_under_way_is_answered_when_the_server_stops() -> None:
         await go_on.wait()
         return JSONResponse("done")
 
-    server = Server(Starlette(routes=[Route("/", slow)]), "127.0.0.1", free_base(ASIDE))
+    server = Server(Starlette(routes=[Route("/", slow)]), "127.0.0.1", free_base(SPARE_BASE))
     serving = asyncio.create_task(server.serve())
     await eventually(lambda: started(server))
     async with aiohttp.ClientSession(f"http://127.0.0.1:{port_of(server)}") as http:

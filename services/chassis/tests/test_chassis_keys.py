@@ -33,13 +33,13 @@ def file(tmp_path: Path) -> Path:
 def test_a_rotated_key_is_found_and_a_withdrawn_one_is_not_without_a_restart(file: Path) -> None:
     file.write_text(jwks(jwk("old")))
     keys = KeyFile(file)
-    keys.look_seconds = 3600
+    keys.check_seconds = 3600
     assert isinstance(keys.find("old"), jwt.PyJWK)
     fresh = file.with_suffix(".new")
     fresh.write_text(jwks(jwk("new")))
     fresh.replace(file)
     assert keys.find("new") is None
-    keys.look_seconds = 0
+    keys.check_seconds = 0
     assert keys.find("new") is not None
     assert keys.find("old") is None
 
@@ -50,7 +50,7 @@ def test_a_file_that_breaks_later_leaves_the_keys_as_they_are_until_it_is_whole_
 ) -> None:
     file.write_text(jwks(jwk("old")))
     keys = KeyFile(file)
-    keys.look_seconds = 0
+    keys.check_seconds = 0
     file.unlink() if content is None else file.write_text(content)
     assert keys.find("old") is not None
     file.write_text(jwks(jwk("new"), jwk("newer")))
@@ -60,7 +60,7 @@ def test_a_file_that_breaks_later_leaves_the_keys_as_they_are_until_it_is_whole_
 def test_a_read_that_fails_is_repeated_although_the_file_does_not_change_again(file: Path) -> None:
     file.write_text(jwks(jwk("old")))
     keys = KeyFile(file)
-    keys.look_seconds = 0
+    keys.check_seconds = 0
     file.write_text(jwks(jwk("newer")))
     with mock.patch.object(Path, "read_bytes", side_effect=OSError(errno.EMFILE, "Too many open files")):
         assert keys.find("old") is not None

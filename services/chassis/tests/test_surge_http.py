@@ -9,7 +9,7 @@ from chassis_shop import ALONE, Answer, Shop, open_shop
 
 from chassis.data.database import Database, Transaction
 from chassis.data.ids import uuid7
-from chassis.overload.places import PLACES
+from chassis.overload.slots import SLOTS
 from chassis.schema.maintenance import Maintenance
 from quicksand.clients.tokens import Tokens
 
@@ -60,11 +60,11 @@ async def test_while_what_was_accepted_takes_too_long_nothing_new_is_begun_and_t
     assert (await shop.make(**customer)).status == 201
 
 
-@pytest.mark.parametrize(("behind", "at_once"), [(False, PLACES), (True, 1)])
+@pytest.mark.parametrize(("behind", "at_once"), [(False, SLOTS), (True, 1)])
 async def test_few_commands_are_in_their_transactions_at_once_and_one_while_the_consumer_is_behind(
     shop: Shop, database: Database, *, behind: bool, at_once: int
 ) -> None:
-    under_way, most, asked = 0, 0, 3 * PLACES
+    under_way, most, asked = 0, 0, 3 * SLOTS
     go_on = asyncio.Event()
 
     async def wait(_: Transaction) -> None:

@@ -30,9 +30,9 @@ from provider.requests import (
     LedgerQuery,
     LogQuery,
     RefundRequest,
-    key_of,
     read_json,
     read_query,
+    validate_key,
 )
 from simulator import page
 from simulator.expiry import Expiry
@@ -68,7 +68,7 @@ class Api:
 
     async def charge(self, request: Request) -> Response:
         """Create a charge: 201 for a new one (even if declined), 200 with the current state for a replay."""
-        key = key_of(request.headers.get("idempotency-key"), "Idempotency-Key")
+        key = validate_key(request.headers.get("idempotency-key"), "Idempotency-Key")
         try:
             body = await read_json(request, ChargeRequest)  # read first, so that a disconnect cannot abort the charge
         except Problem as problem:
@@ -91,13 +91,13 @@ class Api:
         slow = self._injector.slow_refund()
         if cents is None:
             return await self._void_or_refund(request, "refund", partial(charges.refund, slow=slow))
-        key = key_of(request.headers.get("idempotency-key", request.path_params["key"]), "Idempotency-Key")
+        key = validate_key(request.headers.get("idempotency-key", request.path_params["key"]), "Idempotency-Key")
         step = partial(charges.refund_part, key=key, amount_cents=cents, slow=slow)
         return await self._void_or_refund(request, "refund", step, cents)
 
     async def look_up(self, request: Request) -> Response:
         """Return the charge, or 404 if no charge has this key."""
-        key = key_of(request.path_params["key"], "key")
+        key = validate_key(request.path_params["key"], "key")
         await self._injector.apply_general_faults()
         charge = self._ledger.find(key)
         if charge is None:
@@ -150,7 +150,7 @@ class Api:
     async def _void_or_refund(
         self, request: Request, command: Literal["void", "refund"], step: Step, cents: int = 0
     ) -> Response:
-        logged = LoggedRequest(key_of(request.path_params["key"], "key"), command, cents)
+        logged = LoggedRequest(validate_key(request.path_params["key"], "key"), command, cents)
         await self._inject_faults(logged)
         return await self._record(request, logged, step)
 

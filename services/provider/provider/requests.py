@@ -98,7 +98,7 @@ class ChargesQuery(BaseModel):
     limit: Annotated[int, Field(ge=1, le=10_000)] = 1000
 
 
-def key_of(text: str | None, field: str) -> str:
+def validate_key(text: str | None, field: str) -> str:
     """Validate a key: up to 128 letters, digits and `.`, `_`, `:`, `-`, so that it is safe in a URL path."""
     if text is None:
         raise Problem(400, f"{field} is missing", field)

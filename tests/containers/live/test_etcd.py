@@ -29,7 +29,7 @@ PLAIN = (
 
 def start(project: Stack, *words: str, options: tuple[str, ...] = ()) -> None:
     """A new container with the same volume."""
-    docker.both("rm", "--force", NAME)
+    docker.combined_output("rm", "--force", NAME)
     volume = ("--volume", f"{NAME}:/var/lib/etcd")
     docker.run("run", "--detach", "--name", NAME, *PLACE, *volume, *options, f"{project.name}-etcd", *words)
 
@@ -61,13 +61,13 @@ def member(project: Stack) -> Iterator[None]:
         start(project, script, *one["command"], options=(*settings, *files, "--entrypoint", program))
         yield
     finally:
-        docker.both("rm", "--force", NAME)
-        docker.both("volume", "rm", NAME)
+        docker.combined_output("rm", "--force", NAME)
+        docker.combined_output("volume", "rm", NAME)
 
 
 def hears_plainly() -> bool:
     """Whether it listens where members without TLS did."""
-    return "refused" not in docker.both("exec", NAME, "bash", "-c", ": < /dev/tcp/etcd-1/2380")
+    return "refused" not in docker.combined_output("exec", NAME, "bash", "-c", ": < /dev/tcp/etcd-1/2380")
 
 
 @pytest.mark.usefixtures("member")

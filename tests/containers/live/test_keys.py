@@ -25,7 +25,7 @@ async def test_keys_that_are_replaced_are_read_without_a_restart(
     async def times_read() -> int:
         async with session.get(url, headers=visitor) as answer:
             assert answer.status == 200
-        return (await asyncio.to_thread(docker.both, "logs", project.find("order").id)).count(READ)
+        return (await asyncio.to_thread(docker.combined_output, "logs", project.find("order").id)).count(READ)
 
     before_that = await times_read()
     file = preflight.secrets_directory() / preflight.TOKEN_KEYS

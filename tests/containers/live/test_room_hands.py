@@ -22,7 +22,7 @@ from quicksand.runtimes import docker
 from quicksand.runtimes.docker.containers import LABEL
 from quicksand.runtimes.native import free_base
 from quicksand.runtimes.remote import network_faults
-from quicksand.runtimes.remote.agent.stack import AgentStack, with_hands
+from quicksand.runtimes.remote.agent.stack import AgentStack, with_agent
 from quicksand.stack import StackError
 
 pytestmark = pytest.mark.long
@@ -92,7 +92,7 @@ def stack(engine: Docker, directory: Path) -> Iterator[AgentStack]:
         patch.setenv("HANDS_URL", f"http://127.0.0.1:{port}")
         try:
             assert until(
-                lambda: isinstance(with_hands(network_faults.ReachedStack("ours")), AgentStack), PATIENCE_SECONDS
+                lambda: isinstance(with_agent(network_faults.ReachedStack("ours")), AgentStack), PATIENCE_SECONDS
             )
             yield AgentStack("ours")
         finally:

@@ -52,7 +52,9 @@ def compare(releases: Sequence[Release], new: Path = CHECKOUT) -> dict[str, list
     return {release.name: [broken for kind in found for broken in kind.get(release, ())] for release in releases}
 
 
-def judge(found: Mapping[str, Sequence[str]], corrections: Mapping[str, Mapping[str, str]]) -> Iterator[str]:
+def unexpected_results(
+    found: Mapping[str, Sequence[str]], corrections: Mapping[str, Mapping[str, str]]
+) -> Iterator[str]:
     """Yield an error for each break that corrections.yml does not list, and for each stale entry in that file.
 
     A correction is listed under the last release that had the old behaviour, and counts for the earlier ones too.
@@ -75,7 +77,7 @@ def main() -> None:
         found = compare([find(given)] if given else RELEASES)
     except StackError as error:
         sys.exit(str(error))
-    errors = [*judge(found, yaml.safe_load(CORRECTIONS.read_text()) or {})]
+    errors = [*unexpected_results(found, yaml.safe_load(CORRECTIONS.read_text()) or {})]
     print("\n".join(errors) or f"what worked with {', '.join(found)} still works")
     sys.exit(bool(errors))
 

@@ -7,7 +7,7 @@ from typing import Any
 
 from quicksand.contracts.reading import read
 from quicksand.contracts.schema import Schema
-from quicksand.dev.compatibility.schemas import accepts_less, says_less
+from quicksand.dev.compatibility.schemas import request_breaks, response_breaks
 
 Document = dict[str, Any]
 METHODS = ("get", "head", "post", "put", "patch", "delete")
@@ -50,7 +50,7 @@ def _request_breaks(name: str, old: tuple[Document, Document], new: tuple[Docume
             continue
         if current.get("required") and not each.get("required"):
             yield f"{where} is required"
-        yield from accepts_less(where, Schema(old[0], each["schema"]), Schema(new[0], current["schema"]))
+        yield from request_breaks(where, Schema(old[0], each["schema"]), Schema(new[0], current["schema"]))
     for (place, parameter), each in now.items():
         if each.get("required") and (place, parameter) not in before:
             yield f"{name}: {place} parameter {parameter} is new and required"
@@ -58,7 +58,9 @@ def _request_breaks(name: str, old: tuple[Document, Document], new: tuple[Docume
         if (current := new[1].get("requestBody", {}).get("content", {}).get(media_type)) is None:
             yield f"{name}: takes no {media_type}"
         else:
-            yield from accepts_less(f"{name}: body", Schema(old[0], body["schema"]), Schema(new[0], current["schema"]))
+            yield from request_breaks(
+                f"{name}: body", Schema(old[0], body["schema"]), Schema(new[0], current["schema"])
+            )
     if new[1].get("requestBody", {}).get("required") and "requestBody" not in old[1]:
         yield f"{name}: needs a body"
 
@@ -83,7 +85,7 @@ def _response_breaks(name: str, old: tuple[Document, Document], new: tuple[Docum
                 yield f"{where} is no {media_type}"
             elif "schema" in body:
                 schema = current["content"][media_type].get("schema", {})
-                yield from says_less(where, Schema(old[0], body["schema"]), Schema(new[0], schema))
+                yield from response_breaks(where, Schema(old[0], body["schema"]), Schema(new[0], schema))
 
 
 def _event_breaks(old: Document, new: Document) -> Iterator[str]:

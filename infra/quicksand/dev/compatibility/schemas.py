@@ -25,14 +25,14 @@ SAMPLING = settings(  # for `counterexample`; deterministic
 )
 
 
-def accepts_less(where: str, old: Schema, new: Schema) -> Iterator[str]:
+def request_breaks(where: str, old: Schema, new: Schema) -> Iterator[str]:
     """Yield a message for each input that the old schema accepts and the new one rejects."""
     for variant in old.variants:
         reasons = [[*_input_breaks(where, variant, other)] for other in new.variants]
         yield from min(reasons, key=len, default=[])
 
 
-def says_less(where: str, old: Schema, new: Schema) -> Iterator[str]:
+def response_breaks(where: str, old: Schema, new: Schema) -> Iterator[str]:
     """Yield a message for each response field that is gone, has become optional, or may have another type."""
     for variant in new.variants:
         reasons = [[*_output_breaks(where, other, variant)] for other in old.variants]
@@ -46,12 +46,12 @@ def _input_breaks(where: str, old: Schema, new: Schema) -> Iterator[str]:
     yield from _value_breaks(where, old, new)
     for name, schema in old.properties.items():
         if name in new.properties:
-            yield from accepts_less(f"{where}.{name}", schema, new.properties[name])
+            yield from request_breaks(f"{where}.{name}", schema, new.properties[name])
         else:
             yield f"{where}.{name} is gone"
     yield from (f"{where}.{name} is required" for name in sorted(new.required - old.required))
     if old.items and new.items:
-        yield from accepts_less(f"{where}[]", old.items, new.items)
+        yield from request_breaks(f"{where}[]", old.items, new.items)
 
 
 def _value_breaks(where: str, old: Schema, new: Schema) -> Iterator[str]:
@@ -88,9 +88,9 @@ def _output_breaks(where: str, old: Schema, new: Schema) -> Iterator[str]:
             continue
         if name in old.required - new.required:
             yield f"{where}.{name} may be absent"
-        yield from says_less(f"{where}.{name}", schema, new.properties[name])
+        yield from response_breaks(f"{where}.{name}", schema, new.properties[name])
     if old.items and new.items:
-        yield from says_less(f"{where}[]", old.items, new.items)
+        yield from response_breaks(f"{where}[]", old.items, new.items)
 
 
 def _listed(values: Any) -> str:

@@ -6,7 +6,7 @@ from dataclasses import replace
 from quicksand.contracts import committed, describing
 from quicksand.contracts.snapshot import Snapshot
 from quicksand.dev.generate import erasures
-from quicksand.topology.contracts import load, refuse_contradictions
+from quicksand.topology.contracts import check_contracts, load
 
 PATTERNS: list[str] = []
 
@@ -19,7 +19,7 @@ def files() -> dict[str, str]:
 def checked(accept: Collection[str] = ()) -> tuple[Snapshot, list[str]]:
     """Returns the code's contracts, and the warnings about them. Raises `StackError` or `ContractError`."""
     contracts = load()
-    refuse_contradictions(contracts)
+    check_contracts(contracts)
     snapshot, warnings = committed.check(describing.of_services(contracts), accept)
     earlier = [*filter(None, [committed.generated(), *committed.baselines()])]  # `up` also deploys uncommitted marks
     personal, missed = erasures.check(contracts, erasures.declared(), earlier)

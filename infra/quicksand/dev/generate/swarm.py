@@ -10,7 +10,7 @@ from quicksand.base.plain_yaml import Dumper, dump
 from quicksand.base.services import ADDRESSES, SERVICES
 from quicksand.dev.generate import services as generated
 from quicksand.dev.generate.edge import OPENAPI_FILE
-from quicksand.runtimes.swarm.clusters import MEMBERS, in_threes
+from quicksand.runtimes.swarm.clusters import MEMBERS, with_clusters
 from quicksand.runtimes.swarm.translate import TOKEN_KEYS, Octal, is_job, service
 
 Row = dict[str, Any]
@@ -67,7 +67,7 @@ def stack(compose: Row) -> Row:
         shared = {key: value for key, value in wanted[name]["environment"].items() if key not in own}
         wanted[name]["environment"] = shared | declared.variables("swarm", **ADDRESSES)
         wanted[name]["volumes"] = [*wanted[name]["volumes"], "./infra/swarm/ready-once:/ready-once:ro"]
-    services = {name: service(name, one, sources) for name, one in sorted(in_threes(wanted).items())}
+    services = {name: service(name, one, sources) for name, one in sorted(with_clusters(wanted).items())}
     return {
         "version": "3.9",
         "services": services,

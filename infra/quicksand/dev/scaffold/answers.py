@@ -16,7 +16,7 @@ from quicksand.base.port_offsets import first_free
 from quicksand.base.ports import OFFSETS
 from quicksand.base.services import DECLARED, ROOM, SERVICES
 from quicksand.base.services.names import RESERVED_DATABASES, conflict, is_edge_path
-from quicksand.dev.scaffold.words import forms
+from quicksand.dev.scaffold.plurals import forms
 from quicksand.topology.contracts import load
 
 NAME = re.compile(r"[a-z][a-z0-9]{1,19}")

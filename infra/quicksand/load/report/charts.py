@@ -13,7 +13,7 @@ from quicksand.load.statistics import PERCENTS
 from quicksand.load.tables import Tables
 from quicksand.load.words import ONE, SUBJECTS
 from quicksand.observe.plot import COLOURS, Plot, Point, ceiling
-from quicksand.observe.preview.words import value
+from quicksand.observe.preview.formatting import value
 
 WIDTH, HEIGHT = 960, 150
 LEFT, RIGHT, TOP, BOTTOM = 56, 18, 6, 18

@@ -12,7 +12,7 @@ from quicksand.load.report.charts import Charts
 from quicksand.load.tables import of_runs
 from quicksand.load.words import ONE, SUBJECTS
 from quicksand.observe import plot
-from quicksand.observe.preview.words import value
+from quicksand.observe.preview.formatting import value
 
 
 def write(directory: Path) -> Path:

@@ -12,7 +12,7 @@ from typing import Any, NamedTuple
 from quicksand.clients.prometheus import Series, Window
 from quicksand.observe.boards.palette import COLOURS
 from quicksand.observe.plot import Plot, ceiling
-from quicksand.observe.preview import words
+from quicksand.observe.preview import formatting
 from quicksand.stack import StackError
 
 Lines = list[tuple[str, Series]]  # series with their names
@@ -150,14 +150,14 @@ def _lines(frame: Frame, lines: Lines) -> Iterator[str]:
 
 def _ticks(low: float, high: float, unit: str) -> dict[float, str]:
     """Return the ticks of the value axis: round values from `low` to `high`, each with its label."""
-    size = next((size for size, _ in words.BINARY if high >= size), 1) if unit == "bytes" else 1
+    size = next((size for size, _ in formatting.BINARY if high >= size), 1) if unit == "bytes" else 1
     step = ceiling((high - low) / 5 / size) * size
-    return {step * n: words.value(step * n, unit) for n in range(math.ceil(low / step), int(high / step) + 1)}
+    return {step * n: formatting.value(step * n, unit) for n in range(math.ceil(low / step), int(high / step) + 1)}
 
 
 def _background(frame: Frame, plot: Plot, kind: str = "band") -> Iterator[str]:
     """Draw the time axis, and a band for each injected fault."""
-    moments = words.moments(frame.window.start, frame.window.end, most=max(2, min(7, int(plot.width / TICK))))
+    moments = formatting.moments(frame.window.start, frame.window.end, most=max(2, min(7, int(plot.width / TICK))))
     yield from plot.clock(
         {at: name for at, name in moments.items() if plot.left + RIGHT < plot.x(at) < frame.width - TICK / 2}
     )
@@ -187,7 +187,10 @@ def _stat(frame: Frame, lines: Lines) -> Iterator[str]:
     """Draw the values at the window's end. An earlier value could be from before an outage."""
     for number, (name, series) in enumerate(lines):
         last = series.values[-1]
-        kind, shown = frame.colour(last) if math.isfinite(last) else "gray", words.value(last, frame.defaults["unit"])
+        kind, shown = (
+            frame.colour(last) if math.isfinite(last) else "gray",
+            formatting.value(last, frame.defaults["unit"]),
+        )
         if len(lines) == 1:
             figure = text(frame.width / 2, frame.height / 2 + 22, shown, f"large {kind}", "middle")
             yield f'<g font-size="{min(32, 1.6 * (frame.width - 2 * RIGHT) / len(shown)):.0f}">{figure}</g>'
@@ -260,7 +263,7 @@ def _buckets(lines: Lines) -> Lines:
     for _, series in ordered:
         alone = [value - less for value, less in zip(series.values, below, strict=True)]
         limit = series.labels["le"]
-        name = "longer" if limit == "+Inf" else f"to {words.value(float(limit), 's')}"
+        name = "longer" if limit == "+Inf" else f"to {formatting.value(float(limit), 's')}"
         rows.append((name, Series(series.labels, series.times, alone)))
         below = series.values
     return rows
@@ -279,7 +282,7 @@ def _table(frame: Frame, lines: Lines) -> Iterator[str]:
     if len(lines) > most:
         yield text(frame.width - RIGHT, TOP - 14, f"{most} of {len(lines)}", "tick", "end")
     for series in sorted((series for _, series in lines), key=lambda series: -series.values[0])[:most]:
-        cells = series.labels | {"Value": words.value(series.values[0], frame.defaults["unit"])}
+        cells = series.labels | {"Value": formatting.value(series.values[0], frame.defaults["unit"])}
         rows.append([cells.get(name, "") for name in names])
     x = float(RIGHT)
     for column in zip(*rows, strict=True):

@@ -6,7 +6,7 @@ from typing import Any, NamedTuple
 from urllib.parse import urlsplit
 
 from quicksand.clients.prometheus import RATE_SECONDS, SCRAPE_SECONDS, Prometheus, Series, Window
-from quicksand.observe.preview import words
+from quicksand.observe.preview import formatting
 from quicksand.observe.preview.panels import Lines
 
 
@@ -30,7 +30,7 @@ class Queries:
         step = self.window.step
         query = f"max_over_time(({{}})[{step:.0f}s:{SCRAPE_SECONDS}s])" if step > SCRAPE_SECONDS else "{}"
         return [
-            (words.legend(annotation["textFormat"], series.labels), series)
+            (formatting.legend(annotation["textFormat"], series.labels), series)
             for annotation in board["annotations"]["list"]
             for series in self.prometheus.over(query.format(annotation["target"]["expr"]), self.window)
         ]
@@ -45,7 +45,7 @@ class Queries:
             query = query.replace("$service", self.service or ".*")
             for series in prometheus.at(query, window.end) if instant else prometheus.over(query, window):
                 if not series.empty:
-                    name = words.legend(target.get("legendFormat", ""), series.labels)
+                    name = formatting.legend(target.get("legendFormat", ""), series.labels)
                     yield name, series, link(panel, target, series.labels.get("service", ""))
 
 

@@ -7,7 +7,7 @@ from typing import Protocol
 from quicksand.base.services import SERVICES
 from quicksand.ops.autoscale.readings import Count
 from quicksand.runtimes import compose, docker
-from quicksand.runtimes.compose.changing import Change
+from quicksand.runtimes.compose.update import Change
 from quicksand.runtimes.kubernetes.stack import KubernetesStack
 from quicksand.runtimes.swarm import deployed
 from quicksand.runtimes.swarm.translate import REPLICAS

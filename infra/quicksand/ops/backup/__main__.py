@@ -13,7 +13,7 @@ from quicksand.base.project import PROJECT
 from quicksand.base.services import HOSTED
 from quicksand.ops.backup import jobs, restore
 from quicksand.ops.backup.catalog import Survey, survey
-from quicksand.ops.backup.nodes import ask
+from quicksand.ops.backup.nodes import run_on_node
 from quicksand.ops.backup.times import format_time, parse_moment
 from quicksand.runtimes.select import implementation
 from quicksand.stack import Stack, StackError
@@ -83,7 +83,7 @@ def _take(arguments: argparse.Namespace) -> None:
         if not found.leader:
             raise StackError("no Postgres node is the primary, so no backup can be taken: see quicksand status")
         began = time.monotonic()
-        ask(stack, found.leader, "take-full" if arguments.full else "take")
+        run_on_node(stack, found.leader, "take-full" if arguments.full else "take")
         print(f"{found.leader} has taken a backup in {time.monotonic() - began:.1f} s")
         found = survey(stack)
     _list(found)

@@ -5,13 +5,13 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 from datetime import UTC, datetime
 
-from quicksand.ops.backup.nodes import ask
+from quicksand.ops.backup.nodes import run_on_node
 from quicksand.ops.backup.times import format_time
 from quicksand.stack import Stack, StackError
 
 
 @dataclass(frozen=True)
-class Stored:
+class StoredBackup:
     """A base backup, as `quicksand.archive.store` describes it, and a node that has it."""
 
     node: str
@@ -39,7 +39,7 @@ class Cluster:
     """
 
     id: int
-    backups: Sequence[Stored]
+    backups: Sequence[StoredBackup]
     archived: datetime | None = None
     error: str = ""
 
@@ -76,11 +76,11 @@ class Survey:
     failures: Sequence[str] = ()
 
     @property
-    def backups(self) -> list[Stored]:
+    def backups(self) -> list[StoredBackup]:
         """The backups of all clusters, oldest first."""
         return sorted((one for cluster in self.clusters for one in cluster.backups), key=lambda one: one.ended)
 
-    def base(self, moment: datetime | None, cluster: int | None = None) -> Stored:
+    def base(self, moment: datetime | None, cluster: int | None = None) -> StoredBackup:
         """Return the last backup that ended before `moment`, or the last of all. `cluster` limits the choice.
 
         Raises `StackError` if there is none, or if `latest` could mean the empty cluster that has replaced a lost one.
@@ -97,7 +97,7 @@ class Survey:
             f"there is no backup in {self.repository}: the first one is taken half a minute after a stack's start"
         )
 
-    def warnings(self, base: Stored) -> Iterator[str]:
+    def warnings(self, base: StoredBackup) -> Iterator[str]:
         """Yield the reasons why this backup may not be the one that the user wants."""
         yield from (f"backups that only this node has are left out: {failure}" for failure in self.failures)
         newest = [one for one in self.backups if one.cluster == base.cluster][-1]
@@ -112,7 +112,7 @@ class Survey:
             elif other.backups and other.id < base.cluster:
                 yield f"this cluster began empty; the one before it is {other.id}, {other.restorable}"
 
-    def timelines(self, base: Stored, moment: datetime | None) -> list[str]:
+    def timelines(self, base: StoredBackup, moment: datetime | None) -> list[str]:
         """Return the timelines that may contain this moment: the backup's own, and those up to the next backup's."""
         if moment is None:
             return ["latest"]
@@ -120,12 +120,12 @@ class Survey:
         last = later[0] if later else self._running_timeline(base)
         return ["current", str(last) if last > base.timeline else "latest"]
 
-    def newest_timeline(self, base: Stored) -> int:
+    def newest_timeline(self, base: StoredBackup) -> int:
         """Return the highest known timeline of this backup's cluster."""
         timelines = (one.timeline for one in self.backups if one.cluster == base.cluster)
         return max(self._running_timeline(base), *timelines)
 
-    def _running_timeline(self, base: Stored) -> int:
+    def _running_timeline(self, base: StoredBackup) -> int:
         return self.timeline if base.cluster == self.running else 0
 
     def _candidates(self, moment: datetime | None, cluster: int | None) -> Sequence[Cluster]:
@@ -155,7 +155,7 @@ def survey(stack: Stack) -> Survey:
     responses, failures = {}, []
     for node in stack.postgres_nodes:
         try:
-            responses[node] = json.loads(ask(stack, node, "show"))
+            responses[node] = json.loads(run_on_node(stack, node, "show"))
         except StackError as error:
             failures.append(str(error))
     if not responses:
@@ -163,7 +163,9 @@ def survey(stack: Stack) -> Survey:
     if outdated := [node for node, response in responses.items() if "stanzas" not in response]:
         raise StackError(f"{outdated[0]} runs an earlier release than this command: first, quicksand up")
     ranked = sorted(responses, key=lambda node: responses[node]["timeline"])  # of a shared repository, the primary wins
-    found = {(row["stanza"], row["label"]): Stored(node, row) for node in ranked for row in responses[node]["backups"]}
+    found = {
+        (row["stanza"], row["label"]): StoredBackup(node, row) for node in ranked for row in responses[node]["backups"]
+    }
     backups, clusters = sorted(found.values(), key=lambda one: one.ended), []
     for name in sorted({name for response in responses.values() for name in response["stanzas"]}, key=_identifier):
         stanzas = [response["stanzas"][name] for response in responses.values() if name in response["stanzas"]]

@@ -17,7 +17,7 @@ DETACHED: dict[str, Any] = {
 }
 
 
-def ask(stack: Stack, node: str, command: str) -> str:
+def run_on_node(stack: Stack, node: str, command: str) -> str:
     """Run a command on the node, without a timeout, and return its output. Raises `StackError` with its message."""
     argv = stack.archive(node, command)
     done = subprocess.run(argv, input="", capture_output=True, errors="replace", check=False)  # noqa: S603  no shell

@@ -8,9 +8,9 @@ from dataclasses import dataclass
 from datetime import UTC, datetime
 
 from quicksand.base.services import HOSTED, SERVICES, SIDECARS
-from quicksand.clients.broker import declared
+from quicksand.clients.broker import subscriptions
 from quicksand.ops.backup.catalog import survey
-from quicksand.ops.backup.nodes import RestoreLock, ask, attached
+from quicksand.ops.backup.nodes import RestoreLock, attached, run_on_node
 from quicksand.ops.backup.signals import Cancelled, Signals
 from quicksand.ops.backup.times import format_time
 from quicksand.stack import Report, Stack, StackError
@@ -125,7 +125,7 @@ def in_place(stack: Stack, target: Target, report: Report, *, migrate: bool = Fa
                 if found.failures:  # a node that is down now would come back with the newer data
                     raise StackError(found.failures[0])
                 for each in stack.postgres_nodes:  # or an abandoned restore would take effect at its next start
-                    ask(stack, each, "stay")
+                    run_on_node(stack, each, "stay")
                 reopen = stack.reopening()
             node, leader = _stop_and_recover(stack, target, reopen, signals, report)
             report(f"replacing the databases; if this command is killed from here on, {RESUME}")
@@ -185,7 +185,7 @@ def _recover(stack: Stack, target: Target, report: Report) -> str:
     base = found.base(target.moment, target.cluster)
     if found.leader:
         try:
-            ask(stack, found.leader, "flush")
+            run_on_node(stack, found.leader, "flush")
         except StackError as error:  # the target may lie before the missing WAL
             report(f"warning: the newest WAL could not be archived: {error}")
     report(f"recovering cluster {base.cluster} on {base.node}, from the backup of {format_time(base.ended)}")
@@ -212,7 +212,7 @@ def _recover(stack: Stack, target: Target, report: Report) -> str:
 
 def _republish_scripts() -> Iterator[str]:
     yield from (FORGET_MARKER.format(forget=FORGET_RECOVERY, ours=service.database) for service in HOSTED.values())
-    for publisher, subscribers in declared().items():
+    for publisher, subscribers in subscriptions().items():
         if publisher in SIDECARS:
             continue
         for subscriber, service in HOSTED.items():
@@ -223,11 +223,11 @@ def _republish_scripts() -> Iterator[str]:
 
 def _swap(stack: Stack, first: str, leader: str, signals: Signals, lock: RestoreLock, report: Report) -> None:  # noqa: PLR0917  a step of `in_place`
     """Restart the nodes on the recovered data. The node `first` starts from it, and the others copy it from there."""
-    signals.complete(ask, stack, first, "succeed")  # before any other node discards its cluster
+    signals.complete(run_on_node, stack, first, "succeed")  # before any other node discards its cluster
     for node in sorted(stack.postgres_nodes, key=leader.__eq__):  # the primary last, so that no standby is promoted
         report(f"stopping {node}")
         if node != first:
-            signals.complete(ask, stack, node, "retire")
+            signals.complete(run_on_node, stack, node, "retire")
         signals.complete(stack.stop_node, node)
     for node in sorted(stack.postgres_nodes, key=first.__ne__):
         report(f"starting {node}")

@@ -30,7 +30,7 @@ async def findings(addresses: Addresses, definitions: str) -> list[Finding]:
         raise StackError(
             "our servers have the observer already: name yours in OWN_SERVERS, see docs/how-to/external-servers.md"
         )
-    trials: list[tuple[str, str, broker.Trial]] = [
+    trials: list[tuple[str, str, broker.VhostCheck]] = [
         (vhost, "count messages", partial(_try_counting, queue)) for vhost, queue in dict(declared_queues()).items()
     ]
     found = await asyncio.gather(

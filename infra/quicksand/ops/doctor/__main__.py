@@ -16,10 +16,10 @@ from quicksand.base.checkout import CHECKOUT, KIT
 from quicksand.base.errors import StackError
 from quicksand.base.project import PROJECT
 from quicksand.clients.addresses import Addresses
-from quicksand.clients.command import CANNOT, Parser, sentences
+from quicksand.clients.command import EXIT_USAGE, Parser, sentences
 from quicksand.clients.prometheus import SCRAPE_SECONDS
 from quicksand.ops.doctor import drift
-from quicksand.ops.doctor.examination import Patient, Report, examine
+from quicksand.ops.doctor.examination import ExaminedStack, Report, examine
 
 MAX_FINDINGS, MAX_SUBJECTS = 12, 3  # as many as fit on one screen
 RETRIES = 3  # a scrape apart: Prometheus has no data in a stack's first seconds
@@ -60,13 +60,13 @@ def document(report: Report) -> dict[str, object]:
 def status(report: Report, *, monitored: bool) -> int:
     """Return the exit status. A stack that is not `monitored` has no Prometheus on purpose, which is no failure."""
     if report.overdue is None:
-        return CANNOT
+        return EXIT_USAGE
     if report.broken:
         return 1
-    return CANNOT if report.unmeasured and monitored else 0
+    return EXIT_USAGE if report.unmeasured and monitored else 0
 
 
-async def _examine_with_retries(patient: Patient) -> Report:
+async def _examine_with_retries(patient: ExaminedStack) -> Report:
     for _ in range(RETRIES if patient.prometheus else 0):
         report = await examine(patient)
         if report.broken or not report.unmeasured or any(one.where == "prometheus" for one in report.findings):
@@ -86,7 +86,8 @@ def export_drift(stack: str | None) -> None:
         raise StackError("--export-drift needs PUSHGATEWAY_URL: quicksand env prints it")
     try:
         drift.export(
-            lambda: drift.monitor(addresses.management, Addresses.load(stack).monitor_password), addresses.pushgateway
+            lambda: drift.management_client(addresses.management, Addresses.load(stack).monitor_password),
+            addresses.pushgateway,
         )
     except KeyboardInterrupt:
         return
@@ -109,7 +110,7 @@ def main() -> None:
         if arguments.export_drift:
             export_drift(arguments.stack)
             return
-        patient = Patient.load(arguments.stack)
+        patient = ExaminedStack.load(arguments.stack)
         report = asyncio.run(_examine_with_retries(patient))
     everything = arguments.all or not sys.stdout.isatty()
     print(json.dumps(document(report), indent=2) if arguments.json else "\n".join(lines(report, everything=everything)))

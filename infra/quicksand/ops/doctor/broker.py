@@ -6,7 +6,7 @@ from quicksand.clients.addresses import Addresses
 from quicksand.ops.doctor import drift
 from quicksand.ops.doctor.findings import Finding, broken
 from quicksand.ops.doctor.losses import RUNBOOK
-from quicksand.stack.alarms import alarm_of
+from quicksand.stack.alarms import first_alarm
 from quicksand.topology.management import Management, ManagementError
 
 MAX_LISTED = 3  # how many differences are listed
@@ -28,7 +28,7 @@ def findings(management: Management, vhosts: Mapping[str, str] | None = None) ->
 
 def _alarm(management: Management) -> str:
     """Return why the broker blocks publishers, or "". The amounts are included once its statistics show the alarm."""
-    sampled = alarm_of(management.get("nodes")).removeprefix("rabbitmq ").partition(", then:")[0]
+    sampled = first_alarm(management.get("nodes")).removeprefix("rabbitmq ").partition(", then:")[0]
     try:
         full = [BLOCKING[resource] for resource in sorted(management.alarms() & BLOCKING.keys())]
     except ManagementError:  # a proxy may replace the body of a 503

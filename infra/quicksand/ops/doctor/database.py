@@ -9,7 +9,7 @@ from quicksand.base.services import SIDECARS
 from quicksand.clients.database import PARKED_ROWS, Connection
 from quicksand.ops.doctor.findings import Finding, broken
 
-REFUSED = "SystemicFault"
+SYSTEMIC_FAULT = "SystemicFault"
 ROLE = """
     SELECT rolcanlogin AND coalesce(rolvaliduntil > now(), true) AS logs_in,
            has_database_privilege(role.oid, db.oid, 'CONNECT')
@@ -66,16 +66,16 @@ async def access_findings(service: str, connection: Connection, needed: int, nam
     """Yield what keeps the role `name` from working. `needed` is the number of connections of all its instances."""
     role = await connection.fetchrow(ROLE, name)
     if role is None or not role["logs_in"]:
-        yield broken(service, f"its database role {name} is gone, has expired or may not log in", REFUSED)
+        yield broken(service, f"its database role {name} is gone, has expired or may not log in", SYSTEMIC_FAULT)
         return
     if not role["enters"]:
         schema = "its schema" if service in SIDECARS else "the schema public"
-        yield broken(service, f"{name} lacks CONNECT on its database, or USAGE on {schema}", REFUSED)
+        yield broken(service, f"{name} lacks CONNECT on its database, or USAGE on {schema}", SYSTEMIC_FAULT)
     if role["read_only"]:
-        yield broken(service, "its database is read-only: default_transaction_read_only is on", REFUSED)
+        yield broken(service, "its database is read-only: default_transaction_read_only is on", SYSTEMIC_FAULT)
     if lacking := [row[0] for row in await connection.fetch(LACKING, name)]:
         more = f"; and privileges on {len(lacking) - MAX_LISTED} more tables" if len(lacking) > MAX_LISTED else ""
-        yield broken(service, f"{name} lacks {'; '.join(lacking[:MAX_LISTED])}{more}", REFUSED)
+        yield broken(service, f"{name} lacks {'; '.join(lacking[:MAX_LISTED])}{more}", SYSTEMIC_FAULT)
     if role["connections"] < needed:
         message = f"{name} may open {role['connections']} connections, and its pools need {needed}"
         yield broken(service, message, "ConnectionLimitLow")

@@ -20,7 +20,7 @@ from quicksand.topology.drift import APPLY, KINDS, compare, named
 from quicksand.topology.files import Definitions, Row, read_definitions, renamed, vhosts_of
 from quicksand.topology.leftovers import owner
 from quicksand.topology.management import Management, ManagementError
-from quicksand.topology.partitions import as_grown
+from quicksand.topology.partitions import with_live_partitions
 
 USER = "monitor"
 SECTIONS = ("exchanges", "queues", "bindings", "policies")
@@ -31,7 +31,7 @@ GRACE_SECONDS = 180.0  # longer than a drill keeps the broker down
 IMPORT_ADVICE = "import the definitions again (docs/how-to/external-servers.md)"
 
 
-def monitor(url: str, password: str, tls: ssl.SSLContext | None = None) -> Management:
+def management_client(url: str, password: str, tls: ssl.SSLContext | None = None) -> Management:
     management = Management(url, USER, password, tls)
     management.timeout_seconds = TIMEOUT_SECONDS
     return management
@@ -44,7 +44,7 @@ def connect_management(addresses: Addresses) -> Iterator[Management]:
     tls = is_built_in.management_tls(addresses.management) if is_built_in else None
     try:
         with is_built_in.broker.explaining_tls("it") if is_built_in and tls else nullcontext():
-            yield monitor(addresses.management, addresses.monitor_password, tls)
+            yield management_client(addresses.management, addresses.monitor_password, tls)
     except ConnectionError as error:
         raise ManagementError(str(error)) from None
 
@@ -55,7 +55,7 @@ def differences(management: Management, vhosts: Mapping[str, str] | None = None)
     `vhosts` maps the declared vhosts to their names on an external broker.
     """
     definitions = read_definitions()
-    declared = as_grown(renamed(definitions, vhosts) if vhosts else definitions, management)
+    declared = with_live_partitions(renamed(definitions, vhosts) if vhosts else definitions, management)
     live: Definitions = {section: management.get(section) for section in SECTIONS}
     limits: list[Row] = management.get("vhost-limits")
     actual = _comparable(live, declared)

@@ -52,7 +52,7 @@ BY_ADDRESS = {"remote", "reached"}  # runtimes that do not see the components
 
 
 @dataclass(frozen=True)
-class Patient:
+class ExaminedStack:
     """The stack to examine. `stack` is `None` if only its addresses are known. `prometheus` is a URL, or empty."""
 
     addresses: Addresses
@@ -92,14 +92,14 @@ class Report:
         return any(finding.severity is Severity.BROKEN for finding in self.findings)
 
 
-async def examine(patient: Patient) -> Report:
+async def examine(patient: ExaminedStack) -> Report:
     """Run all checks, without changing anything. A check that hangs times out after some seconds.
 
     Raises `DeclarationError` if the project's module `doctor` is wrong.
     """
     prometheus = Prometheus(patient.prometheus, TIMEOUT_SECONDS) if patient.prometheus else None
     own = patient.addresses.own
-    known = (*signals.SIGNS, signals.PRESSURE._replace(runbook=project.declarations().slow_runbook))
+    known = (*signals.CHECKS, signals.PRESSURE._replace(runbook=project.declarations().slow_runbook))
 
     def run_query(check: Callable[[Prometheus], list[Finding]]) -> list[Finding]:
         try:
@@ -110,7 +110,7 @@ async def examine(patient: Patient) -> Report:
     def absent() -> tuple[list[Finding], list[Finding]]:
         if patient.stack:
             return components.down_and_unready(patient.stack)
-        checks = signals.EXTERNAL_COMPONENT_CHECKS if own else signals.UNSEEN
+        checks = signals.EXTERNAL_COMPONENT_CHECKS if own else signals.COMPONENT_CHECKS
         return run_query(lambda each: signals.read(each, checks)), []
 
     (full, (gone, unready)), (in_db, subjects), at_broker, checked, alerts, (measured, log) = await asyncio.gather(
@@ -140,7 +140,7 @@ async def examine(patient: Patient) -> Report:
         *checked,
     ]
     seen += [*measured.get("queues", ()), *progress.unfinished((subjects or {}).values()), *measured.get("backups", ())]
-    findings = arranged([each for each in seen if isinstance(each, Finding)], alerts)
+    findings = sort_findings([each for each in seen if isinstance(each, Finding)], alerts)
     symptoms = [each.explained(findings, log) for each in seen if isinstance(each, Symptom)]
     return Report([*symptoms, *findings], subjects, [name for name in MEASUREMENTS if name not in measured])
 
@@ -166,14 +166,14 @@ def _logged_exceptions(prometheus: Prometheus | None) -> list[LoggedException]:
     return []
 
 
-def _simulator_warnings(patient: Patient) -> list[str]:
+def _simulator_warnings(patient: ExaminedStack) -> list[str]:
     with suppress(StackError):  # the components' findings say that the runtime does not respond
         if patient.stack.in_production if patient.stack else login.is_production():
             return simulated.warnings(patient.addresses.simulators_in_use)
     return []
 
 
-def _unchecked(patient: Patient) -> Iterator[str]:
+def _unchecked(patient: ExaminedStack) -> Iterator[str]:
     if patient.addresses.own:
         yield "failover, replication, backups and Redis itself, because these servers are external"
     if not patient.addresses.management:
@@ -183,7 +183,7 @@ def _unchecked(patient: Patient) -> Iterator[str]:
         yield f"{what} and the alerts, because PROMETHEUS_URL is not set"
 
 
-def arranged(found: list[Finding], alerts: list[Finding]) -> list[Finding]:
+def sort_findings(found: list[Finding], alerts: list[Finding]) -> list[Finding]:
     """Sort the findings worst first, without duplicates. An alert is added only if no finding has its runbook."""
     named = {finding.runbook for finding in found if not finding.hint}
     for cause, misleading in RUNBOOK_OVERRIDES:

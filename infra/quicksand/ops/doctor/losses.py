@@ -5,7 +5,7 @@ from datetime import UTC, datetime
 from uuid import UUID
 
 from quicksand.base.services import SERVICES
-from quicksand.clients.broker import declared
+from quicksand.clients.broker import subscriptions
 from quicksand.clients.database import Node
 from quicksand.ops.doctor.findings import Finding, broken, hint, warning
 
@@ -49,7 +49,7 @@ async def findings(node: Node, subjects: Collection[UUID], empty: Collection[tup
 async def _missing(
     node: Node, publisher: str, subjects: list[UUID], empty: Collection[tuple[str, str]]
 ) -> list[Finding]:
-    vhost, subscribers, found = SERVICES[publisher].vhost, declared()[publisher], []
+    vhost, subscribers, found = SERVICES[publisher].vhost, subscriptions()[publisher], []
     events = await node[publisher].fetch(PUBLISHED, subjects)
     for subscriber in sorted({name for names in subscribers.values() for name in names}):
         received = {row["id"] for row in await node[subscriber].fetch(RECEIVED, subjects)}

@@ -8,7 +8,7 @@ import asyncpg
 
 from quicksand.base.errors import DeclarationError
 from quicksand.base.services import SERVICES
-from quicksand.clients.broker import declared
+from quicksand.clients.broker import subscriptions
 from quicksand.clients.database import PARKED_ROWS, Connection, Node, from_each, joined, with_timers
 from quicksand.ops.doctor import unfinished
 from quicksand.ops.doctor.project import FILE, declarations
@@ -117,7 +117,7 @@ async def _find_waits(node: Node, subjects: list[asyncpg.Record]) -> dict[UUID, 
 async def _add_events(node: Node, overdue: dict[UUID, Overdue], parked: Mapping[str, list[asyncpg.Record]]) -> None:
     """Add to each subject's waits its unpublished events, and those that a subscriber has not handled."""
     handled = {name: {row["id"] for row in await node[name].fetch(HANDLED, list(overdue))} for name in SERVICES}
-    subscribers, since = declared(), await joined(node)
+    subscribers, since = subscriptions(), await joined(node)
     parked_ids = {(name, row["id"]) for name, rows in parked.items() for row in rows}
     for publisher in SERVICES:
         for event in await node[publisher].fetch(EVENTS, list(overdue)):

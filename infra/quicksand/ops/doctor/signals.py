@@ -68,7 +68,7 @@ NO_INSTANCE = Check(
     "InstanceGone",
 )
 # These replace the runtime's list of components where the doctor cannot read it.
-UNSEEN = (
+COMPONENT_CHECKS = (
     Check(
         broken,
         "min(timestamp(patroni_dcs_last_seen) - patroni_dcs_last_seen) > 10",
@@ -85,7 +85,7 @@ UNSEEN = (
 BUNDLED_SERVER_JOBS = ("rabbitmq", "rabbitmq-queues", "postgres", "patroni", "backups", "redis")
 EXTERNAL_COMPONENT_CHECKS = (_target_down("services", "edge"), WAITING, NO_INSTANCE)
 # Causes before their consequences.
-SIGNS = (
+CHECKS = (
     Check(
         warning,
         "max by (instance) (patroni_primary == 1 and changes(patroni_primary[30s]) > 0)",

@@ -3,7 +3,7 @@
 from datetime import UTC, datetime, timedelta
 from uuid import UUID
 
-from quicksand.clients.broker import Subscribers, declared
+from quicksand.clients.broker import Subscribers, subscriptions
 from quicksand.clients.database import INBOX_EVENTS, Node, first_id, from_each, joined, with_timers
 
 WAITING = """
@@ -21,7 +21,7 @@ async def subjects(node: Node) -> set[UUID]:
     """Return the subjects with an unpublished or parked event, open effect, due timer, or missing delivery of a day."""
     results = (await from_each(node, WAITING), await from_each(await with_timers(node), DUE))
     found = {row[0] for by_service in results for rows in by_service.values() for row in rows}
-    now, subscribers, first = datetime.now(UTC), declared(), await joined(node)
+    now, subscribers, first = datetime.now(UTC), subscriptions(), await joined(node)
     for hours in range(-24, 1):  # one at a time, because a statement has a timeout
         period = (first_id(now + timedelta(hours=each)) for each in (hours, hours + 1))
         found |= await _undelivered(node, subscribers, first, *period)

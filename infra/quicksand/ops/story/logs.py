@@ -31,7 +31,7 @@ def search(stack: Stack | None, ids: Collection[str], since: datetime) -> Lines 
     ours = {name: one for name, one in stack.containers.items() if one.service in SERVICES}
 
     def of(name: str) -> Lines:
-        text = docker.both(*ours[name].engine, "logs", "--since", f"{since.timestamp():.0f}", ours[name].id)
+        text = docker.combined_output(*ours[name].engine, "logs", "--since", f"{since.timestamp():.0f}", ours[name].id)
         return _matching(name, text.splitlines(), ids)
 
     with ThreadPoolExecutor() as pool:

@@ -10,7 +10,7 @@ from uuid import UUID
 import asyncpg
 
 from quicksand.base.services import SERVICES
-from quicksand.clients.broker import declared
+from quicksand.clients.broker import subscriptions
 from quicksand.clients.database import IS_WEBHOOK
 
 Fetch = Callable[[str, str, UUID], Awaitable[Sequence[asyncpg.Record]]]  # runs a query: service, SQL, its argument
@@ -101,7 +101,7 @@ class History:
 
     def outstanding(self) -> Iterator[str]:
         """Yield a description of each step that is still pending."""
-        subscribers, handled = declared(), self.handled
+        subscribers, handled = subscriptions(), self.handled
         for name, row in self.events:
             if row["published"] is None:
                 yield f"{name} has not published {row['type']}"

@@ -14,10 +14,10 @@ from quicksand.base.ports import HOST
 from quicksand.base.services import ROOM, SERVICES
 from quicksand.runtimes import docker
 from quicksand.runtimes.compose import pitfalls
-from quicksand.runtimes.compose.changing import WAIT_OPTIONS, Change, UpFailedError, reload_edge
 from quicksand.runtimes.compose.extra import Extra
 from quicksand.runtimes.compose.mounted import Mounted
 from quicksand.runtimes.compose.reconfigure import configured
+from quicksand.runtimes.compose.update import WAIT_OPTIONS, Change, UpFailedError, reload_edge
 from quicksand.runtimes.docker import building, container_stack, containers, engine, images, ports, preflight
 from quicksand.runtimes.docker.containers import LOCALHOST, Container
 from quicksand.runtimes.docker.images import Images

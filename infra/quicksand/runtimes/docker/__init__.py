@@ -61,7 +61,7 @@ def retry(*arguments: str) -> None:
     run(*arguments)
 
 
-def both(*arguments: str) -> str:
+def combined_output(*arguments: str) -> str:
     """Run `docker <arguments>`, and return stdout and stderr combined, even if it fails."""
     done = subprocess.run(  # noqa: S603  no shell
         [_binary(), *arguments], stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True, check=False
@@ -81,7 +81,7 @@ def rows(*arguments: str) -> list[dict[str, Any]]:
     return [json.loads(line) for line in run(*arguments, "--format", "{{json .}}").splitlines() if line]
 
 
-def words(*arguments: str) -> list[str]:
+def command_line(*arguments: str) -> list[str]:
     """Return the full command line, for callers that run it themselves."""
     return [_binary(), *arguments]
 

@@ -100,9 +100,11 @@ class ContainerStack(stack.Stack):
     def client(self, server: str, *args: str, terminal: bool) -> Client:
         tty = ["--tty"] if terminal else []
         if server in self.postgres:
-            return Client(docker.words(*self.find(server).exec_arguments(*PSQL, *args, options=[*SUPERUSER, *tty])))
+            return Client(
+                docker.command_line(*self.find(server).exec_arguments(*PSQL, *args, options=[*SUPERUSER, *tty]))
+            )
         program = self._program(server)
-        return Client(docker.words(*self.server(server).exec_arguments(*program, *args, options=tty)))
+        return Client(docker.command_line(*self.server(server).exec_arguments(*program, *args, options=tty)))
 
     def control(self, server: str, *args: str, stdin: str = "") -> str:
         if server in self.postgres:
@@ -157,7 +159,7 @@ class ContainerStack(stack.Stack):
         return self.postgres
 
     def archive(self, node: str, command: str) -> list[str]:
-        return docker.words(*self.find(node).exec_arguments(*ARCHIVE, command))
+        return docker.command_line(*self.find(node).exec_arguments(*ARCHIVE, command))
 
     def execute(self, program: str, *arguments: str, stdin: str = "") -> str:
         return self.find(self.primary).execute(program, *arguments, options=SUPERUSER, stdin=stdin)

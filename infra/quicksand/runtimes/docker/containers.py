@@ -212,7 +212,7 @@ def describe_failure(project: str) -> str:
 
 def log_tail(container: str, *more: str) -> str:
     """Return the end of a container's log and any further lines, indented."""
-    lines = docker.both("logs", "--tail", str(TAIL_LINES), container).splitlines()
+    lines = docker.combined_output("logs", "--tail", str(TAIL_LINES), container).splitlines()
     return "\n".join(f"    {line}" for line in (*lines, *more))
 
 

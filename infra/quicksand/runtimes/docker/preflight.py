@@ -9,8 +9,8 @@ from pathlib import Path
 from quicksand.base import backup_settings, env_file
 from quicksand.base.checkout import CHECKOUT
 from quicksand.base.passwords import FILES
-from quicksand.base.ports import HOST, LOOPBACKS, refuse_taken
-from quicksand.base.secret_files import flaw
+from quicksand.base.ports import HOST, LOOPBACKS, require_free
+from quicksand.base.secret_files import secret_problem
 from quicksand.base.shared_secrets import DEFAULT, SHARED_SECRETS, SharedSecret
 from quicksand.runtimes import docker
 from quicksand.runtimes.docker import building, containers, images, ports
@@ -58,7 +58,7 @@ def shared_file(shared: SharedSecret) -> Path:
     file = CHECKOUT / env_file.path(value)
     if not file.is_file():
         raise StackError(f"{shared.variable} names {file}, which is no file: correct it, in .env or in the shell")
-    if reason := flaw(str(file), file.read_bytes(), production=environment() == PRODUCTION):
+    if reason := secret_problem(str(file), file.read_bytes(), production=environment() == PRODUCTION):
         raise StackError(f"{shared.variable}: {reason}")
     return file
 
@@ -148,7 +148,7 @@ def check_secrets(directory: Path, places: Iterable[str] = SECRETS) -> None:
                 f" (quicksand secrets {shlex.quote(str(directory))} makes what is missing)"
             )
         require_readable_file(file)
-        if reason := flaw(path, file.read_bytes(), production=production):
+        if reason := secret_problem(path, file.read_bytes(), production=production):
             raise StackError(reason)
     keys = (directory / TOKEN_KEYS).parent
     if keys.stat().st_mode & 0o005 != 0o005:
@@ -175,7 +175,7 @@ def check_ports(project: str, variables: Mapping[str, str], chosen: Images) -> N
         if (port := _port(variable, wanted.get(variable, ""))) not in ours
     )
     # The `localhost` container holds every port on ::1, even those of stopped components.
-    refuse_taken(needed, [HOST] if containers.LOCALHOST in alive else LOOPBACKS)
+    require_free(needed, [HOST] if containers.LOCALHOST in alive else LOOPBACKS)
 
 
 def _port(variable: str, value: str) -> int:

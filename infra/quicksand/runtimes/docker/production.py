@@ -47,7 +47,7 @@ def select(directory: Path) -> Path:
     return images.OFFICIAL
 
 
-def refuse_switch(project: str, directory: Path) -> None:
+def check_can_switch(project: str, directory: Path) -> None:
     """Raise `StackError` for the committed secrets, or if new passwords would lock a stack out of its databases."""
     reject_committed(directory)
     try:

@@ -20,7 +20,7 @@ from threading import Thread
 
 from quicksand.base.errors import StackError
 from quicksand.base.locks import try_lock
-from quicksand.base.ports import DEFAULT_BASE, HOST, OFFSETS, Ports, free_base, refuse_taken, taken
+from quicksand.base.ports import DEFAULT_BASE, HOST, OFFSETS, Ports, free_base, require_free, taken
 from quicksand.base.waiting import until
 from quicksand.runtimes.docker.ports import PUBLISHED
 from quicksand.runtimes.kubernetes import lab
@@ -50,7 +50,7 @@ def ports(cluster: Cluster, base: int | None = None, *, otherwise: int | None = 
     if base is None:
         preferred = otherwise or DEFAULT_BASE
         base = free_base() if any(taken(port) for _, port in _block(preferred)) else preferred
-    refuse_taken(_block(base))
+    require_free(_block(base))
     STATE.mkdir(exist_ok=True)
     command = [sys.executable, "-m", __name__, cluster.context, cluster.namespace, str(base)]
     environment = os.environ | {"PYTHONPATH": os.pathsep.join(sys.path)}

@@ -66,7 +66,7 @@ def provide(stack: str, cluster: Cluster, registry: str, report: Report, values:
         for copy in copies:
             docker.run("push", "--quiet", copy, timeout_seconds=TRANSFER_SECONDS)
     if cluster.is_lab or pushes:  # otherwise every build's images would pile up in the engine
-        docker.both("image", "rm", "--no-prune", *(copy for copy in copies if copy.startswith(prefix)))
+        docker.combined_output("image", "rm", "--no-prune", *(copy for copy in copies if copy.startswith(prefix)))
     return {"image": {"prefix": prefix, "tags": tags}, "images": others, "grafana": {"enabled": "grafana" in others}}
 
 

@@ -11,7 +11,7 @@ from quicksand.base import backup_settings, passwords
 from quicksand.base.checkout import CHECKOUT
 from quicksand.base.errors import StackError
 from quicksand.base.files import write_atomically
-from quicksand.base.secret_files import flaw
+from quicksand.base.secret_files import secret_problem
 from quicksand.base.shared_secrets import DEFAULT, SHARED_SECRETS
 from quicksand.runtimes.docker import preflight, production
 from quicksand.runtimes.docker.preflight import COOKIE, SIGNING_KEY
@@ -58,13 +58,13 @@ def contents(directory: Path, *, environment: str, deployed: Mapping[str, bytes]
     """
     production.reject_committed(directory)
     preflight.check_secrets(directory)
-    if flaw(COOKIE, deployed.get(key(COOKIE), b""), production=True):
+    if secret_problem(COOKIE, deployed.get(key(COOKIE), b""), production=True):
         add_cookie(directory, token_hex(32))
     files = {path: directory / path for path in (*REQUIRED, SIGNING_KEY) if (directory / path).is_file()}
     files[BACKUP_CONF] = backup_settings.file_for_containers()
     forgotten = [shared.place for shared in SHARED_SECRETS if shared.variable not in os.environ]
     kept = {key(path): deployed.get(key(path), b"") for path in (COOKIE, *forgotten)}
-    kept = {name: content for name, content in kept.items() if not flaw(name, content, production=True)}
+    kept = {name: content for name, content in kept.items() if not secret_problem(name, content, production=True)}
     for shared in SHARED_SECRETS:
         file = preflight.shared_file(shared)
         is_default = file == CHECKOUT / DEFAULT.format(preflight.environment())

@@ -50,7 +50,7 @@ class Layout:
             )
         return layout
 
-    def refuse_foreign(self) -> None:
+    def require_stack_directory(self) -> None:
         """Raise `StackError` if the directory holds other files, because `down --volumes` would delete them."""
         if self.root.is_dir() and not (self.config / "supervisord.conf").exists():
             others = sorted({each.name for each in self.root.iterdir()} - OWN)

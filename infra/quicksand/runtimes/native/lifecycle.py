@@ -11,7 +11,7 @@ from dataclasses import replace
 
 from quicksand.base.checkout import INFRA
 from quicksand.base.files import write_atomically
-from quicksand.base.ports import refuse_taken, split_instance
+from quicksand.base.ports import require_free, split_instance
 from quicksand.base.services import ROOM, ROOM_NAMES, SERVICES
 from quicksand.base.waiting import until
 from quicksand.runtimes.native import components, launching, processes, rabbitmq, services
@@ -94,7 +94,7 @@ def up(layout: Layout, plan: Plan, report: Report) -> bool:
         supervisor.renew(changes.changed - outdated)
     else:
         _end_leftovers(layout)
-        refuse_taken((program.name, port) for program in supervised.values() for port in program.ports.values())
+        require_free((program.name, port) for program in supervised.values() for port in program.ports.values())
         supervisor.start_daemon()
     start = Start(layout, plan, programs, outdated, was_up=plans.is_complete(layout), running=bool(pid))
     plan.write(layout, complete=False)

@@ -43,7 +43,7 @@ from quicksand.runtimes.native.plan import Plan
 from quicksand.runtimes.native.program import Program
 from quicksand.runtimes.native.supervisor import UNKNOWN, Supervisor
 from quicksand.stack import DEFAULT_STACK, Client, Component, Disk, Report, Settings, StackError
-from quicksand.stack.settings import require_development, traced, with_login
+from quicksand.stack.settings import require_development, with_login, with_otlp_endpoints
 
 TERMINAL_VARIABLES = {"TERM", "TERMINFO", "PAGER", "PSQL_PAGER", "LESS", "EDITOR", "VISUAL"}
 
@@ -74,18 +74,20 @@ class NativeStack(stack.Stack):
     def up(self, *, replicas: int | None = None, settings: Settings | None = None, patroni: bool = True) -> bool:
         """Start or update the stack. Without `patroni`, the Postgres nodes have fixed roles and other names."""
         _require_development_shell()
-        self.layout.refuse_foreign()
+        self.layout.require_stack_directory()
         with lifecycle.diagnose_full_disk(self.layout), lifecycle.locked(self.layout, self._report):
             last = plans.read(self.layout)
             base = self._base_port or (last.base_port if last else DEFAULT_BASE)
-            chosen = traced(settings or {}, os.environ.get("OTLP_ENDPOINT"), os.environ.get("OTLP_LOGS_ENDPOINT"))
+            chosen = with_otlp_endpoints(
+                settings or {}, os.environ.get("OTLP_ENDPOINT"), os.environ.get("OTLP_LOGS_ENDPOINT")
+            )
             backup_settings.reject_forgotten(last.backup_conf if last else "")
             plan = Plan(base, replicas, with_login(chosen), patroni=patroni, backup_conf=str(backup_settings.file()))
             return lifecycle.up(self.layout, plan, self._report)
 
     def down(self, *, volumes: bool = False) -> None:
         if volumes:
-            self.layout.refuse_foreign()
+            self.layout.require_stack_directory()
         else:
             lifecycle.end_drill(self.layout)
         with lifecycle.locked(self.layout, self._report):

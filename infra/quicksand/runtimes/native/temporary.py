@@ -18,7 +18,7 @@ from quicksand.stack import READY_SECONDS
 INITDB = ("--username=postgres", "--auth=trust", "--encoding=UTF8", "--locale=C.UTF-8", "--no-sync")
 # No TCP port, because access to the socket's directory grants superuser rights. The data need not be durable.
 OPTIONS = ("--listen_addresses=", "--fsync=off")
-WITH_ITS_PARENT = ("setpriv", "--pdeathsig", "QUIT")  # a test run that is killed leaves no server
+DIE_WITH_PARENT = ("setpriv", "--pdeathsig", "QUIT")  # a test run that is killed leaves no server
 
 
 @contextmanager
@@ -38,7 +38,7 @@ def temporary_postgres() -> Iterator[str]:
         postgres.own(folder)
         subprocess.run([programs / "initdb", "-D", "data", *INITDB], check=True, stdout=subprocess.DEVNULL, **as_server)  # noqa: S603  Postgres itself
         shutil.copyfile(postgres.CONFIGURATION / "postgresql.conf", folder / "data" / "postgresql.conf")
-        command = [*WITH_ITS_PARENT, str(programs / "postgres"), "-D", "data", "-k", str(folder), *OPTIONS]
+        command = [*DIE_WITH_PARENT, str(programs / "postgres"), "-D", "data", "-k", str(folder), *OPTIONS]
         with (folder / "log").open("w") as log, subprocess.Popen(command, stderr=log, **as_server) as server:  # noqa: S603  Postgres itself
             try:
                 ready = until(lambda: server.poll() is not None or _accepts(programs, folder), READY_SECONDS)

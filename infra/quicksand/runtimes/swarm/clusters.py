@@ -27,7 +27,7 @@ def require_example_project() -> None:
         raise StackError("Swarm runs only Quicksand's own example, not a project of yours: use RUNTIME=compose")
 
 
-def in_threes(services: Row) -> Row:
+def with_clusters(services: Row) -> Row:
     """Return Compose's services with three members for each cluster."""
     found: Row = _substitute(services, PAIR, ",".join(f"postgres-{member}:5432" for member in MEMBERS))
     etcd, rabbitmq = found.pop("etcd"), found.pop("rabbitmq")

@@ -12,7 +12,7 @@ from chassis.messaging import BrokerSettings
 from chassis.schema import migrations
 from chassis.schema.tables import PARTITIONS
 from quicksand.base.checkout import PYTHON
-from quicksand.base.ports import ASIDE, free_base
+from quicksand.base.ports import SPARE_BASE, free_base
 from quicksand.runtimes.native import NativeStack, jobs
 from quicksand.topology import definitions
 from shop.bench.wallet.models import CONTRACT
@@ -57,7 +57,7 @@ def consuming(
     stack: NativeStack, style: str, database: DatabaseSettings, broker: BrokerSettings
 ) -> Iterator[subprocess.Popen[bytes]]:
     """Run a consumer process of this style for the duration of the block."""
-    port = free_base(ASIDE)
+    port = free_base(SPARE_BASE)
     variables = jobs.environment(stack.layout) | {
         "ENVIRONMENT": "production",  # without the fault endpoints, which need token keys
         "QS_HTTP_PORT": str(port),

@@ -17,7 +17,7 @@ from urllib.parse import quote
 
 from quicksand import stack
 from quicksand.base.checkout import CHECKOUT, PYTHON
-from quicksand.base.ports import ASIDE, HOST
+from quicksand.base.ports import HOST, SPARE_BASE
 from quicksand.base.waiting import until
 from quicksand.runtimes import native
 from quicksand.runtimes.native import free_base, jobs, processes, usage
@@ -36,7 +36,7 @@ SETTLE_SECONDS = 180.0
 def _ports() -> dict[str, int]:
     """Reserve ports until this process ends. Its baselines run one at a time, and reuse them."""
     names = (*workspace.SERVICES, "provider", "mailsink", "smtp")
-    return {name: port for port, name in enumerate(names, free_base(ASIDE))}
+    return {name: port for port, name in enumerate(names, free_base(SPARE_BASE))}
 
 
 class Baseline(ABC):

@@ -7,7 +7,7 @@ import uvloop
 from quicksand import runtimes
 from quicksand.base.errors import StackError
 from quicksand.clients.command import Parser, sentences
-from quicksand.load.runs import alone
+from quicksand.load.runs import exclusive_run
 from quicksand.load.statistics import percentile
 from shop.experiments.twophase.run import CUSTOMERS, IN_DOUBT_SECONDS, Outcome, compare
 from shop.experiments.twophase.workspace import PRODUCTS, addresses
@@ -19,7 +19,7 @@ def main() -> None:
     with sentences():
         stack = runtimes.running(parser.parse_args().stack)
         try:
-            with alone(stack.name):
+            with exclusive_run(stack.name):
                 outcomes = uvloop.run(compare(addresses(stack)))
         except KeyboardInterrupt:
             raise StackError("interrupted: nothing is left in the databases") from None

@@ -20,17 +20,17 @@ from chassis.messaging.underlay import ChannelAccessRefused
 from chassis.schema.tables import PARTITIONS
 
 DEFINITIONS = 'QS_SECRETS_DIR="${SECRETS:?}" python -m quicksand.topology definitions'
-Trial = Callable[[Link], Awaitable[str]]  # returns what is missing, or an empty string
+VhostCheck = Callable[[Link], Awaitable[str]]  # returns what is missing, or an empty string
 
 
 async def check(settings: BrokerSettings, contract: Contract, definitions: str = DEFINITIONS) -> list[Finding]:
-    trials: list[tuple[str, str, Trial]] = [(contract.vhost, "publish", partial(_check_publish, contract))]
+    trials: list[tuple[str, str, VhostCheck]] = [(contract.vhost, "publish", partial(_check_publish, contract))]
     trials += [(vhost, "consume", partial(_check_consume, contract)) for vhost in contract.consumes]
     return await check_trials(settings, trials, definitions)
 
 
 async def check_trials(
-    settings: BrokerSettings, trials: list[tuple[str, str, Trial]], definitions: str
+    settings: BrokerSettings, trials: list[tuple[str, str, VhostCheck]], definitions: str
 ) -> list[Finding]:
     """Run each check of a list of (vhost, purpose, check), on a connection to its vhost."""
     server = f"broker {settings.host}:{settings.port}"
@@ -56,7 +56,7 @@ async def check_trials(
     return findings
 
 
-async def _run_trial(settings: BrokerSettings, vhost: str, trial: Trial) -> str:
+async def _run_trial(settings: BrokerSettings, vhost: str, trial: VhostCheck) -> str:
     link = await Link.opened(settings, vhost, "check")
     try:
         async with asyncio.timeout(TIMEOUT_SECONDS):

@@ -5,7 +5,7 @@ from typing import Annotated, ClassVar
 from pydantic import AfterValidator, Field, SecretStr, ValidationError
 
 from chassis.runtime import CheckedSettings, SettingsError, TlsSettings, Variables
-from chassis.runtime.settings import sentence
+from chassis.runtime.settings import format_errors
 
 MAX_PORT = 65535
 
@@ -82,4 +82,4 @@ class MigrationSettings(CheckedSettings):
                 key_file=self.database_key_file,
             )
         except ValidationError as error:
-            raise SettingsError(sentence(type(self), error, group="database")) from None
+            raise SettingsError(format_errors(type(self), error, group="database")) from None

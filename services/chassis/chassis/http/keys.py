@@ -100,7 +100,7 @@ class KeySetError(ValueError):
 class KeyFile:
     """The keys by `kid`. If the file becomes unreadable or invalid, the old keys stay valid, and an error is logged."""
 
-    look_seconds = 1.0  # between checks whether the file has changed
+    check_seconds = 1.0  # between checks whether the file has changed
 
     def __init__(self, path: Path, *, production: bool = False, algorithms: Sequence[str] = ALGORITHMS) -> None:
         """Read the file. Raises `SettingsError` if it cannot be used."""
@@ -116,7 +116,7 @@ class KeyFile:
 
     def find(self, kid: object) -> jwt.PyJWK | None:
         """The key with this `kid`, or `None`. Checks the file for changes once a second."""
-        if time.monotonic() - self._checked_at >= self.look_seconds:
+        if time.monotonic() - self._checked_at >= self.check_seconds:
             self._checked_at = time.monotonic()
             self._reload_if_changed()
         return self._keys.get(kid) if isinstance(kid, str) else None

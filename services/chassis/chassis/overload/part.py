@@ -17,9 +17,9 @@ from chassis.http.authentication import Caller
 from chassis.http.problems import LATER
 from chassis.messaging.consuming.worker import Worker
 from chassis.overload import metrics
-from chassis.overload.places import Places
 from chassis.overload.rate_limit import RateLimiter
 from chassis.overload.shedding import Shedding
+from chassis.overload.slots import CommandSlots
 from chassis.overload.standing_queue import StandingQueue
 from chassis.runtime import Loop, Looping, Part, SettingsGroup, Shared
 from chassis.schema.maintenance import Maintenance
@@ -95,7 +95,7 @@ class LoadShedding(Looping):
         admission, worker = shared.get(Admission), shared.find(Worker)
         admission.middleware.append(Middleware(Shedding, target_seconds=self._settings.target_seconds))
         admission.checks.append(self._check)
-        admission.slots = Places(lambda: worker is not None and worker.behind)
+        admission.slots = CommandSlots(lambda: worker is not None and worker.behind)
         if (queue := self._queue) is not None:
             database = shared.get(Database).upkeep
             self.loops = [Loop("standing queue", lambda: queue.sample(database), SAMPLE_SECONDS)]

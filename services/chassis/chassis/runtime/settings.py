@@ -124,7 +124,7 @@ class CheckedSettings(BaseSettings):
         try:
             return cls(**_secret_files(cls, secrets_directory()))
         except ValidationError as error:
-            raise SettingsError(sentence(cls, error)) from None
+            raise SettingsError(format_errors(cls, error)) from None
 
     @model_validator(mode="after")
     def refuse_dev_secrets_in_production(self) -> Self:
@@ -197,7 +197,7 @@ def _secret_files(cls: type[BaseSettings], directory: Path) -> dict[str, Any]:
     return found
 
 
-def sentence(cls: type[BaseSettings], error: ValidationError, group: str = "") -> str:
+def format_errors(cls: type[BaseSettings], error: ValidationError, group: str = "") -> str:
     """Format a validation error by variable. `group` is the name of the group, if that was validated alone."""
     secrets = {path for path, info in _fields(cls) if info.annotation is SecretStr}
     problems = []

@@ -5,7 +5,7 @@ from collections.abc import Mapping
 
 from quicksand.base.simulators import Simulator
 from quicksand.dev.scaffold.copies.recipe import Recipe
-from quicksand.dev.scaffold.words import forms
+from quicksand.dev.scaffold.plurals import forms
 
 NEUTRAL = "subject"
 # Contexts in which the word is the service's name. Elsewhere it means a row of its table, and is kept.

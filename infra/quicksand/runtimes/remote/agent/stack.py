@@ -18,7 +18,7 @@ TIMEOUT_SECONDS = 100.0
 ENGINE_ACTIONS = frozenset({"kill", "lose", "freeze", "stop", "restart"})
 
 
-def with_hands(found: stack.Stack) -> stack.Stack:
+def with_agent(found: stack.Stack) -> stack.Stack:
     """Return the stack with the agent's additional faults, if an agent responds at HANDS_URL."""
     if isinstance(found, network_faults.ReachedStack) and os.environ.get("HANDS_URL"):
         with suppress(StackError):

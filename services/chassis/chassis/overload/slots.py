@@ -11,11 +11,11 @@ from collections.abc import Callable
 
 # Enough to use one CPU, because a command spends most of its time computing. With 20 slots the service accepts no more
 # commands, and the consumer completes only a fifth of them in the same time.
-PLACES = 4
+SLOTS = 4
 
 
-class Places:
-    """A fair semaphore with `PLACES` slots, or one slot while `behind()` is true."""
+class CommandSlots:
+    """A fair semaphore with `SLOTS` slots, or one slot while `behind()` is true."""
 
     def __init__(self, behind: Callable[[], bool]) -> None:
         self._behind = behind
@@ -41,7 +41,7 @@ class Places:
 
     @property
     def _free(self) -> bool:
-        return self._taken < (1 if self._behind() else PLACES)
+        return self._taken < (1 if self._behind() else SLOTS)
 
     def _leave(self) -> None:
         self._taken -= 1

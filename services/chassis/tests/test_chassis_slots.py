@@ -1,17 +1,17 @@
-"""Places for commands: as many as there are, in order, one while the consumer is behind, none lost."""
+"""Slots for commands: as many as there are, in order, one while the consumer is behind, none lost."""
 
 import asyncio
 import random
 
 import pytest
 
-from chassis.overload.places import PLACES, Places
+from chassis.overload.slots import SLOTS, CommandSlots
 
 
 class Crowd:
     """Commands that enter in the order of their numbers and stay until they are let go."""
 
-    def __init__(self, places: Places) -> None:
+    def __init__(self, places: CommandSlots) -> None:
         self._places = places
         self._tasks: dict[int, asyncio.Task[None]] = {}
         self._go: dict[int, asyncio.Event] = {}
@@ -51,49 +51,49 @@ class Crowd:
 
 
 async def test_places_are_given_in_order_of_arrival() -> None:
-    crowd = Crowd(Places(lambda: False))
-    await crowd.come(*range(3 * PLACES))
-    for number in range(3 * PLACES):
-        assert len(crowd.inside) == min(PLACES, 3 * PLACES - number)
+    crowd = Crowd(CommandSlots(lambda: False))
+    await crowd.come(*range(3 * SLOTS))
+    for number in range(3 * SLOTS):
+        assert len(crowd.inside) == min(SLOTS, 3 * SLOTS - number)
         await crowd.go(number)
-    assert crowd.entered == list(range(3 * PLACES))
+    assert crowd.entered == list(range(3 * SLOTS))
 
 
 async def test_while_the_consumer_is_behind_one_goes_in_at_a_time_and_afterwards_as_many_as_there_are_places() -> None:
     behind = True
-    crowd = Crowd(Places(lambda: behind))
-    await crowd.come(*range(2 * PLACES))
+    crowd = Crowd(CommandSlots(lambda: behind))
+    await crowd.come(*range(2 * SLOTS))
     assert crowd.inside == [0]
     await crowd.go(0)
     assert crowd.inside == [1]
     behind = False
     await crowd.go(1)
-    assert crowd.inside == list(range(2, 2 + PLACES))
+    assert crowd.inside == list(range(2, 2 + SLOTS))
 
 
 @pytest.mark.parametrize("seed", range(20))
 async def test_no_place_is_lost_or_given_twice_whoever_gives_up_meanwhile(seed: int) -> None:
     choose = random.Random(seed)  # noqa: S311  a choice that can be repeated, not a secret
     behind = False
-    crowd = Crowd(Places(lambda: behind))
-    here = list(range(5 * PLACES))
+    crowd = Crowd(CommandSlots(lambda: behind))
+    here = list(range(5 * SLOTS))
     await crowd.come(*here)
     while here:
         behind = choose.random() < 0.5
         number = choose.choice(here)
         here.remove(number)
         await (crowd.go(number) if number in crowd.inside and choose.random() < 0.5 else crowd.give_up(number))
-        assert len(crowd.inside) <= PLACES
+        assert len(crowd.inside) <= SLOTS
         assert crowd.inside or not here, "somebody must be inside while anybody waits"
-    await crowd.come(*range(100, 100 + PLACES))
+    await crowd.come(*range(100, 100 + SLOTS))
     behind = False
     for number in list(crowd.inside):
         await crowd.go(number)
-    assert crowd.entered[-PLACES:] == list(range(100, 100 + PLACES))
+    assert crowd.entered[-SLOTS:] == list(range(100, 100 + SLOTS))
 
 
 async def test_who_is_cancelled_the_moment_a_place_becomes_free_passes_it_on() -> None:
-    crowd = Crowd(Places(lambda: True))
+    crowd = Crowd(CommandSlots(lambda: True))
     await crowd.come(0, 1, 2)
     crowd._go[0].set()
     await crowd._tasks[0]  # 1 has its place by now, and does not know it yet
@@ -102,10 +102,10 @@ async def test_who_is_cancelled_the_moment_a_place_becomes_free_passes_it_on() -
 
 
 async def test_when_all_are_cancelled_at_once_every_place_is_free_again() -> None:
-    places = Places(lambda: False)
+    places = CommandSlots(lambda: False)
     crowd = Crowd(places)
-    await crowd.come(*range(3 * PLACES))
+    await crowd.come(*range(3 * SLOTS))
     assert {type(met) for met in await crowd.all_give_up()} == {asyncio.CancelledError}
     others = Crowd(places)
-    await others.come(*range(2 * PLACES))
-    assert others.inside == list(range(PLACES))
+    await others.come(*range(2 * SLOTS))
+    assert others.inside == list(range(SLOTS))

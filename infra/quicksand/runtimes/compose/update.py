@@ -192,7 +192,7 @@ def reload_edge(edge: Container) -> None:
     try:
         edge.execute("haproxy", "-c", *EDGE_FILES)
     except StackError:
-        output = docker.both("exec", edge.id, "haproxy", "-c", *EDGE_FILES)
+        output = docker.combined_output("exec", edge.id, "haproxy", "-c", *EDGE_FILES)
         raise StackError(f"the edge keeps its configuration, because infra/edge is wrong:\n{output.strip()}") from None
     before = {*edge.execute(*WORKERS).split()}
     edge.execute("bash", "-c", "kill -USR2 1")

@@ -25,22 +25,22 @@ from quicksand.clients.history import record_fault
 from quicksand.drill.campaign import Campaign
 from quicksand.drill.declared import Drill, chosen
 from quicksand.drill.extension import extension
-from quicksand.drill.faults import Broken, whole
+from quicksand.drill.faults import Broken, is_all_ready
 from quicksand.drill.journal import Journal
 from quicksand.drill.monitor import POLL_SECONDS
 from quicksand.drill.offers import component_faults, offers
 from quicksand.drill.progress import ENDED, INJECTING, Step, print_json
 from quicksand.drill.results import after
-from quicksand.load.runs import alone
+from quicksand.load.runs import exclusive_run
 from quicksand.load.target import Target
-from quicksand.runtimes.remote.agent.stack import with_hands
+from quicksand.runtimes.remote.agent.stack import with_agent
 from quicksand.stack import Stack, StackError
 
 READY_SECONDS = 120.0
 
 
 def main() -> None:
-    parser = Parser(prog="python -m quicksand.drill.steered", description=__doc__)
+    parser = Parser(prog="python -m quicksand.drill.controlled", description=__doc__)
     parser.add_argument("name", nargs="?", help="a drill, or what is done to one part")
     parser.add_argument("told", nargs="?", type=Path, help="the client history: a file of JSON lines")
     parser.add_argument("--repair", action="store_true", help="undo the fault that is recorded in ROOM_JOURNAL")
@@ -50,7 +50,7 @@ def main() -> None:
 
 def _run(arguments: argparse.Namespace) -> None:
     found, name = Target.find(None), arguments.name
-    target = replace(found, stack=with_hands(found.stack))
+    target = replace(found, stack=with_agent(found.stack))
     if arguments.told is None and not arguments.repair:
         print(json.dumps([asdict(offer) for offer in offers(target.stack)]))
         return
@@ -60,7 +60,7 @@ def _run(arguments: argparse.Namespace) -> None:
     if arguments.repair:
         asyncio.run(journal.repair())
         return
-    with alone(target.stack.name):
+    with exclusive_run(target.stack.name):
         if name in component_faults():
             asyncio.run(run_component_fault(target, name, component_faults()[name][1], arguments.told, journal))
         else:
@@ -99,10 +99,10 @@ async def run_component_fault(target: Target, name: str, fault: Broken, history:
 async def _wait_until_ready(stack: Stack, name: str) -> None:
     """Wait until every component is ready, since a second fault could be fatal. Raises `StackError` on timeout."""
     deadline = time.monotonic() + READY_SECONDS
-    if await asyncio.to_thread(whole, stack):
+    if await asyncio.to_thread(is_all_ready, stack):
         return
     print_json(Step(name, "waiting", "waits until every component is ready"))
-    while not await asyncio.to_thread(whole, stack):
+    while not await asyncio.to_thread(is_all_ready, stack):
         if time.monotonic() > deadline:
             raise StackError("a component is not ready, so another fault could be one too many: see quicksand status")
         await asyncio.sleep(POLL_SECONDS)

@@ -8,7 +8,7 @@ from uuid import UUID
 
 from quicksand.verify.report import Result
 from shop.history.lines import Placed
-from shop.invariants.amounts import written
+from shop.invariants.amounts import format_amount
 from shop.invariants.rows import Facts, Key, Order
 
 KEY_RETENTION = timedelta(days=7)  # the services forget keys after this
@@ -124,7 +124,7 @@ def _differences(line: Placed, facts: Facts) -> Iterator[tuple[str, str]]:
     if not facts.has_address(order.id, order.email, line.email):
         yield OTHER_ADDRESS, f"{order.id}: {order.email}, not {line.email}"
     if (line.total_cents, line.currency) != (order.total_cents, order.currency):
-        amounts = f"acknowledged {written(line.total_cents or 0, line.currency)}, stored {order.total}"
+        amounts = f"acknowledged {format_amount(line.total_cents or 0, line.currency)}, stored {order.total}"
         yield "the acknowledged total differs from the order's", f"{order.id}: {amounts}"
     if line.expires_at and (first := facts.first_expiry(order)) and line.expires_at != first:
         yield "the acknowledged expiry time differs from the order's", f"{order.id}: {line.expires_at}, not {first}"

@@ -15,13 +15,13 @@ from quicksand.control_room.external import ExternalPoller
 from quicksand.control_room.figures import PrometheusPoller
 from quicksand.control_room.outside import FAILURES, GRACE_SECONDS, HealthChecks
 from quicksand.control_room.places import Places
-from quicksand.control_room.seen import Flow, Instance, Lane, Node, Outside, Seen
+from quicksand.control_room.snapshot import Flow, Instance, Lane, Node, Outside, Seen
 
 Server = TypeVar("Server", Node, Outside)
 START_SECONDS = 150.0  # after the control room's start; a part that is missing for longer counts as broken
 
 
-class Lookout:
+class Poller:
     def __init__(self, http: aiohttp.ClientSession, places: Places, failures: Failures, extension: Extension) -> None:
         self._failures = failures
         self.databases = Databases(places, failures)

@@ -9,7 +9,7 @@ from typing import Any
 from quicksand.base.errors import StackError
 from quicksand.base.failures import Failures
 from quicksand.base.project import PROJECT
-from quicksand.control_room.children import document
+from quicksand.control_room.children import run_for_json
 
 WAIT_SECONDS = "90"
 MAX_NAMES = 5
@@ -19,7 +19,7 @@ QUIESCENCE = 0  # the invariant that the system is quiescent; no other can be ch
 
 
 @dataclass
-class Verdict:
+class VerifyResult:
     """The result of `verify`, as the page shows it."""
 
     at: float = 0.0  # UNIX time; 0 before the first check
@@ -30,23 +30,23 @@ class Verdict:
     names: dict[int, str] = field(default_factory=dict)  # of all invariants that were checked
 
 
-async def check(history: Path, failures: Failures) -> Verdict:
+async def check(history: Path, failures: Failures) -> VerifyResult:
     """Run `verify` on the databases and the client history of the page's traffic."""
     try:
-        report = await document("quicksand.verify", "--json", "--wait", WAIT_SECONDS, "--told", str(history))
+        report = await run_for_json("quicksand.verify", "--json", "--wait", WAIT_SECONDS, "--told", str(history))
     except StackError as error:
         failures.report(ACTIVITY, error, grace_seconds=math.inf)  # the page shows it as the verdict
-        return Verdict(time.time(), refusal=str(error))
+        return VerifyResult(time.time(), refusal=str(error))
     failures.clear(ACTIVITY)
     found: list[dict[str, Any]] = report["invariants"]
     broken = {each["number"]: [_describe(finding) for finding in each["findings"]] for each in found if not each["ok"]}
     if QUIESCENCE in broken:
-        return Verdict(
+        return VerifyResult(
             time.time(), refusal=f"{SUBJECTS} are still in flight, so nothing was verified: {broken[QUIESCENCE][0]}"
         )
     unasked = [each["number"] for each in found if not each["checked"]]
     names = {each["number"]: each["name"] for each in found}
-    return Verdict(time.time(), report["seconds"], broken, unasked, names=names)
+    return VerifyResult(time.time(), report["seconds"], broken, unasked, names=names)
 
 
 def _describe(finding: dict[str, Any]) -> str:
