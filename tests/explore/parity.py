@@ -67,12 +67,14 @@ async def play_shop(system):
         place=place,
         cancel=lambda order: user.post(f"/orders/{order}/cancel"),
         wait_until=lambda *_: system.advance(minutes=3 if system.world.paused else 0),
-        broken=print,
+        record_fault=print,
     )
     stories.provider_faults = lambda *_, **__: nullcontext()
-    hasty = SimpleNamespace(ready=system.settle, url="", extra=SimpleNamespace(stop=print))
-    stage = stories.Stage(shop, "", SimpleNamespace(asked_for=asked_for), SimpleNamespace(frozen=system.paused), hasty)
-    for story in (*stories.EVERYWHERE, stories.expired):
+    short_ttl = SimpleNamespace(ready=system.settle, url="", extra=SimpleNamespace(stop=print))
+    stage = stories.Stage(
+        shop, "", SimpleNamespace(asked_for=asked_for), SimpleNamespace(frozen=system.paused), short_ttl
+    )
+    for story in (*stories.ON_ANY_RUNTIME, stories.expired):
         await story(stage)
         await system.settle()
 

@@ -206,7 +206,7 @@ def attempt(request: pytest.FixtureRequest, server: Postgres, monkeypatch: pytes
             [finding] = await collector.check("traces", f"https://{HOST}:{there.port}")
         return "" if finding.ok else finding.sentence
 
-    monkeypatch.setattr(redis_check, "PATIENCE_SECONDS", 2.0)
+    monkeypatch.setattr(redis_check, "MAX_WAIT_SECONDS", 2.0)
     attempts: dict[str, Attempt] = {"redis": to_redis, "smtp": to_mail_server, "collector": to_collector}
     return attempts.get(request.param, lambda case: to_postgres(server, case))
 
