@@ -22,7 +22,7 @@ ON_CALL = f"on-call@{DOMAIN}"  # the recipient of alerts, which use the same mai
 EVENTS_UNLESS_CONFIRMED = 2  # placed and cancelled: an order with one more was confirmed in between
 SENT = "notification.sent.v1"
 SMTP_REJECTION = re.compile(r"5\d\d\b")
-WORDS = {  # the word that an email of each kind must have in its subject or text
+WORDS = {  # what a mail of each kind says in its subject or its text
     "order_confirmed": "confirmed",
     "order_cancelled": "cancelled",
     "payment_refunded": "refunded",
