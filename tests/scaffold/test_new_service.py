@@ -228,4 +228,4 @@ def parts(service: Path) -> list[str]:
 def comments(service: Path) -> list[str]:
     """What its declaration says about the fields, in the words for every service."""
     text = (service / "service.toml").read_text().replace(service.name, "..").partition("[environment]")[0]
-    return re.findall(r"# (.*)", text)
+    return re.findall(r"^(?!test_with_roles).*?# (.*)", text, re.MULTILINE)  # the shop does not set that field
