@@ -155,7 +155,7 @@ def live_cost(copies: Copies, since: float) -> tuple[float, ...]:
     costs = []
     for _ in range(3):
         before, started = servers(), time.monotonic()
-        cost = copies.cost("verify", "--live", "--since", f"{time.time() - since:.0f}s")
+        cost = copies.cost("verify", "--live", "--since", f"{time.time() - since + 60:.0f}s")  # it starts later
         assert f"{copies.count:,} orders checked" in cost.said
         costs.append((cost.megabytes, cost.cpu_seconds, servers() - before, time.monotonic() - started))
     least = tuple(map(min, zip(*costs, strict=True)))
