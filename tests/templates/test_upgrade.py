@@ -60,13 +60,13 @@ def test_the_corrections_are_taken_as_the_page_says(old):
 
     shell(old).types(steps)
 
-    # The user's contract names events that have moved to another file.
-    contract, used = (
-        copy / "billing" / "events.py",
-        "PaymentActionRequired, PaymentCaptured, PaymentVoided, PaymentRefunded",
-    )
-    assert f"without_subscribers=({used})" in contract.read_text()
-    contract.write_text(contract.read_text().replace("import PUBLISHED", f"import PUBLISHED, {used}"))
+    # The user's contract names events that have moved to another file, and lacks the new ones.
+    contract = copy / "billing" / "events.py"
+    listed = "PaymentActionRequired, PaymentCaptured, PaymentVoided, PaymentRefunded"
+    needed = f"{listed}, PaymentCardSaved, PaymentPartiallyRefunded, PaymentRefundRejected"
+    assert f"without_subscribers=({listed})" in contract.read_text()
+    text = contract.read_text().replace(listed, needed)
+    contract.write_text(text.replace("import PUBLISHED", f"import PUBLISHED, {needed}"))
     assert "round(event.hours * 4000)" in (copy / "billing" / "mapping.py").read_text()
     upgraded = old.types("upgrade")
     assert "services/billing is a copy" not in upgraded
