@@ -1,8 +1,8 @@
-"""One stack for the whole test run: the project's own servers, simulators and services, started by its own commands.
+"""One stack for the whole test run: the project's servers, simulators and services, on the native runtime.
 
-Two replicas of each service, and every time shortened: call (0.5 s) < lease (2 s) < charge give-up (8 s) < order
-expiry (25 s) < confirmation at the bank (40 s). `KEEP_STACK=1` leaves it running, so that the next run starts at once;
-`TEST_STACK` is its name, so that two runs do not meet.
+Each service has two instances, and the timeouts are shortened: external call (0.5 s) < lease (2 s) < giving up a charge
+(8 s) < order expiry (25 s) < confirmation at the bank (40 s). `KEEP_STACK=1` leaves the stack running, so that the next
+run starts at once. `TEST_STACK` names the stack, so that concurrent runs can use separate stacks.
 """
 
 import os
@@ -19,7 +19,7 @@ from quicksand.runtimes.native import NativeStack
 from quicksand.stack.settings import with_otlp_endpoints
 
 pytest_plugins = [
-    "chassis.fixtures",  # its entry point is not there, because packages are not installed here
+    "chassis.fixtures",  # listed by hand: the chassis is not installed here, so pytest finds no entry point
     "quicksand.dev.fixtures",
     "outside.suites",
 ]
@@ -27,7 +27,7 @@ pytest_plugins = [
 for name in ("STRIPE_LEDGER_KEY", "STRIPE_LEDGER_KEY_FILE"):
     os.environ.pop(name, None)  # with the shell's key, `verify` would contact Stripe
 for name in [name for name in os.environ if name.startswith(("OTEL_", "SENTRY_"))]:
-    del os.environ[name]  # the tests' bugs must not reach the developer's accounts
+    del os.environ[name]  # errors and traces from tests must not reach the developer's monitoring accounts
 
 EFFECTS = {"QS_EFFECT_TIMEOUT_SECONDS": "0.5", "QS_EFFECT_LEASE_SECONDS": "2"}
 SETTINGS = {
@@ -44,7 +44,7 @@ def pytest_addoption(parser: pytest.Parser) -> None:
 
 @pytest.fixture(scope="session")
 def stack(pytestconfig: pytest.Config) -> Iterator[NativeStack]:
-    """The running stack, which exports traces to the fixture `collector`. Its teardown verifies the invariants."""
+    """The running stack, which exports traces to the fixture `collector`. The invariants are verified at teardown."""
 
     def up(stack: NativeStack, ports: Ports) -> None:
         endpoint = f"http://127.0.0.1:{ports['collector']}"
@@ -56,6 +56,9 @@ def stack(pytestconfig: pytest.Config) -> Iterator[NativeStack]:
 
 @pytest.fixture
 def collector(stack: NativeStack) -> Iterator[Collector]:
-    """What the stack's services export their spans to: there for one test only, which is one more guarantee."""
+    """Receives the services' spans during one test.
+
+    The other tests thus show that services work without a collector.
+    """
     with Collector(stack.ports["collector"]) as collector:
         yield collector

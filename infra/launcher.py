@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """The `quicksand` command that pip, pipx and uvx install. In the wheel this file is `quicksand/__main__.py`.
 
-It finds the right version of the tools, and runs it:
+The launcher finds the right version of Quicksand's tools (the package infra/quicksand), and runs that version:
 
 - in a clone of Quicksand, the clone itself;
 - in a project, the version that `quicksand.lock` pins, installed into the project's `.quicksand`;
@@ -28,8 +28,8 @@ FILES = Path(__file__).parent  # in the wheel, the repository's files are next t
 PROGRAM = "infra/quicksand/cli/program.py"
 UNPACKED = ".unpacked"  # a stamp file with the RECORD lines (path and hash) that were unpacked last
 LOCK, INSTALLED = "quicksand.lock", ".quicksand"  # in a project
-RENAMED = {"__main__.py": "infra/launcher.py"}  # the wheel's name of a file, and its path in the repository
-EXECUTABLE_MODE, READABLE_MODE = 0o755, 0o644  # whatever the umask is, because containers run as other users
+RENAMED = {"__main__.py": "infra/launcher.py"}  # the name of a file in the wheel -> its path in the repository
+EXECUTABLE_MODE, READABLE_MODE = 0o755, 0o644  # set regardless of the umask, because containers run as other users
 
 
 class PinError(Exception):
@@ -49,11 +49,12 @@ def main() -> None:
 
 def _tools(command: list[str]) -> Path:
     """Return the directory of the tools that should run this command, installing them if necessary."""
-    if not (FILES / PROGRAM).exists():  # not the wheel's launcher
+    if not (FILES / PROGRAM).exists():  # this file is infra/launcher.py of a clone or project, not the wheel's copy
         return _tools_of(FILES.resolve().parent)
-    # Shells run `completion` at startup in any directory, so it must not run the code of a clone that is there.
+    # Shells run `completion` at startup in any directory, so that command must not run the code of a clone there.
     checkout = None if command == ["completion"] else clone_around(working_directory())
-    if checkout and not (command in (["init"], ["upgrade"]) and (checkout / LOCK).exists()):  # they pin this wheel
+    # In a project, `init` and `upgrade` run from this wheel, because they pin this wheel's version.
+    if checkout and not (command in (["init"], ["upgrade"]) and (checkout / LOCK).exists()):
         return _tools_of(checkout)
     try:
         unpack(FILES, _wheel_record(), copy := home())
@@ -83,7 +84,7 @@ def working_directory() -> Path:
 
 
 def clone_around(directory: Path) -> Path | None:
-    """Find the enclosing clone or project. Exit if another user owns it, because its code would run as this user."""
+    """Find the enclosing clone or project. Exit if another user owns it: that user's code must not run as this user."""
     for candidate in (directory, *directory.parents):
         mark = next((file for file in (candidate / LOCK, candidate / PROGRAM) if file.is_file()), None)
         if mark and not (candidate / UNPACKED).exists():
@@ -94,7 +95,7 @@ def clone_around(directory: Path) -> Path | None:
 
 
 def install_pinned(project: Path) -> bool:
-    """Install the version that the project's lock pins into `.quicksand`. Return False if it was already there.
+    """Install the version that the project's lock pins into `.quicksand`. Return False if it was already installed.
 
     After an interruption, the next call finishes the installation. Raises `PinError`.
     """
@@ -174,7 +175,8 @@ def unpack(files: Path, record: list[str], checkout: Path) -> None:
     before = stamp.read_text(encoding="utf-8").splitlines()
     if before == record:
         return
-    # Stamp the changing files without a hash, so that after an interruption they are rewritten for either version.
+    # First list the changing files in the stamp without a hash. After an interruption, the next call then rewrites
+    # these files, whether it unpacks the old version or the new one.
     changing = [f'"{name}",' for name in _names({*before} ^ {*record})]
     write(stamp, "\n".join([*({*before} & {*record}), *changing]).encode())
     for name in _names({*before} - {*record}) - _names({*record}):
@@ -193,6 +195,7 @@ def _wheel_record() -> list[str]:
 
 
 def _names(lines: set[str]) -> set[str]:
+    """Return the paths in these RECORD lines."""
     return {name for name, *_ in csv.reader(lines)}
 
 

@@ -1,7 +1,7 @@
 """MkDocs hooks that let the same Markdown work in the repository and as a site.
 
-The site has the repository's layout. It holds the README and everything that can be reached from it by links, source
-files included. Its navigation is the index, docs/README.md.
+The site has the repository's layout, and holds the README and everything that links lead to from there, source
+files included. The site's navigation is built from the index, docs/README.md.
 """
 
 import os
@@ -16,15 +16,17 @@ ROOT = Path(__file__).resolve().parents[2]
 HOME, MANUAL = ROOT / "README.md", ROOT / "docs"
 INDEX, API = MANUAL / "README.md", MANUAL / "reference" / "api"
 LINK = re.compile(r"^```.*?^```|\]\((?P<path>[^):#\s]+)(?=[)#])", re.MULTILINE | re.DOTALL)  # skips code blocks
+# Matches a section heading of the index, or the link that begins a table row.
 ENTRY = re.compile(r"^## (.+)$|^\| \[([^]]+)\]\(([^)#]+)\)", re.MULTILINE)
-VERBATIM = {".gif", ".html", ".png", ".svg"}  # browsers show these themselves
-UNLISTED = "---\nsearch: {exclude: true}\nhide: [toc]\n---\n"
-DEMOTED = "---\nsearch: {boost: 0.5}\n---\n"  # ranked lower in search: pages that mention many topics
+VERBATIM = {".gif", ".html", ".png", ".svg"}  # file types that are copied unchanged, because browsers can display them
+UNLISTED = "---\nsearch: {exclude: true}\nhide: [toc]\n---\n"  # front matter that excludes a page from the search
+DEMOTED = "---\nsearch: {boost: 0.5}\n---\n"  # front matter that ranks a page with many topics lower in the search
+# Matches a stub page that only points to the page's new location.
 MOVED = re.compile(r"# .+\n\nThis page is now \[[^]]+\]\((?P<page>[^)#]+)\.md(?P<anchor>[^)]*)\)")
 
 
 def on_config(config: MkDocsConfig) -> None:
-    """Build the navigation from the index: one section per heading. The API and runbook pages are added to theirs."""
+    """Build the navigation from the index: one section per heading. The API pages and the runbooks are all listed."""
     nav: list[dict[str, object]] = [{"Home": _uri(HOME)}, {"Contents": _uri(INDEX)}]
     section: list[object] = []
     for heading, title, link in ENTRY.findall(INDEX.read_text()):
@@ -74,13 +76,13 @@ def _file(path: Path, config: MkDocsConfig, linked: list[Path]) -> File:
             return link[0]
         target = (path.parent / link["path"]).resolve()
         if not (target.exists() and target.is_relative_to(ROOT)):
-            return link[0]  # MkDocs reports it
+            return link[0]  # MkDocs reports the broken link
         if (target / "README.md").is_file():
             target /= "README.md"
         linked.append(target)
         return "](" + os.path.relpath(ROOT / _uri(target), path.parent)
 
-    # A page of the manual that the index omits fails the build.
+    # Pages of the manual must be in the navigation, so that the build fails if the index omits a page.
     inclusion = InclusionLevel.INCLUDED if path.is_relative_to(MANUAL) else InclusionLevel.NOT_IN_NAV
     text = LINK.sub(to_site, path.read_text())
     if path.name == "CHANGELOG.md" or path.parent == API or path.is_relative_to(ROOT / "services"):

@@ -1,8 +1,8 @@
 """`node_options.py FILE`: writes the part of Patroni's configuration that follows from the node's optional variables.
 
-POSTGRES_CLIENTS                CIDRs with commas, or `all`: each `samenet` line of pg_hba.conf also applies to these.
-                                On Kubernetes, `samenet` is at most the pods of one host.
-POSTGRES_BOOTSTRAP_ON_PROMOTE   1: Patroni calls on-promote.sh.
+POSTGRES_CLIENTS                comma-separated CIDRs, or `all`. These clients get the access that pg_hba.conf gives to
+                                `samenet`, which on Kubernetes covers at most the pods of one host.
+POSTGRES_BOOTSTRAP_ON_PROMOTE   if 1, Patroni calls on-promote.sh when Postgres starts or changes its role.
 
 Exits with an error message if a value is malformed.
 """

@@ -1,4 +1,4 @@
-"""A pytest plugin with the fixture `system`. It imports `quicksand.system` lazily, so other tests do not load it."""
+"""A pytest plugin with the fixture `system`. It imports `quicksand.system` lazily, so that other tests start faster."""
 
 from collections.abc import AsyncIterator, Generator
 from typing import TYPE_CHECKING

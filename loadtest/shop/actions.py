@@ -13,10 +13,14 @@ from quicksand.system import System
 from shop.fakes import UNKNOWN_RECIPIENT, FakeMailer, FakeProvider
 
 EMAIL = "ann@shop.example"
-LEAVING = "leaving@shop.example"  # only this address is erased, because an erasure lengthens a history a lot
-REFUNDS = {"slow": SlowRefund(seconds=12), "fails once": SlowRefund(fails=True)}  # the slow one outlasts a poll
+# Only customers with this address are erased, because an erasure adds many steps to a simulated run.
+LEAVING = "leaving@shop.example"
+# The slow refund takes longer than the interval at which the payment service polls the provider.
+REFUNDS = {"slow": SlowRefund(seconds=12), "fails once": SlowRefund(fails=True)}
+# For each final status of an order, the statuses that its payment may have.
 PAYMENTS = {"confirmed": {"captured"}, "cancelled": {"declined", "voided", "refunded"}}
-SUBJECTS = {"order": "id", "payment": "id", "notification": "order_id"}
+SUBJECTS = {"order": "id", "payment": "id", "notification": "order_id"}  # by service: the column with the order's id
+# Finds the orders, up to id $1, for which a service still stores an email address.
 ADDRESSES = """
     SELECT DISTINCT subject FROM (
         SELECT subject, data::text FROM outbox UNION ALL SELECT subject, effects::text FROM effects
@@ -69,6 +73,7 @@ def _was_requested(system: System, path: str) -> bool:
 
 
 def _is_leaving(system: System, order: str) -> bool:
+    """Whether the order uses the address to erase, and no erasure has been requested yet."""
     addresses = (event.data.get("email") for event in system.events if str(event.subject) == order)
     return LEAVING in addresses and not _was_requested(system, "/erasures")
 

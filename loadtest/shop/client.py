@@ -20,7 +20,7 @@ class Client(client.Client):
     async def post_order(
         self, customer: str, items: Items, *, payment_token: str, email: str, headers: Headers
     ) -> Answer:
-        """POST /orders; `headers` has its idempotency key."""
+        """POST /orders. `headers` must contain the idempotency key."""
         lines = [{"sku": sku, "quantity": quantity} for sku, quantity in items.items()]
         body = {"items": lines, "payment_token": payment_token, "email": email}
         return await self.ask("POST", "/orders", customer=customer, body=body, headers=headers)

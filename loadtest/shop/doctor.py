@@ -8,7 +8,8 @@ OVERDUE = """
 """
 PENDING = "SELECT partition, count(*) FROM orders WHERE status = 'pending' GROUP BY partition"
 SLOW_RUNBOOK = "OrdersLatencyBurning"
-# A permanently rejected email is a finished effect, so only this query shows it. The threshold ignores odd bounces.
+# A permanently rejected email counts as a finished effect, so no other query of `doctor` reports it. This one reports
+# only when most of the recent emails have failed, to ignore occasional bounces.
 FAILED_EMAILS = """
     WITH latest AS (
         SELECT type = 'notification.failed.v1' AS failed, data ->> 'reason' AS reason, created_at,

@@ -2,7 +2,8 @@
 
 # The values of fields in sample events.
 SAMPLES = {"currency": "EUR", "email": "me@shop.example", "payment_token": "tok_ok"}
-# By service: the README's shell lines, which set `id` to a subject. By default they publish a sample event.
+# By service: the shell commands in the exported README. They create an aggregate and set `id` to its id.
+# For a service without an entry, the README publishes a sample event instead.
 FIRST_STEPS = {
     "order": r"""admin=$(docker compose run --rm tools token admin --scope admin | tail -n 1)
 curl -s -X PUT localhost:8080/products/concert -H "Authorization: Bearer $admin" -H 'Content-Type: application/json' \

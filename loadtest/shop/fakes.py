@@ -18,11 +18,11 @@ from provider.requests import ChargeRequest
 
 __all__ = ["UNKNOWN_RECIPIENT", "FakeMailer", "FakeProvider"]
 
-UNKNOWN_RECIPIENT = "nobody@shop.example"  # which FakeMailer rejects
+UNKNOWN_RECIPIENT = "nobody@shop.example"  # `FakeMailer` rejects this address
 
 
 class FakeProvider(Provider):
-    """An in-memory provider on the simulator's state machine. `slow_refunds` delays refunds, by charge key."""
+    """An in-memory provider that uses the simulator's state machine. `slow_refunds` maps charge keys to delays."""
 
     def __init__(self) -> None:
         self.charges: dict[str, charges.Charge] = {}
@@ -69,11 +69,13 @@ class FakeProvider(Provider):
             raise RejectedError(str(error)) from None
 
     def kept_cents(self, key: str) -> int:
+        """Return the amount captured minus the amount refunded, after completing any refunds that are due."""
         self.current(key)
         signs = {"capture": 1, "refund": -1}
         return sum(signs.get(entry.kind, 0) * entry.amount_cents for entry in self.ledger if entry.key == key)
 
     def _record(self, outcome: charges.Outcome) -> charges.Charge:
+        """Store the charge's new state, and append its entries to the ledger."""
         charge = self.charges[outcome.charge.key] = outcome.charge
         entry = partial(LedgerEntry, key=charge.key, currency=charge.currency, at=datetime.now(UTC))
         self.ledger += [entry(kind=kind, amount_cents=cents, part=part) for kind, cents, part in outcome.lines()]

@@ -1,4 +1,4 @@
-"""The shop's hooks for load tests: when an order is complete (with its email), and the calibration of the rate."""
+"""The shop's extension of load tests: it detects when orders are complete, and estimates the maximum order rate."""
 
 import asyncio
 import time
@@ -23,8 +23,8 @@ from shop.bench.watch import Watch
 from shop.history.lines import OK, Placed
 
 READS, READERS = 600, 32
-RESULTS_SECONDS = 30.0  # long enough for a poll to make up for a lost webhook
-# An order that needs confirmation is timed until the customer is asked, because the rest is mostly the customer's time.
+RESULTS_SECONDS = 30.0  # the wait for payments; long enough for a poll of the provider to replace a lost webhook
+# An order that needs a confirmation is timed only until the customer is asked. The rest is mostly the customer's time.
 ORDERS = """
     SELECT extract(epoch FROM orders.created_at)::float8 - $2 AS placed,
            extract(epoch FROM coalesce(action_required_at, min(done.created_at)) - orders.created_at)::float8
@@ -39,20 +39,21 @@ ORDERS = """
 
 
 class Sagas(sagas.Sagas):
-    """Reads the load's sagas from the order database. An outcome is an order's status and reason."""
+    """Reads the load test's sagas from the order database. A saga's outcome is the order's status and reason."""
 
     def __init__(self, stack: Stack, plan: Plan) -> None:
         super().__init__(stack, plan)
         self._watch = Watch(stack)
 
     async def drained(self, seconds: float) -> float | None:
+        """Wait until all orders have finished. Return the Unix time of the last email, or `None` after `seconds`."""
         accepted, deadline = _count_accepted(self._plan.directory / TOLD), time.monotonic() + seconds
         async with self._watch as watch:
             while time.monotonic() < deadline:
                 with suppress(StackError):
                     await watch.wait_until_done(accepted)
                     await watch.wait_for_payments(RESULTS_SECONDS)
-                    await watch.wait_until_done(accepted)
+                    await watch.wait_until_done(accepted)  # again, for the emails of the payments that have just ended
                     return (await watch.last_mail()).timestamp() if accepted else 0.0
         return None
 
@@ -64,7 +65,7 @@ class Sagas(sagas.Sagas):
 
 
 def _count_accepted(history_file: Path) -> int:
-    """Count the distinct accepted orders in the client history, where a retry may name an order again."""
+    """Count the distinct accepted orders in the client history, in which a retried order appears more than once."""
     with scratch("CREATE TABLE orders (id TEXT)") as database:
         ids = ((str(line.order_id),) for line in stream(history_file) if isinstance(line, Placed) and line.accepted)
         database.executemany("INSERT INTO orders VALUES (?)", ids)
@@ -72,7 +73,8 @@ def _count_accepted(history_file: Path) -> int:
 
 
 async def burst_rate(target: Target, plan: Plan) -> float:
-    """Estimate the maximum orders/s, including each order's email and reads. Raises `StackError` if all fail."""
+    """Estimate the maximum orders/s, including each order's email and reads. Raises `StackError` if all orders fail."""
+    # Fail early if the shop does not serve authenticated requests.
     await asyncio.to_thread(as_admin, target.edge, target.tokens, plan, lambda admin: admin.get("/orders?limit=1").ok)
     shop = Shop(target.stack)
     await shop.stock()

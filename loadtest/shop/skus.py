@@ -1,8 +1,8 @@
-"""The SKUs of the tools' products."""
+"""The SKUs of the products that the demo, the load tests and other tools create."""
 
 PREFIX = "qs-test-"
 
 
 def tool_sku(name: str) -> str:
-    """Prefix a SKU, so that the catalogue omits it and it cannot collide with a real product's."""
+    """Return the SKU for a tool's product. The prefix hides the product from the catalogue, and avoids clashes."""
     return PREFIX + name

@@ -14,6 +14,10 @@ from quicksand.archive.node import ArchiveError
 
 
 def _show() -> None:
+    """Print the repository's backups and the running cluster's identity as JSON.
+
+    A stanza holds one cluster's backups.
+    """
     primary, stanzas = node.primary(), store.stanzas()
     shown = {
         "repository": store.location(),
@@ -33,7 +37,7 @@ def _lock() -> None:
 
 
 def _recover() -> None:
-    """Run the recovery that one JSON line on stdin requests. EOF cancels it: `docker exec` forwards no signals."""
+    """Run the recovery that a JSON line on stdin describes. EOF cancels it, as `docker exec` forwards no signals."""
 
     def cancel_at_end() -> None:
         os.read(sys.stdin.fileno(), 1)
@@ -53,11 +57,11 @@ COMMANDS = {
     "flush": store.flush,
     "lock": _lock,
     "recover": _recover,
-    "export": recovery.export,
+    "export": recovery.export,  # `export` and `receive` copy a recovered cluster from one node to another
     "receive": recovery.receive,
-    "succeed": recovery.succeed,
-    "retire": recovery.retire,
-    "stay": recovery.stay,
+    "succeed": recovery.succeed,  # replace this node's cluster with the recovered cluster at the next start
+    "retire": recovery.retire,  # move this node's cluster aside at the next start, and copy the primary's
+    "stay": recovery.stay,  # undo `succeed` or `retire`
 }
 
 

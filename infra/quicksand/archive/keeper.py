@@ -18,7 +18,7 @@ from quicksand.archive.node import ArchiveError, Primary
 from quicksand.archive.store import DAY_SECONDS, Backup
 
 POLL_SECONDS = 2.0
-SETTLE_SECONDS = 30.0  # after a start or a failover the node has more urgent work
+SETTLE_SECONDS = 30.0  # delay of the backup after a start or a failover, when the node has more urgent work
 RETRY_SECONDS = 60.0
 METRICS = """\
 # HELP backup_age_seconds Since the last base backup ended; since the cluster was made, where it has none.
@@ -45,7 +45,7 @@ postgres_disk_size_bytes{{path={path}}} {usage.total}
 
 
 def is_due(backups: list[Backup], primary: Primary, now: float) -> bool:
-    """Whether a backup is due. `backups` are this cluster's, the oldest first."""
+    """Whether a backup is due. `backups` are those of the primary's cluster, the oldest first."""
     return not backups or backups[-1].timeline != primary.timeline or now - backups[-1].ended > DAY_SECONDS
 
 
@@ -69,6 +69,10 @@ class Keeper:
                 self._keep(self._primary, new=self._primary != before)
 
     def _keep(self, primary: Primary, *, new: bool) -> None:
+        """Take a backup if one is due.
+
+        A `new` primary only prepares the repository, and leaves the backup for later.
+        """
         if new:
             self._next_check = time.monotonic() + SETTLE_SECONDS
             store.prepare(primary)
@@ -83,7 +87,7 @@ class Keeper:
         if (primary := self._primary) is None:
             return ""
         now = time.time()
-        made = primary.cluster >> 32  # the identifier begins with the time of `initdb`
+        made = primary.cluster >> 32  # the upper half of the system identifier is the UNIX time of `initdb`
         last = self._backups[-1].ended if self._backups else made
         return METRICS.format(
             age=max(0, now - last),
@@ -95,7 +99,7 @@ class Keeper:
 
 def _disk_metrics() -> str:
     """Return the disk metrics, which are also available on a standby and while Postgres is down."""
-    volume = node.live().parent  # Patroni deletes the cluster's directory to rebuild a standby
+    volume = node.live().parent  # use the parent, because Patroni deletes the data directory to rebuild a standby
     return DISK_METRICS.format(path=json.dumps(str(volume), ensure_ascii=False), usage=shutil.disk_usage(volume))
 
 
@@ -141,7 +145,8 @@ def _serve(keeper: Keeper, listen: str) -> None:
     while True:
         try:
             HTTPServer((host, int(port)), Handler).serve_forever(poll_interval=DAY_SECONDS)  # never shut down
-        except OSError as error:  # the previous keeper holds the port until it notices that its Patroni is gone
+        # The previous keeper process holds the port until it notices that its parent has exited.
+        except OSError as error:
             if str(error) != logged:
                 print(f"backups: no metrics at {listen} yet: {error}", file=sys.stderr, flush=True)
             logged = str(error)

@@ -8,6 +8,7 @@ from contextlib import contextmanager
 from pathlib import Path
 from typing import NamedTuple
 
+# Selects the system identifier and the timeline. Returns no row on a standby.
 STATE = """
     SELECT system_identifier, CAST(CAST('x' || left(pg_walfile_name(pg_current_wal_lsn()), 8) AS bit(32)) AS int)
     FROM pg_control_system() WHERE NOT pg_is_in_recovery()
@@ -26,18 +27,18 @@ class Primary(NamedTuple):
 
 
 def live() -> Path:
-    """Return the data directory that Patroni runs."""
+    """Return the data directory of the live cluster, the one that Patroni manages."""
     return Path(os.environ["PGDATA"])
 
 
 def restored() -> Path:
-    """Return the directory where a fully recovered cluster waits to replace the live one."""
+    """Return the directory where a fully recovered cluster waits to replace the live cluster."""
     return live().with_name("restored")
 
 
 @contextmanager
 def locked(name: str, *, wait: bool = True) -> Iterator[None]:
-    """Hold the node's lock of this name. Without `wait`, raises `BlockingIOError` if another process holds it."""
+    """Hold the named file lock on this node. Without `wait`, raises `BlockingIOError` if the lock is taken."""
     with live().with_name(f"{name}.lock").open("w") as lock:
         fcntl.flock(lock, fcntl.LOCK_EX | (0 if wait else fcntl.LOCK_NB))
         yield
@@ -58,7 +59,7 @@ def run(*command: str, stdin: str = "", variables: Mapping[str, str] | None = No
 
 
 def sql(script: str, socket: Path | None = None) -> str:
-    """Run a script with psql as superuser, on the live server or the one at `socket`, and return the output."""
+    """Run SQL with psql as superuser, and return the output. `socket` selects a server other than the live one."""
     variables = {
         "PGHOST": str(socket or os.environ["PGBACKREST_PG1_SOCKET_PATH"]),
         "PGPORT": os.environ["PGBACKREST_PG1_PORT"],

@@ -1,7 +1,8 @@
 """Point-in-time recovery into a directory beside the live cluster, which stays untouched.
 
-pgBackRest copies the base backup. Then a server without a TCP port replays the WAL up to the target time. Only after
-that is the directory renamed to `restored`. start.sh and Patroni later swap it in for the live cluster.
+pgBackRest copies the base backup. Then a temporary Postgres server without a TCP port replays the WAL up to the target
+time. Only then is the directory renamed to `restored`. A marker file named `retire` tells the node's start script to
+move the live cluster aside at the next start. If the node has `restored`, that directory becomes the live cluster.
 """
 
 import os
@@ -23,20 +24,22 @@ from quicksand.archive.node import ArchiveError
 from quicksand.archive.store import Backup
 
 POLL_SECONDS = 0.2
-SPARE_BYTES = 512 * 1024**2  # for the WAL that is replayed
+SPARE_BYTES = 512 * 1024**2  # disk space for the WAL that is replayed
 GB = 1e9
-# Postgres treats every exit status up to 125 as the end of the WAL, but only pgBackRest's status 1 means that.
+# The `restore_command`. Postgres takes every exit status from 1 to 125 for the end of the WAL, but pgBackRest means
+# that only by status 1. So higher statuses become 126, which aborts the recovery.
 FETCH = "{} %f %p; status=$?; [ $status -le 1 ] || status=126; exit $status"
+# Selects half-dropped databases: those marked as invalid, and those in the default tablespace that have no files.
 DROPPED = """
     SELECT datname FROM pg_database
     WHERE datconnlimit = -2 OR dattablespace = 1663 AND pg_stat_file('base/' || oid || '/PG_VERSION', true) IS NULL
-"""  # marked as invalid, or in the default tablespace and without files
+"""
 # Messages to look for in the server's log.
 NOT_REACHED = "recovery ended before configured recovery target was reached"
 LAST_COMMIT = re.compile(r"last completed transaction was at log time (.+)")
 CONSISTENT = re.compile(r"consistent recovery state reached at (\w+/\w+)")
 SEGMENT = re.compile(r'restored log file "([0-9A-F]{24})"')
-FETCH_ERROR = re.compile(r"ERROR: \[\d+\].*(?:\n(?!\d{4}-).*)*")  # pgBackRest's, up to the server's next line
+FETCH_ERROR = re.compile(r"ERROR: \[\d+\].*(?:\n(?!\d{4}-).*)*")  # pgBackRest's error, up to Postgres' next log line
 
 
 class NotReachedError(ArchiveError):
@@ -47,7 +50,7 @@ class NotReachedError(ArchiveError):
 class Recovered:
     """The result of a recovery.
 
-    `backup_ended`: the UNIX time of the backup that was used. `last_commit`: the time of the last replayed commit in
+    `backup_ended`: the UNIX time at which the base backup ended. `last_commit`: the time of the last replayed commit in
     ISO 8601, or empty. `dropped`: databases whose files are missing.
     """
 
@@ -59,10 +62,11 @@ class Recovered:
 def recover(
     backup: Backup, moment: str, timelines: Sequence[str], newest: int, script: str, *, copies: int = 1
 ) -> Recovered:
-    """Recover into `restored` up to the time `moment`, or as far as possible if it is empty. Raises `ArchiveError`.
+    """Recover into `restored` up to the time `moment`, or to the end of the WAL if `moment` is empty.
 
-    `timelines` are tried in order, from an earlier backup if this one is not on them. The new timeline gets a number
-    above `newest`. Afterwards psql runs `script`. The disk must have room for `copies` copies of the cluster.
+    `timelines` are tried in order, each from `backup`, or from an earlier backup if `backup` is not on that timeline.
+    The new timeline gets a number above `newest`. Afterwards psql runs `script`. The disk must have room for `copies`
+    copies of the cluster. Raises `ArchiveError`.
     """
     with _staging_directory() as data_dir:
         if (free := shutil.disk_usage(data_dir.parent).free) < (needed := copies * backup.database_bytes + SPARE_BYTES):
@@ -75,7 +79,7 @@ def recover(
 
 @contextmanager
 def reserved() -> Iterator[None]:
-    """Keep other restores off this node, and delete an unused `restored` afterwards. Raises `ArchiveError`."""
+    """Lock this node against other restores. Afterwards, delete `restored` unless it is to replace the live cluster."""
     with ExitStack() as held:
         try:
             held.enter_context(node.locked("restore", wait=False))
@@ -96,16 +100,16 @@ def export() -> None:
 
 
 def receive() -> None:
-    """Unpack another node's `export` from standard input, and use it as this node's cluster at the next start."""
+    """Unpack another node's `export` from standard input, and make it this node's cluster at the next start."""
     with _staging_directory() as data_dir:
         subprocess.run(["tar", "-x", "-C", data_dir], check=True)  # noqa: S603, S607  the system's tar
     succeed()
 
 
 def succeed() -> None:
-    """Mark this node to replace its cluster with `restored` at the next start, and to become the primary.
+    """Make this node the successor: at the next start, `restored` replaces its cluster, and it becomes the primary.
 
-    Raises `ArchiveError` if `restored` is missing: it is deleted when a restore loses its lock.
+    Raises `ArchiveError` if `restored` is missing. That directory is deleted when a restore loses its lock.
     """
     with node.locked("restoring"):
         if not (node.restored() / "PG_VERSION").exists():
@@ -121,9 +125,10 @@ def retire() -> None:
 
 
 def stay() -> None:
-    """Undo `succeed` or `retire` of a restore that was abandoned.
+    """Undo `succeed` or `retire`, after a restore was abandoned.
 
-    A node that was already stopped to copy the primary still does so: the primary may have the restored cluster by now.
+    A retiring node whose Postgres has already stopped keeps its marker file and will copy the primary, because the
+    primary may have the restored cluster by now.
     """
     if node.restored().exists() or (node.live() / "postmaster.pid").exists():
         node.live().with_name("retire").unlink(missing_ok=True)
@@ -147,6 +152,8 @@ def _staging_directory() -> Iterator[Path]:
 
 @dataclass(frozen=True)
 class _Replay:
+    """A replay of one timeline's WAL onto a backup. `newest` is the highest timeline number that is already in use."""
+
     backup: Backup
     data_dir: Path
     timeline: str
@@ -168,9 +175,10 @@ class _Replay:
 
 
 def _recover(replay: _Replay, moment: str, script: str) -> Recovered:
-    """Replay the WAL up to `moment`. If that loses a database, replay again, up to the last commit before it.
+    """Replay the WAL up to `moment`. If a database is lost in that replay, replay again to an earlier, exact target.
 
-    Recovery to a time stops only at the next commit, and DROP DATABASE deletes files before it commits.
+    Recovery to a time stops only at the first commit after that time, and DROP DATABASE deletes files before it
+    commits. So the second replay stops at the last commit before `moment`.
     """
     with replay.to({"recovery_target_time": moment}) as (socket, log):
         if not (moment and node.sql(DROPPED, socket)):
@@ -196,7 +204,7 @@ def _last_commit_as_target(replay: _Replay, log: str) -> dict[str, str]:
             raise ArchiveError(f"a database was dropped right after that time: choose a time before {last}")
         if wal.position(lsn) >= wal.position(CONSISTENT.findall(log)[0]):
             return {"recovery_target_lsn": lsn}
-    return {"recovery_target": "immediate"}  # nothing was committed between the backup's end and the time
+    return {"recovery_target": "immediate"}  # nothing was committed between the backup's end and the target time
 
 
 def _copy(backup: Backup, data_dir: Path) -> None:
@@ -208,7 +216,7 @@ def _copy(backup: Backup, data_dir: Path) -> None:
 
 @contextmanager
 def _reserve_timelines(data_dir: Path, newest: int) -> Iterator[None]:
-    """Create empty history files up to `newest`, so that Postgres does not reuse another repository's timeline."""
+    """Create empty history files up to `newest`, so that Postgres skips timelines used in another repository."""
     files = (data_dir / "pg_wal" / f"{number:08X}.history" for number in range(2, newest + 1))
     made = [file for file in files if not file.exists()]
     for file in made:
@@ -235,7 +243,7 @@ def _server(backup: Backup, data_dir: Path, target: Mapping[str, str]) -> Iterat
             "unix_socket_directories": socket,
             "hot_standby": "off",  # accept connections only after the recovery
             "wal_keep_size": 0,
-            "archive_mode": "on",  # with no command, the new timeline's WAL waits until the cluster is live
+            "archive_mode": "on",  # with an empty command, Postgres keeps the new WAL until the cluster is live
             "archive_command": "",
             "restore_command": FETCH.format(fetch.replace("%", "%%")),
             "lc_messages": "C",

@@ -1,7 +1,8 @@
-"""Takes and lists base backups in pgBackRest's repository, which also holds the WAL since the oldest one.
+"""Takes and lists base backups in pgBackRest's repository, which also holds the WAL since the oldest backup.
 
-Each cluster has its own *stanza* there, named after the stack and the cluster's system identifier. The backups are
-therefore never displaced by another cluster: a restored copy, or the empty one that starts after all volumes were lost.
+Each Postgres cluster has its own *stanza* (section of the repository), named after the stack and the cluster's system
+identifier. So a cluster's backups are never displaced by those of another cluster, such as a restored copy, or the
+empty cluster that starts after all volumes were lost.
 """
 
 import json
@@ -18,25 +19,26 @@ from quicksand.archive import node, pgbackrest, wal
 from quicksand.archive.node import ArchiveError, Primary
 
 DAY_SECONDS = 86_400
-FULL_SECONDS = 7 * DAY_SECONDS  # interval of full backups; those in between are differential
-RETENTION_DAYS = 7  # pgBackRest also keeps the last full backup before them
+FULL_SECONDS = 7 * DAY_SECONDS  # interval of full backups; the backups in between are differential
+RETENTION_DAYS = 7  # pgBackRest also keeps the last full backup from before this period
 MIN_FREE_BYTES = 16 * 2**20  # one WAL segment
-# Recovery stops at the first commit after its target time, so there has to be one.
+# Commits an empty transaction. Recovery stops at the first commit after its target time, so such a commit must exist.
 COMMIT = "SET synchronous_commit = local; SELECT pg_current_xact_id()"
-# `pgbackrest info` exits with 0 if it cannot read the repository. Its JSON has this status then, and this stanza if it
-# could not even list the stanzas.
+# `pgbackrest info` exits with 0 even if it cannot read the repository. Its JSON then has the status code `FAILED`, and
+# the stanza name `NO_STANZA` if even listing the stanzas failed.
 FAILED, NO_STANZA = 99, "[invalid]"
 # Some object stores, such as SeaweedFS, keep listing the folder of a full backup that was interrupted and deleted.
-# pgBackRest then rejects every differential backup of an earlier full one with this message.
+# pgBackRest then rejects every differential backup with this message, so a full backup is taken instead.
 LATER_LABEL = "is not later than latest backup label"
 BRANCH = re.compile(r"^(\d+)\s+(\w+/\w+)", re.MULTILINE)  # in a history file: an ancestor timeline and its branch LSN
 
 
 @dataclass(frozen=True)
 class Backup:
-    """A base backup. It can restore any time from `ended` (UNIX time) on, on the timelines that contain it.
+    """A base backup. It can restore any time from `ended` (UNIX time) on, on the timelines that contain the backup.
 
-    `lsn`: the WAL position of its end, on `timeline`. `stored_bytes`: the size of its own files in the repository.
+    `lsn`: the WAL position on `timeline` at which the backup ended. `stored_bytes`: the backup's size in the
+    repository, without the files that it shares with earlier backups.
     """
 
     stanza: str
@@ -53,7 +55,8 @@ class Backup:
 class Stanza:
     """A cluster's backups, the oldest first.
 
-    `archived`: when its last WAL segment was stored (UNIX time), or 0. `error`: why it cannot be read, or empty.
+    `archived`: the UNIX time at which the cluster's last WAL segment was stored, or 0. `error`: why the stanza cannot
+    be read, or empty.
     """
 
     name: str
@@ -73,15 +76,15 @@ def location() -> str:
 
 
 def disk_is_full() -> bool:
-    """Whether the repository is a directory on a full disk. pgBackRest reports that as a missing file, or a timeout."""
+    """Whether the repository is on a full local disk. pgBackRest would only report a missing file or a timeout."""
     try:
         return shutil.disk_usage(location()).free < MIN_FREE_BYTES
-    except OSError:  # an object store, or not created yet
+    except OSError:  # the repository is an object store, or does not exist yet
         return False
 
 
 def failure_marker() -> Path:
-    """Return the file that exists from a failed backup until the next successful one, in whichever process."""
+    """Return the file that exists from a failed backup until the next successful one. All processes share the file."""
     return node.live().with_name("backup.failed")
 
 
@@ -106,10 +109,11 @@ def list_backups(primary: Primary) -> list[Backup]:
 
 
 def newest_on(timeline: str, backup: Backup) -> tuple[Backup, str]:
-    """Return the newest backup, up to this one, from which a timeline can be replayed, and the timeline's number.
+    """Return the newest backup, no later than `backup`, from which `timeline` can be replayed, and the timeline to use.
 
-    `timeline` is a number or "latest". A restore branches off its timeline, so backups taken there after the restored
-    time are not part of the new one. Raises `ArchiveError` if no backup fits.
+    `timeline` is a number or "latest". The backup may be an older one, because a restore starts a new timeline at the
+    restored time, and later backups of the parent timeline are not on that branch. Raises `ArchiveError` if no backup
+    fits.
     """
     (info,) = _info(f"--stanza={backup.stanza}")
     folder = f"archive/{backup.stanza}/{info['archive'][-1]['id']}"
@@ -133,14 +137,14 @@ def prepare(primary: Primary) -> None:
 
 def take(*, full: bool = False) -> None:
     """Take a base backup, and delete expired ones. Waits for a backup that is in progress."""
-    with _exclusive():  # before choosing the kind: the backup in progress may be a full one
+    with _exclusive():  # lock before choosing the kind of backup, because a backup in progress may be a full one
         if (primary := node.primary()) is None:
             raise ArchiveError("this node is not the primary, which takes the backups: try again")
         try:
             _require_space()
             _backup(primary, full=full)
         except ArchiveError:
-            with suppress(OSError):  # it may be on the same full disk
+            with suppress(OSError):  # the marker may be on the same full disk
                 failure_marker().touch()
             raise
         failure_marker().unlink(missing_ok=True)
@@ -164,7 +168,7 @@ def _require_space() -> None:
 
 
 def flush() -> None:
-    """Wait until the repository has everything that was committed so far. Does nothing on a standby."""
+    """Wait until the WAL of all transactions committed so far is archived. Does nothing on a standby."""
     if primary := node.primary():
         node.sql(COMMIT)
         prepare(primary)
@@ -173,7 +177,10 @@ def flush() -> None:
 
 
 def _retention() -> list[str]:
-    """Return default retention options. In pgbackrest.conf, they would clash with a user's file that sets them."""
+    """Return default retention options.
+
+    They are not in pgbackrest.conf, where a user's settings would clash with them.
+    """
     if pgbackrest.option("repo1-retention-full"):
         return []
     unit = pgbackrest.option("repo1-retention-full-type") or "time"
@@ -196,7 +203,7 @@ def _backups(info: dict[str, Any]) -> list[Backup]:
             stanza=info["name"],
             label=row["label"],
             kind=row["type"],
-            ended=row["timestamp"]["stop"] + 1,  # it is rounded down
+            ended=row["timestamp"]["stop"] + 1,  # pgBackRest rounds the time down
             timeline=int(row["archive"]["stop"][:8], 16),
             lsn=row["lsn"]["stop"],
             database_bytes=row["info"]["size"],
@@ -208,6 +215,7 @@ def _backups(info: dict[str, Any]) -> list[Backup]:
 
 
 def _archived(info: dict[str, Any]) -> int:
+    """Return the UNIX time at which the stanza's last WAL segment was stored, or 0."""
     times = [0]
     for archive in info["archive"]:
         if segment := archive["max"]:
@@ -218,7 +226,7 @@ def _archived(info: dict[str, Any]) -> int:
 
 
 def _exclusive() -> AbstractContextManager[None]:
-    """Serialise commands with a lock, because pgBackRest rejects a concurrent one."""
+    """Return a lock that serialises pgBackRest's commands, because pgBackRest rejects concurrent ones."""
     return node.locked("backup")
 
 

@@ -13,7 +13,7 @@ END = re.compile(r"lsn: (\w+/\w+),.* desc: (?:COMMIT|ABORT)\w* (?:\d+: )?([\d-]+
 
 
 def find(stanza: str, cluster: Path, segments: Iterable[str], ended: datetime) -> str | None:
-    """Return the LSN of the last commit or abort with this timestamp, in the first segment that has one.
+    """Return the LSN of the last commit or abort at the time `ended`, in the first segment that has such a record.
 
     A record that continues in the next segment is not found. Raises `ArchiveError` if a segment cannot be fetched.
     """
@@ -22,7 +22,7 @@ def find(stanza: str, cluster: Path, segments: Iterable[str], ended: datetime) -
             file = Path(directory, segment)
             pgbackrest.run(f"--stanza={stanza}", f"--pg1-path={cluster}", "archive-get", segment, str(file))
             command = [node.program("pg_waldump"), "--rmgr=Transaction", str(file)]
-            # It reports the end of the WAL as an error.
+            # Ignore the exit status, because pg_waldump reports the end of the WAL as an error.
             dump = subprocess.run(command, env={"TZ": "UTC"}, capture_output=True, errors="replace", check=False)  # noqa: S603  no shell
         if found := [lsn for lsn, time in END.findall(dump.stdout) if datetime.fromisoformat(f"{time}Z") == ended]:
             return str(found[-1])

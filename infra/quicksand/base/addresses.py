@@ -25,7 +25,7 @@ ROOM_DASHBOARDS = "/room/dashboards"
 
 
 def dashboards_path(services: Iterable[Service], frontends: Iterable[Frontend]) -> str:
-    """Return the edge's path for the control room's dashboards: `/dashboards`, unless the project uses that itself."""
+    """Return the edge's path for the control room's dashboards: `/dashboards`, unless the project serves that path."""
     paths = [*(path for one in services for path in one.paths), *(one.path for one in frontends)]
     return ROOM_DASHBOARDS if any(f"{path}/".startswith("/dashboards/") for path in paths) else "/dashboards"
 
@@ -40,9 +40,9 @@ def variables(places: Mapping[str, str]) -> dict[str, str]:
 
 
 def lines(places: Mapping[str, str], *, production: bool = False, https: str = "", room: bool = True) -> Iterator[str]:
-    """Yield one aligned line for each page that the user can open: its URL and its description.
+    """Yield one aligned line for each page that the user can open: the URL and a description.
 
-    `https` is the edge's `host:port` for TLS, if it has one. `room` is whether the control room runs.
+    `https` is the edge's `host:port` for TLS, or empty. `room` is whether the control room runs.
     """
     pages: dict[str, str] = {}
     for scheme, place in (("https", https), ("http", places.get("edge"))):

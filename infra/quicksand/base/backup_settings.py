@@ -10,12 +10,12 @@ from quicksand.base.checkout import CHECKOUT
 from quicksand.base.errors import StackError
 
 VARIABLE = "BACKUP_CONF"
-DEFAULT = "infra/compose/backup.conf"  # sets nothing
+DEFAULT = "infra/compose/backup.conf"  # a file without any settings
 IN_COMPOSE = f"${{{VARIABLE}:-{DEFAULT}}}"
 
 
 def file() -> Path:
-    """Return the file that the shell, or else .env, names. Raises `StackError` if it is missing or malformed."""
+    """Return the file that BACKUP_CONF names, in the shell or else in .env. Raises `StackError` for a bad file."""
     written = CHECKOUT / ".env"
     value = os.environ.get(VARIABLE, env_file.read(written).get(VARIABLE) if written.exists() else None)
     found = CHECKOUT / env_file.path(value or DEFAULT)
@@ -26,7 +26,7 @@ def file() -> Path:
 
 
 def _reject_malformed(found: Path) -> None:
-    """Reject a malformed line here, because pgBackRest would log it, and it may contain a secret."""
+    """Reject a malformed line before pgBackRest sees it: pgBackRest would log the line, which may contain a secret."""
     in_section = False
     for number, line in enumerate(map(str.strip, text.read(found).splitlines()), 1):
         if re.fullmatch(r"\[.+\]", line):
@@ -46,9 +46,9 @@ def reject_forgotten(previous: str) -> None:
 
 
 def file_for_containers() -> Path:
-    """Like `file`, but also reject content that containers cannot use: they get the bytes unchanged."""
+    """Like `file`, but stricter, because containers get the file's bytes without any conversion."""
     if (content := (found := file()).read_bytes()).startswith((codecs.BOM_UTF8, *text.UTF_16)):
         raise StackError(f"{found} begins with a byte order mark, which pgBackRest rejects: save it as plain UTF-8")
-    if not content:  # Swarm has no empty secrets
+    if not content:  # the file becomes a secret, and Swarm rejects empty secrets
         raise StackError(f"{VARIABLE} names {found}, which is empty: write the settings there, or unset {VARIABLE}")
     return found

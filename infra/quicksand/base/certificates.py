@@ -1,7 +1,7 @@
 """Creates the private key and self-signed certificate that all members of a cluster share for mutual TLS.
 
-There is no CA: members trust only this certificate, so whoever has the key belongs to the cluster. The certificate is
-valid at any time, whatever the hosts' clocks say. `NO_END` is RFC 5280's date for "no expiration".
+There is no CA: members trust only this certificate, so any holder of the key belongs to the cluster. The certificate
+is valid from 2000 on and never expires, so wrong clocks do no harm. `NO_END` is RFC 5280's date for "no expiration".
 """
 
 from collections.abc import Iterable
@@ -13,7 +13,7 @@ NO_END = datetime(9999, 12, 31, 23, 59, 59, tzinfo=UTC)
 
 def new_pair(cluster: str, hosts: Iterable[str]) -> tuple[str, str]:
     """Return a new key and its certificate in PEM, valid for both server and client authentication."""
-    from cryptography import x509  # noqa: PLC0415  `quicksand status` starts without it
+    from cryptography import x509  # noqa: PLC0415  imported late, so that other commands start faster
     from cryptography.hazmat.primitives import hashes, serialization  # noqa: PLC0415  likewise
     from cryptography.hazmat.primitives.asymmetric import ec  # noqa: PLC0415  likewise
     from cryptography.x509 import oid  # noqa: PLC0415  likewise

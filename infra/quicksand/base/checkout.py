@@ -1,7 +1,7 @@
 """Paths of the project (`CHECKOUT`), of Quicksand's own files (`KIT`) and of the tools' Python environment.
 
-In Quicksand's repository both are one directory: a clone, or the copy that an installed `quicksand` has unpacked. In a
-project made by `quicksand init`, the pinned version of Quicksand is installed in `.quicksand` (infra/launcher.py).
+In a clone of Quicksand, and in the copy that an installed `quicksand` has unpacked, `CHECKOUT` and `KIT` are the same
+directory. In a project made by `quicksand init`, `KIT` is the project's `.quicksand`, which holds the pinned version.
 """
 
 import sys
@@ -16,7 +16,7 @@ PACKAGE = KIT / "infra" / "quicksand"
 CHASSIS = KIT / "services" / "chassis"
 VENV = CHECKOUT / ".venv"
 PYTHON = VENV / ("Scripts/python.exe" if sys.platform == "win32" else "bin/python")
-RUNS = CHECKOUT / "loadtest" / "runs"  # a folder for each load test or drill
+RUNS = CHECKOUT / "loadtest" / "runs"  # holds a folder for each load test or drill
 UNPACKED = CHECKOUT / ".unpacked"  # marks the copy that an installed `quicksand` has unpacked
 
 

@@ -1,6 +1,6 @@
 """Reads docker-compose.yml and resolves its `include` and `extends`, without calling Compose.
 
-Only the Compose rules that our files use are implemented. The release bundle's test compares the result with Compose's.
+Only the Compose rules that our files use are implemented. A test compares the result with that of Compose itself.
 """
 
 from collections.abc import Callable, Iterator
@@ -20,8 +20,9 @@ Read = Callable[[str], str]  # returns a file's text, given its path relative to
 
 ROOT = "docker-compose.yml"
 COMMON = "infra/compose/common.yml"  # the base services that the other files extend
-OWN = "services/*/compose.yml"  # the project's own files, which are included last
-REPLACED = ("command", "entrypoint", "test")  # a merge replaces these lists, and appends to all others
+OWN = "services/*/compose.yml"  # hand-written files in the services' folders, which are included last
+# A merge replaces the lists under these keys, and appends to all other lists.
+REPLACED = ("command", "entrypoint", "test")
 
 
 class _Loader(yaml.SafeLoader):
@@ -42,7 +43,7 @@ def below(tree: Path) -> Read:
     return lambda path: (tree / path).read_text()
 
 
-HERE = below(CHECKOUT)
+HERE = below(CHECKOUT)  # reads this checkout's files
 
 
 def texts(read: Read = HERE) -> dict[str, str]:
@@ -62,7 +63,7 @@ def merged(read: Read = HERE) -> Row:
 
 
 def directory_of(path: str) -> str:
-    """Return the base directory of a file's relative paths. Included files all use that of the first one."""
+    """Return the base directory of a file's relative paths. All included files share the directory of `COMMON`."""
     return "" if path == ROOT else dirname(COMMON)
 
 
@@ -79,7 +80,7 @@ def _document(read: Read, path: str) -> Row:
 
 @lru_cache
 def parsed(text: str) -> Any:
-    """Parse YAML. Do not modify the result: it is cached, because every service that extends a file reads it again."""
+    """Parse YAML. Do not modify the result, which is cached: each `extends` reads the extended file again."""
     return yaml.load(text, _Loader)  # noqa: S506  it is a SafeLoader
 
 

@@ -16,11 +16,11 @@ from quicksand.base.errors import StackError
 
 T = TypeVar("T")
 REWORDED = dict.fromkeys(("extra_forbidden", "unexpected_keyword_argument"), "unknown field")
-_adapter = lru_cache(TypeAdapter)  # building one takes far longer than a validation
+_adapter = lru_cache(TypeAdapter)  # cached, because building an adapter takes far longer than a validation
 
 
 class _Loader(yaml.SafeLoader):
-    """Rejects duplicate keys, as YAML requires. PyYAML would keep the last one."""
+    """Rejects duplicate keys, as YAML requires. PyYAML would keep the last value."""
 
     def compose_mapping_node(self, anchor: Any) -> yaml.MappingNode:
         node, seen = super().compose_mapping_node(anchor), set()
@@ -33,7 +33,7 @@ class _Loader(yaml.SafeLoader):
 
 
 def load(file: Path, replacements: Mapping[str, str] | None = None) -> Any:
-    """Parse the file after applying the text `replacements`. Returns None if it is empty. Raises `StackError`."""
+    """Parse the file after applying the text `replacements`. Returns None for an empty file. Raises `StackError`."""
     content = text.read(file)
     for old, new in (replacements or {}).items():
         content = content.replace(old, new)
@@ -42,7 +42,7 @@ def load(file: Path, replacements: Mapping[str, str] | None = None) -> Any:
     except yaml.MarkedYAMLError as error:
         line = error.problem_mark.line + 1 if error.problem_mark else 1
         raise StackError(f"{file}, line {line}, is not YAML: {error.problem}") from None
-    except (yaml.YAMLError, ValueError) as error:  # a control character; a date such as 2026-02-30
+    except (yaml.YAMLError, ValueError) as error:  # e.g. a control character, or a date such as 2026-02-30
         raise StackError(f"{file} is not YAML: {str(error).splitlines()[0]}") from None
 
 
@@ -52,7 +52,10 @@ def _parsed(content: str) -> Any:
 
 
 def validated(model: type[T], document: object, file: Path, *, within: str = "", **given: str) -> T:
-    """Validate the document, plus the `given` fields. `within` is its key in the file. Raises `StackError`."""
+    """Validate the document, with the `given` fields added. Raises `StackError`.
+
+    If the document is only a section of `file`, `within` is the section's key, for the error message.
+    """
     if isinstance(document, dict):
         document = document | given
     adapter: TypeAdapter[T] = _adapter(cast("Hashable", model))

@@ -1,7 +1,7 @@
 """`.env` and `env_file` files, read as Docker Compose reads them.
 
 python-dotenv has another dialect: it leaves `$NAME` and `$$` alone, and interpolates within single quotes. Calling
-Compose itself would need its command line, which the native runtime and the tools' container lack.
+Compose itself would need Docker's command line, which may be missing: on the native runtime, or inside a container.
 tests/containers/test_containers_env_file.py compares this parser with `docker compose config`.
 """
 
@@ -34,8 +34,8 @@ BRACED = re.compile(r"(?P<name>[A-Za-z_]\w*)(?:(?P<colon>:?)(?P<operator>[-+?])(
 def read(*files: Path, shell: Mapping[str, str] = os.environ) -> dict[str, str]:
     """Return the variables that the files set. A later line overrides an earlier one.
 
-    `$NAME` in a value is the shell's variable, or else an earlier line's. Raises `StackError` naming the file and the
-    line that Compose would reject. The message never has a value, which may be a password.
+    `$NAME` in a value expands to the shell's variable, or else to the value from an earlier line. For a line that
+    Compose would reject, raises `StackError` naming the file and the line, but never the value (maybe a password).
     """
     found: dict[str, str] = {}
     known = ChainMap(dict(shell), found)
@@ -63,9 +63,9 @@ def statements(file: Path) -> Iterator[re.Match[str]]:
 
 
 def write(file: Path, values: Mapping[str, str]) -> None:
-    """Update variables in place, because later lines may refer to them. New variables are added at the top.
+    """Set variables. Existing ones keep their position, because later lines may refer to them; new ones go on top.
 
-    Raises `StackError` as `statements` does, and if the file cannot be written.
+    Raises `StackError` if the file is malformed or cannot be written.
     """
     lines = {name: f"{name}={_quoted(value)}" for name, value in values.items()}
     found = [each for each in statements(file) if each["name"] in lines]
@@ -74,7 +74,7 @@ def write(file: Path, values: Mapping[str, str]) -> None:
         content = content[: each.start()] + lines[each["name"]] + content[each.start() + len(each[0].rstrip()) :]
     missing = "".join(f"{line}\n" for name, line in lines.items() if all(each["name"] != name for each in found))
     try:
-        file.open("a").close()  # a read-only file is rejected, although it could be replaced
+        file.open("a").close()  # fail for a read-only file, which the atomic write would otherwise replace
         write_atomically(file, missing + content)
     except OSError as error:
         raise StackError(f"{file} cannot be written ({error.strerror})") from None
@@ -105,6 +105,7 @@ def _content(file: Path) -> str:
 
 
 def _skip(content: str, position: int) -> int:
+    """Return the position after any whitespace and comments."""
     ignored = IGNORED.match(content, position)
     return ignored.end() if ignored else position
 

@@ -6,4 +6,7 @@ class StackError(Exception):
 
 
 class DeclarationError(SystemExit):
-    """A service's declaration is wrong: printed as one sentence, with exit status 1, also during an import."""
+    """A declaration file, such as a service.toml, is invalid.
+
+    This is a `SystemExit`, so that the process prints the message without a traceback even if an import raises it.
+    """

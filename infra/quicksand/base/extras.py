@@ -1,6 +1,6 @@
-"""Extras: optional groups of generated files, which a project commits only if `extras` in quicksand.toml lists them.
+"""Extras: optional groups of generated files. A project has only the groups that `extras` in quicksand.toml lists.
 
-Without that key, a project has all extras. This applies to Quicksand itself and to projects of earlier releases.
+Without that key, a project has all extras. Quicksand's own repository and projects of earlier releases lack the key.
 """
 
 import json
@@ -29,7 +29,7 @@ LIST = re.compile(r"""^[ \t]*["']?extras["']?[ \t]*=[ \t]*\[""", re.MULTILINE)
 
 
 def chosen(file: Path = FILE) -> list[str]:
-    """The project's extras. Raises `DeclarationError` for an unknown one."""
+    """Return the names of the project's extras. Raises `DeclarationError` for an unknown name."""
     names: list[str] = toml_file.load(file).get("extras", [*PATHS])
     if not toml_file.all_match("|".join(PATHS), names):
         raise DeclarationError(f"{file}: extras must be a list with any of {json.dumps([*PATHS])}: correct it")
@@ -54,7 +54,7 @@ def monitoring_root() -> Path:
 
 
 def render_monitoring() -> None:
-    """Regenerate the monitoring configuration unless it is committed. Raises `StackError` for a wrong declaration."""
+    """Generate the monitoring configuration, unless the project keeps it in git. Raises `StackError` if that fails."""
     if (root := monitoring_root()) != CHECKOUT:
         command = [sys.executable, "-P", "-m", "quicksand.dev.generate.monitoring", str(root)]
         done = subprocess.run(command, capture_output=True, text=True, check=False)  # noqa: S603  our own module

@@ -13,7 +13,7 @@ from quicksand.base.errors import StackError
 class Failure(NamedTuple):
     cause: str
     shown_from: float  # monotonic time at which the grace period ends
-    shown: bool
+    shown: bool  # whether the failure has outlasted the grace period
 
 
 class Failures:
@@ -38,9 +38,10 @@ class Failures:
             self.clear(activity)
 
     def report(self, activity: str, error: BaseException, *expected: type[Exception], grace_seconds: float = 0) -> None:
-        """Log the error to standard error, unless the previous attempt failed with the same cause.
+        """Record the failure, and log it to standard error unless the previous attempt failed with the same cause.
 
-        A `StackError` or an `expected` type is logged with its notes. Any other is a bug, and gets a traceback.
+        A `StackError`, or an error of an `expected` type, is logged with its notes. Any other error is a bug, and is
+        logged with a traceback. The failure appears in `lasting` only after `grace_seconds`.
         """
         now, before = time.monotonic(), self._failing.get(activity)
         cause = str(error) if isinstance(error, StackError) else f"{type(error).__name__}: {error}".removesuffix(": ")

@@ -32,18 +32,25 @@ FIELDS = {
 class Frontend:
     name: str
     path: str  # the URL prefix at the edge
-    description: str  # `up` prints it beside the address
-    directory: Path  # contains its static files
-    policy: Mapping[str, str] = field(default_factory=dict)  # more sources for its Content-Security-Policy
+    description: str  # `quicksand up` prints this text beside the URL
+    directory: Path  # contains the static files
+    policy: Mapping[str, str] = field(default_factory=dict)  # additional Content-Security-Policy sources, by directive
 
     @property
     def place(self) -> str:
-        """The static files' directory, relative both to the project and to the root of the edge's container."""
+        """The static files' directory.
+
+        The path is the same below the project's root and below `/` in the edge's container.
+        """
         return f"{FOLDER}/{self.name}/public"
 
 
 def read(directory: Path, taken: Collection[str] = ()) -> dict[str, Frontend]:
-    """Return the front ends in `directory`, by name. Raises `DeclarationError`, also if a path overlaps one in use."""
+    """Return the front ends in `directory`, by name.
+
+    Raises `DeclarationError` for an invalid file, or if a URL path overlaps one of the edge, of another front end, or
+    in `taken`.
+    """
     found: dict[str, Frontend] = {}
     for file in sorted(directory.glob("*/frontend.toml")):
         name = file.parent.name

@@ -6,7 +6,7 @@ from quicksand.base.errors import StackError
 
 
 def expanded(path: str | Path) -> Path:
-    """Expand a leading `~`, which not every shell does in DIR=~/secrets. Raises `StackError`."""
+    """Expand a leading `~`, because some shells leave it in an argument like DIR=~/secrets. Raises `StackError`."""
     try:
         return Path(path).expanduser()
     except RuntimeError:

@@ -35,9 +35,12 @@ def request(
     body: bytes | None = None,
     headers: Mapping[str, str] | None = None,
 ) -> Response:
-    """Send a request and follow redirects. An error status is returned; a missing or partial response is `OSError`."""
+    """Send a request and follow redirects.
+
+    An error status is returned; a missing or partial response raises `OSError`.
+    """
     try:
-        prepared = urllib.request.Request(url, body, dict(headers or {}), method=method)  # noqa: S310  the stack's
+        prepared = urllib.request.Request(url, body, dict(headers or {}), method=method)  # noqa: S310  a stack URL
         try:
             response = _opener().open(prepared, timeout=timeout_seconds)
         except urllib.error.HTTPError as error:
@@ -46,7 +49,7 @@ def request(
             return Response(response.status, response.reason, response.read())
     except urllib.error.URLError as error:
         raise (error.reason if isinstance(error.reason, OSError) else NotHttpError(error.reason)) from None
-    except ConnectionError:  # `RemoteDisconnected` is an `HTTPException`, too
+    except ConnectionError:  # pass these on: `RemoteDisconnected` is also an `HTTPException`, and would match below
         raise
     except (ValueError, HTTPException) as error:
         raise NotHttpError(repr(error)) from None
@@ -59,5 +62,5 @@ def basic(user: str, password: str) -> str:
 
 @cache
 def _opener() -> urllib.request.OpenerDirector:
-    """Return the shared opener. It is built once, because that may load the system's certificates."""
+    """Return the shared opener. It is cached, because building an opener may load the system's certificates."""
     return urllib.request.build_opener(urllib.request.ProxyHandler({}))

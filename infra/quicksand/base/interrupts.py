@@ -4,5 +4,9 @@ import signal
 
 
 def ignores_ctrl_c() -> bool:
-    """Whether SIGINT is ignored. If so, give `docker` and `kubectl` a new session: they reinstall handlers."""
+    """Whether this process ignores SIGINT.
+
+    If so, start `docker` and `kubectl` in a new session. They install their own signal handlers, so Ctrl-C would
+    otherwise still stop them.
+    """
     return signal.getsignal(signal.SIGINT) == signal.SIG_IGN

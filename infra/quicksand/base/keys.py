@@ -11,12 +11,12 @@ from quicksand.base.files import write_atomically
 
 Jwk = dict[str, Any]
 
-RELOAD_SECONDS = 2.0  # until every service has reloaded a changed key file
+RELOAD_SECONDS = 2.0  # how long the services may take to reload a changed key file
 
 
 def new_key() -> Jwk:
     """Generate a private ES256 key."""
-    from cryptography.hazmat.primitives.asymmetric import ec  # noqa: PLC0415  `quicksand status` starts without it
+    from cryptography.hazmat.primitives.asymmetric import ec  # noqa: PLC0415  imported late, for a faster start
     from jwt.algorithms import ECAlgorithm  # noqa: PLC0415  likewise
 
     key: Jwk = ECAlgorithm.to_jwk(ec.generate_private_key(ec.SECP256R1()), as_dict=True)
@@ -31,8 +31,8 @@ def jwks(*keys: Jwk) -> Jwk:
 def replace(private: Path, public: Iterable[Path], tell_services: Callable[[], None] = lambda: None) -> None:
     """Rotate the signing key. Tokens of the previous key stay valid until the next rotation.
 
-    `public` lists the JWKS file that services read, and all its copies. `tell_services` is called after these are
-    written, for runtimes whose services would not see the change. An interruption is harmless: the signing key is
+    `public` lists the JWKS file that services read, and all its copies. `tell_services` is called after these files are
+    written, for runtimes whose services would not notice the change. An interruption is harmless: the signing key is
     always among the public keys.
     """
     old, new = json.loads(private.read_bytes()), new_key()
@@ -44,6 +44,6 @@ def replace(private: Path, public: Iterable[Path], tell_services: Callable[[], N
 
 
 def write(file: Path, content: Jwk) -> None:
-    """Write a key file atomically. A new one is readable by its owner only."""
+    """Write a key file atomically. A new file is readable by its owner only."""
     file.parent.mkdir(mode=0o700, parents=True, exist_ok=True)
     write_atomically(file, json.dumps(content, indent=2) + "\n", mode=0o600)

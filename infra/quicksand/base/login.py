@@ -51,7 +51,7 @@ TELEMETRY = (
     "SENTRY_ENVIRONMENT",
     "SENTRY_RELEASE",
 )
-EVERY_SERVICE = (*TOKENS, *TELEMETRY)  # keep in sync with infra/compose/common.yml
+EVERY_SERVICE = (*TOKENS, *TELEMETRY)  # passed to every service; keep in sync with infra/compose/common.yml
 ORIGIN = re.compile(r"\*|[a-z][a-z0-9+.-]*://([a-z0-9_.-]+|\[[0-9a-f:]+\])(:[0-9]+)?/?", re.IGNORECASE | re.ASCII)
 DEFAULT_PORT = re.compile(r"(http://.*:80|https://.*:443)/?", re.IGNORECASE)
 
@@ -76,7 +76,7 @@ def check_hsts() -> None:
 
 
 def check_origins(origins: str | None = None) -> None:
-    """Raise `StackError` for an origin that no browser sends. By default the stack's setting is checked."""
+    """Raise `StackError` for a CORS origin that no browser would send. `origins` defaults to QS_CORS_ORIGINS."""
     for origin in re.findall(r"[^ ,]+", given(CORS).get(CORS, "") if origins is None else origins):
         if not ORIGIN.fullmatch(origin) or DEFAULT_PORT.fullmatch(origin):
             raise StackError(

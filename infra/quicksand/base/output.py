@@ -12,8 +12,8 @@ CLOSED = 141  # the status that a shell reports after SIGPIPE
 
 
 def is_closed() -> bool:
-    """Whether stdout is closed. This distinguishes its broken pipe from that of a server connection."""
-    if sys.platform == "win32":  # has no `poll`, and its sockets raise other errors
+    """Whether stdout's reader has gone. This tells whether a `BrokenPipeError` came from stdout or from a socket."""
+    if sys.platform == "win32":  # Windows has no `poll`, but there a socket never raises `BrokenPipeError`
         return True
     poll = select.poll()
     poll.register(STDOUT, select.POLLERR | select.POLLHUP)
@@ -22,8 +22,11 @@ def is_closed() -> bool:
 
 @contextmanager
 def may_close() -> Iterator[None]:
-    """Exit silently if stdout's reader closes the pipe. SIGPIPE would exit without undoing injected faults."""
-    if sys.stdout is None:  # after `>&-`
+    """Exit silently if stdout's reader closes the pipe.
+
+    Restoring the default handler of SIGPIPE would skip all cleanup, such as undoing injected faults.
+    """
+    if sys.stdout is None:  # the shell has closed stdout with `>&-`
         sys.stdout = Path(os.devnull).open("w", encoding="utf-8")  # noqa: SIM115  for the life of the process
     try:
         try:

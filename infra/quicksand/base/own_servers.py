@@ -1,4 +1,4 @@
-"""Whether the stack runs on external servers, and the services' settings for those: docs/how-to/external-servers.md."""
+"""Settings for a stack whose Postgres, RabbitMQ and Redis the user provides: docs/how-to/external-servers.md."""
 
 import os
 from collections.abc import Mapping
@@ -6,8 +6,8 @@ from collections.abc import Mapping
 from quicksand.base import env_file, login
 from quicksand.base.errors import StackError
 
-DIRECTORY = "OWN_SERVERS"
-CERTIFICATES = "/certificates/"  # where containers see the directory's folder of that name
+DIRECTORY = "OWN_SERVERS"  # this variable names a directory with servers.env, and optional SERVICE.env files
+CERTIFICATES = "/certificates/"  # where containers mount the subdirectory `certificates` of that directory
 
 
 def _directory(given: Mapping[str, str]) -> str | None:
@@ -16,13 +16,17 @@ def _directory(given: Mapping[str, str]) -> str | None:
 
 
 def in_use(given: Mapping[str, str] = os.environ) -> bool:
-    """Whether servers are external: OWN_SERVERS is set, or only QS_DATABASE_HOSTS names a remote stack's database."""
+    """Whether the servers are external.
+
+    They are if OWN_SERVERS is set, or if EDGE_URL names a remote stack whose database is given by QS_DATABASE_HOSTS
+    instead of POSTGRES_PRIMARY.
+    """
     described = given.get("EDGE_URL") and given.get("QS_DATABASE_HOSTS") and not given.get("POSTGRES_PRIMARY")
     return bool(_directory(given) or described)
 
 
 def variables(service: str | None = None, given: Mapping[str, str] = os.environ) -> dict[str, str]:
-    """Return the environment, overridden by servers.env and then by the service's own file. Raises `StackError`."""
+    """Return `given`, overridden by servers.env and then by SERVICE.env. Raises `StackError`."""
     if not (named := _directory(given)):
         return dict(given)
     directory = env_file.path(named)

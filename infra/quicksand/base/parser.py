@@ -24,7 +24,7 @@ class Parser(argparse.ArgumentParser):
         self.prog = self.called or self.prog
 
     def parse_known_args(self, args: Any = None, namespace: Any = None) -> Any:
-        """Reject unknown arguments here. The outermost parser could not suggest a subcommand's options."""
+        """Reject unknown arguments in each subparser, because only that parser can suggest its own options."""
         found, unknown = super().parse_known_args(args, namespace)
         if unknown:
             near = nearest(unknown[0].partition("=")[0], OPTION.findall(self.format_usage()))

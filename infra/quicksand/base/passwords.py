@@ -1,6 +1,6 @@
 """The users of each server, and the file in a secrets directory that holds each user's password.
 
-During a rotation (rotation.py), a file has the new password in its first line and the old one below it.
+While a password is being rotated, its file has the new password in the first line and the old password below.
 """
 
 from pathlib import Path
@@ -15,12 +15,12 @@ FILES = dict(names.password_files(SERVICES, EXTERNAL))
 
 
 def of_service(name: str) -> dict[str, str]:
-    """Return the user behind each password file that a service gets, by the file's name."""
+    """Return the password files that a service gets: the file's name -> the user whose password it holds."""
     return {"database_password": f"{name}_app", "broker_password": name, "redis_password": names.redis_user(name)}
 
 
 def read(directory: Path, user: str) -> str:
-    """The password of a database role, a broker user, `redis` or its user (`NAME_redis`), or `patroni`."""
+    """Return the password of a Postgres role, a broker user, a Redis user (`redis`, `SERVICE_redis`), or `patroni`."""
     if user not in FILES:
         raise StackError(f"there is no user '{user}' here: choose one of {', '.join(FILES)}")
     file = directory / FILES[user]

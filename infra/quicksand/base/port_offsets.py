@@ -1,10 +1,13 @@
-"""The services' offsets in a stack's port block. No manifest is imported, so this works while two offsets collide."""
+"""The offsets at which services may have their ports, counted from the stack's base port.
+
+This module reads no service.toml, so it can be imported even while two services declare the same offset.
+"""
 
 from collections.abc import Collection
 
 from quicksand.base.errors import StackError
 
-PORT_OFFSETS: tuple[int, ...] = (20, 30, 40, *range(60, 350, 10))  # each has ten ports: quicksand.base.ports
+PORT_OFFSETS: tuple[int, ...] = (20, 30, 40, *range(60, 350, 10))  # each offset begins a range of ten ports
 
 
 def first_free(taken: Collection[int]) -> int:

@@ -1,4 +1,4 @@
-"""A stack's port block: each component listens at a fixed offset from the base port, which is the edge's.
+"""A stack's port block: each component listens at a fixed offset from the base port, on which the edge listens.
 
 The block has 100 ports, and grows by hundreds to include the highest offset that the project declares.
 """
@@ -16,9 +16,9 @@ DEFAULT_BASE = 8080
 STEP = 100
 _DECLARED = (*(one.port_offset for one in SERVICES.values()), *(port.offset for port in simulators.PORTS))
 BLOCK = STEP * (max(_DECLARED, default=0) // STEP + 1)
-SPARE_BASE = 30_000  # far from the default blocks: for code that needs a free port while a stack is starting
+SPARE_BASE = 30_000  # where to look for a free port without taking one from a stack that is still starting
 HOST = "127.0.0.1"
-LOOPBACKS = {HOST: socket.AF_INET, "::1": socket.AF_INET6}  # both are `localhost`
+LOOPBACKS = {HOST: socket.AF_INET, "::1": socket.AF_INET6}  # `localhost` may resolve to either address
 ABSENT = {errno.EAFNOSUPPORT, errno.EADDRNOTAVAIL}  # errors on a host without IPv6
 MAX_REPLICAS = 5  # ten ports per service, two per instance
 
@@ -45,13 +45,14 @@ OFFSETS = {
     "postgres-2-api": 51,
     "etcd": 52,
     "etcd-peers": 53,
-    "collector": 54,  # of traces, in tests
-    ROOM: 55,
+    "collector": 54,  # receives traces, in tests only
+    ROOM: 55,  # the control room
     "postgres-1-backups": 56,
     "postgres-2-backups": 57,
 }
-PLAIN_PAIR = {"postgres-primary": "postgres-1", "postgres-replica": "postgres-2"}  # aliases, without Patroni
-NATIVE_ONLY = {"edge-internal": "grafana"}  # the block is full, so reuse a port that only containers need
+# Aliases for fixed roles, when Patroni is off.
+PLAIN_PAIR = {"postgres-primary": "postgres-1", "postgres-replica": "postgres-2"}
+NATIVE_ONLY = {"edge-internal": "grafana"}  # the block is full, so the native runtime's edge reuses Grafana's port
 
 
 def split_instance(component: str) -> tuple[str, int]:
@@ -129,7 +130,7 @@ def free_base(start: int = DEFAULT_BASE + BLOCK) -> int:
     On Linux the block stays reserved until this process exits, so concurrent callers get different blocks.
     """
     for base in range(start, 32768 - BLOCK, STEP):
-        hundreds = range(base, base + BLOCK, STEP)  # other projects have blocks of other sizes
+        hundreds = range(base, base + BLOCK, STEP)  # reserve each hundred, as other projects have other block sizes
         if not any(taken(port) for port in range(base, base + BLOCK)) and all(map(_reserve, hundreds)):
             return base
     raise StackError(f"no block of {BLOCK} ports is free below 32768: stop another stack first")
@@ -144,5 +145,5 @@ def _reserve(base: int) -> bool:
         except OSError:
             name.close()
             return False
-        name.detach()  # stays open
+        name.detach()  # keep the socket open until the process exits
     return True

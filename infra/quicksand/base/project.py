@@ -21,18 +21,18 @@ FIELDS = {
     "subject": (WORD, "booking"),
     "subjects": (WORD, "bookings"),
 }
-# The subject becomes an option (`logs --SUBJECT`, `chaos --SUBJECTS`), so it must not collide with these.
+# `subject` and `subjects` become command options (`logs --booking`), so they must differ from these built-in options.
 OPTIONS = {"faults", "follow", "help", "id", "lines", "rate", "runtime", "seed", "stack", "subject"}
-TABLES = ("explore", "receiver", "slos")  # each is validated by the module that reads it
-KEYS = (*FIELDS, *TABLES, "extras")  # quicksand.base.extras reads the last
+TABLES = ("explore", "receiver", "slos")  # each of these TOML tables is validated by the module that uses it
+KEYS = (*FIELDS, *TABLES, "extras")  # `extras` is read by quicksand.base.extras
 
 
 @dataclass(frozen=True)
 class Project:
-    name: str  # also the name of its default stack
-    package: str  # loadtest/PACKAGE has its load script, its invariants and its demo
+    name: str  # also the name of the project's default stack
+    package: str  # loadtest/PACKAGE has the project's load script, invariants and demo
     subject: str  # the noun for what a saga is about, such as "booking"; used in messages, options and panels
-    subjects: str  # its plural
+    subjects: str  # the plural of `subject`
     tables: Mapping[str, Mapping[str, Any]]
 
     @property

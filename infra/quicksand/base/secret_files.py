@@ -1,8 +1,11 @@
-"""Validates the content of secret files. The jobs' containers mount this module alone, so it imports no other."""
+"""Validates the content of secret files.
+
+This module imports nothing else of Quicksand, because the setup jobs' containers mount only this file of the package.
+"""
 
 import json
 
-# Duplicates the chassis' constant: neither the jobs' image nor every host of the command line can import the chassis.
+# Marks a development secret. The chassis has the same constant, but is not installed everywhere this module runs.
 DEV_SECRET_MARK = "dev-only-"  # noqa: S105  a mark, not a secret
 
 
@@ -26,7 +29,10 @@ def secret_problem(name: str, content: bytes, *, production: bool) -> str:
 
 
 def _ambiguity(value: str, *, is_password: bool) -> str:
-    """Describe content that the servers' scripts (raw first line) and services (decoded, trimmed) read differently."""
+    """Return why servers and services would read this secret differently, or an empty string.
+
+    The servers' shell scripts take the raw first line, whereas the services decode and trim the text.
+    """
     if value.startswith("\N{BYTE ORDER MARK}") or "\N{REPLACEMENT CHARACTER}" in value or "\0" in value:
         return "is not plain UTF-8: save its file as UTF-8 without a byte order mark"
     line = value.partition("\n")[0].removesuffix("\r")

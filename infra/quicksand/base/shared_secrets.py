@@ -1,7 +1,7 @@
 """Secrets that a simulator shares with the services that depend on it: `secrets` in its simulator.toml.
 
-Compose cannot start without a secret's file, and a directory of secrets may be older than the declaration. So
-containers do not get such a secret from SECRETS: a variable names its file, and the default depends on ENVIRONMENT.
+A user's secrets directory may predate such a declaration, and Compose cannot start if a secret's file is missing. So
+containers do not take a shared secret from that directory. Instead, a variable names the file; its default exists.
 """
 
 from dataclasses import dataclass
@@ -9,7 +9,8 @@ from dataclasses import dataclass
 from quicksand.base.services import SERVICES
 from quicksand.base.simulators import SIMULATORS, Simulator
 
-DEFAULT = "infra/compose/shared-secret.{}"  # by environment: a development value, or blank
+# The default file, by ENVIRONMENT. It holds a development value, or is blank in production.
+DEFAULT = "infra/compose/shared-secret.{}"
 
 
 @dataclass(frozen=True)

@@ -12,7 +12,8 @@ from quicksand.base.errors import DeclarationError
 from quicksand.base.toml_file import FLAG, Rule, all_match, matches
 
 DECLARATION = "simulator.toml"
-PORT_OFFSETS = (11, 12, 13, 58, 59, *range(350, 400))  # free in a stack's block: quicksand.base.ports
+# The offsets from the stack's base port that no other component uses.
+PORT_OFFSETS = (11, 12, 13, 58, 59, *range(350, 400))
 WORD = "[a-z][a-z0-9_]*"
 HTTP = "http"
 
@@ -33,7 +34,7 @@ def _are_ports(value: object) -> bool:
 
 
 def _is_environment(value: object) -> bool:
-    """Validate `[environment.native]`, the only allowed table: a container's environment is in its compose.yml."""
+    """Validate `[environment]`, which may only have `native`, because containers get variables from compose.yml."""
     if not (isinstance(value, dict) and value.keys() == {"native"} and isinstance(value["native"], dict)):
         return False
     return all(matches(r"\w+", name) and isinstance(text, str) for name, text in value["native"].items())
@@ -70,12 +71,12 @@ DEFAULTS |= {"secrets": [], "environment": {"native": {}}, "warning": "", "used_
 class Port:
     """One port of a simulator. The examples are the ports `http` and `ftp` of `carrier`."""
 
-    name: str  # in the stack's port block: carrier, carrier-ftp
-    offset: int  # in that block
+    name: str  # the port's name in the stack: carrier, carrier-ftp
+    offset: int  # from the stack's base port
     container: str
     container_port: int
-    variable: str  # holds its address for tools and shells: CARRIER_URL, FTP_ADDRESS
-    host_variable: str  # holds the port that Compose publishes: CARRIER_PORT, CARRIER_FTP_PORT
+    variable: str  # the variable with the port's address, for tools and shells: CARRIER_URL, FTP_ADDRESS
+    host_variable: str  # the variable with the host port that Compose publishes: CARRIER_PORT, CARRIER_FTP_PORT
 
     @property
     def address(self) -> str:
@@ -85,18 +86,19 @@ class Port:
 
 @dataclass(frozen=True, kw_only=True)
 class Simulator:
-    name: str  # names its folder, its Python package and its native process
-    container: str  # names its container and its network; a service.toml lists it in `depends_on`
+    name: str  # also the name of the simulator's folder, Python package and native process
+    container: str  # the name of the container and of its network; a service.toml lists this name in `depends_on`
     description: str
-    built: bool  # whether its image is built from its folder
-    ready: str  # the path that responds with 200 once it serves
+    built: bool  # whether the image is built from the simulator's folder
+    ready: str  # the HTTP path that responds with 200 once the simulator is ready
     metrics: bool  # whether Prometheus scrapes /metrics
-    serves: str  # the protocol that services use
-    ports: Mapping[str, Port]  # by protocol
-    secrets: list[str]  # shared with the services that depend on it: quicksand.base.shared_secrets
-    environment: Mapping[str, Mapping[str, str]]  # by runtime, which is only `native`
+    serves: str  # the key in `ports` of the port that services call
+    ports: Mapping[str, Port]  # keyed by protocol
+    secrets: list[str]  # names of the secrets that the simulator shares with the services that depend on it
+    environment: Mapping[str, Mapping[str, str]]  # variables, keyed by runtime; the only key is `native`
     warning: str  # shown if a production stack uses the simulator
-    used_with: Mapping[str, str]  # a service with another value for one of these variables does not use it
+    # A service that sets one of these variables to another value does not use the simulator.
+    used_with: Mapping[str, str]
 
     @property
     def http(self) -> Port:
@@ -158,4 +160,5 @@ def urls(variables: Mapping[str, str]) -> dict[str, str]:
 
 SIMULATORS: Mapping[str, Simulator] = read(CHECKOUT / "services")
 PORTS = tuple(port for one in SIMULATORS.values() for port in one.ports.values())
-SMTP = next((one.ports["smtp"] for one in SIMULATORS.values() if "smtp" in one.ports), None)  # receives the alerts
+# The port of the SMTP simulator, if there is one. Alertmanager sends its alerts there.
+SMTP = next((one.ports["smtp"] for one in SIMULATORS.values() if "smtp" in one.ports), None)

@@ -1,4 +1,4 @@
-"""Reads text files in the encodings and line endings that editors and shells produce. Needs no library."""
+"""Reads text files in the encodings and line endings that editors and shells produce."""
 
 import codecs
 from collections.abc import Iterator
@@ -35,7 +35,7 @@ def lines(file: Path) -> Iterator[tuple[int, str]]:
 
     The encodings are those of `read`, but an undecodable byte becomes U+FFFD. Raises `OSError`.
     """
-    with file.open("rb") as content:  # opened once: it may be a pipe
+    with file.open("rb") as content:  # open only once, because the file may be a pipe
         codec = encoding(content.peek(len(codecs.BOM_UTF16)))
         with TextIOWrapper(content, codec, errors="replace") as decoded:
             yield from ((number, line) for number, line in enumerate(decoded, start=1) if line.strip())

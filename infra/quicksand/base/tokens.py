@@ -12,15 +12,15 @@ ALGORITHM = "ES256"
 AUDIENCE = "quicksand"
 ADMIN = "admin"
 LIFETIME_SECONDS = 3600
-DEV_KEY_MARK = "dev-only-"
+DEV_KEY_MARK = "dev-only-"  # the id of the publicly known development key begins with this prefix
 
 
 class Signer:
-    """Issues tokens, and caches each for the first half of its lifetime."""
+    """Issues tokens, and reuses each token for the first half of its lifetime."""
 
     def __init__(self, key_file: Path, *, production: bool = False) -> None:
         """Load the key. Raises `StackError` if it is unreadable, or is the public development key in production."""
-        import jwt  # noqa: PLC0415  `quicksand status` starts without it
+        import jwt  # noqa: PLC0415  imported late, so that commands without tokens start faster
 
         try:
             key = json.loads(key_file.read_bytes())
@@ -36,6 +36,7 @@ class Signer:
         self._issued: dict[tuple[str, str, str], tuple[float, str]] = {}
 
     def of(self, subject: str, scope: str = "", claims: Mapping[str, object] | None = None) -> str:
+        """Return a token for the user `subject`, from the cache if possible."""
         extra_claims = json.dumps(dict(claims), default=str) if claims else "{}"
         issued_at, token = self._issued.get((subject, scope, extra_claims), (0.0, ""))
         if time.time() - issued_at > LIFETIME_SECONDS / 2:
@@ -49,7 +50,7 @@ class Signer:
 
     def sign(self, claims: Mapping[str, Any], lifetime_seconds: float = LIFETIME_SECONDS) -> str:
         """Sign arbitrary claims. They override the standard ones: `iat`, `nbf`, `exp` and `aud`."""
-        import jwt  # noqa: PLC0415  likewise
+        import jwt  # noqa: PLC0415  imported late, as in `__init__`
 
         now = time.time()
         standard = {"iat": int(now), "nbf": int(now), "exp": int(now + lifetime_seconds), "aud": AUDIENCE}
@@ -57,7 +58,7 @@ class Signer:
 
 
 def with_headers(defaults: Mapping[str, str], given: Mapping[str, str | None]) -> dict[str, str]:
-    """Merge headers case-insensitively: a given one replaces its default, and `None` removes it."""
+    """Merge headers case-insensitively. A header in `given` replaces the default, and the value `None` removes it."""
     replaced = {name.lower() for name in given}
     kept = {name: value for name, value in defaults.items() if name.lower() not in replaced}
     return kept | {name: value for name, value in given.items() if value is not None}

@@ -1,4 +1,7 @@
-"""Loads hand-written TOML files and validates their fields. It avoids pydantic, because every command imports it."""
+"""Loads hand-written TOML files and validates their fields.
+
+Every command imports this module, so it avoids pydantic, which is slow to import.
+"""
 
 import json
 import re

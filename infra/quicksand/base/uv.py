@@ -1,4 +1,4 @@
-"""Runs uv in the project. Where only pip is configured, uv gets pip's index and certificates."""
+"""Runs uv in the project. If the user has configured pip but not uv, uv gets pip's index and certificates."""
 
 import ast
 import os
@@ -13,13 +13,17 @@ from quicksand.base import workspace
 from quicksand.base.checkout import CHECKOUT, PYTHON, VENV
 from quicksand.base.errors import StackError
 
-# Every lock has pip, and takes it from the default index.
+# Finds the default index in uv.lock. Every lock has the package pip, which always comes from the default index.
 DEFAULT_INDEX = re.compile(r'^name = "pip"\n.*?^source = \{ registry = "(.+?)"', re.MULTILINE | re.DOTALL)
+# The user's variables that are not passed on to uv.
 IGNORED = ("PYTHONHOME", "PYTHONPATH", "VIRTUAL_ENV", "UV_FROZEN", "UV_LOCKED", "UV_NO_DEV", "UV_NO_SOURCES")
 
 
 def program() -> str | None:
-    """Return the path of uv in `.venv`, or on the PATH if `.venv` has no pip either, as after `uv sync --package`."""
+    """Return the path of uv in `.venv`.
+
+    If `.venv` has neither uv nor pip (after `uv sync --package`), search the PATH.
+    """
     own = shutil.which("uv", path=PYTHON.parent)
     return own or (shutil.which("uv") if PYTHON.exists() and not any(VENV.glob("lib/*/site-packages/pip")) else None)
 
@@ -38,7 +42,10 @@ def run(*arguments: str, advice: str, variables: Mapping[str, str] | None = None
 
 
 def export(*selection: str, without: Iterable[str] = ()) -> str:
-    """Export the selected packages as hashed requirements, except private ones: pip must not look up their names."""
+    """Export the selected packages as requirements with hashes.
+
+    Packages that do not come from PyPI or pip's index are left out, because pip must not look up private names there.
+    """
     indexes = {workspace.PYPI, _pip_index()}
     others = {each.name for each in workspace.packages() if each.source.get("registry", "").rstrip("/") not in indexes}
     options = [f"--no-emit-package={name}" for name in sorted({*others, *without})]
@@ -49,7 +56,8 @@ def export(*selection: str, without: Iterable[str] = ()) -> str:
 def sync(*selection: str, without: Iterable[str], into: Path = VENV) -> None:
     """Install the selected packages as they are locked, and remove no others. Raises `StackError`."""
     variables = index_settings() | {"UV_PROJECT_ENVIRONMENT": str(into)}
-    if extra := pip_settings().get("extra-index-url"):  # only for their credentials: the lock has the addresses
+    # Pass these indexes only for their credentials; the lock already has their URLs.
+    if extra := pip_settings().get("extra-index-url"):
         variables["UV_EXTRA_INDEX_URL"] = " ".join(extra.split())
     options = [f"--no-install-package={name}" for name in without]
     advice = "uv could not install uv.lock: correct what it says, or check the network"
@@ -66,13 +74,16 @@ def index_settings() -> dict[str, str]:
 
 
 def lock_settings() -> dict[str, str]:
-    """Like `index_settings`, but prefer the index of an existing lock to pip's."""
+    """Like `index_settings`, but prefer the index of an existing lock to pip's index."""
     locked = {name: index for name, index in locked_index().items() if index.rstrip("/") != _pip_index()}
     return index_settings() | locked
 
 
 def locked_index() -> dict[str, str]:
-    """Return the variable that selects the lock's index. A team shares the lock, while pip's settings are per host."""
+    """Return UV_DEFAULT_INDEX set to the lock's index, so that one host's pip settings do not change a team's lock.
+
+    The result is empty if there is no lock, or if uv has a default index configured.
+    """
     found = DEFAULT_INDEX.search(workspace.content(workspace.LOCK)) if workspace.exists() else None
     return {"UV_DEFAULT_INDEX": found[1]} if found and not _has_default_index() else {}
 
@@ -92,7 +103,7 @@ def _has_default_index() -> bool:
 
 @cache
 def pip_settings() -> dict[str, str]:
-    """The options that `pip install` takes from its files and variables; none without pip."""
+    """Return the options that `pip install` takes from configuration files and variables. Empty if pip is missing."""
     command = [str(PYTHON), "-I", "-m", "pip", "config", "list"]
     listed = subprocess.run(command, capture_output=True, text=True, check=False).stdout  # noqa: S603  no shell
     pairs = [line.split("=", 1) for line in listed.splitlines() if "=" in line]

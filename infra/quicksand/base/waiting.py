@@ -7,7 +7,7 @@ POLL_SECONDS = 0.1
 
 
 def attempts(seconds: float, poll_seconds: float = POLL_SECONDS) -> Iterator[None]:
-    """Yields at once, then after each sleep of `poll_seconds`, until an attempt ends after `seconds`."""
+    """Drive a polling loop: yield at once, and then after each sleep of `poll_seconds`, until `seconds` have passed."""
     deadline = time.monotonic() + seconds
     yield
     while time.monotonic() < deadline:
@@ -16,5 +16,5 @@ def attempts(seconds: float, poll_seconds: float = POLL_SECONDS) -> Iterator[Non
 
 
 def until(holds: Callable[[], bool], seconds: float, poll_seconds: float = POLL_SECONDS) -> bool:
-    """Wait for a condition, for at most `seconds`. Returns whether it holds."""
+    """Wait until `holds()` is true, for at most `seconds`. Returns False after a timeout."""
     return any(holds() for _ in attempts(seconds, poll_seconds))

@@ -14,14 +14,15 @@ from quicksand.base.checkout import CHECKOUT, KIT
 
 LOCK = CHECKOUT / "uv.lock"
 ROOT = CHECKOUT / "pyproject.toml"
-PINNED = "infra/packages"  # the generated members, which stand for the pinned version of Quicksand
+PINNED = "infra/packages"  # generated workspace members that represent the pinned version of Quicksand
 PYPI = "https://pypi.org/simple"
+# Matches a git merge conflict, and captures both sides.
 CONFLICT = re.compile(r"^<{7} .*?\n(.*?)(?:^\|{7}.*?)?^={7}\n(.*?)^>{7} .*?\n", re.MULTILINE | re.DOTALL)
 WHEEL = re.compile(r"^ +\{ url = .*\},\n", re.MULTILINE)
 
 
 class Package(NamedTuple):
-    """A package in the lock. `requires` has its dependencies by extra; the key "" has the unconditional ones."""
+    """A package in the lock. `requires` has the dependencies, keyed by extra; the key "" has the unconditional ones."""
 
     name: str
     version: str
@@ -37,7 +38,7 @@ class Package(NamedTuple):
 
     @property
     def is_shared(self) -> bool:
-        """Whether it is a library in the project, as opposed to a service, a simulator or a part of Quicksand."""
+        """Whether the package is a library of the project, and not a service, a simulator or a part of Quicksand."""
         runs = any((CHECKOUT / self.path / name).exists() for name in ("service.toml", "simulator.toml"))
         return self.path not in ("", ".") and not self.path.startswith(f"{PINNED}/") and not runs
 
@@ -49,7 +50,7 @@ class Package(NamedTuple):
 
 
 def exists() -> bool:
-    """Whether the project gets Quicksand through a uv workspace. An older project may have an unrelated `uv.lock`."""
+    """Whether the project gets Quicksand through a uv workspace. A `uv.lock` alone is no proof: it may be unrelated."""
     return KIT != CHECKOUT and PINNED in content(ROOT)
 
 
@@ -66,7 +67,8 @@ def packages() -> list[Package]:
 @lru_cache(maxsize=1)
 def _parse(lock: str) -> list[Package]:
     try:
-        entries = tomllib.loads(WHEEL.sub("", lock)).get("package", [])  # the wheels are nine tenths of the text
+        # Drop the wheels' URLs for speed: they are nine tenths of the text.
+        entries = tomllib.loads(WHEEL.sub("", lock)).get("package", [])
     except tomllib.TOMLDecodeError:
         return []
     return [
@@ -81,7 +83,7 @@ def _parse(lock: str) -> list[Package]:
 
 
 def dependencies(folder: str) -> Iterator[Package]:
-    """The direct and indirect dependencies of the member in this folder, on any platform."""
+    """Return the direct and indirect dependencies of the workspace member in this folder, for all platforms."""
     locked = packages()
     pending = [(package.name, "") for package in locked if package.path == folder]
     seen = set(pending)
@@ -95,7 +97,7 @@ def dependencies(folder: str) -> Iterator[Package]:
 
 
 def installed_files(folder: str) -> Iterator[Path]:
-    """Yield the files to watch for changed dependencies of this member: local source code, or installed metadata."""
+    """Yield the paths that change when a member's dependencies change: local source code, or installed metadata."""
     sites = sorted(CHECKOUT.glob(".venv/lib/python*/site-packages"))
     for package in dependencies(folder):
         yield from package.modules()

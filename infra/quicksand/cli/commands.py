@@ -13,12 +13,15 @@ __all__ = ["COMMANDS", "COMPLETE", "NEEDS_DEV", "TABLE_ERROR", "Command", "find"
 
 TABLE = Path(__file__).with_name("commands.toml")
 PROJECT_TABLE = CHECKOUT / "loadtest" / "commands.toml"
-COMPLETE = "__complete"  # what the shells' completion scripts call
-NEEDS_DEV = "*"  # marks a command that needs more than `up` installs
+COMPLETE = "__complete"  # the hidden subcommand that the shells' completion scripts call
+NEEDS_DEV = "*"  # in the help, marks a command that needs the development libraries
 
 
 def _read() -> tuple[Mapping[str, Command], str]:
-    """Return the commands and an error message. An invalid table of the project hides only the project's commands."""
+    """Return the commands, and an error message or "".
+
+    If a project's table is invalid, only built-in commands remain.
+    """
     built_in = table.of_kit(TABLE)
     found = dict(built_in)
     try:

@@ -28,7 +28,7 @@ compdef _quicksand quicksand""",
 end
 complete -c quicksand -f -a '(__quicksand)'""",
 }
-CHOICES = re.compile(r"^  \{([\w,-]+)\}", re.MULTILINE)  # of an argument, as its help shows them
+CHOICES = re.compile(r"^  \{([\w,-]+)\}", re.MULTILINE)  # matches an argument's choices in the output of `--help`
 
 
 def main() -> None:
@@ -38,7 +38,10 @@ def main() -> None:
 
 
 def candidates(words: Sequence[str], run: Run) -> list[str]:
-    """Return the completions of the last word. Nothing is installed, so there are fewer without the libraries."""
+    """Return the completions of the last word.
+
+    Completion never installs libraries, so it offers less if they are missing.
+    """
     *before, prefix = words or [""]
     found = commands.next_words(before)
     if before:
@@ -74,13 +77,13 @@ def _components() -> list[str]:
     if not environment.is_installed("any"):
         return []
     environment.enter("any")
-    from quicksand.runtimes import running  # noqa: PLC0415  it needs that environment
+    from quicksand.runtimes import running  # noqa: PLC0415  needs the libraries from `enter` above
 
     return running().names()
 
 
 def _help(command: Command, run: Run) -> str:
-    """Capture a command's `--help`, because only its module knows its options."""
+    """Capture the output of a command's `--help`, because only the command's module knows the options."""
     command.check_requirements()
     if not environment.is_installed(command.libraries):
         return ""

@@ -1,10 +1,10 @@
 """Creates and maintains `.venv`: installs the locked libraries, and puts the repository's packages on the path.
 
-`python -m quicksand.cli.environment tools|dev` creates or repairs it, and does nothing if it is up to date. In a uv
-workspace, both requirements files stand for parts of `uv.lock`, which uv installs.
+`python -m quicksand.cli.environment tools|dev` creates or repairs `.venv`, unless it is up to date. A *lock* here is
+requirements.txt or requirements-dev.txt. In a uv workspace, the names stand for parts of `uv.lock`, which uv installs.
 
-Each installed lock has a stamp file in `.venv`: the lock's hash, then one line per package with its entries in
-site-packages. So one directory listing shows whether something was removed or replaced since.
+Each installed lock has a stamp file in `.venv`: the lock's hash, then one line per package with the package's entries
+in site-packages. So one listing of site-packages shows whether a package was removed or replaced afterwards.
 """
 
 import os
@@ -28,12 +28,12 @@ from quicksand.base.checkout import CHASSIS, CHECKOUT, KIT, PACKAGE, PYTHON, UNP
 from quicksand.base.errors import StackError
 from quicksand.base.locks import try_lock
 
-# The first lock of each set is installed. It includes the others.
+# The locks of each set of libraries. Only the first lock is installed, because it includes the others.
 LOCKS = {"tools": ("requirements.txt",), "dev": ("requirements-dev.txt", "requirements.txt")}
-GROUPS = {"requirements.txt": ("--no-default-groups",), "requirements-dev.txt": ()}  # the equivalent options of uv
-# Install only into this environment, whatever a pip.conf or PIP_USER says.
+GROUPS = {"requirements.txt": ("--no-default-groups",), "requirements-dev.txt": ()}  # uv's options for each lock
+# pip's arguments. They install only into this environment, whatever a pip.conf or PIP_USER says.
 INSTALL = "install --quiet --disable-pip-version-check --no-input --no-deps --require-hashes --no-user --target="
-FOREIGN_VARIABLES = ("PYTHONHOME", "PYTHONPATH", "PYTHONINSPECT")  # a shell may set these for another Python
+FOREIGN_VARIABLES = ("PYTHONHOME", "PYTHONPATH", "PYTHONINSPECT")  # may be meant for another Python, so they are unset
 TEST_HELPERS = ("tests", "services/chassis/tests", "loadtest/tests")
 SCRIPT = f"""#!/bin/sh
 unset {" ".join(FOREIGN_VARIABLES)}
@@ -49,14 +49,14 @@ PIN = re.compile(r"^([\w.-]+)==(\S+) *(;?)", re.MULTILINE)  # name, version, and
 def enter(libraries: str) -> None:
     """Continue inside `.venv`, after installing `libraries` if necessary: "none", "any", "tools" or "dev".
 
-    From another Python, or after an installation, the command line is re-executed there. Raises `StackError` if the
-    installation fails.
+    If another Python is running, or something was just installed, the command line is re-executed with the Python of
+    `.venv`. Raises `StackError` if the installation fails.
     """
     if libraries == "none":
         return
     if _follow_pin() or make(libraries) or Path(sys.prefix).resolve() != VENV.resolve():
         _exec([str(PYTHON), "-P", "-m", "quicksand", *sys.argv[1:]])
-    _extend_path()  # this Python may have started before `make` found a new service, as after `git pull`
+    _extend_path()  # `make` may have added a service to the `.pth` file after this Python read that file
 
 
 def _extend_path() -> None:
@@ -79,12 +79,15 @@ def enter_without_installing(libraries: str) -> bool:
     _extend_path()
     try:
         return is_installed(libraries)
-    except StackError:  # a missing lock is no reason to withhold help
+    except StackError:  # a missing lock must not prevent `--help`
         return False
 
 
 def follow_working_directory() -> None:
-    """Inside another project, re-execute as that project's command: a shell may still have this `.venv` on its PATH."""
+    """If the working directory is in another project, re-execute the command with that project's launcher.
+
+    The user's shell may still have this project's `.venv` on its PATH.
+    """
     try:
         here = Path.cwd()
     except OSError:
@@ -92,16 +95,17 @@ def follow_working_directory() -> None:
     for place in (here, *here.parents):
         if place == CHECKOUT:
             return
-        if os.path.isfile(place / "quicksand.lock"):  # noqa: PTH113  `Path.is_file` raises in a closed directory
+        if os.path.isfile(place / "quicksand.lock"):  # noqa: PTH113  `Path.is_file` raises without permission
             import launcher  # noqa: PLC0415  only needed in a project
 
-            # Exits if another user owns the project. A project's `.quicksand` has a lock too, but is not a project.
+            # `clone_around` exits if another user owns the project. It skips `.quicksand`, which has a quicksand.lock
+            # too.
             if launcher.clone_around(place) == place:
                 _exec([sys.executable, "-P", str(place / "infra" / "launcher.py"), *sys.argv[1:]])
 
 
 def _follow_pin() -> bool:
-    """Install the project's pinned version of Quicksand, and return whether it changed, as it may after `git pull`."""
+    """Install the project's pinned version of Quicksand. Return whether the version changed, as after `git pull`."""
     if KIT == CHECKOUT:
         return False
     import launcher  # noqa: PLC0415  only needed in a project
@@ -113,7 +117,7 @@ def _follow_pin() -> bool:
 
 
 def is_installed(libraries: str) -> bool:
-    """Whether `tools` or `dev` is installed at the current lock. For `any`, an intact older installation is enough."""
+    """Whether the libraries are installed and match the current lock. "any" accepts an intact older installation."""
     if libraries == "none":
         return True
     if libraries == "any":
@@ -122,7 +126,7 @@ def is_installed(libraries: str) -> bool:
 
 
 def make(libraries: str) -> bool:
-    """Install what is missing, and return whether anything was. Raises `StackError`."""
+    """Install the missing libraries, and return whether any were missing. Raises `StackError`."""
     try:
         if missing := not is_installed(libraries) and not _can_resolve_merge():
             with _install_lock():
@@ -136,7 +140,7 @@ def make(libraries: str) -> bool:
 
 
 def _can_resolve_merge() -> bool:
-    """Whether a project's lock has a conflict, which `generate` resolves with the libraries that are installed."""
+    """Whether the lock has a merge conflict that `quicksand generate` can resolve with the installed libraries."""
     return _has_conflict() and any(key.startswith("copier-") for key in _packages())
 
 
@@ -147,7 +151,7 @@ def _has_conflict() -> bool:
 
 
 def provide_uv() -> None:
-    """Install uv if it is missing, from Quicksand's own lock: the project's may not be usable yet."""
+    """Install uv if it is missing. Use Quicksand's own lock, because the project's lock may not be usable yet."""
     if not (PYTHON.exists() and uv.program()):
         VENV.mkdir(exist_ok=True)
         for metadata in (path for site in _sites() for path in site.glob("uv-*.dist-info")):
@@ -164,7 +168,7 @@ def source_directories() -> list[str]:
 
 
 def _pinned_simulators() -> Iterator[Path]:
-    """Yield Quicksand's source directories for the simulators that a project declares without their code."""
+    """Yield Quicksand's source directories of the simulators that a project declares but has no code for."""
     for file in CHECKOUT.glob("services/*/simulator.toml"):
         name = file.parent.name
         if not (file.parent / name).exists() and (KIT / "services" / name / file.name).exists():
@@ -172,9 +176,10 @@ def _pinned_simulators() -> Iterator[Path]:
 
 
 def find_packages() -> None:
-    """Write the `.pth` file that makes `quicksand` and the current services importable from their sources.
+    """Write the `.pth` file that makes `quicksand` and the services importable, and the script `.venv/bin/quicksand`.
 
-    The paths are relative: Python reads them in the locale's encoding, which the checkout's own path may not fit.
+    The paths are relative, because Python reads the file in the locale's encoding, which may not be able to represent
+    the checkout's absolute path.
     """
     for site in _sites():
         up = "../" * len(site.relative_to(CHECKOUT).parts)
@@ -185,24 +190,24 @@ def find_packages() -> None:
 
 def _install(locks: tuple[str, ...]) -> None:
     started = time.monotonic()
-    hashes = {lock: _hash(lock) for lock in locks}  # first, so that a missing lock is reported before the wait
+    hashes = {lock: _hash(lock) for lock in locks}  # hash first, to report a missing lock before the slow steps
     source = _source(locks[0])
     if _has_conflict():
         raise StackError(f"a merge has left conflicts in {source} or a pyproject.toml: run quicksand lock")
     damaged = {package for lock in locks for package in _damaged_packages(lock)}
     for site in _sites():
-        for package in damaged:  # installers consider a package installed while its metadata exists
+        for package in damaged:  # delete the metadata, or the installer would skip the package
             shutil.rmtree(site / package, ignore_errors=True)
     texts = {lock: _requirements(lock) for lock in locks}
     pins = PIN.findall(texts[locks[0]])
     wanted = {_key(name, version) for name, version, marker in pins if not marker} - _packages().keys()
     repairing = bool(damaged) and _is_current(locks[0])
-    silent = not (repairing or wanted)  # after `uv sync` everything is installed, and the installer only confirms it
+    silent = not (repairing or wanted)  # nothing to announce if all is installed, as after a manual `uv sync`
     if not silent:
         action = "repairing" if repairing else "installing"
         print(f"{action} the Python environment {VENV} from {source}", file=sys.stderr, flush=True)
     with nullcontext() if silent else _progress(wanted, started):
-        # uv downloads from the addresses in its lock, which a host behind a mirror may not reach.
+        # If pip has a mirror, download with pip first: uv uses the URLs in uv.lock, which this host may not reach.
         if not workspace.exists() or (wanted and {"index-url", "no-index"} & uv.pip_settings().keys()):
             _pip(texts[locks[0]], source)
         if workspace.exists():
@@ -223,7 +228,7 @@ def _pip(requirements: str, what: str) -> None:
     command = [str(PYTHON), "-m", "pip", *INSTALL.split(), f"--prefix={VENV}", f"--root={VENV.anchor}"]
     with tempfile.TemporaryDirectory() as directory:
         (file := Path(directory, "requirements.txt")).write_text(requirements, encoding="utf-8")
-        done = subprocess.run(  # noqa: S603  words, not a shell's line
+        done = subprocess.run(  # noqa: S603  no shell
             [*command, "-r", file], env=_clean_environment(), capture_output=True, errors="replace", check=False
         )
     if done.returncode:
@@ -232,8 +237,8 @@ def _pip(requirements: str, what: str) -> None:
 
 
 def _provided() -> Iterator[str]:
-    """Yield the locked packages that uv need not install: those on the `.pth` file's paths, and borrowed ones."""
-    # A trial copy of the project uses the original's environment, which must not point into the copy.
+    """Yield the locked packages that uv need not install: those imported from source or from another environment."""
+    # A temporary copy of the project shares the original's `.venv`, so the copy's packages must not be installed there.
     is_copy = VENV.is_symlink() and (VENV.resolve().parent / "quicksand.lock").exists()
     own = {path.name.partition("-")[0] for site in _sites() for path in site.glob("*.dist-info")}
     borrowed = {key for key, path in _packages().items() if path.name.partition("-")[0] not in own}
@@ -244,7 +249,7 @@ def _provided() -> Iterator[str]:
 
 @contextmanager
 def _progress(wanted: set[str], started: float) -> Iterator[None]:
-    """Print the installer's progress at intervals. It downloads all packages before it installs the first."""
+    """Print the installer's progress at intervals. The installer downloads all packages before it installs any."""
     ended = Event()
 
     def report() -> None:
@@ -275,6 +280,7 @@ def _read(lock: str) -> bytes:
 
 
 def _source(lock: str) -> str:
+    """Return the file that the packages are installed from: uv.lock in a uv workspace, or else the lock itself."""
     return workspace.LOCK.name if workspace.exists() else lock
 
 
@@ -304,21 +310,21 @@ def _stamp_line(metadata: Path) -> str:
 
 
 def _damaged_packages(lock: str) -> list[str]:
-    """Return the metadata directories of this lock's installed packages that have lost files since."""
+    """Return the metadata directories of the lock's packages that have lost files since their installation."""
     present = {path.name for site in _library_directories() for path in site.iterdir()}
     return [names[0] for names in map(str.split, _stamp_lines(lock)[1:]) if not present.issuperset(names)]
 
 
 def _library_directories() -> list[Path]:
-    """Return `.venv`'s site-packages, and those that it borrows from another environment through `libraries.pth`."""
+    """Return `.venv`'s site-packages, and the other environments' directories that its `libraries.pth` lists."""
     files = (site / "libraries.pth" for site in _sites())
     borrowed = (Path(line) for file in files if file.exists() for line in file.read_text().splitlines())
     return [*_sites(), *filter(Path.is_dir, borrowed)]
 
 
 def _create() -> None:
-    """Create `.venv` with only pip. It uses the base Python, so it outlives the environment that runs this code."""
-    import venv  # noqa: PLC0415  once, and not at every start
+    """Create `.venv` with only pip. It links to the base Python, so it outlives the environment that runs this code."""
+    import venv  # noqa: PLC0415  rarely needed
 
     for leftover in set(VENV.iterdir()) - {INSTALL_LOCK}:  # left by a removed Python or an interrupted creation
         if leftover.is_dir() and not leftover.is_symlink():
@@ -350,7 +356,7 @@ def _exec(command: list[str]) -> NoReturn:
     variables = _clean_environment() | {"PYTHONUTF8": "1"}  # our files are UTF-8, which Windows does not assume
     if os.name == "posix":
         os.execve(command[0], command, variables)  # noqa: S606  needs no shell
-    signal.signal(signal.SIGINT, lambda *_: None)  # Ctrl-C reaches both, and the command has to clean up
+    signal.signal(signal.SIGINT, lambda *_: None)  # Ctrl-C also reaches the child; wait while the child cleans up
     sys.exit(subprocess.run(command, env=variables, check=False).returncode)  # noqa: S603  likewise
 
 
@@ -368,7 +374,7 @@ def _stamp(lock: str) -> Path:
 
 def _hash(lock: str) -> str:
     python = workspace.content(CHECKOUT / ".python-version") if workspace.exists() else ""
-    locked = re.sub(rb"\A#.*\n", b"", _read(_source(lock)))  # without a project's notice
+    locked = re.sub(rb"\A#.*\n", b"", _read(_source(lock)))  # ignore the comment in the first line of a project's lock
     return sha256(locked + python.encode()).hexdigest()
 
 
@@ -381,7 +387,7 @@ def _stamp_lines(lock: str) -> list[str]:
 
 
 def _write(file: Path, text: str, mode: int = 0o644) -> None:
-    """Replace the file atomically, and only if it differs: another Python may be reading it."""
+    """Replace the file atomically, and only if its content differs, because another Python may be reading it."""
     if not file.exists() or file.read_text() != text:
         fresh = file.with_name(f"{file.name}.{os.getpid()}")
         fresh.write_text(text)

@@ -10,11 +10,11 @@ from quicksand.base import login
 from quicksand.base.errors import StackError
 from quicksand.cli.table import GUARDED
 
-_confirmed: set[str] = set()  # one command may run several loads
+_confirmed: set[str] = set()  # the stacks already confirmed, so that a command asks only once
 
 
 def before(impact: str, arguments: Sequence[str]) -> None:
-    """Call `confirm` if a command with this `impact` targets a production stack."""
+    """Call `confirm` if the command targets a production stack, and its `impact` (from commands.toml) is risky."""
     if impact in GUARDED and not {"--help", "-h"} & {*arguments} and (name := _production_stack(arguments)):
         confirm(name, impact)
 
@@ -33,14 +33,14 @@ def confirm(stack: str, impact: str) -> None:
 
 
 def _ask(prompt: str) -> str:
-    print(prompt, end="", file=sys.stderr, flush=True)  # standard output may go to a file
+    print(prompt, end="", file=sys.stderr, flush=True)  # prompt on stderr, because stdout may go to a file
     with suppress(EOFError, KeyboardInterrupt):
         return input("").strip()
     return ""
 
 
 def _production_stack(arguments: Sequence[str]) -> str | None:
-    from quicksand.runtimes import select  # noqa: PLC0415  the help works without the libraries
+    from quicksand.runtimes import select  # noqa: PLC0415  `--help` must work without libraries
     from quicksand.stack import remembered  # noqa: PLC0415  likewise
 
     parser = argparse.ArgumentParser(add_help=False)
@@ -52,6 +52,6 @@ def _production_stack(arguments: Sequence[str]) -> str | None:
     name = given.stack or remembered.name_or_default()
     try:
         stack = select.running(name)
-    except StackError:  # the command may start it, or reach it by its addresses
+    except StackError:  # the stack is not running here: the command may start it, or the stack is remote
         return name if login.is_production() else None
     return name if stack.in_production else None

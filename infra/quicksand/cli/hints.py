@@ -1,4 +1,4 @@
-"""Prints a hint for users of make or the `tools` container, who lack the `quicksand` command that messages name."""
+"""Error messages name the command `quicksand`. These hints tell users of make or the `tools` container what to type."""
 
 import os
 import shlex
@@ -11,15 +11,16 @@ from quicksand.base.errors import StackError
 from quicksand.base.parser import EXIT_USAGE, UsageError
 
 PROGRAM, CONTAINER = "quicksand", "docker compose run --rm tools"
+# What to type on the host for the commands that cannot run in the container.
 BESIDE_CONTAINER = {"up": "docker compose up --wait", "status": "docker compose ps", "logs": "docker compose logs"}
 BESIDE_CONTAINER["explore"] = "docker compose run --rm --build explore-sagas"
 WITH_DOCKER = f"hint: for `quicksand COMMAND`, type `{CONTAINER} COMMAND`, or `docker compose up --wait`, `ps`, `logs`"
-BY_MAKE = "QUICKSAND_MAKE"  # the Makefile sets it
+BY_MAKE = "QUICKSAND_MAKE"  # the Makefile sets this variable
 FAILED = (1, EXIT_USAGE)
 
 
 def for_make() -> str:
-    """Return the hint if make started this process and `quicksand` is not on the PATH. Child processes get none."""
+    """Return a hint if make started this process and `quicksand` is not on the PATH. Child processes print no hint."""
     if not os.environ.pop(BY_MAKE, ""):
         return ""
     from shutil import which  # noqa: PLC0415  only needed under make
@@ -35,7 +36,7 @@ def shown_on_exit(hint: str, *, always: bool = False) -> Iterator[None]:
         return
     try:
         yield
-    except UsageError:  # its message already names the command as it was typed
+    except UsageError:  # the message already names the command as the user typed it
         raise
     except StackError as error:
         raise StackError(f"{error}\n{hint}") from None

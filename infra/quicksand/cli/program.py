@@ -16,10 +16,10 @@ from quicksand.cli import commands, environment, guard, hints
 from quicksand.cli.commands import COMMANDS, Command
 
 HELP = {"help", "--help", "-h"}
-INSTALL = "--install"  # `help COMMAND --install` installs what the full help needs
-OWN_VERSION = {"init", "upgrade", "completion"}  # never delegated to a project's pinned version; see infra/launcher.py
+INSTALL = "--install"  # `help COMMAND --install` installs the libraries that the command's full help needs
+OWN_VERSION = {"init", "upgrade", "completion"}  # these commands never switch to a project's pinned version
 UNREADABLE = "the working directory cannot be read ({}): change to another one"
-FIRST_COMMANDS = {"up", "demo"}  # a new user's first commands, which always print the hint
+FIRST_COMMANDS = {"up", "demo"}  # a new user's first commands; they print a hint from `hints` even on success
 
 
 def main(*, in_container: bool = False) -> None:
@@ -42,13 +42,15 @@ def _dispatch(arguments: Sequence[str], *, in_container: bool) -> None:
     elif arguments[0] == "--version":
         print(f"quicksand {version()}")
     elif arguments[0] == commands.COMPLETE:
-        from quicksand.cli.completion import candidates  # noqa: PLC0415  as a command, it must not be imported yet
+        # Imported late, because `quicksand completion` runs that module as `__main__`.
+        from quicksand.cli.completion import candidates  # noqa: PLC0415
 
         print("\n".join(candidates(arguments[1:], run_module)))
     elif arguments[0] in HELP:
         named = [word for word in arguments[1:] if word != INSTALL]
         _run([*named, "--help"], in_container=in_container, install=INSTALL in arguments)
-    else:  # a `-h` before another word may be the host of `admin`
+    else:
+        # Install nothing just for help. `-h` means help only as the last word: `admin .. -h HOST` names a host.
         _run(arguments, in_container=in_container, install="--help" not in arguments and arguments[-1] != "-h")
 
 
@@ -94,7 +96,10 @@ def _require_working_directory() -> None:
 
 @contextmanager
 def _explain_unreadable_directory() -> Iterator[None]:
-    """Explain a `PermissionError` if the working directory is unreadable, as after `sudo -u`. Most commands work."""
+    """Explain a `PermissionError` that an unreadable working directory causes, as after `sudo -u`.
+
+    The directory is not checked in advance, because most commands work without reading it.
+    """
     try:
         yield
     except PermissionError as error:

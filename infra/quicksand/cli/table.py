@@ -1,4 +1,4 @@
-"""Reads a `commands.toml`: Quicksand's own, which documents the fields, or the project's in `loadtest`."""
+"""Reads a `commands.toml`, a table of subcommands: Quicksand's built-in table, or a project's."""
 
 import json
 import re
@@ -15,7 +15,7 @@ from quicksand.base.errors import StackError
 SYSTEMS = {"Linux": ("linux",), "Linux or macOS": ("linux", "darwin")}
 CLONE = "a clone"
 NEEDS = (*SYSTEMS, CLONE)
-# The impacts that need a confirmation in production: the risk, and the outcome without one.
+# The values of `impact` that need a confirmation in production: (the warning, the message if the user declines).
 GUARDED = {
     "writes": ("this command adds test data, which stays and may reach external systems", "nothing was written"),
     "disturbs": ("faults fail real requests, and some delete messages or rows", "nothing was injected"),
@@ -25,7 +25,7 @@ NAME = re.compile(r"(?!help( |$))[a-z][a-z0-9-]*( [a-z][a-z0-9-]*)?")
 
 
 class Command(NamedTuple):
-    """One entry of a `commands.toml`. The head of Quicksand's own file explains the fields."""
+    """One entry of a `commands.toml`. The comment at the top of cli/commands.toml explains the fields."""
 
     name: str
     group: str
@@ -65,7 +65,8 @@ def _matches(pattern: str) -> Callable[[Any], bool]:
 
 
 SWITCH = ("true or false", lambda value: isinstance(value, bool))
-# Rules for a project's commands. Their modules are importable only inside `.venv`, so `libraries` cannot be "none".
+# How a project's commands are validated: field -> (expected value, test). `libraries` cannot be "none", because a
+# project's modules are importable only inside `.venv`.
 FIELDS: dict[str, tuple[str, Callable[[Any], bool]]] = {
     "does": ("one line of help", _matches(r"\S.*")),
     "runs": ('a module, such as "scenarios.seed"', _matches(r"\w+(\.\w+)*( .*)?")),
@@ -84,7 +85,7 @@ REQUIRED = ("does", "runs")
 
 
 def of_kit(file: Path) -> dict[str, Command]:
-    """Read Quicksand's own commands, by name, in the order of the help."""
+    """Read Quicksand's built-in commands, keyed by name, in the order in which the help lists them."""
     return {
         name: Command(name, group, **{"make": name.replace(" ", "-"), **fields})
         for group, commands in tomllib.loads(file.read_text(encoding="utf-8")).items()
@@ -93,7 +94,7 @@ def of_kit(file: Path) -> dict[str, Command]:
 
 
 def of_project(file: Path, taken: Collection[str]) -> dict[str, Command]:
-    """Read a project's commands, by name; none if the file is missing. Raises `StackError` for an invalid one."""
+    """Read a project's commands, keyed by name. A missing file has none; an invalid file raises `StackError`."""
     try:
         groups = tomllib.loads(text.read(file)) if file.exists() else {}
     except tomllib.TOMLDecodeError as error:

@@ -1,4 +1,4 @@
-"""Forks a container's first process, so that the parent can report it if the kernel kills the command for memory."""
+"""Forks a container's first process, so that a parent survives to report an out-of-memory kill of the command."""
 
 import os
 import signal
@@ -18,7 +18,7 @@ def continue_as_child(name: str) -> None:
         return
     while not (ended := os.waitpid(child, os.WNOHANG))[0]:
         received = signal.sigwaitinfo(awaited)
-        # `si_code` is positive if the kernel sent the signal. A terminal's Ctrl-C has reached the child already.
+        # Forward only signals sent by a process (`si_code` <= 0). A terminal's Ctrl-C has already reached the child.
         if received.si_signo in FORWARDED and received.si_code <= 0:
             os.kill(child, received.si_signo)
     status = os.waitstatus_to_exitcode(ended[1])

@@ -1,7 +1,7 @@
 """Finds a stack's addresses and passwords: in the environment first, then from the running stack named in STACK.
 
-The variables are those that `quicksand env` prints, so setting them describes any other kind of stack. With external
-servers (OWN_SERVERS), the addresses of the databases and the broker come from the services' settings.
+The variables are those that `quicksand env` prints; a user can set them by hand to describe a remote stack. If the user
+provides Postgres and RabbitMQ (*external servers*, OWN_SERVERS), their addresses come from the services' settings.
 """
 
 import dataclasses
@@ -25,6 +25,7 @@ if TYPE_CHECKING:
 
 AddressesT = TypeVar("AddressesT", bound="Addresses")
 
+# Field of `Addresses` -> environment variable.
 VARIABLES = {
     "edge": "EDGE_URL",
     "management": "MANAGEMENT_URL",
@@ -39,14 +40,15 @@ SECRETS = {"verifier_password": "verifier", "monitor_password": "monitor"}  # fi
 
 @dataclass(frozen=True)
 class Addresses:
-    """A stack's URLs and `host:port` pairs, and the passwords of the observer: the accounts of `verify` and `doctor`.
+    """A stack's URLs and `host:port` pairs, and the passwords of the read-only accounts `verifier` and `monitor`.
 
-    After a failover, `postgres_primary` may be the standby, so clients ask each node for its role. `own` is set for
-    external servers. It then has the Postgres nodes, and a URL that is not configured is empty.
+    After a failover, `postgres_primary` may be the standby, so clients ask each node for its role. With external
+    servers, `own` holds the servers' settings, the two Postgres fields are empty, and so is each URL that is not
+    configured.
     """
 
     edge: str
-    simulators: Mapping[str, str]  # the URL of each, by name
+    simulators: Mapping[str, str]  # each simulator's URL, keyed by name
     management: str
     amqp: str
     postgres_primary: str
@@ -64,7 +66,7 @@ class Addresses:
         return self.sidecar_roles.get(service) or (self.own.roles[service] if self.own else f"{service}_app")
 
     def external_database(self, service: str) -> "DatabaseSettings | None":
-        """Return the observer's settings for the service's database, or `None` if it is on the stack's Postgres."""
+        """Return `verifier`'s settings for the service's database, or `None` if the stack's own Postgres has it."""
         return self.sidecars.get(service) or (self.own.databases[service] if self.own else None)
 
     @property
@@ -96,7 +98,7 @@ class Addresses:
             values = known | {field: running.secret(user) for field, user in SECRETS.items()} | values
             urls = _read_variables(running.addresses, SIMULATOR_VARIABLES)
             simulators = dict.fromkeys(SIMULATOR_VARIABLES, "") | urls | simulators
-            # If the environment has another URL for a simulator, that is the URL of its replacement.
+            # An unused simulator counts as replaced, unless the environment gives the URL of its replacement.
             replaced |= {
                 name for name in simulated.replaced(running.environments) if simulators[name] == urls.get(name)
             }
@@ -154,7 +156,7 @@ def _sidecar_settings(stack: Stack) -> Settings:
 
 
 def _local_stack_variables(stack: str | None) -> dict[str, str]:
-    """Return the variables of the stack on this host, if one runs. The URL of its bundled broker is left out."""
+    """Return the variables of the stack that runs on this host, if any, without the URL of the bundled broker."""
     with suppress(StackError):
         running = runtimes.running(stack)
         replaced = {simulated.variable(name): "true" for name in simulated.replaced(running.environments)}
@@ -176,7 +178,7 @@ def _read_variables(given: Mapping[str, str], variables: Mapping[str, str] = VAR
 
 
 def _read_passwords(given: Mapping[str, str]) -> dict[str, str]:
-    """Read VERIFIER_PASSWORD and MONITOR_PASSWORD, or else the files of these names (lower case) in QS_SECRETS_DIR."""
+    """Read VERIFIER_PASSWORD and MONITOR_PASSWORD, or else the files of the same lower-case names in QS_SECRETS_DIR."""
     found = {}
     for field in SECRETS:
         file = Path(given.get("QS_SECRETS_DIR", "/run/secrets"), field)

@@ -1,8 +1,8 @@
 """Reads the declared subscriptions and RabbitMQ's queue depths, as the user `monitor`, which cannot read messages.
 
 Queue depths need two sources. A passive declaration over AMQP (`count`) counts the messages that are ready now, but not
-those that a consumer holds unacknowledged. The management API counts both, but its statistics are up to
-`STATISTICS_AGE_SECONDS` old: RabbitMQ collects them every 5 s, and our broker counts quorum queues every 2 s.
+the unacknowledged ones. The management API counts both, but its statistics are up to `STATISTICS_AGE_SECONDS` old:
+RabbitMQ collects statistics every 5 s, and is configured to count quorum queues every 2 s.
 """
 
 import asyncio
@@ -29,11 +29,11 @@ from quicksand.topology.management import READ_BACKOFF_SECONDS
 USER = "monitor"
 STATISTICS_AGE_SECONDS = 6.0
 COLUMNS = "vhost,name,state,messages_unacknowledged"
-LEADER_TIMEOUT_SECONDS = 0.25  # the broker's timeout for a quorum queue's leader to report its depth
-COUNT_TIMEOUT_SECONDS = 30.0  # timeout for counting all queues: a busy host or an election delays their leaders
+LEADER_TIMEOUT_SECONDS = 0.25  # how long the broker waits for a quorum queue's leader to report the depth
+COUNT_TIMEOUT_SECONDS = 30.0  # for counting all queues; a busy host or an election can delay the leaders
 UNREACHABLE = {"down", "minority"}  # states of a queue whose leader is unreachable
 EXCHANGE = "events"
-BACKFILL = ".#"  # a queue's binding for events republished to it alone
+BACKFILL = ".#"  # ends the routing key of a binding for backfills (past events, republished to one queue)
 
 Subscribers = Mapping[str, Mapping[str, Collection[str]]]
 
@@ -41,15 +41,15 @@ Subscribers = Mapping[str, Mapping[str, Collection[str]]]
 def subscriptions(among: Mapping[str, Service] = SERVICES) -> Subscribers:
     """Return the subscriptions: publishing service -> event type -> subscribing services.
 
-    From the generated definitions.json, because the live broker may have lost a binding. By default, external services
-    are left out, because they have no outbox and no inbox to compare.
+    They are read from the generated definitions.json, because the live broker may have lost a binding. By default,
+    services that run outside the stack are left out, because they have no outbox or inbox for `verify` to compare.
     """
     services = {service.vhost: name for name, service in among.items()}
     found: dict[str, defaultdict[str, set[str]]] = {service: defaultdict(set) for service in among}
     for row in read_definitions()["bindings"]:
         if row["source"] == EXCHANGE and not row["routing_key"].endswith(BACKFILL):
-            _, _, type_ = row["routing_key"].partition(".")  # p03.booking.requested.v1
-            subscriber, _, _ = row["destination"].partition(".")  # slot.p03
+            _, _, type_ = row["routing_key"].partition(".")  # e.g. p03.booking.requested.v1, where p03 is the partition
+            subscriber, _, _ = row["destination"].partition(".")  # e.g. slot.p03
             if row["vhost"] in services and subscriber in among:
                 found[services[row["vhost"]]][type_].add(subscriber)
     return found
@@ -63,7 +63,7 @@ def declared_queues() -> list[tuple[str, str]]:
 class Broker:
     """Counts the messages and consumers of the queues. `connections` has one AMQP connection for each vhost.
 
-    `url` is that of the management API. Without it, only the given `queues` are counted, and the number of
+    `url` is the management API's URL. If `url` is empty, only the given `queues` are counted, and the number of
     unacknowledged messages is reported as 0.
     """
 
@@ -81,7 +81,7 @@ class Broker:
         self._channels: dict[str, AbstractChannel] = {}
 
     async def unacknowledged(self) -> int:
-        """Return the number of unacknowledged messages. It is up to `STATISTICS_AGE_SECONDS` old."""
+        """Return the number of unacknowledged messages, as of up to `STATISTICS_AGE_SECONDS` ago."""
         return sum(row.get("messages_unacknowledged", 0) for row in await self._queues())
 
     async def held(self) -> set[str]:
@@ -115,7 +115,7 @@ class Broker:
         return [row for row in await self._list() if row["vhost"] in self._connections and not is_marker(row["name"])]
 
     async def _list(self) -> Any:
-        """List all queues through the management API. A 500 is retried, as in `Management.get`."""
+        """List all queues through the management API. A response with status 500 is retried."""
         read = partial(ask, self._management, "GET", f"{self._url}/api/queues", columns=COLUMNS)
         for seconds in READ_BACKOFF_SECONDS:
             with suppress(InternalServerError):
@@ -151,10 +151,10 @@ class Count(NamedTuple):
 
 
 async def count(channel: AbstractChannel, queue: str) -> Count | None:
-    """Count a quorum queue's ready messages and consumers. Return `None` if its leader may not have responded.
+    """Count a quorum queue's ready messages and consumers. Return `None` if the queue's leader may not have responded.
 
-    If the leader does not respond within `LEADER_TIMEOUT_SECONDS`, the broker reports zero for both. So two zeros
-    are trusted only if they arrive sooner.
+    If the leader does not respond within `LEADER_TIMEOUT_SECONDS`, the broker reports zero for both counts. So two
+    zeros are trusted only if they arrive before that timeout.
     """
     started = time.monotonic()
     declared_queue = (await channel.declare_queue(queue, passive=True)).declaration_result
@@ -179,7 +179,7 @@ async def connect(addresses: Addresses) -> AsyncIterator[Broker]:
             tls = own.broker.tls_context() if own else None
             url = make_url(**login, virtualhost=vhost, ssl=tls is not None)
             connection = aio_pika.Connection(url, ssl_context=tls, client_properties={"connection_name": "verify"})
-            stack.push_async_callback(connection.close)  # first, as aio-pika does not close a rejected connection
+            stack.push_async_callback(connection.close)  # before connecting: aio-pika leaves a rejected one open
             try:
                 with own.broker.explaining_tls("it") if own else nullcontext():
                     await connection.connect(timeout=5)

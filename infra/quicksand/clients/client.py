@@ -1,6 +1,6 @@
-"""An HTTP client of the edge that records its history, for demos, the control room, set-ups and tests.
+"""An HTTP client of the edge that records its requests, for demos, the control room, data setup and tests.
 
-Load tests use a cheaper client, because they share the host with the system that they measure.
+Load tests use a client that needs less CPU, because they share the host with the system that they measure.
 """
 
 import asyncio
@@ -21,7 +21,7 @@ from quicksand.clients.tokens import Tokens
 
 KEY = "Idempotency-Key"
 PROBLEM = "application/problem+json"
-UNANSWERED = (aiohttp.ClientError, OSError)  # includes timeouts
+UNANSWERED = (aiohttp.ClientError, OSError)  # the errors of a request without a response, including timeouts
 
 Headers = Mapping[str, str | None]
 
@@ -56,10 +56,10 @@ class Answer:
 
 
 class Client:
-    """Sends requests without retries, and returns a response of any status. Raises one of `UNANSWERED` without one.
+    """Sends requests without retries. Returns a response of any status, or else raises an error in `UNANSWERED`.
 
-    Reads carry the latest consistency token received, so the client sees its own writes; `forgetful` turns that off.
-    Each request and its response go to the `recorder`, for `verify`.
+    GET and HEAD requests carry the latest consistency token received, so the client sees its own writes; `forgetful`
+    turns that off. Each request and its response go to the `recorder`, for `quicksand verify`.
     """
 
     def __init__(
@@ -96,7 +96,10 @@ class Client:
         body: object = None,
         headers: Headers | None = None,
     ) -> Answer:
-        """Send a request. A body other than bytes or an async iterator is sent as JSON. A `None` header is omitted."""
+        """Send a request, as the user `customer` if one is given.
+
+        A body other than bytes or an async iterator is sent as JSON. A header with the value `None` is omitted.
+        """
         given = headers or {}
         content = body if isinstance(body, bytes | AsyncIterator | None) else json.dumps(body).encode()
         fields = {
@@ -111,7 +114,7 @@ class Client:
         )
         try:
             response = await self._send(method, path, fields, content)
-        except (*UNANSWERED, asyncio.CancelledError):  # a cancellation is the caller's timeout
+        except (*UNANSWERED, asyncio.CancelledError):  # a caller's timeout arrives here as a cancellation
             self._record(exchange(time.time(), "timeout"))
             raise
         self._record(exchange(time.time(), response.status, response.document, headers=response.headers))
@@ -132,7 +135,7 @@ class Client:
             self._recorder.add(exchange.line)
 
     def _remembered(self, response: Answer) -> Answer:
-        """Keep the consistency token with the highest WAL position, because responses may arrive out of order."""
+        """Store the response's consistency token unless a newer token is stored, and return the response."""
         if not self._forgetful:
             known = [token for token in (self.token, response.headers.get(TOKEN)) if token is not None]
             self.token = max(known, key=_wal_position, default=None)
@@ -140,5 +143,5 @@ class Client:
 
 
 def _wal_position(token: str) -> list[int]:
-    """Return a consistency token's timeline and WAL offset; an empty list for a text without them."""
+    """Return a consistency token's timeline and WAL offset, or an empty list if the text has neither."""
     return [int(part, 16) for part in token.split("-")[1:]]

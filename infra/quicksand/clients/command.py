@@ -20,9 +20,10 @@ __all__ = ["EXIT_USAGE", "Parser", "positive", "sentences"]
 def sentences() -> Iterator[None]:
     """Print an expected error in the block as one line, and exit with status 2. SIGTERM and SIGHUP act as Ctrl-C."""
     before = {number: signal.getsignal(number) for number in (signal.SIGINT, signal.SIGTERM)}
-    if sys.platform != "win32" and signal.getsignal(signal.SIGHUP) == signal.SIG_DFL:  # `nohup` ignores it
+    # Under `nohup`, SIGHUP stays ignored.
+    if sys.platform != "win32" and signal.getsignal(signal.SIGHUP) == signal.SIG_DFL:
         before[signal.SIGHUP] = signal.signal(signal.SIGHUP, _hang_up)
-    signal.signal(signal.SIGINT, signal.default_int_handler)  # a script's background job starts with it ignored
+    signal.signal(signal.SIGINT, signal.default_int_handler)  # background jobs start with SIGINT ignored
     signal.signal(signal.SIGTERM, lambda *_: signal.raise_signal(signal.SIGINT))
     try:
         with output.may_close():
@@ -45,7 +46,7 @@ def sentences() -> Iterator[None]:
 
 
 def _hang_up(number: int, _: object) -> None:
-    signal.signal(number, signal.SIG_IGN)  # the shell sends one, and the kernel another
+    signal.signal(number, signal.SIG_IGN)  # ignore a second SIGHUP: the shell and the kernel each send one
     signal.raise_signal(signal.SIGINT)
 
 

@@ -19,17 +19,19 @@ from quicksand.clients.addresses import Addresses
 
 DATABASES = {name: service.database for name, service in SERVICES.items()}
 ROLE = "verifier"
-# With this `work_mem`, large joins spill to disk. Snapshots stay idle while external systems are read.
+# The small `work_mem` makes large joins spill to disk instead of filling the memory. The idle timeout is off, because
+# `verify` keeps its transactions open while it reads external systems.
 SETTINGS = {"application_name": "verify", "work_mem": "8MB", "idle_in_transaction_session_timeout": "0"}
 CONNECT_TIMEOUT_SECONDS = 5.0
 FAILOVER_SECONDS = 10.0  # HAProxy needs some seconds to detect a new primary
 RETRY_SECONDS = 0.5
 # During a failover, HAProxy closes new connections, or passes them to the old primary, which is shutting down.
 FAILOVER_ERRORS = (ConnectionResetError, asyncpg.PostgresConnectionError, asyncpg.CannotConnectNowError)
-IS_WEBHOOK = "source ^@ 'webhook:'"  # a webhook's row in the inbox, which has no counterpart in an outbox
+IS_WEBHOOK = "source ^@ 'webhook:'"  # matches webhooks in the inbox; no outbox has a row for them
 INBOX_EVENTS = f"(SELECT * FROM inbox WHERE NOT {IS_WEBHOOK}) AS inbox"  # noqa: S608  a constant
-JOIN_PERIOD = timedelta(minutes=5)  # from a new service's bindings to its first migration, on a slow host
-# Only a UUIDv7 has a time. An external service may send other ids.
+JOIN_PERIOD = timedelta(minutes=5)  # the longest time from binding a new service's queues to its first migration
+# Selects the time of a service's first migration, and the oldest event in its inbox. Only UUIDv7 ids are considered,
+# because other ids, which an external service may send, contain no time.
 JOINED = f"""
     SELECT min(applied_at), (SELECT id FROM {INBOX_EVENTS} WHERE substr(id::text, 15, 1) = '7' ORDER BY id LIMIT 1)
     FROM applied_migrations
@@ -48,8 +50,8 @@ async def check_bookings_end(databases: Node) -> list[asyncpg.Record]:
 ```
 """
 
-# The table `parked`, with its `state`: retrying, waiting or dead. A database of version 1.1 lacks that column and
-# `failing_since`. There, Postgres finds these names in the outer query.
+# A subquery for the table `parked` (dead letters), with each row's `state`: retrying, waiting or dead. A database of
+# Quicksand 1.1 lacks the columns `state` and `failing_since`, so Postgres takes both from `derived` there.
 PARKED_ROWS = """(
     SELECT found.* FROM parked AS stored,
         LATERAL (SELECT CASE WHEN reason ^@ 'retrying: ' THEN 'retrying' WHEN reason ^@ 'waits behind' THEN 'waiting'
@@ -58,7 +60,7 @@ PARKED_ROWS = """(
                         regexp_replace(reason, '^retrying: ', '') AS reason FROM (SELECT stored.*) AS own) AS found
 ) AS parked"""
 
-KEPT_DAYS = 6  # services drop published events after seven days; one less, because midnight may pass during a check
+KEPT_DAYS = 6  # services keep events for seven days; subtract one, because midnight may pass during a check
 TODAY = "SELECT current_date"
 HAS_TIMERS = """
     SELECT count(*) = 2 FROM pg_attribute  -- a service may have another table of this name
@@ -68,7 +70,10 @@ HAS_TIMERS = """
 
 @dataclass(frozen=True)
 class Databases:
-    """Connections by role. With external servers, `replica` may lack services, and `others` lists the unread nodes."""
+    """Connections to the primary and to the standby (`replica`).
+
+    With external servers, a service may have no standby, and `others` lists any further nodes, which are not read.
+    """
 
     primary: Node
     replica: Node
@@ -145,7 +150,7 @@ def nodes_of(addresses: Addresses, service: str) -> list[str]:
 
 
 def has_several_clusters(addresses: Addresses) -> bool:
-    """Whether some services have other Postgres nodes than the rest."""
+    """Whether the services' databases are spread over more than one Postgres cluster."""
     return len({frozenset(nodes_of(addresses, service)) for service in DATABASES}) > 1
 
 
@@ -176,7 +181,7 @@ async def log_in(
             target_session_attrs=SessionAttribute.any,  # overrides PGTARGETSESSIONATTRS in the caller's shell
             server_settings={} if external else dict(settings),
         )
-    if external:  # a pooler rejects most settings as start-up parameters
+    if external:  # use SET, because a connection pooler rejects most settings as start-up parameters
         statements = "; ".join(f"SET {name} = '{value}'" for name, value in settings.items())
         try:
             await connection.execute(statements, timeout=CONNECT_TIMEOUT_SECONDS)
@@ -216,21 +221,21 @@ async def kept_since(node: Node) -> UUID:
 
 
 def first_id_of_day(day: date) -> UUID:
-    """Return the lowest UUIDv7 of a day."""
+    """Return the lowest UUIDv7 that can be generated on this day (UTC)."""
     return first_id(datetime(day.year, day.month, day.day, tzinfo=UTC))
 
 
 def first_id(moment: datetime) -> UUID:
-    """Return the lowest UUIDv7 of a moment."""
+    """Return the lowest UUIDv7 that can be generated at this moment."""
     return UUID(int=int(moment.timestamp() * 1000) << 80)
 
 
 async def joined(node: Node) -> dict[str, UUID]:
-    """Return the lowest event id that each service must receive. A service added later gets no earlier events.
+    """Return the lowest event id that each service must have received. A service added later gets no earlier events.
 
-    That id is the time of its first migration. After a backfill or a conversion, it is the oldest event in its inbox.
-    An event from the last `JOIN_PERIOD` before the migration is no sign of a backfill: the service's queues were bound
-    one by one in that time, so each began with another event.
+    Normally the id corresponds to the time of the service's first migration. If the inbox has older events, as after a
+    backfill, the id is that of the oldest event. Events from the last `JOIN_PERIOD` before the migration do not count
+    as older: the service's queues were being bound one by one then, so the events of that period are incomplete.
     """
     found = {}
     for service, [(migrated, oldest_received)] in (await from_each(node, JOINED)).items():
@@ -240,7 +245,7 @@ async def joined(node: Node) -> dict[str, UUID]:
 
 
 async def with_timers(node: Node) -> Node:
-    """Return the connections whose database has the table `timers`. Only a service that uses timers has it."""
+    """Return the connections whose database has the table `timers`. Only services that use timers have that table."""
     return {service: node[service] for service, [row] in (await from_each(node, HAS_TIMERS)).items() if row[0]}
 
 

@@ -1,10 +1,10 @@
 """The client history: what each client sent and received, as JSON lines, for `verify` to compare with the system.
 
 `sent` and `at` are UNIX times on the client's clock: when the request went out, and when its response arrived.
-A `status` of "timeout" stands for every request without a response, a lost connection too.
+The `status` "timeout" stands for every request without a response, including one whose connection was lost.
 
-The project's module `history` may record more. It has `LINES`, its subclasses of `Request`, each with a literal `kind`,
-and `line(exchange)`, which returns one of them, `default_line(exchange)` or `None`.
+A project can record more in its module `loadtest/PACKAGE/history`. That module defines `LINES`, a tuple of subclasses
+of `Request` with a literal `kind` each, and `line(exchange)`, which returns the `Line` to record, or `None`.
 """
 
 import dataclasses
@@ -46,7 +46,7 @@ class Line:
 
 @dataclass(frozen=True, slots=True, kw_only=True, config=STRICT)
 class Fault(Line):
-    """A fault was injected at `at`. It explains what would otherwise be a defect, such as a repeated external call."""
+    """A fault was injected at the time `at`. `verify` then tolerates its effects, such as a repeated external call."""
 
     kind: Literal["fault"] = "fault"
     at: float
@@ -64,7 +64,7 @@ class Request(Line):
 
 @dataclass(frozen=True, slots=True, kw_only=True, config=STRICT)
 class Command(Request):
-    """A request that writes. `caller` is its token's subject, `key` its idempotency key, `id` the response's field."""
+    """A request that writes. `caller` is the user, `key` the idempotency key, and `id` the `id` in the response."""
 
     kind: Literal["command"] = "command"
     method: str
@@ -87,7 +87,7 @@ class Query(Request):
 class Exchange:
     """A request and its response. `answer` is the response's JSON document, or `None`; `headers` are the response's.
 
-    `customer` is the caller. `token`: the request carried the consistency token of all earlier responses.
+    `customer` is the calling user. `token` is whether the request carried the client's latest consistency token.
     """
 
     method: str
@@ -134,7 +134,10 @@ class _Format(NamedTuple):
 
 @cache
 def _format() -> _Format:
-    """Load the project's history format, only at first use, because the project's module imports this one."""
+    """Load the project's history format.
+
+    This happens at first use, because the project's module imports this module.
+    """
     own = PROJECT.module("history")
     try:
         line, kinds = (own.line, own.LINES) if own else (default_line, ())
@@ -174,7 +177,7 @@ def _parse_line(file: Path, number: int, line: str) -> Line:
 
 
 class Recorder:
-    """Appends lines to a file, unbuffered, so that they are there even if the client is killed."""
+    """Appends lines to a file without buffering, so that no line is lost if the client is killed."""
 
     def __init__(self, file: Path) -> None:
         self._lines = file.open("ab", buffering=0)
@@ -191,6 +194,6 @@ class Recorder:
 
 
 def record_fault(file: Path, name: str) -> None:
-    """Append to a history file that a fault is injected now."""
+    """Record in a history file that the fault `name` is being injected now."""
     with Recorder(file) as recorder:
         recorder.add(Fault(at=time.time(), name=name))

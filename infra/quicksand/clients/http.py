@@ -9,7 +9,7 @@ import aiohttp
 
 from quicksand.base.errors import StackError
 
-TIMEOUT_SECONDS = 60.0  # a page of ten thousand rows on a busy machine
+TIMEOUT_SECONDS = 60.0  # enough for a response with ten thousand rows on a busy host
 
 
 @asynccontextmanager

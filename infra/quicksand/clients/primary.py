@@ -1,4 +1,4 @@
-"""Connections to the services' databases on the primary, as `verifier`. Unlike `verify`, this needs no standby."""
+"""Connections to the services' databases on the primary only, as the read-only role `verifier`. Needs no standby."""
 
 import asyncio
 from collections.abc import AsyncIterator, Mapping
@@ -12,7 +12,7 @@ from quicksand.clients.database import DATABASES, Connection, Node, has_several_
 
 TIMEOUT_SECONDS = 5.0
 FAILURES = (OSError, ValueError, asyncpg.PostgresError, asyncpg.InterfaceError, asyncpg.InternalClientError)
-# A lock may be the very problem that is being diagnosed, so a query must not wait long for one.
+# `quicksand doctor` may be diagnosing a stuck lock, so its queries must not wait long for locks.
 SETTINGS = {"application_name": "doctor", "lock_timeout": "1s", "jit": "off"}
 
 
@@ -20,7 +20,10 @@ SETTINGS = {"application_name": "doctor", "lock_timeout": "1s", "jit": "off"}
 async def primary(
     addresses: Addresses, settings: Mapping[str, str] = SETTINGS, seconds: float = TIMEOUT_SECONDS
 ) -> AsyncIterator[Node]:
-    """Connect to each service's primary. Raises `StackError` with each node's error if a service has none."""
+    """Connect to each service's primary.
+
+    If a service has no reachable primary, raises `StackError` with the reasons.
+    """
     async with reachable(addresses, settings, seconds) as (node, errors):
         if errors:
             raise errors[0]
@@ -31,7 +34,7 @@ async def primary(
 async def reachable(
     addresses: Addresses, settings: Mapping[str, str] = SETTINGS, seconds: float = TIMEOUT_SECONDS
 ) -> AsyncIterator[tuple[Node, list[StackError]]]:
-    """Yield a connection to each reachable primary, and one error for each cluster that has none.
+    """Yield the connections to the reachable primaries, keyed by service, and an error for each cluster without one.
 
     `seconds` is the timeout of a statement.
     """

@@ -52,6 +52,7 @@ class Prometheus:
         return found
 
     def at(self, expr: str, time: float) -> list[Series]:
+        """Run an instant query at this UNIX time."""
         found = self._get("query", query=substitute(expr), time=time)
         return [Series(one["metric"], [time], [float(one["value"][1])]) for one in found["result"]]
 
@@ -66,21 +67,22 @@ class Prometheus:
             response = http.request("GET", url, timeout_seconds=self._timeout_seconds)
             if response.ok:
                 return json.loads(response.body)["data"]
-        except (ValueError, LookupError, TypeError, http.NotHttpError):  # no URL, or another server's response
+        except (ValueError, LookupError, TypeError, http.NotHttpError):  # a bad URL, or not Prometheus' response
             raise StackError(f"{self._url} is not a Prometheus: give its URL, as in http://localhost:9090") from None
         except OSError as error:
             raise StackError(f"no Prometheus responds at {self._url} ({error}): start a stack first") from None
         try:
             reason = json.loads(response.body)["error"]
-        except (ValueError, LookupError, TypeError):  # while it starts, it responds in plain text
+        except (ValueError, LookupError, TypeError):  # a Prometheus that is still starting responds in plain text
             reason = response.reason
         raise StackError(f"Prometheus rejected {parameters.get('query', what)}: {reason}")
 
 
 def substitute(expr: str) -> str:
-    """Replace Grafana's variables in a query: all services and instances, and the default rate interval.
+    """Replace Grafana's variables in a query, selecting all services and instances, and the default rate interval.
 
-    `$namespace` matches QUICKSAND_NAMESPACE and series without the label; every series if that is not set.
+    If QUICKSAND_NAMESPACE is set, `$namespace` matches that namespace and the series without a namespace. Otherwise
+    `$namespace` matches every series.
     """
     expr = expr.replace("$namespace", f"{os.environ.get('QUICKSAND_NAMESPACE') or '.*'}|")
     return expr.replace("$__rate_interval", f"{RATE_SECONDS}s").replace("$service", ".*").replace("$instance", ".*")

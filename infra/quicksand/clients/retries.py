@@ -8,13 +8,13 @@ from collections.abc import Mapping
 from aiohttp import ClientHandlerType, ClientRequest, ClientResponse
 from yarl import URL
 
-RETRY_SECONDS = 30.0  # within the timeout of a session, which includes the retries
+RETRY_SECONDS = 30.0  # total time for retries; must be below the HTTP session's timeout, which includes them
 FIRST_BACKOFF_SECONDS = 0.25
 MAX_BACKOFF_SECONDS = 4.0
 
 
 def delay(status: int, headers: Mapping[str, str], retries: int) -> float | None:
-    """Return the backoff in seconds after `retries` earlier retries; `None` unless the response sheds load."""
+    """Return the backoff in seconds after `retries` earlier retries, or `None` if the response is not to be retried."""
     after = headers.get("Retry-After", "")
     if not (status == 429 or (status == 503 and after)):
         return None
@@ -23,11 +23,11 @@ def delay(status: int, headers: Mapping[str, str], retries: int) -> float | None
 
 
 class RetryShed:
-    """An aiohttp middleware that retries after a 429, and after a 503 with `Retry-After`.
+    """An aiohttp middleware that retries requests that a server has shed: a 429, or a 503 with `Retry-After`.
 
-    It backs off exponentially with jitter, and at least for the seconds of `Retry-After`. When the next attempt would
-    begin after `RETRY_SECONDS`, the last response is returned. That server then gets one attempt per request until it
-    serves one, so that an outage delays a long job once, and not for each of its items.
+    The backoff is exponential with jitter, and at least as long as `Retry-After`. When the next attempt would begin
+    after `RETRY_SECONDS`, the last response is returned. Requests to that server are then not retried until it accepts
+    a request again, so that an outage delays a long job only once, and not at each request.
     """
 
     def __init__(self) -> None:

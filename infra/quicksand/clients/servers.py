@@ -1,7 +1,7 @@
-"""Connection settings for external servers: the services' own settings, with the observer's user and password.
+"""Connection settings for external servers: a Postgres or RabbitMQ that the user provides.
 
-The observer is the read-only accounts of `verify` and `doctor`. This module is imported only on demand, because it
-imports the chassis, which takes a second and needs Linux.
+The settings are those of the services, but with the read-only accounts `verifier` and `monitor`. Import this module
+only when needed, because it imports the chassis, which takes a second and needs Linux.
 """
 
 import ssl
@@ -25,7 +25,10 @@ GroupT = TypeVar("GroupT", bound=SettingsGroup)
 
 @dataclass(frozen=True)
 class Servers:
-    """The observer's settings for external servers. `databases` and the services' own `roles` are by service."""
+    """The settings for reading external servers.
+
+    `databases` and `roles` are keyed by service. `roles` has the Postgres role that the service itself logs in with.
+    """
 
     databases: Mapping[str, DatabaseSettings]
     roles: Mapping[str, str]
@@ -34,7 +37,7 @@ class Servers:
 
     @classmethod
     def load(cls, given: Mapping[str, str], verifier_password: str, monitor_password: str, prometheus: str) -> Self:
-        """Read the settings from the environment `given`. Raises `StackError` that names each wrong one."""
+        """Read the settings from the environment `given`. Raises a `StackError` that names each invalid setting."""
         settings = {service: own_servers.variables(service, given) for service in SERVICES}
         databases = {
             service: _load_settings(
@@ -51,24 +54,28 @@ class Servers:
         roles = {
             service: variables.get("QS_DATABASE_USER") or f"{service}_app" for service, variables in settings.items()
         }
-        shared = next(iter(settings.values()), None) or own_servers.variables(given=given)  # all have the same broker
+        # All services share one broker.
+        shared = next(iter(settings.values()), None) or own_servers.variables(given=given)
         broker = _load_settings(BrokerSettings, "broker", shared, user="monitor", password=monitor_password)
         return cls(databases, roles, broker, prometheus)
 
     @property
     def vhosts(self) -> dict[str, str]:
-        """The name that each declared vhost has on this broker."""
+        """The actual name of each vhost on this broker, keyed by the name in service.toml."""
         return {service.vhost: self.broker.name_of(service.vhost) for service in DECLARED.values()}
 
     def management_tls(self, url: str) -> ssl.SSLContext | None:
-        """Return the TLS context for the management API. It has the broker's CA and client certificate."""
+        """Return the TLS context for the management API, with the same CA and client certificate as for AMQP."""
         return self.broker.tls_context() if url.startswith("https://") else None
 
 
 def sidecar_databases(
     given: Mapping[str, str], verifier_password: str, settings: Mapping[str, Mapping[str, str]]
 ) -> dict[str, DatabaseSettings]:
-    """Return the observer's settings for each sidecar. `settings` are the running stack's. Raises `StackError`."""
+    """Return `verifier`'s database settings for each sidecar. Raises `StackError`.
+
+    `settings` holds the variables that the running stack overrides, keyed by sidecar.
+    """
     found = {}
     for name in SIDECARS:
         variables = sidecar_variables(name, given, settings)
@@ -78,7 +85,7 @@ def sidecar_databases(
 
 
 def sidecar_variables(name: str, given: Mapping[str, str], settings: Mapping[str, Mapping[str, str]]) -> dict[str, str]:
-    """Return a sidecar's `QS_DATABASE_*` variables, with the address by which this process reaches its server."""
+    """Return a sidecar's `QS_DATABASE_*` variables, with the database's address as seen from this process."""
     sidecar = SIDECARS[name]
     variables = {"QS_DATABASE_NAME": sidecar.database, "QS_DATABASE_USER": f"{name}_app"}
     variables |= sidecar.database_variables(given.get(IN_CONTAINER, "native"))
@@ -88,6 +95,7 @@ def sidecar_variables(name: str, given: Mapping[str, str], settings: Mapping[str
 
 
 def _load_settings(kind: type[GroupT], group: str, variables: Mapping[str, str], /, **own: str) -> GroupT:
+    """Build a group of settings from its `QS_GROUP_*` variables. The values in `own` override the variables."""
     names = {field: f"{PREFIX}{group}_{field}".upper() for field in kind.model_fields}
     try:
         return kind.model_validate({field: variables[name] for field, name in names.items() if name in variables} | own)

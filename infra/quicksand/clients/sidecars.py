@@ -1,6 +1,7 @@
-"""Detects that a sidecar's database was restored to an earlier state: it lacks events that subscribers have handled.
+"""Detects that a sidecar's database was restored to an earlier state, and lacks events that subscribers have handled.
 
-The result is valid under load, because each inbox is read before the outbox. So it must not run in older snapshots.
+The result is valid under load, because each inbox is read before the sidecar's outbox. Do not run the comparison in
+open transactions: an old snapshot of the outbox would lack recent events.
 """
 
 from collections.abc import AsyncIterator
@@ -14,16 +15,19 @@ from quicksand.clients.broker import subscriptions
 from quicksand.clients.database import Connection, Node, kept_since
 
 RUNBOOK = "SidecarRestored"
-PAGE = 10_000  # events
+PAGE = 10_000  # events per query
 
-HAS_ORIGIN = "SELECT to_regclass('chassis_origin') IS NOT NULL"  # version 1.3 lacks it
+HAS_ORIGIN = "SELECT to_regclass('chassis_origin') IS NOT NULL"  # Quicksand 1.3 has no such table
+# Selects whether the database is a restored dump, in which tables have new OIDs, and when an operator last called
+# `chassis_resume()` to accept a restore.
 ORIGIN = "SELECT table_oid <> tableoid, resumed_at FROM chassis_origin"
 NEWEST = "SELECT id FROM outbox ORDER BY id DESC LIMIT 1"
 RECEIVED = """
     SELECT id, type, subject FROM inbox WHERE source IN ($1, 'late:' || $1) AND id >= $2 AND id < $3
     ORDER BY id DESC LIMIT $4
 """
-# An event's id begins with the millisecond of its commit. An event that is back in `chassis_intake` is not lost.
+# An event that is back in `chassis_intake`, where the application's events wait for the sidecar, is not lost. Such an
+# event is matched by subject (the aggregate's id) and commit time, because an event's id begins with that millisecond.
 COMMITTED = "lpad(to_hex(floor(extract(epoch FROM committed_at) * 1000)::bigint), 12, '0')"
 ID_TIME = "left(replace(event.id::text, '-', ''), 12)"
 MISSING = f"""
@@ -31,7 +35,8 @@ MISSING = f"""
     WHERE NOT EXISTS (SELECT FROM outbox WHERE outbox.id = event.id OFFSET 0)
       AND NOT EXISTS (SELECT FROM chassis_intake WHERE subject = event.subject AND {COMMITTED} = {ID_TIME})
 """  # noqa: S608  constants
-# The subjects whose first event in the sidecar is newer than a lost one: the application may have reused their key.
+# Selects the subjects whose first event in the sidecar is newer than one of their lost events. The application may have
+# reused the primary key of such a subject for a new row.
 REUSED = f"""
     WITH event (id, subject) AS (SELECT * FROM unnest($1::uuid[], $2::uuid[]))
     SELECT subject, entity, key FROM event JOIN chassis_subjects AS known ON known.id = subject
@@ -48,7 +53,8 @@ REUSED = f"""
 class Comparison:
     """The result of `compare`. `lost` has the events lost since the last `chassis_resume()`, oldest first.
 
-    `reused` has the `subject`, `entity` and `key` of each row that may have got the key of a lost one, also earlier.
+    `reused` has the `subject`, `entity` and `key` of each row that may have been given the key of a lost row, even
+    before that call.
     """
 
     is_restored_dump: bool
@@ -61,12 +67,12 @@ async def compare(
 ) -> Comparison:
     """Compare the subscribers' inboxes with the sidecar's outbox.
 
-    `start` and `pages` limit that to the newest events, unless the database is a restored dump.
+    `start` and `pages` limit the comparison to the newest events, unless the database is a restored dump.
     """
     own = databases[sidecar]
     is_restored, resumed_at = (await own.fetchval(HAS_ORIGIN) and await own.fetchrow(ORIGIN)) or (False, None)
     since = await kept_since(databases)
-    if is_restored:  # the dump may be older than that
+    if is_restored:  # look back to the dump's newest event, which may be older than `since`
         since, pages = min(since, await own.fetchval(NEWEST) or since), None
     elif start:
         since = max(since, UUID(int=int(start.timestamp() * 1000) << 80))

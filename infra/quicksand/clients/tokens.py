@@ -13,13 +13,16 @@ __all__ = ["ADMIN", "ALGORITHM", "AUDIENCE", "DEV_KEY_MARK", "LIFETIME_SECONDS",
 class Tokens(Signer):
     @classmethod
     def load(cls, stack: str | None = None, given: Mapping[str, str] = os.environ) -> Self:
-        """Load the signing key of the named stack, or from TOKEN_SIGNING_KEY, or of the stack in STACK."""
+        """Load the signing key of `stack`.
+
+        Without `stack`, use the file TOKEN_SIGNING_KEY, or else the stack in STACK.
+        """
         if stack is None and (file := given.get("TOKEN_SIGNING_KEY")):
             return cls(Path(file), production=given.get("ENVIRONMENT") == "production")
         return cls(_key_of(stack or given.get("STACK")))
 
 
 def _key_of(name: str | None) -> Path:
-    from quicksand import runtimes  # noqa: PLC0415  a load test's worker is given its key, and saves this import
+    from quicksand import runtimes  # noqa: PLC0415  slow, and load workers with a key file do not need it
 
     return runtimes.running(name).signing_key

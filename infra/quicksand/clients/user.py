@@ -17,11 +17,12 @@ TIMEOUT_SECONDS = 60
 class User:
     """An HTTP client of a running stack. It sends its user's bearer token, and reads its own writes.
 
-    Each method returns the response's JSON, or `None` for any other body. It raises `StackError` if there is no
-    response, or its status is not 2xx. The default scope of the user "admin" is `admin`.
+    Each method returns the response's JSON, or `None` for any other body. A method raises `StackError` if there is no
+    response, or if the status is not 2xx.
 
-    `scope` and `claims` go into the token. Each request has the `headers`; the value `None` removes a header, such as
-    `Authorization`. All three are attributes that can be changed.
+    `scope` and `claims` go into the token; the default scope of the user "admin" is `admin`. `headers` are added to
+    each request, and the value `None` removes a header, such as `Authorization`. `scope`, `claims` and `headers` are
+    attributes, and can be changed later.
     """
 
     def __init__(
@@ -55,7 +56,7 @@ class User:
         return response.document
 
     async def until(self, path: str, /, **fields: object) -> Any:
-        """Poll with GET until the JSON object has the values in `fields`, and return it.
+        """Poll with GET until the JSON object has the values in `fields`, and return the object.
 
         Raises `StackError` after a minute, or for a status other than 200 and 404.
         """
@@ -72,7 +73,8 @@ class User:
     async def _send(self, method: str, path: str, body: object = None) -> Answer:
         bearer = self.client.tokens.header(self.name, self.scope, self.claims)
         key = {KEY: str(uuid4())} if method == "POST" else {}
-        headers = {"Authorization": None, **with_headers(bearer | key, self.headers)}  # not the client's own token
+        # The default `None` stops `client.ask` from adding a token if `self.headers` has removed ours.
+        headers = {"Authorization": None, **with_headers(bearer | key, self.headers)}
         try:
             return await self.client.ask(method, path, customer=self.name, body=body, headers=headers)
         except UNANSWERED as error:

@@ -1,6 +1,7 @@
 """The contract check of `quicksand generate`: compares the code's schemas with those of the last commit.
 
-The contracts file includes its own history. So CI needs no other branch, and an uncommitted draft leaves no trace.
+docs/contracts.json also holds the schemas of all earlier commits. So CI needs no other branch to compare with, and a
+schema that was never committed to git is forgotten.
 """
 
 import os
@@ -16,25 +17,27 @@ from quicksand.contracts import rules
 from quicksand.contracts.snapshot import Snapshot
 
 FILE = "docs/contracts.json"
-ORIGINAL = "QUICKSAND_COPY_OF"  # in a copy without `.git`, this variable names the checkout that has the commits
+ORIGINAL = "QUICKSAND_COPY_OF"  # in a copy without `.git`, this variable names the original checkout
 
 
 def check(code: Snapshot, accept: Collection[str] = (), root: Path = CHECKOUT) -> tuple[Snapshot, list[str]]:
-    """Return the file's new content, and warnings. Raises `StackError` for a breaking change that is not accepted.
+    """Return the contracts file's new content, and warnings. Raises `StackError` for an unaccepted breaking change.
 
-    If a project has no contracts file yet, its existing problems only cause warnings, now and later.
+    `accept` names the payloads (events, effects, timers) whose breaking changes the user accepts. If a project has no
+    contracts file yet, its existing problems are recorded as known, and only ever cause warnings.
     """
     parents, own = baselines(root), generated(root)
     rules.reject_unknown(accept, code, *parents)
     lists = [own, *parents] if own else parents
     accepted, known = {key for each in lists for key in each.accepted}, {key for each in lists for key in each.known}
     new = code.with_history(parents)
-    # In a merge, one parent may be several safe steps behind the other.
+    # In a merge, count only what breaks against both parents: one parent may be several compatible steps behind.
     first, *others = (rules.findings(each, new) for each in parents or [Snapshot()])
     found = [each for each in first if all(each in other for other in others)]
     accepted |= {each.key for each in found if each.name in accept}
-    remaining = rules.findings(new, new)
-    # `up` needs an acceptance after its finding is gone, so it is kept until the payload changes again.
+    remaining = rules.findings(new, new)  # the problems within the new contracts, regardless of any change
+    # Drop obsolete acceptances. But keep an acceptance until its payload changes again, even if the finding is gone,
+    # because `quicksand up` still needs it to deploy the change.
     accepted = {key for key in accepted if any(each.is_in([key]) for each in (*found, *remaining))}
     accepted |= {key for each in parents for key in each.accepted if _is_unchanged(key, each, new)}
     found = [each for each in found if not each.is_in(accepted)]
@@ -46,6 +49,7 @@ def check(code: Snapshot, accept: Collection[str] = (), root: Path = CHECKOUT) -
 
 
 def _is_unchanged(key: str, old: Snapshot, new: Snapshot) -> bool:
+    """Whether the payload that a finding's key names is the same in both snapshots."""
     name = key.partition(",")[0]
     return (old.payloads.get(name), old.intake.get(name)) == (new.payloads.get(name), new.intake.get(name))
 
@@ -65,9 +69,10 @@ def intact(root: Path = CHECKOUT) -> Snapshot | None:
 
 
 def baselines(root: Path = CHECKOUT) -> list[Snapshot]:
-    """Return the contracts of each parent of the next commit; else the last committed ones, or the working tree's.
+    """Return the contracts to compare with: those of HEAD and, during a merge, of MERGE_HEAD.
 
-    Raises `StackError` if one of them is damaged: any other version would let some breaking changes pass.
+    If neither commit has the file, use the last committed version, or else the file in the working tree. Raises
+    `StackError` for a damaged file, because falling back to another version would let some breaking changes pass.
     """
     parents = [_snapshot_at(commit, root) for commit in ("HEAD", "MERGE_HEAD")]
     if not any(parents) and (deletion := _git(root, "rev-list", "-1", "HEAD", "--", FILE).decode().strip()):
@@ -76,7 +81,7 @@ def baselines(root: Path = CHECKOUT) -> list[Snapshot]:
 
 
 def _came_by_merge(root: Path) -> bool:
-    """Whether a merge has just brought a clone its first contracts file, which lacks the clone's own changes."""
+    """Whether a merge has just brought in the first contracts file, which does not reflect this clone's own changes."""
     if _blob("MERGE_HEAD", root):
         return not _blob("HEAD", root)
     theirs = _blob("HEAD^2", root)

@@ -1,6 +1,6 @@
 """The contract check of `quicksand up`: compares the code's schemas with those that the last `up` deployed.
 
-The deployed contracts are stored in the database `postgres`. So every clone sees them, and they go with the data.
+The deployed contracts are stored in the database `postgres`, so all clones see them. They are deleted with the data.
 """
 
 import subprocess
@@ -27,8 +27,9 @@ COMMAND = "quicksand up"
 def checked(stack: Stack, accept: Collection[str], report: Report, root: Path = CHECKOUT) -> Iterator[None]:
     """Check the contracts around a deployment, and record them. Raises `StackError` for an unaccepted breaking change.
 
-    Unbinds the events that a service no longer consumes, and binds them again if the block fails. A stopped stack's
-    contracts can only be checked after the block. Before it, the committed ones take their place.
+    Unbinds the events that a service no longer consumes, and binds those events again if the block fails. If the stack
+    is stopped, its deployed contracts can be read only after the block has started Postgres, so the check before the
+    block uses the contracts in git instead.
     """
     generated = committed.generated(root)
     if (code := _describe_code(report) or committed.intact(root)) is None:
@@ -45,7 +46,7 @@ def checked(stack: Stack, accept: Collection[str], report: Report, root: Path = 
         report(warning)
 
     with ExitStack() as undo:
-        # A rollout that fails halfway may have written the new schemas.
+        # Record the new schemas before the rollout, because even a failed rollout may write payloads with them.
         if stored and (during := stored.with_history([code])) != stored:
             undo.callback(_restore, stack, stored, _instances(stack))
             _store(stack, during)
@@ -63,18 +64,24 @@ def checked(stack: Stack, accept: Collection[str], report: Report, root: Path = 
 
 
 def _unaccepted(old: Snapshot, code: Snapshot, accept: Collection[str]) -> list[rules.Finding]:
-    # Whether a removed payload is still written or waiting differs from stack to stack.
+    # Ignore earlier acceptances of removals. A removal must be accepted for each stack anew, because this stack may
+    # still have such payloads in its queues or tables.
     accepted = {*code.accepted, *old.accepted} - {each.key for each in rules.removals(old)}
     return [each for each in rules.findings(old, code) if each.name not in accept and not each.is_in(accepted)]
 
 
 def _breaks(old: Snapshot, found: list[rules.Finding]) -> list[rules.Finding]:
-    known = {each.key for each in rules.findings(old, old)}
+    """Return the findings that block the deployment: those that are neither harmless nor already present in `old`."""
+    known = {each.key for each in rules.findings(old, old)}  # comparing `old` with itself gives its own problems
     return [each for each in found if not (each.harmless or each.is_in(known))]
 
 
 def _check_started(stack: Stack, old: Snapshot, code: Snapshot, accept: Collection[str]) -> None:
-    """Check a stack that was stopped, so no old version ran beside this one. A break keeps the old baseline."""
+    """Check a stack that was stopped before this deployment, once its deployed contracts can be read.
+
+    Forward compatibility does not matter, because no old version ran beside the new one. After a breaking change the
+    old contracts stay recorded, so that the next `up` reports the change again.
+    """
     found = [each for each in _unaccepted(old, code, accept) if each.rule is not rules.Rule.FORWARD]
     try:
         rules.reject(_breaks(old, found), "deployed", COMMAND)
@@ -84,14 +91,14 @@ def _check_started(stack: Stack, old: Snapshot, code: Snapshot, accept: Collecti
 
 
 def _snapshot_to_store(old: Snapshot, code: Snapshot, accept: Collection[str]) -> Snapshot:
-    """Return the code's contracts, plus the stack's history and the remaining problems that were accepted for it."""
+    """Return the code's contracts, plus the stack's earlier schemas and the accepted problems that still exist."""
     new = code.with_history([old])
     accepted = [each.key for each in rules.findings(new, new) if each.name in accept or each.is_in(old.accepted)]
     return replace(new, accepted=accepted)
 
 
 def _restore(stack: Stack, stored: Snapshot, before: set[tuple[str, float]]) -> None:
-    """Restore the stored contracts after a failed deployment, if it replaced no instance."""
+    """Restore the stored contracts after a failed deployment, if the deployment replaced no instance."""
     if before and before == _instances(stack):
         _store(stack, stored)
 
@@ -103,7 +110,7 @@ def _instances(stack: Stack) -> set[tuple[str, float]]:
 
 
 def _describe_code(report: Report) -> Snapshot | None:
-    """Describe the code's schemas in a subprocess: it may be broken, or need libraries that only its image has."""
+    """Describe the code's schemas. Use a subprocess, because importing the services may fail on this host."""
     command = [sys.executable, "-P", "-m", "quicksand.contracts.describing"]
     done = subprocess.run(command, capture_output=True, text=True, errors="replace", check=False)  # noqa: S603  our own module
     if (code := Snapshot.parse(done.stdout)) is None:
@@ -113,7 +120,7 @@ def _describe_code(report: Report) -> Snapshot | None:
 
 
 def _unbind(stack: Stack, old: Snapshot, new: Snapshot, report: Report, undo: ExitStack) -> None:
-    """Delete the bindings of ended subscriptions. If the broker is unreachable, the topology job reports them."""
+    """Delete the bindings of ended subscriptions. If the broker is unreachable, the topology job reports them later."""
     ended = {(service, name) for service, name in old.subscriptions - new.subscriptions if service in new.services}
     with suppress(StackError, ManagementError):
         if not (ended and stack.running and "rabbitmq-management" in stack.places):
@@ -161,7 +168,7 @@ def _load(stack: Stack) -> Snapshot | None:
 
 
 def _store(stack: Stack, snapshot: Snapshot) -> bool:
-    # A standby that is down must not delay the `up` that starts it.
+    # Commit locally, without waiting for the standby: the standby may be down until this `up` starts it.
     script = f"""
         SET LOCAL synchronous_commit = local;
         CREATE TABLE IF NOT EXISTS deployed_contracts (snapshot text NOT NULL);

@@ -18,6 +18,7 @@ from quicksand.contracts.snapshot import Payload, Raw, Snapshot
 from quicksand.topology.asyncapi import AsSent
 from quicksand.topology.contracts import Undescribed, load, members
 
+# A payload that a service stores in its database, as opposed to an event that it publishes.
 Json = dict[str, Any]
 Stored = type[Effect] | type[Timer]
 ANNOTATIONS = {"title", "description", "examples", "deprecated", "readOnly", "writeOnly", "discriminator"}
@@ -70,14 +71,14 @@ class _WriterSchema(_ComparableSchema, AsSent):
         return super().generate_inner(schema)
 
     def field_is_required(self, field: Any, total: bool) -> bool:  # noqa: FBT001  Pydantic's signature
-        """A field with a default is written, too."""
+        """A writer always writes a field, even one with a default, unless the field is conditional."""
         always = field["type"] != "typed-dict-field" or field.get("required", total)
         return bool(always and not field.get("serialization_exclude_if"))
 
 
 class _ReaderSchema(_ComparableSchema):
     def json_schema(self, schema: core_schema.JsonSchema) -> Json:
-        """The chassis reads a `Json` field from its text, or from its parsed value."""
+        """Allow both forms from which the chassis reads a `Json` field: the JSON text, and the parsed value."""
         return {"anyOf": [self.generate_inner(schema.get("schema") or core_schema.any_schema()), {"type": "string"}]}
 
     def model_field_schema(self, schema: Mapping[str, Any]) -> Json:
@@ -97,7 +98,7 @@ def written(model: type[BaseModel]) -> Raw:
 def expected(model: type[BaseModel]) -> Raw:
     """The schema of the JSON that the chassis can parse as this class."""
     schema = _without_annotations(model.model_json_schema(by_alias=False, schema_generator=_ReaderSchema))
-    if issubclass(model, Event):  # the subject comes from the envelope
+    if issubclass(model, Event):  # `subject` (the aggregate's id) is read from the envelope, not the payload
         if reference := schema.pop("$ref", None):
             schema |= schema["$defs"][reference.rpartition("/")[2]]
         schema["properties"] = {name: each for name, each in schema.get("properties", {}).items() if name != "subject"}
@@ -123,7 +124,7 @@ def _without_annotations(schema: Json) -> Json:
 def describe(
     contracts: Sequence[Contract], stored: Mapping[str, Iterable[Stored]], sidecars: Container[str] = ()
 ) -> Snapshot:
-    """Returns the snapshot of these contracts, and of each service's effects and timers."""
+    """Return the snapshot of these contracts, and of the effects and timers in `stored`, which is keyed by service."""
     readers: dict[str, dict[str, Raw | None]] = {}
     for contract in contracts:
         for event in (event for events in contract.consumes.values() for event in events):

@@ -1,6 +1,7 @@
-"""Compares a writer's schema with a reader's: does every value arrive, and which fields fall back to their defaults?
+"""Compares a writer's schema with a reader's: can the reader parse every value, and which fields get their defaults?
 
-The comparison is conservative. A constraint of the reader counts as a problem unless the writer's schema implies it.
+The comparison is conservative. A constraint of the reader counts as a problem unless the writer's schema implies that
+constraint.
 """
 
 import json
@@ -13,16 +14,17 @@ from typing import Any
 
 from quicksand.contracts.schema import Schema
 
-KEYS = "x-keys"  # of a reader's field with aliases: the paths that are tried before its name
+KEYS = "x-keys"  # our schema keyword for a field's aliases: the JSON paths that are tried before the field's name
 FORBIDDEN = "is written, but the reader forbids extra fields"
 TYPES = {bool: "boolean", int: "integer", float: "number", str: "string", type(None): "null", list: "array"}
+# The pairs (written, expected) of different types or formats that a reader accepts.
 PROMOTIONS = {("integer", "number"), ("integer", "decimal"), *((f"uuid{version}", "uuid") for version in range(1, 9))}
 # Each limit with its direction: 1 for a lower limit, -1 for an upper one.
 LIMITS = dict.fromkeys(("minimum", "minLength", "minItems", "minProperties"), 1)
 LIMITS |= dict.fromkeys(("maximum", "maxLength", "maxItems", "maxProperties", "decimalPlaces", "wholeDigits"), -1)
 LIMITS |= {"maxDigits": -1}
 EXCLUSIVE = {"minimum": "exclusiveMinimum", "maximum": "exclusiveMaximum"}
-EXACT = ("pattern", "multipleOf", "uniqueItems", "timezone")
+EXACT = ("pattern", "multipleOf", "uniqueItems", "timezone")  # constraints that the writer must have identically
 
 
 @dataclass
@@ -41,7 +43,7 @@ class Reading:
 
 @dataclass(frozen=True)
 class _Place:
-    """A position in the payload: `name` is its path in the reader's class, and `source` its path in the JSON."""
+    """A position in the payload: `name` is the path in the reader's class, and `source` is the path in the JSON."""
 
     name: str = ""
     source: str = ""
@@ -77,7 +79,7 @@ def _read(writer: Schema, reader: Schema, place: _Place) -> Reading:
 
 
 def _cases(writer: Schema) -> Iterator[Schema]:
-    """Yield the writer's alternatives. Each enum member is one, with the limits that its value implies."""
+    """Yield the writer's alternatives. Each enum member is a separate alternative, with the limits of its value."""
     for variant in writer.variants:
         if variant.values is None:
             yield variant
@@ -96,11 +98,13 @@ def _tag(schema: Schema) -> Any:
 
 
 def _kind(schema: Schema) -> str:
+    """Return the schema's format, such as "uuid", or else its JSON type."""
     form = schema.raw.get("format")
     return str(form if form not in (None, "password", "binary") else schema.raw.get("type", "anything"))
 
 
 def _converts(writer: Schema, reader: Schema) -> bool:
+    """Whether the reader accepts the writer's type and format."""
     written, expected = _kind(writer), _kind(reader)
     return expected in ("anything", written, writer.raw.get("type")) or (written, expected) in PROMOTIONS
 
@@ -126,7 +130,7 @@ def _read_variant(writer: Schema, reader: Schema, place: _Place) -> Reading:
 
 
 def _unmet_constraints(writer: Mapping[str, Any], reader: Mapping[str, Any]) -> Iterator[str]:
-    """Yield the reader's constraints that the writer's do not imply."""
+    """Yield the reader's constraints that are not implied by the writer's constraints."""
     implied = {"minLength": 0, "minItems": 0, "minProperties": len(writer.get("required", ()))}
     writer = {**implied, **({"decimalPlaces": 0} if writer.get("type") == "integer" else {}), **writer}
     for limit, sign in LIMITS.items():
@@ -141,7 +145,7 @@ def _bounds(raw: Mapping[str, Any], limit: str, sign: int) -> dict[str, tuple[De
     """Return a limit's inclusive and exclusive bounds, normalized so that the greater value is the stricter."""
     found = {}
     for name in raw.keys() & {limit, EXCLUSIVE.get(limit, limit)}:
-        with suppress(ArithmeticError):  # a limit that is no number, such as a date
+        with suppress(ArithmeticError):  # skip a limit that is not a number, such as a date
             value, exclusive = sign * Decimal(str(raw[name])), name != limit
             whole = exclusive and raw.get("type") == "integer" and value == value.to_integral_value()
             found[name] = (value + 1, False) if whole else (value, exclusive)
@@ -149,7 +153,8 @@ def _bounds(raw: Mapping[str, Any], limit: str, sign: int) -> dict[str, tuple[De
 
 
 def _matches(writer: Mapping[str, Any], reader: Mapping[str, Any]) -> bool:
-    with suppress(re.error):  # Pydantic's patterns have Rust's syntax
+    """Whether the writer writes a constant string that matches the reader's pattern."""
+    with suppress(re.error):  # Pydantic's patterns use Rust's syntax, which `re` may reject
         return isinstance(writer.get("const"), str) and bool(re.search(reader["pattern"], writer["const"]))
     return False
 
@@ -167,7 +172,7 @@ def _items(writer: Schema, reader: Schema, place: _Place) -> Iterator[Reading]:
 
 
 def _members(writer: Schema, reader: Schema, place: _Place) -> Iterator[Reading]:
-    """Compare two objects: the reader's fields, and then the keys for which it has no field."""
+    """Compare two objects: the reader's fields, and then the written keys for which the reader has no field."""
     others = writer.properties
     for name, schema in reader.properties.items():
         present = always = False
@@ -207,7 +212,7 @@ def _values(schema: Schema) -> Schema | None:
 
 
 def _find(writer: Schema, path: Sequence[str | int]) -> tuple[Schema | None, bool]:
-    """Returns the schema at a path, if it can be present, and whether it always is."""
+    """Return the writer's schema at a path (`None` if it is never written), and whether the path is always written."""
     if not path:
         return writer, True
     found, always, step = [], True, path[0]

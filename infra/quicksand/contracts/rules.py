@@ -1,7 +1,8 @@
 """The compatibility rules, which find what breaks between two snapshots of the contracts.
 
-A reader must read the current schema and all earlier ones (*transitive backward compatibility*). The previous reader
-must read the current schema, because it runs during the rollout (*forward compatibility*).
+A *payload* is an event, effect or timer. A reader must be able to read the payload's current schema and all earlier
+ones (*transitive backward compatibility*). The reader's previous version must be able to read the current schema,
+because that version still runs during the rollout (*forward compatibility*).
 """
 
 from collections.abc import Collection, Iterable, Iterator
@@ -58,7 +59,10 @@ class Rule(Enum):
 
 @dataclass(frozen=True)
 class Finding:
-    """One problem of one reader. A `harmless` one breaks nothing that has worked, and only causes a warning."""
+    """One problem of one reader with the payload `name`.
+
+    A `harmless` finding breaks nothing that worked before, and only causes a warning.
+    """
 
     name: str
     kind: str
@@ -70,11 +74,14 @@ class Finding:
 
     @property
     def key(self) -> str:
-        """The finding's id in users' committed files. Therefore the problems' texts must not change."""
+        """The finding's id. Users' contracts files store these ids, so the wording of a `problem` must never change."""
         return f"{self.name}, {self.reader}, {self.rule.name.lower()}: {self.problem}"
 
     def is_in(self, keys: Collection[str]) -> bool:
-        """Whether `keys` lists this finding. A CURRENT key still matches once that schema is an earlier one."""
+        """Whether `keys` lists this finding.
+
+        A BACKWARD finding also matches its key from when the schema was CURRENT.
+        """
         return self.key in keys or (self.rule is Rule.BACKWARD and replace(self, rule=Rule.CURRENT).key in keys)
 
     @property
@@ -87,7 +94,7 @@ class Finding:
 
 
 def findings(old: Snapshot, new: Snapshot) -> list[Finding]:
-    """Returns the problems of the new snapshot, and those of the change to it."""
+    """Return the problems within the `new` snapshot, and the problems of changing from `old` to `new`."""
     found = {*_superseded(new), *_narrowed(old, new)}
     for name, payload in new.with_history([old]).payloads.items():
         for reader in payload.readers:
@@ -111,7 +118,7 @@ def removals(snapshot: Snapshot) -> set[Finding]:
 
 
 def _superseded(snapshot: Snapshot) -> Iterator[Finding]:
-    """Yield a warning for each consumer of an event that does not consume its newest version."""
+    """Yield a warning for each consumer of an event that does not consume the event's newest version."""
     events = {name: each for name, each in snapshot.payloads.items() if each.kind == "event"}
     newest = {name.rpartition(".")[0]: name for name in sorted(events, key=lambda name: (len(name), name))}
     for name, payload in events.items():
@@ -122,10 +129,10 @@ def _superseded(snapshot: Snapshot) -> Iterator[Finding]:
 
 
 def _narrowed(old: Snapshot, new: Snapshot) -> Iterator[Finding]:
-    """Yield the events for which a sidecar accepts less than before: its application may still emit the old form."""
+    """Yield a finding wherever a sidecar accepts less than before: its application may still emit the old form."""
     for name in new.intake.keys() & old.payloads.keys():
         payload, reader = new.payloads[name], new.intake[name]
-        # A snapshot of version 1.3 has only what the sidecar writes.
+        # A snapshot from Quicksand 1.3 has no `intake` schemas, so compare what the sidecar writes instead.
         before, now = (old.intake[name], reader) if name in old.intake else (old.payloads[name].writes, payload.writes)
         if before and now:
             for problem in _read(before, reader).problems - _read(now, reader).problems:
@@ -135,23 +142,25 @@ def _narrowed(old: Snapshot, new: Snapshot) -> Iterator[Finding]:
 def _problems(old: Payload | None, new: Payload, service: str) -> Iterator[tuple[Rule, str, bool]]:
     """Yield (rule, problem, harmless) for each problem that `service` has with reading this payload."""
     reader, previous = new.readers[service], old.readers.get(service) if old else None
-    if new.writes is None:  # an external publisher may write all that was accepted
+    # An external publisher has no schema: assume it writes anything that the old reader accepted.
+    if new.writes is None:
         problems = _read(previous, reader).problems if previous and reader and previous != reader else ()
         yield from ((Rule.BACKWARD, each, True) for each in problems)
         return
     wrote, subscribed = (old.writes, service in old.readers) if old else (None, False)
-    if reader is None:  # an external consumer may depend on all that was written
+    if reader is None:  # an external consumer has no schema: assume it needs everything that was written before
         problems = _read(new.writes, wrote).problems if wrote and subscribed else ()
         yield from ((Rule.CURRENT, each, False) for each in problems if not each.endswith(FORBIDDEN))
         return
     now = _read(new.writes, reader)
     earlier = [_read(each, reader) for each in new.earlier]
     gone = {name for each in earlier for name in now.defaulted & each.sources.keys() - each.defaulted}
-    if new.kind == "event":  # the chassis checks that an effect or a timer can read itself
+    if new.kind == "event":  # only for events, because the chassis itself checks this for effects and timers
         yield from ((Rule.CURRENT, each, False) for each in now.problems)
         yield from ((Rule.UNWRITTEN, f"{each} is not written", True) for each in now.defaulted - gone)
     yield from ((Rule.DEFAULTED, f"{each} is no longer written", False) for each in gone)
-    # A new subscriber gets events from the previous version during the rollout, and older ones only by a backfill.
+    # A new subscriber meets the previous schema during the rollout, but older schemas only in a backfill. So its
+    # problems with older schemas are harmless.
     in_rollout = _read(wrote, reader).problems if wrote else set()
     for problem in {problem for each in earlier for problem in each.problems} - now.problems:
         yield Rule.BACKWARD, problem, not subscribed and problem not in in_rollout
@@ -163,13 +172,14 @@ def _problems(old: Payload | None, new: Payload, service: str) -> Iterator[tuple
         rule = Rule.FORWARD if new.kind == "event" else Rule.DELAYED
         yield from ((rule, each, rule is Rule.DELAYED) for each in during.problems - before.problems - now.problems)
         yield from ((Rule.RENAMED, each, False) for each in _renames(new.versions, previous, reader))
-        # A new field that is not read, and another that is not written, are probably one field with two names.
+        # If a newly written field is not read while another field is read but not written, report a probable rename.
         if unread := ", ".join(sorted(_fields(new.writes) - _fields(wrote) - {*now.sources.values()})):
             for each in now.defaulted - during.defaulted - gone:
                 yield Rule.RENAMED, f"{each} is not read from {unread}", False
 
 
 def _fields(writer: Raw) -> set[str]:
+    """Return the JSON paths of all fields of a schema, found by reading the schema with itself."""
     return {*_read(writer, writer).sources.values()}
 
 
@@ -201,7 +211,7 @@ def reject(breaks: Collection[Finding], baseline: str, command: str) -> None:
 
 
 def reject_unknown(names: Iterable[str], *snapshots: Snapshot) -> None:
-    """Raise `StackError` for an argument of `--accept` that none of the snapshots has."""
+    """Raise `StackError` for an argument of `--accept` that names no payload in any of the snapshots."""
     choices = {name for each in snapshots for name in each.payloads}
     if unknown := sorted({*names} - choices):
         raise StackError(f"no event, effect or timer is called {unknown[0]}: choose from {', '.join(sorted(choices))}")

@@ -61,5 +61,5 @@ class Schema:
 
 
 def _merged(one: Mapping[str, Any], other: Mapping[str, Any]) -> dict[str, Any]:
-    """Merge the properties of two `allOf` parts. The later part narrows the earlier."""
+    """Merge the properties of two `allOf` parts. If both set a keyword for a property, `other` wins."""
     return {name: {**one.get(name, {}), **other.get(name, {})} for name in dict.fromkeys(chain(one, other))}

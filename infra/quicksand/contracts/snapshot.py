@@ -1,4 +1,4 @@
-"""The contracts of one version of a project, with the schemas that earlier versions wrote."""
+"""The contracts (payload schemas) of one version of a project, with the schemas that earlier versions wrote."""
 
 import json
 from collections.abc import Iterable, Mapping
@@ -6,17 +6,20 @@ from dataclasses import asdict, dataclass, field, replace
 from typing import Any, Self
 
 Raw = Mapping[str, Any]  # a JSON schema
-OPTIONAL = ("personal", "intake")  # the file has these only if they are not empty
+OPTIONAL = ("personal", "intake")  # fields of `Snapshot` that are serialized only if they are not empty
 
 
 @dataclass(frozen=True)
 class Payload:
-    """The schemas of an event, an effect or a timer. An external service's schema is unknown, and so `None`."""
+    """The schemas of an event, an effect or a timer.
+
+    An external service's schema is unknown, and is given as `None`.
+    """
 
     kind: str
     writer: str
     writes: Raw | None
-    readers: Mapping[str, Raw | None]  # by service
+    readers: Mapping[str, Raw | None]  # keyed by service
     earlier: list[Raw] = field(default_factory=list)  # the schemas that earlier versions wrote
 
     @property
@@ -29,9 +32,9 @@ class Payload:
 class Snapshot:
     """A project's contracts. `payloads` is keyed by event type, `SERVICE.effect.KIND` or `SERVICE.timer.KIND`.
 
-    `accepted` are the findings that the user has allowed. `known` are those that only cause a warning.
-    `personal` has the names under which each service stores personal data.
-    `intake` has, for each event of a sidecar, the schema that it accepts from its application.
+    `accepted` lists the compatibility problems that the user has allowed, and `known` the existing problems that only
+    cause a warning. `personal` has the names under which each service stores personal data. `intake` has, for each
+    event of a sidecar, the schema that the sidecar accepts from its application.
     """
 
     services: list[str] = field(default_factory=list)
@@ -64,7 +67,7 @@ class Snapshot:
         return _indent({key: value for key, value in asdict(self).items() if value or key not in OPTIONAL}, 0) + "\n"
 
     def with_history(self, others: Iterable["Snapshot"]) -> Self:
-        """Returns a copy that also has the schemas which these snapshots have written."""
+        """Return a copy in which each payload's `earlier` also has the schemas that it has in the `others`."""
         payloads = dict(self.payloads)
         for other in others:
             for name in payloads.keys() & other.payloads.keys():

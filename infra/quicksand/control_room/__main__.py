@@ -15,12 +15,12 @@ from quicksand.control_room.places import Places
 from quicksand.control_room.room import Room
 from quicksand.ops.doctor import drift
 
-STOP_SECONDS = 2  # the event streams of open pages would block the shutdown for ever
-STARTUP_FAILURE = 3  # the exit status of uvicorn's own command
+STOP_SECONDS = 2  # shutdown timeout; without it, the event streams of open pages would block the shutdown for ever
+STARTUP_FAILURE = 3  # the exit status that the `uvicorn` command uses for a failed start
 
 
 class Server(uvicorn.Server):
-    """A uvicorn server that wakes once a second. uvicorn's own loop checks for signals ten times as often."""
+    """A uvicorn server that saves CPU by waking once a second, or on a signal, instead of ten times a second."""
 
     _signalled: asyncio.Future[None] | None = None
 
@@ -43,7 +43,9 @@ def main() -> None:
         room = Room(places)
     except StackError as error:
         sys.exit(str(error))
-    if gateway := os.environ.get("PUSHGATEWAY_URL"):  # no other permanent process may inspect the broker
+    # Export metrics on how the broker's topology differs from the declared one. The control room does this because it
+    # is the only long-running process with permission to inspect the broker.
+    if gateway := os.environ.get("PUSHGATEWAY_URL"):
         arguments = (
             lambda: drift.management_client(places.broker, places.password(drift.USER)),
             gateway,

@@ -36,7 +36,7 @@ router = APIRouter()
 
 
 class TrafficRequest(BaseModel, extra="allow"):
-    """A request for one saga, or for `per_second` sagas each second. Further fields are the extension's options."""
+    """A request to start one saga, or `per_second` sagas each second. Other fields are project-specific options."""
 
     per_second: Annotated[int, Field(ge=0, le=MAX_RATE)] = 0
 
@@ -48,7 +48,7 @@ class TrafficRequest(BaseModel, extra="allow"):
 
 
 class PageFiles(StaticFiles):
-    """Static files with the security headers, each from the first of these directories that has it."""
+    """Serves static files with the security headers. A file comes from the first directory that has it."""
 
     def __init__(self, *directories: Path) -> None:
         super().__init__()
@@ -67,7 +67,7 @@ async def show_page() -> Response:
 
 @router.get("/openapi.json")
 async def describe_api() -> Response:
-    """Serve the API's OpenAPI document. The edge routes this here if the document is too large for its buffer."""
+    """Serve the API's OpenAPI document. The edge forwards the request here if the document exceeds its buffer."""
     return FileResponse(INFRA / "edge" / "pages" / "openapi.json", headers=HEADERS)
 
 
@@ -94,7 +94,7 @@ async def list_offers(room: RoomDependency) -> dict[str, Any]:
 
 @router.get("/room/files/{path:path}")
 def read_file(path: str) -> Response:
-    """Serve a manual page, a service's code or a drill's file as text. The project's file precedes Quicksand's."""
+    """Serve a manual page, a service's code or a drill's file as text. A project's file overrides Quicksand's."""
     if file := manual.find(path):
         return PlainTextResponse(file.read_bytes(), headers=HEADERS)
     raise StackError(manual.unreadable(path))
@@ -102,7 +102,7 @@ def read_file(path: str) -> Response:
 
 @router.get("/room/read/{path:path}")
 def show_file(path: str) -> Response:
-    """Serve the file of `read_file` as an HTML page."""
+    """Serve the same files as `read_file`, but as an HTML page."""
     return HTMLResponse(manual.page(path), 200 if manual.find(path) else 404, headers=HEADERS)
 
 
@@ -113,6 +113,7 @@ async def start_saga(traffic: TrafficRequest, room: RoomDependency) -> dict[str,
 
 @router.get("/room/subjects/{subject}")
 async def read_story(subject: UUID, room: RoomDependency) -> dict[str, Any]:
+    """Return the history of one saga. `subject` is the id of the saga's aggregate, such as a booking."""
     return await room.story(subject)
 
 
@@ -136,7 +137,7 @@ async def start_verify(room: RoomDependency) -> None:
     room.start_verify()
 
 
-# Aliases under the project's name for its subjects. They come last, because that name may match a path above.
+# Aliases with the project's own noun, such as /room/bookings. They come last, so that they cannot shadow a route above.
 router.post(f"/room/{PROJECT.subjects}")(start_saga)
 router.get(f"/room/{PROJECT.subjects}/{{subject}}")(read_story)
 

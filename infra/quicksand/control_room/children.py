@@ -1,4 +1,4 @@
-"""Runs the command-line tools as subprocesses, so the page shows their results and memory is freed after each."""
+"""Runs the command-line tools as subprocesses: the page shows the tools' own results, and their memory is freed."""
 
 import asyncio
 import json
@@ -11,13 +11,13 @@ from quicksand.base import killed
 from quicksand.base.errors import StackError
 
 Process = asyncio.subprocess.Process
-MAX_LINE_BYTES = 1 << 24  # a report of `verify` may name many subjects
-STOP_SECONDS = 60.0  # the longest time that undoing a fault takes
+MAX_LINE_BYTES = 1 << 24  # `verify` prints its report as one line, which may list many ids
+STOP_SECONDS = 60.0  # the longest time that a drill needs to undo its fault
 
 
 @asynccontextmanager
 async def run_module(*arguments: str) -> AsyncIterator[Process]:
-    """Run `python -m` with these arguments. After the block it gets SIGTERM, and time to undo its fault."""
+    """Run `python -m` with these arguments. After the block, the process gets SIGTERM and time to clean up."""
     process = await asyncio.create_subprocess_exec(
         sys.executable,
         "-m",
@@ -34,7 +34,7 @@ async def run_module(*arguments: str) -> AsyncIterator[Process]:
             process.terminate()
             try:
                 async with asyncio.timeout(STOP_SECONDS):
-                    # `communicate` closes stdin since Python 3.12, and a drill takes that for a second interruption.
+                    # Avoid `communicate`: it closes stdin, which a drill takes for a second interruption.
                     await asyncio.gather(*(pipe.read() for pipe in (process.stdout, process.stderr) if pipe))
                     await process.wait()
             except TimeoutError:
@@ -43,7 +43,7 @@ async def run_module(*arguments: str) -> AsyncIterator[Process]:
 
 
 async def run_for_json(*arguments: str) -> Any:
-    """Run a module, and return the JSON that it prints. Raises `StackError` with its last error line otherwise."""
+    """Run a module, and return the JSON that it prints. Without JSON, raises `StackError` with the last error line."""
     async with run_module(*arguments) as process:
         output, errors = await process.communicate()
     try:
@@ -53,7 +53,10 @@ async def run_for_json(*arguments: str) -> Any:
 
 
 def failure(errors: bytes, status: int | None) -> StackError:
-    """Make an error from the last line of a command's stderr. The earlier lines become its note, for the log."""
+    """Make an error from the last line of a command's stderr.
+
+    The earlier lines become the error's note, for the log.
+    """
     lines = errors.decode(errors="replace").strip().splitlines()
     if status == killed.STATUS:
         lines.append(killed.explained("the command"))

@@ -1,6 +1,6 @@
 """The live dashboards, for stacks without Grafana. Prometheus is queried only when an open page requests its panels.
 
-The pages have Grafana's paths, `d/UID?viewPanel=ID`, so that a link needs only another prefix.
+The pages use Grafana's paths, `d/UID?viewPanel=ID`, so a link to Grafana and a link to here differ only in the prefix.
 """
 
 import json
@@ -48,6 +48,7 @@ class View:
         return f"{DASHBOARDS}/d/{view.uid}?{urlencode({name: value for name, value in query.items() if value})}"
 
     def follow(self, link: Link) -> str:
+        """Return the URL that a link in a panel leads to."""
         return self.url(uid=link.board, service=link.service if link.service in SERVICES else "", panel=0)
 
     def board(self) -> grafana.Json:
@@ -65,13 +66,13 @@ class View:
 
 @cache
 def _documents() -> dict[str, grafana.Json]:
-    """Render the dashboards by uid, the overview first. The container image lacks the generated files."""
+    """Render the dashboards, keyed by uid, the overview first. The generated files are not in the container image."""
     first = sorted(boards(), key=lambda board: board.uid != OVERVIEW)
     return {board.uid: json.loads(grafana.render(board)) for board in first}
 
 
 def show_dashboard(view: Annotated[View, Depends()]) -> Response:
-    """Serve the page without its panels. It has no metrics, so a link from another site may open it."""
+    """Serve the page without its panels. That page reveals no metrics, so a link from another site may open it."""
     page = Template(Path(__file__).with_name("dashboards.html").read_text(encoding="utf-8"), autoescape=True)
     shared = {"boards": _documents(), "ranges": {view.minutes: f"{view.minutes} min"} | RANGES, "services": SERVICES}
     try:
@@ -94,7 +95,10 @@ def show_style() -> Response:
 def draw_panels(
     request: Request, view: Annotated[View, Depends()], width: Annotated[int, Query(ge=240, le=8000)], row: int = 0
 ) -> dict[str, list[str]]:
-    """Draw the panels of the row with this id (0: those above all rows), and list the faults in the time range."""
+    """Draw the panels of the dashboard row with the id `row`, and list the faults injected in the time range.
+
+    Row 0 means the panels above the first row.
+    """
     board = view.board()
     entries = [entry for entry in board["panels"] if (entry["id"] if entry["type"] == "row" else 0) == row]
     prometheus = Prometheus(request.app.state.room.places.prometheus, QUERY_SECONDS)

@@ -22,7 +22,7 @@ ROLE = "verifier"
 TIMEOUT_SECONDS = 1.0
 RATE_POLLS = 20  # polls over which the commit rate is averaged; Postgres updates its counters in bursts
 NEW_PRIMARY_SECONDS = 60.0  # how long a promoted node is shown as new
-MAX_LAG_SECONDS = 2.5  # of replication lag; the heartbeat that measures it is written once a second
+MAX_LAG_SECONDS = 2.5  # a standby with more replication lag is avoided; the heartbeat row is written once a second
 FAILURES = (OSError, TimeoutError, asyncpg.PostgresError, asyncpg.InterfaceError, asyncpg.InternalClientError)
 STATE_QUERY = """
     SELECT NOT pg_is_in_recovery() AS leads, (SELECT extract(epoch FROM at)::float8 FROM heartbeat) AS beat,
@@ -92,7 +92,7 @@ class Server:
 
 
 class ApplicationServer(Server):
-    """An application's Postgres, which holds a sidecar's database. It connects to any of its nodes."""
+    """The Postgres of an existing application, which holds a sidecar's database. Any of its nodes may be used."""
 
     def __init__(self, sidecar: str, settings: "DatabaseSettings") -> None:
         super().__init__(f"the database of {sidecar}", settings.hosts, settings.password.get_secret_value())
@@ -111,7 +111,7 @@ class ApplicationServer(Server):
 
 
 def _application_servers(password: str) -> dict[str, Server]:
-    from quicksand.clients.servers import sidecar_databases  # noqa: PLC0415  it imports the chassis, which is slow
+    from quicksand.clients.servers import sidecar_databases  # noqa: PLC0415  slow: imports the chassis
 
     return {name: ApplicationServer(name, each) for name, each in sidecar_databases(os.environ, password, {}).items()}
 
@@ -126,7 +126,7 @@ class Databases:
         self._unavailable: set[str] = set()
         self._primary = ""
         self._caught_up: dict[str, float] = {}  # when each standby last had the newest heartbeat
-        self._promoted_until = 0.0  # until then, the primary is shown as newly promoted
+        self._promoted_until = 0.0  # the monotonic time until which the primary is shown as newly promoted
         self._commits: defaultdict[str, deque[tuple[float, float]]] = defaultdict(lambda: deque(maxlen=RATE_POLLS))
 
     async def look(self) -> list[Node]:
@@ -152,7 +152,7 @@ class Databases:
     async def ask(self, service: str, query: str, *arguments: object) -> list[asyncpg.Record]:
         """Query a service's database. Raises `AwayError` if no node responds.
 
-        A node that times out is skipped until the next `look`, or each query would wait for it.
+        A node that times out is skipped until the next `look`, so that later queries do not wait for that node too.
         """
         if service in self._sidecar_servers:
             return await self._sidecar_servers[service].ask(service, query, *arguments)
@@ -173,7 +173,11 @@ class Databases:
         self._primary = ""
 
     def _lag(self, name: str, seconds: float, *, has_primary: bool) -> float:
-        """Return a standby's lag from the heartbeats' difference. An idle primary writes none, which is no lag."""
+        """Return a standby's lag, given that its heartbeat is `seconds` older than the newest heartbeat.
+
+        An idle primary writes no heartbeats, so the difference jumps when writes resume. The lag is therefore capped at
+        the time since the standby was last up to date.
+        """
         now = time.monotonic()
         if has_primary and not seconds:
             self._caught_up[name] = now
@@ -187,14 +191,16 @@ class Databases:
             primary.took_over = time.monotonic() < self._promoted_until
 
     async def _poll_node(self, server: Server) -> tuple[Node, float]:
+        """Return the node's state, and the UNIX time in its heartbeat row (0 if unknown)."""
         activity = f"Checking {server.name}"
         try:
-            if not HOSTED:  # `verifier` may connect to the services' databases only
+            if not HOSTED:  # all services are sidecars, so this node has no database that `verifier` may connect to
                 await server.check_port()
                 return Node(server.name, "ready", leads=None), 0.0
             [row] = await server.ask(next(iter(HOSTED)), STATE_QUERY)
         except (AwayError, ValueError) as error:
-            self._failures.report(activity, error, grace_seconds=math.inf)  # the map shows it
+            # Only log it; the page shows the node's state.
+            self._failures.report(activity, error, grace_seconds=math.inf)
             self._commits.pop(server.name, None)
             return Node(server.name, "silent" if isinstance(error, NodeTimeoutError) else "gone"), 0.0
         self._failures.clear(activity)

@@ -16,9 +16,9 @@ from quicksand.control_room.snapshot import Alert
 from quicksand.control_room.verification import VerifyResult
 
 RETRY_SECONDS = 5.0
-INTERRUPTED_SECONDS = 60.0  # how long the page reports a repair; Prometheus shows the fault for part of that time
+INTERRUPTED_SECONDS = 60.0  # how long the page reports the repair of an interrupted drill
 REPAIRING = "Repairing the fault of an interrupted drill"
-SLO_MARK = "Burning"  # marks the names of SLO alerts, which also fire on a busy host
+SLO_MARK = "Burning"  # part of the names of SLO alerts, which may also fire merely because the host is busy
 Step = dict[str, Any]  # a `Step` of quicksand.drill.progress
 Offer = dict[str, Any]  # an `Offer` of quicksand.drill.offers
 Point = tuple[float, int, float | None]  # a UNIX time, the number of waiting sagas, and the symptom's value
@@ -26,13 +26,13 @@ Point = tuple[float, int, float | None]  # a UNIX time, the number of waiting sa
 
 @dataclass
 class Run:
-    """The progress of one drill. It is `over` once its fault is undone and the services have recovered."""
+    """The progress of one drill. The drill is `over` once its fault is undone and the services have recovered."""
 
     name: str
     began: float = field(default_factory=time.time)
-    facts: list[Step] = field(default_factory=list)
+    facts: list[Step] = field(default_factory=list)  # the steps that the subprocess has reported
     curve: list[Point] = field(default_factory=list)
-    alerts: dict[str, float] = field(default_factory=dict)  # by name: when each was first seen to fire
+    alerts: dict[str, float] = field(default_factory=dict)  # alert name -> UNIX time at which it was first seen firing
     alerts_ended: float | None = None
     over: bool = False
     verdict: VerifyResult | None = None
@@ -43,6 +43,7 @@ class Run:
 
     @property
     def at_work(self) -> bool:
+        """Whether the fault is active: injected, and not yet undone."""
         return self.happened("fault in") is not None and self.happened("fault out") is None
 
     def record_alerts(self, firing: Collection[Alert], expected: Collection[str]) -> None:
@@ -54,7 +55,8 @@ class Run:
         if self.verdict is None:
             self.alerts |= dict.fromkeys(sorted(caused - self.alerts.keys()), time.time())
         if not self.alerts and (reported := self.happened("alerts")) and reported["seconds"] is not None:
-            # The drill also sees alerts that resolved between two polls, or have fired since an earlier fault.
+            # Our polls saw no alert, so take the drill's report. The drill also notices alerts that resolved between
+            # two polls, or that were already firing because of an earlier fault.
             self.alerts = {name: reported["at"] for name in expected if name in reported["words"]}
         if self.over and self.alerts and not any(alert.name in self.alerts for alert in firing):
             self.alerts_ended = time.time()
@@ -69,7 +71,10 @@ class Interrupted:
 
 
 class Drills:
-    """The page's drills. `offered` has them by name, once they have been listed for this stack."""
+    """The page's drills. `offered` has them by name, once they have been listed for this stack.
+
+    `journal` is the file in which a running drill records its fault, so that the fault can be repaired after a kill.
+    """
 
     def __init__(self, failures: Failures, journal: Path | None) -> None:
         self._failures = failures
@@ -87,16 +92,19 @@ class Drills:
         return None if found and found.repaired and time.time() > found.repaired + INTERRUPTED_SECONDS else found
 
     async def recover(self) -> None:
-        """Repair the fault that a killed drill has left, if there is one. The page shows a failure."""
+        """Repair the fault that a killed drill has left, if there is one.
+
+        If the repair fails, the page shows the error.
+        """
         if self._journal is None or not self._journal.exists():
             return
         self._interrupted = None
         with self._failures.attempt(REPAIRING):
-            with suppress(OSError, ValueError, LookupError, TypeError):  # the repair says what is wrong with the record
+            with suppress(OSError, ValueError, LookupError, TypeError):  # the repair below reports a damaged journal
                 self._interrupted = Interrupted(json.loads(self._journal.read_text())["name"])
             async with run_module("quicksand.drill.controlled", "--repair") as process:
                 _, errors = await process.communicate()
-            self._journal.unlink(missing_ok=True)  # a repair that has failed for minutes is an operator's job
+            self._journal.unlink(missing_ok=True)  # do not retry a failed repair; leave it to an operator
             if process.returncode:
                 self._interrupted = None
                 raise failure(errors, process.returncode)
@@ -104,7 +112,10 @@ class Drills:
                 self._interrupted.repaired = time.time()
 
     async def prefetch(self) -> None:
-        """List the drills for the first viewer. `list_once` lists them again, and reports a failure."""
+        """List the drills provisionally, before a page is open.
+
+        Errors are ignored: `list_once` lists the drills again.
+        """
         async with self._listing_lock:
             if not self.offered:
                 with suppress(StackError):
@@ -136,7 +147,7 @@ class Drills:
             assert process.stderr is not None
             self._process = process
             async for line in process.stdout:
-                if line.startswith(b"{"):  # others are for a terminal
+                if line.startswith(b"{"):  # the other lines are meant for a terminal
                     run.facts.append(json.loads(line))
                     run.over = run.happened("recovered") is not None
             errors = await process.stderr.read()
@@ -144,9 +155,9 @@ class Drills:
                 raise failure(errors, process.returncode)
 
     async def repair(self) -> None:
-        """Undo the fault now, without waiting for its symptom or alerts. Raises `StackError` if none is active."""
+        """Undo the fault now, without waiting for its symptom or alerts. Raises `StackError` if no drill is running."""
         if self._process is None or self._process.stdin is None or self._process.returncode is not None:
             raise StackError("the control room has no active fault")
-        with suppress(ConnectionError):  # it has just ended
+        with suppress(ConnectionError):  # the drill has just ended
             self._process.stdin.write(b"repair\n")
             await self._process.stdin.drain()

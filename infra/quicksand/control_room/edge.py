@@ -11,9 +11,10 @@ from quicksand.base.services import SERVICES
 from quicksand.control_room.snapshot import Instance, State
 
 PATH = "/;csv;norefresh"
-NOT_INSTANCES = ("FRONTEND", "BACKEND", "any")  # totals, and the backup server at a Kubernetes Service
-RATE_SECONDS = 5.0  # over which requests are counted
-# By the result of HAProxy's last health check: connection refused, a timeout, or an error status.
+NOT_INSTANCES = ("FRONTEND", "BACKEND", "any")  # rows with totals, and the fallback server on Kubernetes
+RATE_SECONDS = 5.0  # the window over which the request rate is averaged
+# The state of an instance that is not up, keyed by the result of HAProxy's last health check: connection refused, a
+# timeout, or an error status.
 STATES: dict[str, State] = {"L4CON": "gone", "L4TOUT": "silent", "L7TOUT": "silent", "L7STS": "waiting"}
 
 Row = dict[str, str]
@@ -23,7 +24,7 @@ class EdgePoller:
     def __init__(self, http: aiohttp.ClientSession, url: str, stand_ins: Collection[str]) -> None:
         self._http = http
         self._url = url
-        self._stand_ins = stand_ins  # temporary instances, which are listed only while they are ready
+        self._stand_ins = stand_ins  # temporary instances of a rolling deployment; listed only while they are ready
         self._totals: list[tuple[float, int]] = []  # each poll's time, and the total of requests until then
 
     async def look(self) -> tuple[dict[str, list[Instance]], float]:

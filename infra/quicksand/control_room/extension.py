@@ -17,7 +17,7 @@ from quicksand.control_room.subjects import Subjects
 from quicksand.control_room.visitors import Client, ScriptClient
 
 FOLDER = f"loadtest/{PROJECT.package}/control_room"
-PAGE = CHECKOUT / FOLDER / "page"  # project.js, project.css, and what they import
+PAGE = CHECKOUT / FOLDER / "page"  # holds project.js, project.css, and what they import
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -25,20 +25,22 @@ class Extension:
     """A project's changes to the control room. Assign it to `EXTENSION`. Every field is an optional keyword."""
 
     client: type[Client] = ScriptClient  # starts a saga
-    options: type[BaseModel] | None = None  # the form's further fields, for the client; drills use their defaults
-    subjects: type[Subjects] = Subjects  # reads the list and the totals
-    details: Details | None = None  # further fields of a subject's history
-    compensations: Collection[str] = ()  # event types and kinds of effects, which the waterfall marks
+    options: type[BaseModel] | None = None  # extra form fields, passed to `client`; drills use their defaults
+    subjects: type[Subjects] = Subjects  # reads the list of sagas and the totals
+    details: Details | None = None  # adds fields to the history of a saga
+    compensations: Collection[str] = ()  # event types and effect kinds that the chart marks as compensations
     sentences: type[Sentences] = Sentences  # writes the page's headline
     rules: Mapping[int, Rule] = field(default_factory=dict)  # descriptions of invariants, by number
-    figures: Mapping[str, str] = field(default_factory=dict)  # PromQL queries, whose values the page gets by name
-    checks: Mapping[str, Check] = field(default_factory=dict)  # by simulator, instead of its readiness check
+    # PromQL queries, keyed by the name under which the page gets the result.
+    figures: Mapping[str, str] = field(default_factory=dict)
+    # Health checks that replace a simulator's readiness check, keyed by simulator.
+    checks: Mapping[str, Check] = field(default_factory=dict)
 
 
 def load() -> Extension:
     """Return the project's extension, or the default. Raises `DeclarationError` if it is invalid."""
     module = PROJECT.module("control_room")
-    if module is None or module.__file__ is None:  # a folder with page files only
+    if module is None or module.__file__ is None:  # no such module, or a folder with only page files
         return Extension()
     found = getattr(module, "EXTENSION", None)
     if not isinstance(found, Extension):

@@ -1,4 +1,4 @@
-"""Polls RabbitMQ's statistics for the state and queue depths of external services, whose databases we cannot read."""
+"""Polls RabbitMQ for the state and queue depths of services outside the stack, whose databases we cannot read."""
 
 import math
 from collections import Counter, defaultdict
@@ -23,9 +23,10 @@ class ExternalPoller:
         self._publishers = {service.vhost: name for name, service in DECLARED.items()}
 
     async def look(self) -> tuple[dict[str, Outside], dict[str, list[int]]]:
-        """Return each external service's state, and the queue depths by "publisher>subscriber" and partition.
+        """Return each external service's state, and the queue depths per partition, keyed by "publisher>subscriber".
 
-        A service is ready while it consumes, and unknown without queues or a broker. A message may hold several events.
+        A service counts as ready while it has a consumer. Its state is unknown if it has no queues, or if the broker is
+        down. The depths count messages, and a message may hold several events.
         """
         consumers: Counter[str] = Counter()
         depths: defaultdict[str, list[tuple[int, int]]] = defaultdict(list)
@@ -42,7 +43,8 @@ class ExternalPoller:
     async def _rows(self) -> list[dict[str, Any]]:
         rows: list[dict[str, Any]] = []
         if EXTERNAL:
-            with self._failures.attempt("Reading the queues", *FAILURES, grace_seconds=math.inf):  # the map shows it
+            # A failure is only logged, because the page already shows the broker's state.
+            with self._failures.attempt("Reading the queues", *FAILURES, grace_seconds=math.inf):
                 async with self._http.get(self._url, headers=self._auth_headers, raise_for_status=True) as response:
                     rows = await response.json()
         return rows

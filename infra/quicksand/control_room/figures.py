@@ -38,12 +38,15 @@ class PrometheusPoller:
         self._refresh_at = 0.0
         self._curve = ""
         self.known: dict[str, float] = {}  # the value of each query, by name
-        self.faults: list[str] = []  # each as "FAULT TARGET", whichever process has injected it
+        self.faults: list[str] = []  # each as "FAULT TARGET", including faults that other processes have injected
         self.drill = ""
         self.alerts: list[Alert] = []
 
     async def look(self, curve: str) -> None:
-        """Refresh the results. The query `curve`, if given, is named `symptom`. A failure keeps the last alerts."""
+        """Refresh the results. If Prometheus cannot be queried, only the last alerts are kept.
+
+        `curve` is an optional PromQL query for a drill's chart. Its value goes into `known` as `symptom`.
+        """
         if time.monotonic() < self._refresh_at and curve == self._curve:
             return
         self._refresh_at, self._curve = time.monotonic() + REFRESH_SECONDS, curve
@@ -69,7 +72,7 @@ class PrometheusPoller:
 
 
 def _alert(alert: dict[str, Any]) -> Alert:
-    """Convert an alert of Prometheus' API. An SLO's alert is named as in drills: `SagasInTimeBurning (lab)`."""
+    """Convert an alert from Prometheus' API. An SLO alert's `set` label is appended to its name, as drills do."""
     labels = alert["labels"]
     name = f"{labels['alertname']} ({labels['set']})" if "set" in labels else labels["alertname"]
     return Alert(name, datetime.fromisoformat(alert["activeAt"]).timestamp())

@@ -11,8 +11,8 @@ from starlette.responses import JSONResponse
 from starlette.types import ASGIApp, Receive, Scope, Send
 
 LOOPBACK_HOST = re.compile(r"(localhost|127\.0\.0\.1|\[::1\])(:\d+)?", re.IGNORECASE)
-SAME_ORIGIN = {None, "same-origin", "none"}  # no header: not a browser; `none`: the user has typed the address
-LINKABLE = re.compile(r"/|/room/page/.*|(/room)?/dashboards(/|/d/[^/]+)?")  # may be opened from a link anywhere
+SAME_ORIGIN = {None, "same-origin", "none"}  # values of Sec-Fetch-Site; None: not a browser; "none": a typed address
+LINKABLE = re.compile(r"/|/room/page/.*|(/room)?/dashboards(/|/d/[^/]+)?")  # paths that other sites may link to
 HEADERS = {
     "Cache-Control": "no-store",
     "X-Content-Type-Options": "nosniff",

@@ -1,8 +1,8 @@
 """Measures the flow of events on each lane, which is a pair of a publisher and a subscriber.
 
 An event is in flight while it is in the publisher's outbox and not in the subscriber's inbox. That covers every cause
-of delay: a relay, the broker, or a frozen subscriber with unacknowledged messages. Only the newest events are read,
-more of them during a backlog, so a long history costs nothing. The module `external` covers external services.
+of delay: a relay, the broker, or a frozen subscriber with unacknowledged messages. Only the newest events are read
+(more during a backlog), so a long history costs nothing. A *subject* is the id of the aggregate that a saga is about.
 """
 
 import time
@@ -16,16 +16,17 @@ from quicksand.clients.broker import subscriptions
 from quicksand.control_room.databases import Databases
 from quicksand.control_room.snapshot import SLOW_SECONDS, Lane
 
-MIN_EVENTS, MAX_EVENTS = 100, 6400  # the range of how many of a service's newest events are read
+MIN_EVENTS, MAX_EVENTS = 100, 6400  # bounds on how many of a service's newest events a poll reads
 LATE_SECONDS = 1.0
 RATE_SECONDS = 10.0
-KEPT_SECONDS = 86400.0
-OVERDUE_SECONDS = 600.0  # an older unhandled event may predate its subscriber
-# An outbox row that is the first event of one of the project's own sagas.
+KEPT_SECONDS = 86400.0  # older events are not read
+OVERDUE_SECONDS = 600.0  # older unhandled events are not counted as overdue: they may predate their subscriber
+# An SQL condition: this outbox row is the first event of a saga. Quicksand's built-in erasure saga does not count.
 STARTS = "causation_id IS NULL AND sequence = 1 AND type <> 'erasure.requested.v1'"
 EVENTS = f"SELECT id, shard, type, subject, {STARTS} FROM outbox WHERE id >= $1 ORDER BY id DESC LIMIT $2"  # noqa: S608  a constant
 HANDLED = "SELECT id FROM inbox WHERE id = ANY($1)"
-# By subject, because an external service's ids need not sort by time.
+# Selects the events received from a service outside the stack. Selects by subject, because the event ids of such a
+# service need not sort by time.
 RECEIVED = """
     SELECT extract(epoch FROM handled_at)::float8, type, subject FROM inbox
     WHERE subject = ANY($1) AND source = $2 ORDER BY handled_at DESC
@@ -41,21 +42,25 @@ class Event(NamedTuple):
 
 
 class LanePoller:
-    """Polls all lanes. `delayed` counts the subjects with a waiting event; `overdue` has those with an old one."""
+    """Polls all lanes. `delayed` counts the subjects with a waiting event; `overdue` has those that wait too long."""
 
     def __init__(self, databases: Databases) -> None:
         self._databases = databases
         self._subscribers = subscriptions(DECLARED)
         self._limits = dict.fromkeys(SERVICES, MIN_EVENTS)
         began = least_id(time.time())
-        self._newest: defaultdict[str, UUID] = defaultdict(lambda: began)  # by lane, and by publisher
+        # The newest event id seen, by lane or publisher.
+        self._newest: defaultdict[str, UUID] = defaultdict(lambda: began)
         self.delayed = 0
         self.overdue: set[UUID] = set()
 
     async def look(self) -> tuple[dict[str, Lane], Lane]:
-        """Return the lanes with events by "publisher>subscriber", and a lane of saga starts. Raises `AwayError`."""
+        """Return the lanes that have events, keyed by "publisher>subscriber", and a pseudo-lane of saga starts.
+
+        Raises `AwayError` if no Postgres node responds.
+        """
         lanes: dict[str, Lane] = {}
-        shards: dict[UUID, int] = {}  # of the newest subjects
+        shards: dict[UUID, int] = {}  # the partition of each recent subject
         starts, delayed, overdue = [], set(), set()
         oldest, slow = (least_id(time.time() - seconds) for seconds in (OVERDUE_SECONDS, SLOW_SECONDS))
         for publisher in SERVICES:
@@ -87,7 +92,7 @@ class LanePoller:
         return subscribed
 
     async def _late_events(self, subscriber: str, events: Sequence[Event]) -> list[Event]:
-        """Return the events that the subscriber has not handled, if one of them is older than a second."""
+        """Return all events that the subscriber has not handled, but only if at least one is older than a second."""
         if subscriber in EXTERNAL:
             return []
         old = least_id(time.time() - LATE_SECONDS)
@@ -119,12 +124,12 @@ class LanePoller:
 
 
 def least_id(moment: float) -> UUID:
-    """Return the smallest UUIDv7 of a UNIX time."""
+    """Return the smallest UUIDv7 that can be generated at this UNIX time."""
     return UUID(int=int(moment * 1000) << 80)
 
 
 def by_partition(numbers: Iterable[tuple[int, int]]) -> list[int]:
-    """Sum pairs of (partition, number) into a list with one entry per partition, at least four."""
+    """Sum pairs of (partition, number) into a list with one entry per partition. The list has at least four entries."""
     found = [0, 0, 0, 0]
     for shard, number in numbers:
         found += [0] * (shard + 1 - len(found))

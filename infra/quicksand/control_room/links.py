@@ -9,14 +9,14 @@ CONNECT_SECONDS = 2.0
 
 
 class Links:
-    """`running` has the names of the `host:port` addresses that accepted a connection at the last poll."""
+    """`running` has the keys of the `addresses` (`host:port`) that accepted a connection at the last poll."""
 
     def __init__(self, addresses: Mapping[str, str]) -> None:
         self._addresses = addresses
         self.running: set[str] = set()
 
     async def look(self) -> None:
-        """Check the addresses one by one: the DNS lookup of a missing container blocks its thread for seconds."""
+        """Check the addresses one by one, so that slow DNS lookups of missing containers cannot use up the threads."""
         for name, address in self._addresses.items():
             if await asyncio.to_thread(_is_listening, address):
                 self.running.add(name)

@@ -14,15 +14,15 @@ from markdown_it.token import Token
 
 from quicksand.base.checkout import CHECKOUT, KIT
 
-# None of these files has a secret.
+# The only paths that may be served. None of these files contains a secret.
 READABLE = re.compile(r"(docs|services|loadtest/drills|infra/quicksand/drill/drills)(/[\w-]+)+\.(md|py|yml)")
-COMMENT = re.compile(r"^<!--.*-->$", re.MULTILINE)  # marks a generated region
+COMMENT = re.compile(r"^<!--.*-->$", re.MULTILINE)  # HTML comments, which delimit generated text
 TEMPLATE = Path(__file__).with_name("read.html")
 MARKDOWN = MarkdownIt("js-default", {"html": False})
 
 
 def find(path: str) -> Path | None:
-    """Return the project's file, else Quicksand's; `None` if there is none, or it may not be served."""
+    """Return the project's file at this path, or else Quicksand's. `None` if it is missing or may not be served."""
     if not READABLE.fullmatch(path):
         return None
     return next((root / path for root in (CHECKOUT, KIT) if (root / path).is_file()), None)
@@ -52,13 +52,14 @@ def render(markdown: str, path: str) -> str:
         if before.type == "heading_open":
             text = "".join(child.content for child in token.children or ())
             before.attrSet("id", re.sub(r"[^\w -]", "", text.lower()).replace(" ", "-"))
-        if alignment := before.attrs.pop("style", None):  # of a table's cell; the security policy forbids inline styles
+        if alignment := before.attrs.pop("style", None):  # use a class: our CSP forbids inline styles
             before.attrSet("class", str(alignment).removeprefix("text-align:"))
     html = str(MARKDOWN.renderer.render(tokens, MARKDOWN.options, {}))
-    return html.replace("<th></th>", "<td></td>")  # a screen reader would announce an empty heading
+    return html.replace("<th></th>", "<td></td>")  # a screen reader would announce an empty header cell
 
 
 def _filter_inline(tokens: Sequence[Token], path: str) -> Iterator[Token]:
+    """Drop images, and turn links that cannot be followed into plain text."""
     linked = True
     for token in tokens:
         if token.type == "link_open":

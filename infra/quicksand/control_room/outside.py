@@ -12,16 +12,17 @@ from quicksand.control_room.places import Places
 from quicksand.control_room.snapshot import Outside
 
 TIMEOUT_SECONDS = 1.0
-GRACE_SECONDS = 10.0  # a failing poll is shown only after this long, because a busy host misses single ones
+GRACE_SECONDS = 10.0  # a failing poll is shown only after this long, because single polls fail on a busy host
 FAILURES = (aiohttp.ClientError, OSError, TimeoutError, ValueError, LookupError)
 MONITOR = "monitor"
 
-# Given a simulator's URL, returns its problem ("is slow"), or "". It raises if there is no response.
+# A simulator's health check. Given the simulator's URL, it returns a problem such as "is slow", or "" if there is none.
+# It raises if the simulator does not respond.
 Check = Callable[[aiohttp.ClientSession, str], Awaitable[str]]
 
 
 class HealthChecks:
-    """Runs the health checks. `checks` replace the readiness checks of the simulators that they name."""
+    """Runs the health checks. `checks` is keyed by simulator, and replaces those simulators' readiness checks."""
 
     def __init__(
         self, http: aiohttp.ClientSession, places: Places, failures: Failures, checks: Mapping[str, Check]
@@ -45,7 +46,8 @@ class HealthChecks:
         try:
             found = await check
         except FAILURES as error:
-            self._failures.report(activity, error, *FAILURES, grace_seconds=math.inf)  # the map shows it
+            # Only log; the page shows the state.
+            self._failures.report(activity, error, *FAILURES, grace_seconds=math.inf)
             return Outside("silent" if isinstance(error, TimeoutError) else "gone")
         except Exception as error:  # noqa: BLE001  a project's check may raise anything
             self._failures.report(activity, error)
@@ -54,13 +56,16 @@ class HealthChecks:
         return found
 
     async def _broker(self) -> Outside:
-        """Check RabbitMQ's resource alarms, during which it blocks publishers."""
+        """Check RabbitMQ's memory and disk alarms. While an alarm is on, RabbitMQ blocks publishers."""
         url = f"{self._places.broker}/api/health/checks/local-alarms"
         async with self._http.get(url, headers=self._auth_headers) as response:
             return Outside("ready", "" if response.status == 200 else "blocks publishers")
 
     async def _redis(self) -> Outside:
-        """Send HELLO, for which even an authentication error proves life. A paused server rejects PING at once."""
+        """Send HELLO without logging in. Any reply, even an authentication error, shows that Redis responds.
+
+        PING would not detect a paused Redis, which rejects an unauthenticated PING at once.
+        """
         host, _, port = self._places.redis.rpartition(":")
         async with asyncio.timeout(TIMEOUT_SECONDS):
             reader, writer = await asyncio.open_connection(host, int(port))

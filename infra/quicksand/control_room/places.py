@@ -31,13 +31,13 @@ class Places:
     broker: str
     redis: str
     prometheus: str
-    nodes: Mapping[str, str]  # by name
+    nodes: Mapping[str, str]  # the Postgres nodes, keyed by name
     secrets: Path
-    simulators: Mapping[str, str]  # URLs, by name
-    logs: Path | None = None  # where the services' logs are, if they can be read here
-    journal: Path | None = None  # the record of the active fault: `quicksand.drill.journal`
-    stand_ins: frozenset[str] = frozenset()  # instances that exist only while others are replaced
-    optional: Mapping[str, str] = field(default_factory=dict)  # `host:port` of servers that may run, by host
+    simulators: Mapping[str, str]  # URLs, keyed by simulator
+    logs: Path | None = None  # the directory of the services' logs, if this process can read them
+    journal: Path | None = None  # the file in which a running drill records its fault
+    stand_ins: frozenset[str] = frozenset()  # temporary instances of a rolling deployment
+    optional: Mapping[str, str] = field(default_factory=dict)  # host -> `host:port` of optional servers
 
     @classmethod
     def load(cls, environ: Mapping[str, str]) -> Self:

@@ -1,4 +1,4 @@
-"""Polls all parts of the stack concurrently into one snapshot. If the databases are down, the last flow is kept."""
+"""Polls all components concurrently into one snapshot. While Postgres is down, the last data on sagas is kept."""
 
 import asyncio
 import time
@@ -18,7 +18,7 @@ from quicksand.control_room.places import Places
 from quicksand.control_room.snapshot import Flow, Instance, Lane, Node, Outside, Seen
 
 Server = TypeVar("Server", Node, Outside)
-START_SECONDS = 150.0  # after the control room's start; a part that is missing for longer counts as broken
+START_SECONDS = 150.0  # for this long after the control room's start, a missing component counts as starting
 
 
 class Poller:
@@ -35,7 +35,7 @@ class Poller:
         self._starting_until = time.monotonic() + START_SECONDS
 
     async def look(self, curve: str = "") -> Seen:
-        """Return a snapshot, within about two seconds. `curve` is a PromQL query for the figure `symptom`."""
+        """Return a snapshot, within about two seconds. `curve` is an optional PromQL query for a drill's chart."""
         (services, requests), nodes, (broker, redis, simulators), (external, depths), _ = await asyncio.gather(
             self._read_edge(),
             self._read_flow(),
@@ -65,7 +65,7 @@ class Poller:
         return snapshot
 
     def _debounced(self, name: str, latest: Server) -> Server:
-        """Ignore a server's first timeout, which a busy host may cause. It counts as hanging from the second one."""
+        """Return a server's latest state, but ignore a single timeout, which a busy host may cause."""
         last, self._last[name] = self._last.get(name), latest
         return last if latest.state == "silent" and isinstance(last, type(latest)) and last.state == "ready" else latest
 

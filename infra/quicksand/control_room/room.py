@@ -31,22 +31,25 @@ from quicksand.control_room.visitors import CHECKING, REQUEST_SECONDS, TrafficGe
 
 POLL_SECONDS = 0.5
 POLL_TIMEOUT_SECONDS = 1.0
-LEAVE_SECONDS = 10.0  # without a viewer, before faults are undone; a page that reloads is absent briefly
+LEAVE_SECONDS = 10.0  # faults are undone after this long without an open page; long enough for a reload
 VERIFY_DEADLINE_SECONDS = 90.0  # how long `verify` is retried while a killed component restarts
 VERIFY_RETRY_SECONDS = 3.0
 ROUTES_POLL_SECONDS = 2.0
-RECENT_POLLS = 20  # polls from before a drill that its chart includes
-MAX_RECORDED = 20_000  # sagas: in a container the client history is in memory (tmpfs)
+RECENT_POLLS = 20  # a drill's chart also shows this many polls from before the drill
+MAX_RECORDED = 20_000  # sagas per client history; limited because a container keeps that file in memory (tmpfs)
 DRILL = "The drill"
 MIN_DRILL_RATE = 4  # sagas per second: a drill shows nothing without traffic
 
 
 class NoOptions(BaseModel):
-    """The form has no further fields."""
+    """The default options for starting a saga: the page's form has no extra fields."""
 
 
 class Room:
-    """Streams the stack's state to open pages, and runs their actions. A bad extension raises `DeclarationError`."""
+    """Streams the stack's state to open pages, and runs the actions that the pages request.
+
+    The constructor raises `DeclarationError` if the project's extension of the control room is invalid.
+    """
 
     def __init__(self, places: Places) -> None:
         self.places = places
@@ -115,26 +118,29 @@ class Room:
             self._viewers -= 1
 
     async def start(self, options: BaseModel) -> UUID | None:
-        """Start one saga, and list it. Returns its subject, if known. Raises `StackError` if it was rejected."""
+        """Start one saga, and add it to the page's list. Returns its id, if known. Raises `StackError` if rejected."""
         if subject := await self.traffic.start(options):
             self._poller.subjects.show(subject)
         return subject
 
     def set_traffic(self, per_second: int, options: BaseModel) -> None:
-        """Set the rate and options of the traffic. Raises `StackError` if a running drill needs the current ones."""
+        """Set the traffic's rate and options. Raises `StackError` for a change that would disturb a running drill."""
         if self._is_busy and (per_second == 0 or options != self.options()):
             raise StackError("a drill needs traffic with the default options: repair it first")
         self.traffic.per_second, self.traffic.options = per_second, options
 
     async def story(self, subject: UUID) -> dict[str, Any]:
-        """Return a subject's `Story` with the extension's details. Raises `StackError` if it does not exist."""
+        """Return the history of the saga with the id `subject`. Raises `StackError` if there is no such saga."""
         databases, details = self._poller.databases, self._extension.details
         story = asdict(await load_story(databases, self.places.logs, subject, self._extension.compensations))
         more = await details(databases, self._poll_http, self.places, subject) if details else {}
         return story | more | {"steps": [*story["steps"], *map(asdict, more.get("steps", ()))]}
 
     async def drill(self, name: str) -> None:
-        """Start a drill. Raises `StackError` if another is running, or the stack does not support this one."""
+        """Start a drill.
+
+        Raises `StackError` if another drill is running, or if the stack does not support this drill.
+        """
         offered = self.drills.offered
         if name not in offered:
             raise StackError(f"there is no drill '{name}'")
@@ -152,7 +158,7 @@ class Room:
             self._drill_task = asyncio.create_task(self._run_drill(self._run))
 
     async def repair(self) -> None:
-        """Undo the fault now, or cancel a drill before its injection. Raises `StackError` if there is neither."""
+        """Undo the fault now, or cancel a drill that has not injected it yet. Raises `StackError` if no drill runs."""
         async with self._lock:
             if self._is_busy and self._run and not self._run.happened("fault in"):
                 await self._stop_drill()
@@ -175,7 +181,7 @@ class Room:
             raise StackError("the fault of an interrupted drill is being repaired: try again in a few seconds")
 
     async def _prefetch(self) -> None:
-        """Wait until the edge reaches the services, because the available drills depend on what runs."""
+        """List the drills as soon as the edge reaches the services, because the list depends on what is running."""
         while not self.drills.offered:
             with suppress(aiohttp.ClientError, TimeoutError):
                 async with self._poll_http.get(f"{self.places.edge_metrics}/routes", raise_for_status=True):
@@ -184,6 +190,8 @@ class Room:
         await self.drills.prefetch()
 
     def _recover_soon(self) -> None:
+        """If a killed drill has left its fault active, start the repair in the background."""
+
         async def recover() -> None:
             try:
                 await self.drills.recover()
@@ -206,7 +214,7 @@ class Room:
             self._checking = False
 
     def _spawn(self, activity: str, work: Coroutine[None, None, None]) -> None:
-        """Run the work in the background. The page shows its failure under the name `activity`."""
+        """Run the work in the background. If it fails, the page shows the error under the name `activity`."""
 
         async def attempt() -> None:
             with self.failures.attempt(activity):
@@ -226,7 +234,7 @@ class Room:
         return playing and self._run is not None and self._run.verdict is None
 
     async def _run_drill(self, run: Run) -> None:
-        """Run a drill, and verify as soon as the services have recovered. Its alerts may take longer to resolve."""
+        """Run a drill, and verify as soon as the services have recovered, without waiting for the alerts to resolve."""
         self.failures.clear(DRILL)
         playing = asyncio.create_task(self.drills.play(run, self.traffic.told))
         try:
@@ -235,16 +243,16 @@ class Room:
             if run.over:
                 run.verdict = await self._verify_with_retries()
             await playing
-        except Exception as error:  # noqa: BLE001  no caller waits for it
-            rejected = isinstance(error, StackError) and not run.over  # the page shows that in place of a verdict
+        except Exception as error:  # noqa: BLE001  a background task has no caller to raise to
+            rejected = isinstance(error, StackError) and not run.over  # shown in place of the drill's result
             run.refusal = str(error) if rejected else ""
             self.failures.report(DRILL, error, grace_seconds=math.inf if rejected else 0)
         finally:
             await cancel_and_wait(playing)
-            self._recover_soon()  # its process may have been killed
+            self._recover_soon()  # the drill's process may have been killed
 
     async def _verify_with_retries(self) -> VerifyResult:
-        """Run `verify`, with retries: it reads every Postgres node, and the services may recover before one is back."""
+        """Run `verify`, with retries: it needs every Postgres node, and a killed node may still be restarting."""
         deadline = time.monotonic() + VERIFY_DEADLINE_SECONDS
         await self._check()
         while self._verdict.refusal and time.monotonic() < deadline:
@@ -253,7 +261,7 @@ class Room:
         return self._verdict
 
     async def _stop_drill(self) -> None:
-        """Cancel the drill, and wait for it. Never cancel twice, which would interrupt the undo of its fault."""
+        """Cancel the drill, and wait for it. Never cancel twice, which would interrupt the undoing of the fault."""
         if playing := self._drill_task:
             if playing is not self._cancelled:
                 self._cancelled = playing
@@ -280,11 +288,12 @@ class Room:
             began = time.monotonic()
             if self._viewers:
                 self._latest = json.dumps(await self._state(), default=str).encode()
-                last_viewed, idle = time.monotonic(), False  # a slow update does not count as the page's absence
+                # Read the clock again, so that a slow poll does not count as time without a page.
+                last_viewed, idle = time.monotonic(), False
                 async with self._updated:
                     self._updated.notify_all()
             elif idle and (self._is_busy or self.traffic.per_second) and not self._lock.locked():
-                last_viewed, idle = began, False  # a client without a page has started a drill or traffic
+                last_viewed, idle = began, False  # an API client has started a drill or traffic; time it out too
             elif not idle and began - last_viewed > LEAVE_SECONDS:
                 idle = True
                 self._poller.databases.close()
@@ -331,7 +340,10 @@ class Room:
         }
 
     def _fault(self, snapshot: Seen) -> Fault | None:
-        """Return the lasting fault of any active drill. Our own drill takes precedence, because Prometheus lags."""
+        """Return the active drill's fault, unless that fault is instantaneous.
+
+        For a drill started here, use our own state instead of Prometheus' data, which lags.
+        """
         name = snapshot.drill
         if self._run and self._is_busy and self._run.happened("fault in"):
             name = self._run.name if self._run.at_work else ""

@@ -6,7 +6,7 @@ from quicksand.base.services import SERVICES
 
 
 class Rule(NamedTuple):
-    """The texts for one invariant: a `short` label, a `long` description, and the headline while it is `broken`.
+    """The texts for one invariant: a `short` label, a `long` description, and the headline for when it is `broken`.
 
     A `main` invariant is always visible on the page.
     """
@@ -26,6 +26,7 @@ class Rule(NamedTuple):
         )
 
 
+# Keyed by the invariant's number in `verify`. The missing numbers are left to a project's own invariants.
 RULES = {
     0: Rule("All work completes", "Queues, outboxes and effects drain.", "Some work never completes."),
     1: Rule(

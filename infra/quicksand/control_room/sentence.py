@@ -7,15 +7,15 @@ from quicksand.base.project import PROJECT
 from quicksand.control_room.snapshot import SLOW_SECONDS, Outside, Seen, State
 
 MIN_BACKLOG = 5  # the headline mentions sagas in flight only above this number
-MAX_NAMED = 3  # how many of the starting parts the headline names
+MAX_NAMED = 3  # the headline names at most this many components that are still starting
 ABSENT: dict[State, str] = {"gone": "is down", "silent": "hangs", "waiting": "is not ready"}
-SUBJECTS = PROJECT.subjects
+SUBJECTS = PROJECT.subjects  # the project's plural noun for its sagas, such as "bookings"
 
 
 class Sentence(NamedTuple):
-    """A headline. `bad` says what is broken, `rest` its consequence or that all is well, and `soft` is a side note.
+    """A headline. `bad` says what is broken, `rest` gives the consequence or says that all is well, `soft` is a note.
 
-    With `degraded`, the problem is no outage, because every component is up.
+    `degraded` marks a problem that is not an outage: every component is up.
     """
 
     bad: str = ""
@@ -25,7 +25,7 @@ class Sentence(NamedTuple):
 
 
 class Sentences:
-    """Writes the control room's headline. A subclass says what an outage means for the project's users."""
+    """Writes the control room's headline. A project can subclass it to say what an outage means for its users."""
 
     whole = "The stack"
     """The name of the whole system, at the start of a sentence."""
@@ -95,7 +95,7 @@ class Sentences:
 
 
 def service(seen: Seen, name: str) -> str:
-    """Describe a service without a ready instance, as in "is down". Returns "" if one is ready, or unknown."""
+    """Describe a service's outage, as in "is down". Returns "" if an instance is ready, or if the state is unknown."""
     instances = seen.services.get(name)
     states = {one.state for one in instances or ()}
     if instances is None or "ready" in states:
@@ -109,7 +109,7 @@ def server(found: Outside) -> str:
 
 
 def waiting(number: int, where: str, what: str = "") -> str:
-    """Say that `number` items wait `where`. `what` is their singular noun, by default the project's subject."""
+    """Say that `number` items wait `where`. `what` is the items' singular noun, by default one like "booking"."""
     one, many = (what, f"{what}s") if what else (PROJECT.subject, SUBJECTS)
     if number == 0:
         return f"No {one} is waiting."
@@ -136,7 +136,7 @@ def _cache(seen: Seen) -> Iterator[Sentence]:
 
 
 def _redundancy(seen: Seen) -> Iterator[Sentence]:
-    """Yield a headline for each missing node or instance whose work others have taken over."""
+    """Yield a headline for each missing node or instance whose work has been taken over by another."""
     for node in seen.nodes:
         if node.state != "ready":
             leader = seen.leader
@@ -150,7 +150,7 @@ def _redundancy(seen: Seen) -> Iterator[Sentence]:
 
 
 def _drill_fault(seen: Seen) -> Iterator[Sentence]:
-    """Yield the title of a drill's fault that no health check shows."""
+    """Yield the title of the active drill's fault, as a fallback for faults that no health check detects."""
     if seen.fault:
         number = seen.flow.waiting
         yield Sentence(f"{seen.fault.title}.", f"{number:,} {SUBJECTS} wait safely." if number > MIN_BACKLOG else "")

@@ -23,8 +23,8 @@ class Instance:
 class Node:
     """A Postgres node. `behind` is its replication lag in seconds.
 
-    `leads` says whether it is the primary, and is `None` if it has no database to query. `took_over` means that it was
-    promoted within the last minute.
+    `leads` says whether the node is the primary, or is `None` if the node has no database that we can query.
+    `took_over` means that the node was promoted within the last minute.
     """
 
     name: str
@@ -37,7 +37,10 @@ class Node:
 
 @dataclass
 class Outside:
-    """The health of another server. `trouble` describes a problem of a server that does respond."""
+    """The health of the broker, Redis, a simulator or an external service.
+
+    `trouble` is a problem other than downtime.
+    """
 
     state: State = "unknown"
     trouble: str = ""
@@ -47,7 +50,7 @@ class Outside:
 class Lane:
     """The events from one publisher to one subscriber. Each list has one number per partition."""
 
-    waits: list[int]  # unhandled events; all 0 until one has waited for a second
+    waits: list[int]  # unhandled events; all 0 until some event has waited for a second
     passed: list[int]  # events published since the previous poll
     rate: float = 0.0  # events per second
 
@@ -64,10 +67,10 @@ class Subject:
     at: float  # UNIX time
     what: str  # a short description
     events: list[tuple[str, str, float]] = field(default_factory=list)  # type, detail, and seconds after the start
-    tries: dict[str, int] = field(default_factory=dict)  # attempts of the effects that were retried, by kind
-    waits: list[str] = field(default_factory=list)  # subscribers that have not handled an event, and pending effects
+    tries: dict[str, int] = field(default_factory=dict)  # effect kind -> number of attempts, if retried
+    waits: list[str] = field(default_factory=list)  # subscribers that are behind, and kinds of pending effects
     seconds: float | None = None  # the saga's duration, once it is complete
-    chosen: bool = False  # it was started with a click
+    chosen: bool = False  # whether a user started this saga with a click
 
 
 @dataclass
@@ -77,12 +80,12 @@ class Flow:
     subjects: list[Subject] = field(default_factory=list)  # newest first
     counts: dict[str, int] = field(default_factory=dict)  # totals, by name
     pending: int = 0  # sagas that are not complete
-    waiting: int = 0  # sagas with any work left, which the chart shows
+    waiting: int = 0  # sagas with any work left; the drill's chart plots this number
     overdue: int = 0  # sagas that have waited for longer than `SLOW_SECONDS`
-    draining: bool = False  # fewer are overdue than a few seconds ago
+    draining: bool = False  # whether fewer sagas are overdue than a few seconds ago
     todo: dict[str, int] = field(default_factory=dict)  # pending effects, by kind
     calls: dict[str, int] = field(default_factory=dict)  # pending effects, by service
-    lanes: dict[str, Lane] = field(default_factory=dict)  # by "publisher>subscriber"
+    lanes: dict[str, Lane] = field(default_factory=dict)  # keyed by "publisher>subscriber"
     started: Lane = field(default_factory=lambda: Lane([], []))  # the first events of sagas
     seconds: float | None = None  # the latency of the sagas that have just completed
 
@@ -120,15 +123,15 @@ class Seen:
     broker: Outside = field(default_factory=Outside)
     redis: Outside = field(default_factory=Outside)
     simulators: dict[str, Outside] = field(default_factory=dict)
-    external: dict[str, Outside] = field(default_factory=dict)  # external services, which are ready while they consume
+    external: dict[str, Outside] = field(default_factory=dict)  # services outside the stack
     flow: Flow = field(default_factory=Flow)
     figures: dict[str, float] = field(default_factory=dict)
-    faults: list[str] = field(default_factory=list)  # active now, whichever process has injected them
+    faults: list[str] = field(default_factory=list)  # the active faults, including those of other processes
     drill: str = ""  # the drill with an active fault, according to Prometheus
     fault: Fault | None = None  # that drill's fault, or that of the control room's own drill
     alerts: list[Alert] = field(default_factory=list)
     rejected: bool = False  # the last request of the page's traffic has failed
-    starting: bool = False  # not all parts have been ready at once yet
+    starting: bool = False  # true until all components have been ready at the same time
 
     @property
     def leader(self) -> Node | None:
@@ -136,7 +139,7 @@ class Seen:
 
     @property
     def missing(self) -> list[str]:
-        """The names of the parts that are not ready."""
+        """The names of the components that are not ready."""
         servers = {"RabbitMQ": self.broker, "Redis": self.redis, **self.simulators}
         return [
             *(node.name for node in self.nodes if node.state != "ready"),

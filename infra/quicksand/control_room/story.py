@@ -1,4 +1,7 @@
-"""Reads one subject's history for the page: its events and effects, their waterfall chart, and its log lines."""
+"""Reads one saga's history for the page: its events and effects, a waterfall chart, and its log lines.
+
+A saga is identified by its *subject*, the id of the aggregate that the events are about.
+"""
 
 import asyncio
 import json
@@ -21,10 +24,11 @@ from quicksand.control_room.places import Places
 from quicksand.control_room.waterfall import Step, steps
 from quicksand.ops.story.steps import read
 
-LOG_BYTES = 2_000_000  # of each service's log, from its end
+LOG_BYTES = 2_000_000  # how much of the end of each service's log is searched
 LOG_LINES = 20
 
-# Returns further fields for a subject's history; its `steps` are added to the waterfall. It may raise `StackError`.
+# A project's function that returns extra fields for a saga's history, or raises `StackError`. The field `steps`, if
+# present, is added to the waterfall chart.
 Details = Callable[[Databases, aiohttp.ClientSession, Places, UUID], Awaitable[dict[str, Any]]]
 
 
@@ -35,18 +39,18 @@ class Event:
     type: str
     detail: str
     after: float
-    handled: dict[str, float | None]  # when each subscriber handled it; `None` if it has not
+    handled: dict[str, float | None]  # subscriber -> when it handled the event, or `None` if not yet
 
 
 @dataclass(frozen=True)
 class Story:
     id: UUID
     events: list[Event]
-    calls: list[dict[str, Any]]  # the effects: each one's kind and number of attempts
+    calls: list[dict[str, Any]]  # the kind and the number of attempts of each effect
     steps: list[Step]
     now: float  # UNIX time
-    log: list[str] | None  # `None` where the logs cannot be read
-    trace: str | None  # the trace id, if it was traced
+    log: list[str] | None  # `None` if the logs cannot be read
+    trace: str | None  # the trace id, if the saga was traced
 
 
 async def load_story(databases: Databases, logs: Path | None, subject: UUID, compensations: Collection[str]) -> Story:

@@ -1,6 +1,7 @@
 """Reads the page's list of the newest sagas, and the totals, from the chassis' tables.
 
-If sagas start faster than a person can follow, the list shows a sample. Each stays until newer ones displace it.
+A saga is identified by its *subject*, the id of the aggregate that the events are about. If sagas start faster than a
+person can follow, the list shows a sample. A saga stays in the list until newer sagas displace it.
 """
 
 import time
@@ -29,9 +30,9 @@ CURRENT_SECONDS = 15.0  # a saga that completed longer ago does not count toward
 TREND_POLLS = 20
 DRAINING_SHARE = 0.9  # a backlog below this share of its recent peak is draining
 CHOSEN_SECONDS = 20.0  # how long a saga that was started with a click stays in the list
-LATE_SECONDS = 10.0  # by which an event's id may precede its commit
+LATE_SECONDS = 10.0  # the most by which the time in an event's id may precede the event's commit
 SMALL_TOTAL = 2000  # totals below this are counted at every poll
-COUNTING_SHARE = 0.01  # of the time may be spent on counting larger totals
+COUNTING_SHARE = 0.01  # the share of the time that may be spent on counting larger totals
 COUNTED_MINUTES = 10
 FIRST = "SELECT id, subject, extract(epoch FROM created_at)::float8 AS at"
 NEWEST = f"""
@@ -55,7 +56,7 @@ COUNTS = "SELECT (SELECT count(*) FROM outbox WHERE id >= $1) AS events, (SELECT
 
 
 class Subjects:
-    """Reads the control room's list of sagas, and its totals. By default they come from the chassis' tables.
+    """Reads the control room's list of sagas, and its totals. By default both come from the chassis' tables.
 
     A subclass queries with `await self.databases.ask(service, sql, *arguments)`, which raises `AwayError` if no
     Postgres node responds.
@@ -68,15 +69,15 @@ class Subjects:
         self._lanes = LanePoller(databases)
         self._shown: list[Subject] = []  # newest first
         self._newest = least_id(time.time() - KEPT_SECONDS)
-        self._requested: dict[UUID, float] = {}  # subjects that were started from the page, with the time of the click
-        self._completed: dict[UUID, tuple[float, float]] = {}  # when, and after how many seconds
+        self._requested: dict[UUID, float] = {}  # subjects started from the page -> the time of the click
+        self._completed: dict[UUID, tuple[float, float]] = {}  # subject -> (UNIX time of completion, duration)
         self._overdue: deque[int] = deque(maxlen=TREND_POLLS)
         self._recount_at = 0.0
         self._counts: dict[str, int] = {}
 
     def ends(self) -> Collection[str]:
         """Return the event types that complete a saga. Without any, a saga is complete when nothing is pending."""
-        with suppress(StackError):  # starting a saga reports what is wrong with the script
+        with suppress(StackError):  # an invalid load script is reported later, when a saga is started
             return script().ends
         return ()
 
@@ -85,12 +86,12 @@ class Subjects:
         return dict.fromkeys(subjects, "")
 
     async def count(self) -> dict[str, int]:
-        """Return the page's totals by name. The longer this takes, the less often it is called."""
+        """Return the page's totals by name. The longer this method takes, the less often it is called."""
         rows = await self._query_all(COUNTS, least_id(time.time() - 60 * COUNTED_MINUTES))
         return {name: sum(row[name] for _, row in rows) for name in ("events", "parked")}
 
     async def backlog(self, flow: Flow) -> tuple[int, int]:
-        """Return the number of incomplete sagas, and the number with any work left, which the chart shows."""
+        """Return the number of incomplete sagas, and the number of sagas with any work left (for a drill's chart)."""
         pending = self._lanes.delayed + sum(flow.calls.values())
         return pending, pending
 
@@ -99,7 +100,7 @@ class Subjects:
         return len(self._lanes.overdue | {row["subject"] for _, row in await self._query_all(STALLED, SLOW_SECONDS)})
 
     def is_timed(self, subject: Subject) -> bool:
-        """Whether this saga counts towards the displayed latency. Exclude those that have waited for a person."""
+        """Whether this saga counts towards the displayed latency. Override it to exclude sagas that await a person."""
         return True
 
     def show(self, subject: UUID) -> None:
@@ -167,8 +168,9 @@ class Subjects:
 
     async def _read_events(self) -> None:
         ids = [subject.id for subject in self._shown]
-        since = min(*ids, least_id(self._shown[-1].at - LATE_SECONDS))  # leaves out the partitions of earlier days
-        # Inboxes first: a delivery commits with the events that follow from it, so no saga seems complete too early.
+        since = min(*ids, least_id(self._shown[-1].at - LATE_SECONDS))  # lets Postgres skip earlier days' partitions
+        # Read the inboxes before the outboxes. An inbox row commits together with the events that its handler emits, so
+        # in this order no saga appears complete too early.
         handled = {(name, row["id"]) for name, row in await self._query_all(HANDLED, ids, since)}
         effects = [row for _, row in await self._query_all(EFFECTS, ids)]
         events = sorted(await self._query_all(EVENTS, ids, since), key=lambda found: found[1]["at"])

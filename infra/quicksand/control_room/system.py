@@ -11,7 +11,7 @@ from quicksand.clients.broker import subscriptions
 
 
 def describe() -> dict[str, Any]:
-    """Return the description as JSON data. `lanes` has the event types by "publisher>subscriber"."""
+    """Return the description as JSON data. `lanes` has the event types, keyed by "publisher>subscriber"."""
     lanes: defaultdict[str, list[str]] = defaultdict(list)
     for publisher, types in subscriptions(DECLARED).items():
         for type_, subscribers in types.items():

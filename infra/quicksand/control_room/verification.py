@@ -15,7 +15,7 @@ WAIT_SECONDS = "90"
 MAX_NAMES = 5
 ACTIVITY = "Verifying"
 SUBJECTS = PROJECT.subjects.capitalize()
-QUIESCENCE = 0  # the invariant that the system is quiescent; no other can be checked without it
+QUIESCENCE = 0  # the number of the invariant "no work is in flight", which all other checks require
 
 
 @dataclass
@@ -24,10 +24,10 @@ class VerifyResult:
 
     at: float = 0.0  # UNIX time; 0 before the first check
     seconds: float = 0.0
-    broken: dict[int, list[str]] = field(default_factory=dict)  # the findings, by the number of the invariant
+    broken: dict[int, list[str]] = field(default_factory=dict)  # the number of each violated invariant -> findings
     unasked: list[int] = field(default_factory=list)  # invariants that had no data to check
-    refusal: str = ""  # why `verify` could not check
-    names: dict[int, str] = field(default_factory=dict)  # of all invariants that were checked
+    refusal: str = ""  # why `verify` could not run
+    names: dict[int, str] = field(default_factory=dict)  # number -> name, for all invariants
 
 
 async def check(history: Path, failures: Failures) -> VerifyResult:
@@ -35,7 +35,7 @@ async def check(history: Path, failures: Failures) -> VerifyResult:
     try:
         report = await run_for_json("quicksand.verify", "--json", "--wait", WAIT_SECONDS, "--told", str(history))
     except StackError as error:
-        failures.report(ACTIVITY, error, grace_seconds=math.inf)  # the page shows it as the verdict
+        failures.report(ACTIVITY, error, grace_seconds=math.inf)  # only log; the page shows `refusal`
         return VerifyResult(time.time(), refusal=str(error))
     failures.clear(ACTIVITY)
     found: list[dict[str, Any]] = report["invariants"]

@@ -29,15 +29,16 @@ from quicksand.load.session import Response
 
 REQUEST_SECONDS = 15.0
 MAX_IN_FLIGHT = 100
-MAX_WAITING = 20  # sagas that may queue for the set-up; each of them would retry a failing one
-MAX_VISITS = 100  # runs of the load script to start one saga: some virtual users only read
+MAX_WAITING = 20  # the most sagas that may wait for `Client.prepare`; if that fails, each would repeat it in turn
+MAX_VISITS = 100  # the most runs of the load script for starting one saga, because some runs only read
 CHECKING = "the invariants are being verified: try again in a few seconds"
-# A load script blocks. In the event loop's small default pool, it would delay DNS lookups, and so the polls.
+# Load scripts block, so they get their own threads. In the event loop's small default pool they would delay DNS
+# lookups, and with them the control room's polls.
 THREADS = ThreadPoolExecutor(MAX_IN_FLIGHT, "load script")
 
 
 class Client:
-    """Starts sagas for the control room. Each client history gets a new instance.
+    """Starts sagas for the control room. A new instance is created for each new client history.
 
     A subclass sends its requests with the aiohttp session `self.http`, and records them with `self.recorder`.
     """
@@ -48,10 +49,13 @@ class Client:
         self.recorder = recorder
 
     async def prepare(self) -> None:
-        """Set up what a saga needs. It runs before each `start`, never concurrently, and may raise `StackError`."""
+        """Set up what a saga needs. Called before each `start`, never concurrently. May raise `StackError`."""
 
     async def start(self, options: Any) -> UUID | None:
-        """Start a saga with the extension's `options`. Returns its subject, if known. Raises `StackError`."""
+        """Start a saga with the `options` from the page's form.
+
+        Returns the saga's id, if known. Raises `StackError`.
+        """
         raise NotImplementedError
 
 
@@ -90,6 +94,7 @@ class ScriptClient(Client):
             return None
 
     def _visit(self, transport: Direct) -> Response | None:
+        """Run the load script until it starts a saga or fails. Returns the response to the starting request."""
         assert self._plan is not None
         with closing(transport):
             for _ in range(MAX_VISITS):
@@ -140,7 +145,7 @@ class TrafficGenerator:
         self._record.close()
 
     async def start(self, options: BaseModel) -> UUID | None:
-        """Start one saga. Raises `StackError` saying why that was rejected."""
+        """Start one saga. If the saga is rejected, raises `StackError` with the reason."""
         if self._pauses:
             raise StackError(CHECKING)
         return await asyncio.shield(self._spawn(options))
@@ -169,8 +174,8 @@ class TrafficGenerator:
         self._record.close()
         for last in self._directory.iterdir():
             last.unlink()
-        self.told = self._directory / f"told-{next(self._numbers)}.jsonl"
-        self.recorded = 0  # sagas
+        self.told = self._directory / f"told-{next(self._numbers)}.jsonl"  # the client history's file
+        self.recorded = 0  # the number of sagas in that file
         self._client = self._client_class(self._http, self._places, self._record.enter_context(Recorder(self.told)))
 
     def _spawn(self, options: BaseModel) -> asyncio.Task[UUID | None]:

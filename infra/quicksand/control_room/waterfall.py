@@ -1,7 +1,7 @@
 """Builds a saga's waterfall chart from the timestamps in the chassis' tables. It needs no tracing.
 
-A row's time is the start of its transaction, and its UUIDv7 has the millisecond in which the service made it. The end
-of a commit is not stored, so it counts towards the next bar.
+A row's timestamp is the start of its transaction, and the row's UUIDv7 id has the millisecond in which the service
+created the row. The end of a commit is not stored, so a commit's duration is included in the bar that follows.
 """
 
 import re
@@ -12,12 +12,12 @@ from uuid import UUID
 
 from quicksand.ops.story.steps import Row, Rows
 
-SKEW_SECONDS = 30.0  # an id that is further from its row's time comes from a wrong clock, or has no time
+SKEW_SECONDS = 30.0  # if an id's time is further than this from its row's timestamp, the id's time is not trusted
 
 
 @dataclass(frozen=True)
 class Bar:
-    """An interval in a `Step`, in Unix times. `end` is `None` while it lasts."""
+    """An interval in a `Step`, in Unix times. `end` is `None` while the interval has not ended."""
 
     kind: Literal["commit", "outbox", "queue", "handler", "call"]
     start: float
@@ -45,14 +45,18 @@ def steps(
     subscribers: Mapping[str, Mapping[str, Collection[str]]],
     compensations: Collection[str],
 ) -> list[Step]:
-    """Return the chart's rows, sorted by start. `subscribers` are by publisher and event type."""
+    """Return the chart's rows for the saga of the aggregate `subject`, sorted by start.
+
+    `subscribers` is keyed by publisher, and then by event type.
+    """
     undoing = {*map(unversioned, compensations)}
     deliveries = {(service, row["id"]): row for service, row in inbox}
-    handled = {key: row["at"] for key, row in deliveries.items()}  # becomes the time of the handler's last write
+    # When each handler ended. The loop below advances this from the transaction's start to the handler's last write.
+    handled = {key: row["at"] for key, row in deliveries.items()}
     by_handlers = set()
     for service, row in (*outbox, *effects):
         cause = service, row["causation_id"]
-        if cause in deliveries and deliveries[cause]["at"] == row["at"]:  # the same transaction
+        if cause in deliveries and deliveries[cause]["at"] == row["at"]:  # the handler's own transaction wrote this row
             handled[cause] = max(handled[cause], _uuid_time(row["id"], row["at"]))
             by_handlers.add(row["id"])
 
@@ -71,7 +75,7 @@ def steps(
                 found.append(_handler_step(subscriber, delivery, [queue], handled[subscriber, row["id"]], undoing))
             elif sent is not None:
                 found.append(Step(subscriber, f"on {name}", [Bar("queue", sent, None)], compensates=name in undoing))
-    # The remaining deliveries are in no outbox: webhooks, and events of external services.
+    # The remaining inbox rows have no outbox row: they are webhooks, or events of external services.
     found += [_handler_step(key[0], row, [], handled[key], undoing) for key, row in deliveries.items()]
     found += [_effect_step(service, row, undoing) for service, row in effects]
     return sorted(found, key=lambda step: step.bars[0].start)

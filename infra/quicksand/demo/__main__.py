@@ -40,9 +40,10 @@ from quicksand.stack import remembered
 from quicksand.verify import checks
 
 REQUEST_SECONDS = 15
-MAX_SAGAS = 20  # of the load script, until one succeeds
+MAX_SAGAS = 20  # the most sagas to play from the load script while waiting for one to succeed
 FOLDER = f"loadtest/{PROJECT.package}"
-PROJECT_ERRORS = (AttributeError, LookupError, NameError, TypeError, ValueError)  # in the project's code
+# Reported as bugs in the project's demo.
+PROJECT_ERRORS = (AttributeError, LookupError, NameError, TypeError, ValueError)
 
 Play = Callable[[Demo], Awaitable[None]]
 
@@ -63,7 +64,10 @@ def main() -> None:
 
 
 def _find_play(name: str | None, history_file: Path) -> Play:
-    """Return the project's demo, or else one that plays a saga of its load script. Raises `StackError` without both."""
+    """Return the project's demo, or else a default that plays its load script.
+
+    Raises `StackError` if it has neither.
+    """
     if not SERVICES:
         raise StackError("this project has no service yet: add one with quicksand new-service NAME")
     if module := PROJECT.module("demo"):
@@ -96,7 +100,10 @@ async def _play_one_saga(name: str | None, history_file: Path, demo: Demo) -> No
 
 
 def _has_succeeded(chain: Chain) -> bool:
-    """Whether the chain's first event from the script's `ENDS` is a successful one, as a load test decides it."""
+    """Whether the saga's first final event (one in the load script's `ENDS`) means success.
+
+    Load tests use this rule.
+    """
     ends = [step.type for step in chain.steps if is_outcome(step.type, script().ends)]
     return bool(ends) and is_outcome(ends[0], script().successful_ends)
 
@@ -124,9 +131,9 @@ async def _demonstrate(name: str | None, play: Play, history_file: Path) -> int:
 
 
 def _pages(name: str | None, edge: str) -> dict[str, str]:
-    """Return a description by URL of each page to open next: the front ends, the control room and the dashboards."""
+    """Return the pages to open next, as URL -> description: the front ends, the control room and the dashboards."""
     pages = {edge + one.path: one.description for one in FRONTENDS.values()}
-    with suppress(StackError):  # a remote stack, of which only the addresses are known
+    with suppress(StackError):  # a remote stack has no runtime on this host to ask
         stack = runtimes.running(name)
         if has_room := ROOM in stack.names():
             pages[edge] = "the control room: inject a fault"

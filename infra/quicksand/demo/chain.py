@@ -1,4 +1,7 @@
-"""Reads the chain of events of one saga from all outboxes and inboxes, for the demo to print."""
+"""Reads the chain of events of one saga from all outboxes and inboxes, for the demo to print.
+
+A saga is identified by its *subject*, the id of the aggregate that the events are about.
+"""
 
 import asyncio
 import json
@@ -22,7 +25,8 @@ TYPE_WIDTH = 38
 
 EVENTS = "SELECT id, type, data, created_at FROM outbox WHERE subject = $1 ORDER BY seq"
 HANDLED = "SELECT id, handled_at FROM inbox WHERE subject = $1"
-# A parked event is in the inbox, and a parked effect is done. One snapshot sees an effect in either place.
+# Selects pending effects and parked (dead-lettered) work, which looks finished in `inbox` and `effects`. One statement
+# reads both tables, so that an effect is not missed while it is being parked.
 UNFINISHED = """
     SELECT kind, NULL AS state, NULL AS reason FROM effects WHERE subject = $1 AND done_at IS NULL
     UNION ALL SELECT type, state, reason FROM parked WHERE subject = $1
@@ -85,23 +89,23 @@ class Chains:
             await asyncio.sleep(POLL_SECONDS)
 
     async def subjects(self, ids: Iterable[str]) -> list[UUID]:
-        """Return those `ids` that are the subject of an event, without duplicates."""
+        """Return those of the `ids` that are the subject of an event, without duplicates."""
         found = []
         for id_ in dict.fromkeys(ids):
-            with suppress(ValueError):  # no UUID
+            with suppress(ValueError):  # skip an id that is not a UUID
                 if any((await from_each(self._node, EVENTS, subject := UUID(id_))).values()):
                     found.append(subject)
         return found
 
     async def complete(self, subject: UUID) -> Chain:
-        """Wait until all events and effects of the subject are handled, and return its chain.
+        """Wait until all events and effects of the subject are handled, and return the subject's chain.
 
-        Raises `StackError` if one of its events or effects is parked, or if something is missing for too long.
+        Raises `StackError` if an event or effect is parked, or is still unhandled after `TIMEOUT_SECONDS`.
         """
         deadline = time.monotonic() + TIMEOUT_SECONDS
         while True:
             steps, missing = await self._read(subject)
-            if not steps and not missing:  # a command's events are committed before its response
+            if not steps and not missing:  # do not wait: a command's events are committed before its response
                 raise StackError(f"no service has emitted an event about {subject}: show the id of a saga's subject")
             if not missing:
                 return Chain(subject, steps)
@@ -114,8 +118,8 @@ class Chains:
     async def _read(self, subject: UUID) -> tuple[list[Step], list[str]]:
         """Return the subject's events so far, and a description of each thing that is still pending.
 
-        The inboxes are read first and the outboxes last. If every event found last was already handled at first, and no
-        work was unfinished in between, no further event can follow.
+        Read the inboxes first, then the unfinished work, and the outboxes last. In this order, if every event in the
+        outboxes was already in the inboxes and no work was unfinished, then no further event can follow.
         """
         inboxes = await from_each(self._node, HANDLED, subject)
         unfinished = await from_each(self._node, UNFINISHED, subject)
@@ -142,7 +146,7 @@ class Chains:
 
 
 def _describe_pending(subject: UUID, service: str, kind: str, state: str | None, reason: str | None) -> str:
-    """Describe an open effect, or an event that is retried. Raises `StackError` for one that no retry will handle."""
+    """Describe a pending effect, or an event that is being retried. Raises `StackError` for a dead letter."""
     error = (reason or "").partition("\n")[0]
     if state == "dead":
         raise StackError(

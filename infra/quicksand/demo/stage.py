@@ -54,11 +54,11 @@ class Demo:
         return User(client, name, scope, claims=claims, headers=headers)
 
     async def show(self, subject: UUID | str, *, expect: str | None = None) -> None:
-        """Wait until all events and effects of this subject are handled, and print them.
+        """Wait until all events and effects of a saga are handled, and print them. `subject` is the aggregate's id.
 
-        `expect` is its outcome: the last event of the service that started the saga. Write `"booking.cancelled"`,
-        `"cancelled"`, or with the event's `reason`, `"cancelled (expired)"`. Raises `StackError` for another outcome,
-        for a parked event or effect, and after 60 s.
+        `expect` is the expected outcome: the last event of the service that started the saga. Write
+        `"booking.cancelled"`, `"cancelled"`, or with the event's `reason`, `"cancelled (expired)"`. Raises `StackError`
+        for another outcome, for a parked event or effect, and after 60 s.
         """
         chain = await self.chains.complete(UUID(str(subject)))
         print(chain)

@@ -14,7 +14,7 @@ CLEAR = "\r\x1b[K"
 
 @contextmanager
 def status_line() -> Iterator[Report]:
-    """Yield a function that prints a message. An indented one-line message is a step, which the next one overwrites."""
+    """Yield a function that prints a message. An indented one-line message is progress, and is overwritten later."""
     if not sys.stdout.isatty():
         yield partial(print, flush=True)
         return

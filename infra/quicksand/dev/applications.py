@@ -1,4 +1,4 @@
-"""Scratch databases for the sidecars of a test stack, which must never relay a real application's events."""
+"""Scratch databases for a test stack's sidecars, so that tests never touch a real application's database."""
 
 import asyncio
 import subprocess
@@ -26,8 +26,10 @@ def scratch_applications(stack: NativeStack) -> Iterator[Settings]:
 
 
 def _provide(stack: NativeStack, name: str, address: str) -> dict[str, str]:
+    """Create the application's tables and the sidecar's roles at `address`, and return the sidecar's variables."""
     admin, owner, app = settings_at(address, "postgres"), f"{name}_owner", f"{name}_app"
-    _psql(address, psql.create_role(ROLE), *sidecar.claim(app, name, admin.name))  # the tables' policies may name it
+    # Create the roles first, because the tables' row security policies may name them.
+    _psql(address, psql.create_role(ROLE), *sidecar.claim(app, name, admin.name))
     with asyncio.Runner(loop_factory=asyncio.new_event_loop) as runner:  # `asyncio.run` would unset pytest's loop
         runner.run(create_application_tables(admin, name))
     variables = {

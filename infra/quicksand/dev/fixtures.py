@@ -28,8 +28,8 @@ for name in [name for name in os.environ if name.startswith("PG")]:
 def stack() -> Iterator[NativeStack]:
     """A running `Stack` with all servers and services, on the native runtime.
 
-    After the last test, `quicksand verify` must pass, and the stack is deleted with its data. `KEEP_STACK=1` leaves it
-    running for the next run. `TEST_STACK` sets its name. A sidecar gets a scratch database.
+    After the last test, `quicksand verify` must pass, and the stack is deleted with its data. `KEEP_STACK=1` leaves the
+    stack running for the next run. `TEST_STACK` sets the stack's name. A sidecar gets a scratch database.
     """
 
     def up(stack: NativeStack, _: object) -> None:

@@ -1,4 +1,4 @@
-"""Runs git for commands that also work without it, or outside a repository."""
+"""Runs git for commands that must also work where git is not installed, or outside a repository."""
 
 import subprocess
 from pathlib import Path

@@ -1,4 +1,4 @@
-"""Starts and locks the stacks of a pytest run. `TEST_STACK` names one, and `KEEP_STACK=1` leaves it running."""
+"""Starts and locks a stack for a pytest run. `TEST_STACK` sets the stack's name, and `KEEP_STACK=1` keeps it up."""
 
 import os
 import subprocess
@@ -43,7 +43,7 @@ def verified_stack(default_name: str, up: Callable[[NativeStack, Ports], object]
     stack = NativeStack(os.environ.get("TEST_STACK", default_name))
     with lock_stack(stack, "TEST_STACK"):
         if not keep:
-            stack.down(volumes=True)  # left by an interrupted run, or by KEEP_STACK
+            stack.down(volumes=True)  # remove a stack that an interrupted run or KEEP_STACK has left
         ports = stack.ports if stack.running else Ports(free_base())
         stack = NativeStack(stack.name, base_port=ports.base)
         try:
@@ -52,7 +52,8 @@ def verified_stack(default_name: str, up: Callable[[NativeStack, Ports], object]
             _verify(stack)
         finally:
             if "COVERAGE_PROCESS_START" in os.environ:
-                stack.down()  # a process writes its coverage at its exit, and `volumes` kills it
+                # Stop gracefully first: a process writes its coverage at exit, and `volumes=True` would kill it.
+                stack.down()
             if not keep:
                 stack.down(volumes=True)
 

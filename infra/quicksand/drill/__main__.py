@@ -41,7 +41,7 @@ def main() -> None:
         runpy.run_module(command.module, run_name="__main__", alter_sys=True)
         return
     arguments = _parser().parse_args()
-    with sentences():
+    with sentences():  # prints an expected error as one line, and exits with status 2
         sys.exit(arguments.do(arguments))
 
 
@@ -66,6 +66,7 @@ def _short(arguments: argparse.Namespace) -> int:
 
 
 def _without(arguments: argparse.Namespace) -> int:
+    """Run a drill twice: with its resilience pattern, and with the setting (`switch`) that turns the pattern off."""
     (drill,) = chosen([arguments.name])
     if drill.switch is None:
         switchable = ", ".join(name for name, each in drills().items() if each.switch)
@@ -97,7 +98,7 @@ def _supported(arguments: argparse.Namespace, wanted: Iterable[Drill]) -> list[D
 
 
 def _run_drills(arguments: argparse.Namespace, wanted: Sequence[Drill]) -> int:
-    """Run the drills, with one campaign for each load level. Returns the worst exit status."""
+    """Run the drills, grouped by load level: each group shares one load test. Returns the worst exit status."""
     target = Target.of(starting.with_new_services(arguments.stack))
     for drill in wanted:
         drill.check(target.stack)

@@ -14,7 +14,8 @@ from quicksand.topology.partitions import with_live_partitions
 
 BROKER, USER, EXCHANGE = "rabbitmq", "topology", "events"
 LIMIT = "max-connections"
-CLOSE_AGAIN_SECONDS = 2.0  # the list of connections comes from statistics, and may lack the newest
+# Connections are closed twice, this far apart, because the API's list may lack the newest ones.
+CLOSE_AGAIN_SECONDS = 2.0
 
 
 class BrokerFault(Fault):
@@ -87,7 +88,7 @@ class Unbound(BrokerFault):
 class Wiped(BrokerFault):
     """A fault: after `after` seconds, the services' vhosts and all their messages are deleted and declared again.
 
-    To the services, this looks like a broker that has started with an empty data directory. It works on any runtime.
+    To the services, this looks like a broker that has started with an empty data directory.
     """
 
     wiped: Literal["rabbitmq"]
@@ -102,7 +103,8 @@ class Wiped(BrokerFault):
 
     @asynccontextmanager
     async def at_work(self, stack: Stack) -> AsyncIterator[None]:
-        vhosts = [service.vhost for service in SERVICES.values()]  # an external publisher has no outbox to republish
+        # Spare the vhosts of external publishers, which have no outbox from which to republish.
+        vhosts = [service.vhost for service in SERVICES.values()]
         await asyncio.sleep(self.after)
         with marked(stack, "wipe", BROKER):
             await each(lambda _: _wipe(_management(stack), vhosts), [BROKER])

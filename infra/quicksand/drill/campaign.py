@@ -1,4 +1,4 @@
-"""Runs drills one after another under one load. Each begins when the system has recovered from the one before."""
+"""Runs drills one after another under one load. Each begins when the system has recovered from the last."""
 
 import asyncio
 import time
@@ -26,8 +26,10 @@ from quicksand.load.verdict import Check
 from quicksand.metrics.drill import Phase, publish, registry
 from quicksand.ops.doctor.examination import ExaminedStack, examine
 
-INTERACTIVE_SECONDS = 20.0  # the minimum duration of a fault whose symptom may be left from an earlier one
-# Later faults can keep a drill's alerts firing. From this long after its end, new faults wait until they resolve.
+# An interactive fault lasts at least this long, because its symptom may already be visible from an earlier fault.
+INTERACTIVE_SECONDS = 20.0
+# A later fault can keep an earlier drill's alerts firing. So if those alerts still fire this long after their own fault
+# has ended, no new fault starts until they resolve.
 OVERLAP_SECONDS = 180.0
 
 Inject = Callable[[str, Fault], AbstractAsyncContextManager[object]]  # given a drill's name and its fault
@@ -37,7 +39,8 @@ class Campaign:
     """Runs these drills, and collects their `results`. Setting `repaired` undoes the active fault at once.
 
     An `interactive` campaign, as in the control room, does not wait until an earlier fault's symptom and alerts are
-    gone, and omits `doctor` and the service levels. `inject` replaces `Fault.at_work`.
+    gone, and neither runs `quicksand doctor` nor checks service levels. `inject`, if given, injects each fault
+    instead of `Fault.at_work`.
     """
 
     def __init__(
@@ -52,17 +55,17 @@ class Campaign:
         self.drills = drills
         self.panels = [drill.symptom.shown()[1] for drill in drills]
         self.results: dict[str, Result] = {}
-        self.checks: dict[str, list[Check]] = {}  # of the drills that have ended
+        self.checks: dict[str, list[Check]] = {}  # by drill name, once the drill has ended
         self.repaired = asyncio.Event()
         self._target = target
         self._reporter = report or terminal_reporter()
         self._interactive = interactive
         self._inject: Inject = inject or (lambda _, fault: fault.at_work(target.stack))
         self._monitor = Monitor(target.prometheus)
-        self._unfinished: dict[str, Drill] = {}  # those that the dashboard shows as running
+        self._unfinished: dict[str, Drill] = {}  # the drills that the dashboard shows as running
 
     async def act(self, plan: Plan) -> list[Check]:
-        """Run as the experiment of a load test. The results are written to its directory, even if it is cut short."""
+        """Run the drills during a load test. The results go into the test's directory, even after an interruption."""
         load = f"{plan.profile.phases[0].per_second:.1f} {PROJECT.subjects} a second"
         try:
             return await self.run(plan.directory / TOLD, load, plan)
@@ -98,7 +101,7 @@ class Campaign:
                     await self._push_phase(drill, "over")
 
     async def _next_drill(self, remaining: Sequence[Drill]) -> Drill:
-        """Wait for the steady state. Returns the first drill whose symptom and alerts are not present already."""
+        """Wait for the steady state. Returns the first drill whose symptom and alerts are not already present."""
         first, ready = remaining[0], None
         active: list[str] = []
 
@@ -113,7 +116,8 @@ class Campaign:
 
         if await seconds_until(steady, time.time(), POLL_SECONDS) == inf:
             until = "every component is ready, and its symptom is absent"
-            if not (active and active[0] in self.results):  # Prometheus shows our last drill until its next scrape
+            # Report the wait, unless Prometheus merely still shows our own last drill until its next scrape.
+            if not (active and active[0] in self.results):
                 until = f"the drill {active[0]} is over" if active else until
                 self._report(first.name, "waiting", f"waits until {until}")
             await seconds_until(steady, time.time(), results.RESOLVE_SECONDS)
@@ -138,7 +142,7 @@ class Campaign:
 
         async def observe() -> None:
             nonlocal takeover
-            if drill.stand_in:
+            if drill.stand_in:  # other components take over, so the system must recover during the fault
                 takeover = await recovery.since(result.started_at, injected_at)
             await watching
             minimum = max(drill.fault.seconds, INTERACTIVE_SECONDS if self._interactive and drill.fault.lasts else 0.0)
@@ -217,6 +221,7 @@ class Campaign:
         return self.checks[drill.name]
 
     async def _unless_repaired(self, work: Awaitable[None]) -> None:
+        """Await `work`, but cancel it as soon as `repaired` is set."""
         working, repaired = asyncio.ensure_future(work), asyncio.create_task(self.repaired.wait())
         try:
             await asyncio.wait({working, repaired}, return_when=asyncio.FIRST_COMPLETED)
@@ -227,7 +232,7 @@ class Campaign:
             repaired.cancel()
 
     async def _push_phase(self, drill: Drill, phase: Phase, result: Result | None = None) -> None:
-        """Push the drill's phase and result to the dashboard Drills."""
+        """Push the drill's phase and result to the Pushgateway, for the dashboard "Drills"."""
         self._unfinished[drill.name] = drill
         if phase == "over":
             del self._unfinished[drill.name]

@@ -1,7 +1,7 @@
 """Injects random faults under load, one or two at a time, and measures how soon the system recovers.
 
-A seed makes the choice repeatable. A *crash* kills or freezes a component. In a *gray failure*, every
-component stays up, and something is slow, locked or wrong.
+The one or two faults that are injected together are a *round*. A seed makes the choice repeatable. A *crash* kills or
+freezes a component. In a *gray failure*, every component stays up, and something is slow, locked or wrong.
 """
 
 import asyncio
@@ -31,12 +31,12 @@ from quicksand.load.target import Target
 from quicksand.load.verdict import Check
 from quicksand.stack import Stack
 
-PAIRED_SHARE = 0.5
+PAIRED_SHARE = 0.5  # the share of rounds that have two faults
 QUIET_SECONDS = 3.0  # between two rounds of faults
-OTHERS = ("rabbitmq", "redis", "edge", *SIMULATORS)
+OTHERS = ("rabbitmq", "redis", "edge", *SIMULATORS)  # the components besides the services and the Postgres cluster
 STALL_SECONDS, BUG_SECONDS = (1.0, 12.0), (5.0, 15.0)
-GRACE_SECONDS = 15.0  # after the last fault; from then on no request may fail
-PROBE_SECONDS = 30.0  # a connection that a stall has broken may not be used until 40 s later
+GRACE_SECONDS = 15.0  # requests may still fail for this long after the last fault
+PROBE_SECONDS = 30.0  # how long requests are then watched: a connection that a stall broke may lie unused for 40 s
 
 Faults = Literal["all", "crash", "gray"]
 
@@ -80,7 +80,7 @@ class DrawnFault:
 def kinds(instances: Mapping[str, Sequence[str]], others: Sequence[str]) -> list[Kind]:
     """Return the crashes of these services' instances, of the `others`, and of the Postgres cluster.
 
-    A service with a single instance has no stand-in.
+    One instance is crashed alone only if its service has another instance to take over.
     """
     found = []
     for service, replicas in instances.items():
@@ -95,7 +95,7 @@ def kinds(instances: Mapping[str, Sequence[str]], others: Sequence[str]) -> list
     return [*found, *_DATABASE]
 
 
-# Two Postgres nodes and one etcd do not tolerate two of these at once.
+# These share one group, because two Postgres nodes and one etcd do not tolerate two such faults at once.
 _DATABASE = (
     Kind("kill", ("leader",), "database"),
     Kind("lose", ("leader",), "database", (45, 60), stand_in=True),
@@ -126,7 +126,8 @@ def gray_kinds(instances: Mapping[str, Sequence[str]], others: Sequence[str]) ->
     stalls += [Kind("freeze", (name,), name, STALL_SECONDS) for name in ("rabbitmq", "redis") if name in others]
     own = extension().gray
     gray = [fault for fault in (_locks_and_bugs() if own is None else own) if fault.service in instances]
-    # A lock needs the primary, and a bug needs its service. Sharing their group keeps each apart from such a crash.
+    # A lock needs a running primary, and a bug needs a running service. So each is put into that component's group, and
+    # is never paired with a crash of the component.
     locks = [Kind(lock, (), "database", STALL_SECONDS) for lock in gray if isinstance(lock, Locked)]
     bugs = [Kind(bug, (), bug.service, BUG_SECONDS) for bug in gray if isinstance(bug, Buggy)]
     return [*stalls, *locks, *bugs]
@@ -145,10 +146,12 @@ def schedule(seed: str, known: Sequence[Kind]) -> Iterator[tuple[DrawnFault, ...
 
 @dataclass(frozen=True)
 class Outcome:
-    """The recovery from one round of faults, in seconds after its start (only with a stand-in) and after its end.
+    """The recovery from one round of faults (`strikes`).
 
-    `undone` is the UNIX time at which all faults were undone, and killed components were ready again. `restart_seconds`
-    is how long after the end the killed processes needed to start; 0 if the primary was hit.
+    `after_end` is the recovery time in seconds from the round's end. `after_begin` counts from the round's start, and
+    is measured only if other components take over. `undone` is the UNIX time at which all faults were undone, and
+    killed components were ready again. `restart_seconds` is the time from the round's end until then, or 0 if the
+    primary was hit.
     """
 
     strikes: Sequence[DrawnFault]
@@ -194,19 +197,19 @@ async def _run_round(stack: Stack, recovery: Recovery, strikes: Sequence[DrawnFa
     finally:
         for task in tasks:
             task.cancel()
-        for outcome in await asyncio.gather(*tasks, return_exceptions=True):  # until all is undone
+        for outcome in await asyncio.gather(*tasks, return_exceptions=True):  # waits until every fault is undone
             if isinstance(outcome, Exception):
                 raise outcome
     over, undone = map(max, zip(*(task.result() for task in tasks), strict=True))
-    # A process that starts during an election waits for it, and the election is part of the recovery.
+    # If the primary was hit, count no restart time: restarts then wait for the election, which is part of the recovery.
     restart_seconds = 0.0 if any(drawn.hits_primary for drawn in strikes) else max(0.0, undone - over)
     return Outcome(strikes, after_begin, await recovery.since(over, active), undone, restart_seconds)
 
 
 async def _inject_one(stack: Stack, drawn: DrawnFault, injected: asyncio.Future[float]) -> tuple[float, float]:
-    """Inject one fault for its duration. Returns when it ended, and when it was undone and the components were ready.
+    """Inject one fault for its duration. Returns two UNIX times: the fault's end, and the end of its undo.
 
-    `injected` gets the time at which the injection has ended, also if that has failed.
+    `injected` gets the time at which the injection has finished, even if it failed.
     """
     over = time.time()
     async with AsyncExitStack() as active:

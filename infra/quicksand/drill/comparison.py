@@ -14,13 +14,16 @@ from quicksand.load.verdict import Check
 
 
 async def compare(target: Target, drill: Drill, switch: Switch, plan: Plan) -> list[Check]:
-    """Run both halves beside a load. The values are reported but not judged, because they depend on the host."""
+    """Inject the fault with and without the pattern. `switch` has the setting that turns it off, and a query.
+
+    The query's two values are reported but not judged, because they depend on the host.
+    """
     history = plan.directory / TOLD
     record_fault(history, f"{drill.name}, with and without its pattern")
     recovery, off = extension().recovery(history, target, plan), switch.off
 
     async def measure(label: str) -> int:
-        """Inject the fault, and return the value of the switch's query at its end."""
+        """Inject the fault, and return the value of `switch.query` just before the fault ends."""
         await recovery.baseline()
         print(f"{drill.fault}, for {switch.seconds:g} s, {label}", flush=True)
         async with drill.fault.at_work(target.stack):

@@ -109,13 +109,14 @@ async def _wait_until_ready(stack: Stack, name: str) -> None:
 
 
 def _watch_stdin(repaired: asyncio.Event) -> None:
-    """Watch standard input in a thread: any input sets `repaired`, and its end interrupts this process."""
+    """Watch standard input in a thread: any input sets `repaired`, and end of file interrupts this process."""
     loop = asyncio.get_running_loop()
 
     def listen() -> None:
-        while os.read(sys.stdin.fileno(), 1024):  # unbuffered: Python cannot end while a thread holds its buffer
+        # Bypass `sys.stdin`'s buffer, because Python cannot exit while a thread holds that buffer's lock.
+        while os.read(sys.stdin.fileno(), 1024):
             loop.call_soon_threadsafe(repaired.set)
-        os.kill(os.getpid(), signal.SIGINT)  # Python handles it in the main thread
+        os.kill(os.getpid(), signal.SIGINT)  # Python handles the signal in the main thread
 
     Thread(target=listen, daemon=True).start()
 

@@ -65,7 +65,10 @@ else:
 
 
 class Symptom(Declared):
-    """A fault's first visible effect. `query` returns a series once it is present; `panel` is a panel's title."""
+    """A fault's first visible effect. The PromQL `query` returns a series only while the effect is present.
+
+    `panel` is the title of the dashboard panel that shows the effect.
+    """
 
     query: str
     panel: str
@@ -111,22 +114,24 @@ class Drill(Declared):
     question: str
     fault: AnyFault
     symptom: Symptom
-    # These must fire and resolve. An SLO's alert is named like `SagasInTimeBurning (lab)`. Of `A or B`, one is enough.
+    # The alerts that must fire and resolve. `A or B` accepts either alert. An SLO's alert is named with its set of
+    # burn-rate windows, as in `SagasInTimeBurning (lab)`.
     alerts: tuple[str, ...] = ()
-    recovery: float  # the limit, in seconds after the fault's end
-    measured: float | None = None  # a recovery time for the manual, where no result is published
-    stand_in: bool = False  # others take over the work, so the limit also applies from the fault's start
-    holds: str  # why nothing is lost
+    recovery: float  # the longest allowed recovery time, in seconds after the fault's end
+    measured: float | None = None  # a recovery time for the manual to show if no result is published
+    stand_in: bool = False  # other components take over, so `recovery` also applies from the fault's start
+    holds: str  # explains why the fault loses nothing
     without: str  # what would happen without the pattern
     switch: Switch | None = None
-    button: str | None = None  # its label in the control room
+    button: str | None = None  # the drill's label in the control room
     seen: str | None = None  # what the control room tells the user to expect
-    load: float = Field(default=0.33, gt=0)  # a share of the capacity
+    load: float = Field(default=0.33, gt=0)  # the load, as a share of the measured capacity
     rate: float | None = Field(default=None, gt=0)  # sagas/s, instead of `load`
-    completes: float | None = Field(default=None, gt=0, le=1)  # the share of healthy sagas, during the fault
+    # The minimum share of healthy sagas that must complete during the fault.
+    completes: float | None = Field(default=None, gt=0, le=1)
     minimum: Minimum | None = None
     short: bool = False  # part of `drill short`
-    one_standby: bool = False  # a second standby would hide its symptom
+    one_standby: bool = False  # needs exactly one Postgres standby, because a second would hide the symptom
 
     def check(self, stack: Stack) -> None:
         """Raise `StackError` if this stack does not support the drill."""

@@ -16,19 +16,22 @@ from quicksand.load.profiles import PROFILES
 
 
 class Scenario(NamedTuple):
-    """The conditions for `chaos --scenario`: a load `profile` for the script's options, and permanent `faults`."""
+    """The conditions for `chaos --scenario`: `faults` that last throughout, and the name of a load `profile`.
+
+    Only the profile's options for the load script are used.
+    """
 
     profile: str | None = None
     faults: Sequence[Fault] = ()
 
 
 class Extension(NamedTuple):
-    """The constants of the project's module, in lower case. Without `gray`, chaos uses default locks and bugs."""
+    """The constants of the project's module `faults`. Each field holds the constant of its name in upper case."""
 
-    kinds: Sequence[type[Fault]] = ()
-    gray: Sequence[Locked | Buggy] | None = None
+    kinds: Sequence[type[Fault]] = ()  # custom kinds of faults
+    gray: Sequence[Locked | Buggy] | None = None  # the locks and bugs that chaos injects; `None` selects the defaults
     recovery: type[Recovery] = Recovery
-    called: Mapping[str, str] = MappingProxyType({})  # what messages call each simulator, by its name
+    called: Mapping[str, str] = MappingProxyType({})  # each simulator's display name in messages
     scenarios: Mapping[str, Scenario] = MappingProxyType({})
 
 
@@ -44,6 +47,7 @@ def _is_scenario(value: object) -> bool:
     return isinstance(value, Scenario) and _tuple_of(lambda one: isinstance(one, Fault))(value.faults)
 
 
+# For each constant: a description of a valid value, and the function that validates it.
 RULES: dict[str, tuple[str, Callable[[object], bool]]] = {
     "KINDS": (
         "a tuple of subclasses of quicksand.drill.faults.Fault that have at_work",

@@ -1,6 +1,7 @@
 """The base class `Fault`, and the faults that the runtime injects: kills, freezes, starvation and partitions.
 
-An active fault is shown as an annotation on the dashboards. It is undone however its `with` block ends.
+A fault is active inside `async with fault.at_work(stack)`, and is undone however that block ends. The dashboards show
+an active fault as an annotation.
 """
 
 import asyncio
@@ -35,10 +36,10 @@ class Declared(BaseModel):
 
 
 class Fault(Declared, ABC):
-    """The base of a kind of fault, as a pydantic model. List your subclasses in `KINDS`.
+    """The base of a kind of fault, as a pydantic model. List your subclasses in `KINDS` in your `faults.py`.
 
-    Its fields are the keys of `fault` in a drill's file, and must distinguish it from the other kinds. The fault is
-    active for at least `seconds`. Its `str()` describes it in the output.
+    A subclass's fields are the keys below `fault` in a drill's file, and must differ from those of other subclasses.
+    The fault is active for at least `seconds`. `str(fault)` describes the fault in the output.
     """
 
     seconds: float = 0.0
@@ -65,7 +66,7 @@ class Fault(Declared, ABC):
     def at_work(self, stack: Stack) -> AbstractAsyncContextManager[set[UUID] | None]:
         """Return a context manager that injects the fault, and undoes it however the block ends.
 
-        It may yield the set of affected subjects.
+        The context manager may yield the set of affected subjects (aggregate ids).
         """
 
     def pinned(self, stack: Stack) -> Self:
@@ -73,9 +74,9 @@ class Fault(Declared, ABC):
         return self
 
     async def repair(self, stack: Stack) -> None:
-        """Undo the fault after its process was killed at any point of `at_work`. Raise `StackError` if that fails.
+        """Undo the fault after the injecting process was killed in `at_work`. Raise `StackError` if the undo fails.
 
-        A fault that ends with its process, or by a deadline, needs no repair.
+        A fault that ends with the injecting process, or by a deadline, needs no repair.
         """
 
 
@@ -104,7 +105,7 @@ class Broken(Fault):
 
     @asynccontextmanager
     async def at_work(self, stack: Stack) -> AsyncIterator[None]:
-        """Apply the action, and undo it afterwards. A momentary one, such as a kill, is over when the block begins."""
+        """Apply the action, and undo it afterwards. A momentary action, such as a kill, precedes the block."""
         components = await asyncio.to_thread(resolve_targets, stack, self.targets)
         try:
             await each(partial(perform, stack, self.action), components)
@@ -120,7 +121,7 @@ class Broken(Fault):
         if self.action == "freeze":
             await each(stack.resume, self.targets)
         elif self.lasts or (self.action != "failover" and "stop" in stack.actions(self.targets[0])):
-            await each(stack.start, self.targets)  # a kill or a restart may have been interrupted before its start
+            await each(stack.start, self.targets)  # an interrupted kill or restart may have left them stopped
 
 
 class Starved(Fault):
@@ -204,7 +205,9 @@ class Cut(Fault):
                 await asyncio.to_thread(cuts.close)
 
     async def repair(self, stack: Stack) -> None:
-        if stack.runtime != "native":  # nftables' rules end with their process
+        # Native partitions end with the injecting process. Elsewhere, inject the partition again, so that leaving the
+        # block removes it.
+        if stack.runtime != "native":
             async with self.at_work(stack):
                 pass
 
@@ -294,7 +297,10 @@ def is_all_ready(stack: Stack) -> bool:
 
 
 async def each(function: Callable[[str], object], components: Iterable[str]) -> None:
-    """Call `function` for all components in threads. Raises only after all have ended, so no undo overtakes a call."""
+    """Call `function` for each component, in parallel threads.
+
+    An error or a cancellation is raised only after all calls have ended, so that an undo cannot overtake a call.
+    """
     work = asyncio.gather(*(asyncio.to_thread(function, name) for name in components), return_exceptions=True)
     try:
         await asyncio.shield(work)

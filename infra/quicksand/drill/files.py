@@ -12,7 +12,10 @@ EACH = "SERVICE"  # a template with this in its name gives one drill for each se
 
 
 class Source(NamedTuple):
-    """The files of one drill: a built-in template, the project's own file, or both. `service` replaces `EACH`."""
+    """The files of one drill: a built-in `template`, the project's `own` file, or both.
+
+    `service` is set for a per-service template, and replaces the word SERVICE in it.
+    """
 
     template: Path | None = None
     service: str | None = None
@@ -20,7 +23,7 @@ class Source(NamedTuple):
 
     @property
     def path(self) -> str:
-        """The path of the project's file relative to the project, or else of the template relative to Quicksand."""
+        """The path to show: the project's file within the project, or else the template within Quicksand."""
         file = self.own or self.template
         assert file is not None
         return file.relative_to(CHECKOUT if self.own else KIT).as_posix()

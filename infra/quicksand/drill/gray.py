@@ -1,4 +1,7 @@
-"""A gray failure that hits some subjects only: a bug in a service's event handlers."""
+"""A gray failure, in which every component stays up: a bug in a service's event handlers.
+
+The bug hits only the events of some subjects. A subject is the id of the aggregate that an event is about.
+"""
 
 import asyncio
 import json
@@ -64,7 +67,7 @@ class Buggy(Fault):
 
 
 class _Injection:
-    """One bug in all instances of a service. It is renewed, so an instance that restarts gets it again."""
+    """One bug in all instances of a service. Injecting is repeated, so a restarted instance gets the bug again."""
 
     def __init__(self, fault: Buggy, stack: Stack) -> None:
         self._fault, self._stack = fault, stack
@@ -75,13 +78,14 @@ class _Injection:
 
     @property
     def _choosing(self) -> bool:
+        """Whether a `single` bug still waits for the one subject that it will hit."""
         return self._fault.single and not self.victims
 
     def inject(self, instance: str) -> None:
         fault = self._fault
         bug: dict[str, Any] = {"kind": fault.bug, "type": fault.event, "one_in": fault.one_in, "seconds": LEASE_SECONDS}
         if self._choosing:
-            if instance != self.instances[0]:  # each instance would choose a different subject
+            if instance != self.instances[0]:  # only one instance may choose, or each would hit another subject
                 return
             bug["first"] = True
         elif fault.single:
@@ -95,7 +99,8 @@ class _Injection:
     def remove(self, instance: str) -> None:
         with self._failures.attempt(f"Removing the bug from {instance}", StackError):
             victims = self._post(instance, "")
-            if not self._fault.single or instance == self.instances[0]:  # others may remember an earlier bug
+            # The other instances may report the victims of an earlier bug, so ignore those.
+            if not self._fault.single or instance == self.instances[0]:
                 self.victims.update(victims)
 
     async def renew_until(self, stopped: asyncio.Event) -> None:

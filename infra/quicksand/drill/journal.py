@@ -1,7 +1,8 @@
 """A write-ahead record of the control room's active fault, so that the fault cannot outlive a process that is killed.
 
-The record is in the file ROOM_JOURNAL from before the injection until after the repair. If it is there while no drill
-holds its lock, the fault is repaired: by a watchdog on the native runtime, and by the control room when it starts.
+The record is written before the injection to the file that ROOM_JOURNAL names, and is deleted after the undo. If the
+file exists while no drill holds the journal's lock, the drill was killed. The fault is then repaired by a watchdog
+process (on the native runtime), or by the control room at its next start.
 """
 
 import asyncio
@@ -26,13 +27,14 @@ from quicksand.stack import Stack, StackError
 from quicksand.topology.management import ManagementError
 
 RETRY_SECONDS = 1.0
-REPAIR_SECONDS = 90.0  # the servers may be starting, too
-# The shell exits at once, which takes its background job out of our process tree. That job waits for a line or for EOF.
+REPAIR_SECONDS = 90.0  # how long a repair is retried, because the servers may still be starting
+# The shell exits at once, which takes its background job out of our process tree. The job reads a pipe from us: a line
+# means a normal end, and EOF means that we were killed, so the job runs the repair.
 WATCHDOG = 'exec 3<&0; { read -r _ <&3 || exec "$0" -m quicksand.drill.controlled --repair; } &'
 
 
 class Record(BaseModel):
-    name: str  # of the drill
+    name: str  # the drill's name
     fault: dict[str, Any]
     others: list[str]  # faults that the Pushgateway showed before this one
     repaired: bool = False
@@ -59,7 +61,10 @@ class Journal:
                     self._file.unlink(missing_ok=True)
 
     async def repair(self) -> None:
-        """Undo the recorded fault, once. The record stays for the control room. Raises `StackError` if that fails."""
+        """Undo the recorded fault, unless it is marked as repaired. Raises `StackError` if the undo fails.
+
+        The record is kept, so that the control room can read it.
+        """
         async with self._locked():
             try:
                 record = Record.model_validate_json(self._file.read_bytes())

@@ -1,4 +1,4 @@
-"""`quicksand drill list`: prints the drills by name. An invalid file is reported, and hides no other drill."""
+"""`quicksand drill list`: prints the drills by name. An invalid file is reported, and the rest are listed."""
 
 import sys
 from collections.abc import Iterable, Iterator
@@ -9,7 +9,7 @@ from quicksand.base.errors import DeclarationError, StackError
 from quicksand.base.parser import Parser
 from quicksand.drill.files import EACH, sources
 
-Line = tuple[str, bool, str]  # a drill's name, whether it is in the short set, and its title
+Line = tuple[str, bool, str]  # a drill's name, whether `drill short` runs it, and its title
 
 
 def show() -> int:
@@ -33,7 +33,7 @@ def _lines(errors: list[BaseException]) -> Iterable[Line]:
 
 
 def _unvalidated(errors: list[BaseException]) -> Iterator[Line]:
-    """List the drills although a manifest is invalid. Roles cannot be resolved then, so titles show placeholders."""
+    """List the drills although a service manifest is invalid. Titles then show placeholders for service names."""
     for name, source in sources(file.parent.name for file in CHECKOUT.glob("services/*/service.toml")).items():
         variables = {f"${EACH}": source.service or "", "$SUBJECT": "subject", "$": ""}
         try:

@@ -15,16 +15,17 @@ from quicksand.drill.faults import ROLES, Fault, each, marked, require_action, r
 from quicksand.stack import Extra, Stack, StackError
 
 POLL_SECONDS = 0.1
-ROWS_SECONDS = 120.0
-NO_ROWS = "SELECT 0"
+ROWS_SECONDS = 120.0  # how long `Locked` waits for rows to lock
+NO_ROWS = "SELECT 0"  # Postgres' status of a SELECT that found nothing
 LIBRARY = "*/faketime/libfaketimeMT.so.1"  # below /usr/lib, as on Debian and its derivatives
 
 
 class Commanded(Fault):
-    """A fault: a server's own client runs the command `begin`, and later `end` to undo it. See `Stack.control`.
+    """A fault: a server's command-line client runs the command `begin`, and later `end` to undo it.
 
-    `server` is a component, or the role of a Postgres node when the fault begins. `current` is a command whose
-    output ends with the value that `begin` overwrites. That value replaces the last word of `end`.
+    `server` is a component's name, or a Postgres role (`leader`, `standby`) that is resolved when the fault begins.
+    `current` is an optional command that prints, as its last word, the value that `begin` will overwrite. That value
+    replaces the last word of `end`, so that the undo restores it.
     """
 
     server: str
@@ -82,7 +83,7 @@ class Misconfigured(Fault):
 
     def check(self, stack: Stack) -> None:
         require_service(self.service)
-        stack.configured(self.service, self.settings)
+        stack.configured(self.service, self.settings)  # only validates: the context manager is not entered
 
     @asynccontextmanager
     async def at_work(self, stack: Stack) -> AsyncIterator[None]:
@@ -96,7 +97,7 @@ class Misconfigured(Fault):
                 await each(lambda _: changed.close(), [self.service])
 
     async def repair(self, stack: Stack) -> None:
-        async with self.at_work(stack):  # leaving the block restores the settings of the last `up`
+        async with self.at_work(stack):  # leaving the block restores the settings of the last `quicksand up`
             pass
 
 

@@ -12,7 +12,8 @@ from quicksand.drill.declared import Drill
 from quicksand.metrics.drill import ACTIVE
 
 POLL_SECONDS = 1.0
-UNSCRAPED = 'up{job="services"} == 0'  # Prometheus cannot see the restart of a process whose start it has not seen
+# Finds instances that Prometheus is not scraping. No drill may start then, because Prometheus would miss their restart.
+UNSCRAPED = 'up{job="services"} == 0'
 
 Labels = frozenset[tuple[str, str]]
 
@@ -34,7 +35,7 @@ class Monitor:
         return {frozenset(each["labels"].items()) for each in self._prometheus.alerts() if each["state"] == "firing"}
 
     def active_drills(self) -> list[str]:
-        """Return the drills, of any process, from whose faults the stack has not recovered yet."""
+        """Return the drills that are injecting a fault or awaiting recovery, including those of other processes."""
         return [series.labels["drill"] for series in self._prometheus.at(ACTIVE, time.time())]
 
     def first_quiet(self, drills: Iterable[Drill]) -> Drill | None:
@@ -46,13 +47,16 @@ class Monitor:
 
 
 def alert_name(alert: Labels) -> str:
-    """Return the name, plus an SLO alert's set of windows: `lab` alerts resolve in minutes, the others in hours."""
+    """Return the alert's name. An SLO alert also gets its set of burn-rate windows, as in `Name (lab)`.
+
+    The set matters because `lab` alerts, with short windows, resolve in minutes, and the others take hours.
+    """
     labels = dict(alert)
     return f"{labels['alertname']} ({labels['set']})" if "set" in labels else labels["alertname"]
 
 
 async def seconds_until(condition: Callable[[], bool], since: float, limit: float) -> float:
-    """Poll in a thread. Returns the seconds from the UNIX time `since` until it held; infinite after `limit`."""
+    """Poll `condition` until true. Returns the seconds since the UNIX time `since`, or infinity after `limit`."""
     failures = Failures()
     while time.time() < since + limit:
         try:

@@ -12,8 +12,9 @@ from quicksand.drill.faults import Action, Broken, Fault
 from quicksand.drill.files import Source, sources
 from quicksand.stack import Stack, StackError
 
-FAULT_SECONDS = 45  # of a freeze or a stop: long enough for an alert, and for a failover
-# By name on the control room's map: the pattern that matches its components, and its display name.
+FAULT_SECONDS = 45  # the duration of a freeze or a stop: long enough for an alert, and for a failover
+# A part is a box on the control room's map of the stack. For each part: the pattern that matches its components' names,
+# and its display name.
 PARTS = {
     **{service: (f"{service}*", service) for service in SERVICES},
     "broker": ("rabbitmq", "RabbitMQ"),
@@ -35,26 +36,26 @@ THRESHOLD = re.compile(r"(?P<measure>.+?)\s(?:[<>]=?|==)\s.+", re.DOTALL)
 
 @dataclass(frozen=True, kw_only=True)
 class Offer:
-    """A fault that the control room can inject with a click. Fields without a comment are those of `Drill`."""
+    """A fault that the control room can inject with a click. Uncommented fields are copied from `Drill`."""
 
     name: str
     title: str
     question: str
     seen: str
-    cannot: str  # why this stack does not support it; empty if it does
+    cannot: str  # why this stack does not support the fault; empty if it does
     parts: list[str]  # the affected parts of the map; Postgres nodes may be named by role
-    lasts: bool  # it stays active until it is undone
+    lasts: bool  # whether the fault stays active until it is undone
     button: str | None = None
-    action: Action | None = None  # set for a simple action on one part, which is no drill
-    one: bool = False  # it affects only one of a service's instances
+    action: Action | None = None  # set for a simple action on one part; `None` for a drill
+    one: bool = False  # whether only one of a service's instances is affected
     cuts: list[tuple[str, str]] = field(default_factory=list)  # pairs of parts that a network partition separates
     alerts: list[str] = field(default_factory=list)
     measured: float | None = None
     pattern: str = ""
-    holds: str = ""
+    holds: str = ""  # explains why the fault loses nothing
     curve: str = ""  # a PromQL query for the symptom's value
     panel: tuple[str, str, int] | None = None  # the symptom's panel: title, dashboard uid and panel id
-    file: str = ""  # see `Source.path`
+    file: str = ""  # the path of the drill's YAML file
 
 
 def offers(stack: Stack) -> Iterator[Offer]:
@@ -81,12 +82,12 @@ def offers(stack: Stack) -> Iterator[Offer]:
 
 
 def component_faults() -> dict[str, tuple[str, Broken]]:
-    """Return each simple action as a part of the map and its fault, by names like `kill-one-booking`."""
+    """Return (part, fault) for each simple action, keyed by names like `kill-one-booking`."""
     found = {}
     for part, (pattern, _) in PARTS.items():
         for action in ACTIONS:
             if part == "edge" and action != "kill":
-                continue  # the page itself is served through the edge
+                continue  # never keep the edge down, because it serves the control room's page
             found[f"{action}-{part}"] = part, Broken(action=action, targets=(pattern,), seconds=FAULT_SECONDS)
             if part in SERVICES:
                 found[f"{action}-one-{part}"] = part, Broken(action=action, targets=(part,), seconds=FAULT_SECONDS)

@@ -19,7 +19,8 @@ from quicksand.observe.preview.sheet import card, save
 DIRECTORY = CHECKOUT / "docs" / "drills"
 WIDTH, HEIGHT = 760, 290  # pixels
 SVG = f'<svg xmlns="http://www.w3.org/2000/svg" class="board" viewBox="0 0 {WIDTH} {HEIGHT}">{{}}</svg>'
-BEFORE_SECONDS, MAX_SECONDS = 3.0, 300.0  # shown around a fault's start; more would show the previous drill
+# The time shown before and after a fault's start. A longer lead would show the previous drill.
+BEFORE_SECONDS, MAX_SECONDS = 3.0, 300.0
 
 
 def draw_all(run: Path) -> int:
@@ -44,7 +45,7 @@ def draw_all(run: Path) -> int:
         drill, begun = drills()[fault["name"]], fault["at"] - started
         until_next = following["at"] - fault["at"]
         end = min(until_next, MAX_SECONDS, last - begun)
-        # Until its next scrape, Prometheus still shows the previous drill's fault.
+        # Skip the first scrape interval, in which Prometheus still shows the previous drill's fault.
         fault_lines = _clip(recorded[series.FAULTS], begun, Window(SCRAPE_SECONDS, end, step))
         window = Window(max(-BEFORE_SECONDS, first - begun), end, step)
         title = drill.symptom.shown()[1].title

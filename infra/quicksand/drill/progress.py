@@ -14,7 +14,7 @@ INJECTING, ENDED = "injecting the fault", "the fault has ended"
 
 @dataclass(frozen=True)
 class Step:
-    """One step of a drill. `words` is its message, and `seconds` the time waited for it; `None` after a timeout."""
+    """One step of a drill. `words` is the message. `seconds` is how long the step took, if measured and finite."""
 
     drill: str
     what: Kind

@@ -15,7 +15,7 @@ FILE = CHECKOUT / "docs" / "drills" / "results.json"
 
 
 class Measurement(BaseModel):
-    """A drill's published durations in seconds, as in `Result`. `run` gives the date, load and hardware."""
+    """A drill's seconds until its symptom, its alerts and its recovery. `run` gives the date, load and hardware."""
 
     symptom: float
     alerts: float
@@ -33,7 +33,7 @@ def read() -> dict[str, Measurement]:
 def update(run: Path) -> list[str]:
     """Store the results of this run's passed drills, and keep all other entries. Returns the names of the failed ones.
 
-    Raises `StackError` unless it is a run of drills after which the invariants held.
+    Raises `StackError` if the directory `run` has no drill results, or if `verify` did not pass in that run.
     """
     recorded, verified = results.read(run), run / "verify.json"
     if not verified.exists() or any(one["findings"] for one in json.loads(verified.read_bytes())["invariants"]):

@@ -19,7 +19,7 @@ from quicksand.load.probe import Probe
 from quicksand.load.script import script
 from quicksand.load.target import Target
 
-USUAL_SECONDS = 5.0  # at a third of the capacity, a saga takes a fraction of a second
+USUAL_SECONDS = 5.0  # a generous limit: under a drill's usual load, a saga takes a fraction of a second
 IN_A_ROW = 3
 POLL_SECONDS = 0.25
 RECOVERY_TIMEOUT_SECONDS = 180.0  # far above the drills' limits, so that a failure reports the real recovery time
@@ -35,7 +35,8 @@ class Sample(NamedTuple):
 class Recovery:
     """Measures a drill's recovery time: until the first of three sagas in a row that each complete within 5 s.
 
-    By default it samples the load script's probes. To follow sagas differently, assign a subclass to `RECOVERY`.
+    By default, each sample is a probe: an additional saga that the load script starts. To sample differently, assign a
+    subclass to `RECOVERY` in your `faults.py`.
     """
 
     pause_seconds = 1.0  # between two samples; each probe adds to the load
@@ -43,7 +44,7 @@ class Recovery:
     def __init__(self, told: Path, target: Target, plan: Plan | None = None) -> None:
         self.target = target
         self.accepted: list[float] = []  # the UNIX time at which each saga was accepted
-        self._told = told
+        self._told = told  # the client history: a file of the clients' requests and responses
         self._probe = Probe(target, told, plan)
         self._offset = 0  # bytes of the client history that were read
         self._watching: asyncio.Task[None] | None = None
@@ -70,7 +71,8 @@ class Recovery:
 
     @asynccontextmanager
     async def watching(self) -> AsyncIterator[None]:
-        await self._poll()  # before any fault: a first probe may have to run the script's set-up
+        """Sample sagas in the background for the duration of the block."""
+        await self._poll()  # poll before any fault, because the first probe may have to run the load script's set-up
         task = self._watching = asyncio.create_task(self._watch())
         try:
             yield
@@ -88,8 +90,8 @@ class Recovery:
     async def since(self, moment: float, injected: float = 0.0) -> float:
         """Wait for the recovery. Returns its seconds after the UNIX time `moment`, or infinity after a timeout.
 
-        `injected` is when the fault's injection ended. It may take effect only then, so the good samples must last
-        beyond that time.
+        `injected` is the UNIX time at which the injection finished. The fault may take effect only then, so the streak
+        of good samples must extend beyond that time.
         """
         while True:
             if self._watching and self._watching.done():
@@ -101,7 +103,8 @@ class Recovery:
 
     def _recovered(self, moment: float, injected: float) -> float:
         after = [sample for sample in self._samples if sample.began >= moment]
-        # While no saga is accepted there are no samples, so a gap that begins during the injection is the outage.
+        # There are no samples while no saga is accepted. So treat a gap that begins before `injected` as the outage,
+        # and ignore the samples before the gap.
         for position, (earlier, later) in reversed([*enumerate(pairwise(after), 1)]):
             if earlier.began < injected and later.began - earlier.began > USUAL_SECONDS + self.pause_seconds:
                 after = after[position:]
@@ -135,12 +138,12 @@ class Recovery:
 def requests_since(history: Path, moment: float, offset: int = 0) -> list[Request]:
     """Return the requests in a growing client history that were sent at this UNIX time or later.
 
-    `offset` is a size that the file had before that time; what precedes it is not read.
+    Reading starts at the byte `offset`, which must be a size that the file had before `moment`.
     """
     with history.open("rb") as file:
         if offset:
             file.seek(offset - 1)
-            file.readline()  # to the beginning of a line
+            file.readline()  # skip to the beginning of the next line
         lines = (parse(line) for line in file if line.endswith(b"\n"))
         return [line for line in lines if isinstance(line, Request) and line.sent >= moment]
 

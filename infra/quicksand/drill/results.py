@@ -13,8 +13,8 @@ from quicksand.load.verdict import Check
 from quicksand.ops.doctor.findings import Finding
 
 FILE = "drills.json"
-SYMPTOM_SECONDS = 180.0  # a saga is overdue after two minutes
-ALERT_SECONDS = 300.0  # twice what a lab alert needs on an idle host, because a busy one is slower
+SYMPTOM_SECONDS = 180.0  # the limit for a symptom to appear; a saga counts as overdue only after two minutes
+ALERT_SECONDS = 300.0  # the limit for alerts to fire: twice what a short-window SLO alert needs on an idle host
 RESOLVE_SECONDS = 600.0
 
 
@@ -25,14 +25,16 @@ class Result(BaseModel):
 
     started_at: float
     fault_ended_at: float = inf
-    finished_at: float = inf  # the recovery was confirmed, or given up
+    finished_at: float = inf  # when the recovery was confirmed, or the wait for it timed out
     symptom: float = inf  # from the fault's start
     alerts: float = inf  # from the fault's start until the last declared alert fired
     resolved: float = inf  # from the fault's end until those alerts had resolved
-    recovery: float = inf  # from the fault's end; with `stand_in` also from its start, whichever is longer
+    # From the fault's end. If other components take over (`Drill.stand_in`), this is the longer of that time and the
+    # takeover time from the fault's start.
+    recovery: float = inf
     missing_alerts: Sequence[str] = ()
-    diagnosis: Sequence[Finding] = ()  # by `doctor`, just before the fault was undone
-    service_levels: Sequence[Check] = ()  # of `completes` and `minimum`
+    diagnosis: Sequence[Finding] = ()  # the findings of `quicksand doctor`, just before the fault was undone
+    service_levels: Sequence[Check] = ()  # the checks of the drill's fields `completes` and `minimum`
 
     def durations(self, drill: Drill) -> dict[str, float]:
         alerts = {"alerts": self.alerts, "alerts' end": self.resolved} if drill.alerts else {}
@@ -67,6 +69,7 @@ def check_minimum(drill: str, minimum: Minimum, values: Sequence[float]) -> Chec
 
 
 def after(seconds: float) -> str:
+    """Format a duration as "after 1.5 s", or as "never" if it is infinite."""
     return "never" if seconds == inf else f"after {seconds:.1f} s"
 
 

@@ -24,10 +24,11 @@ class Subscription(NamedTuple):
 
 
 class Roles(Declared):
-    """The field `roles` of a project's file that amends a built-in drill.
+    """The service, table and event that a built-in drill targets. A drill's file may set them under `roles`.
 
-    `entry` accepts the request that starts a saga, and keeps its subjects in `table`. `event` is the first type in the
-    entry's contract that has a subscriber, and `subscriber` is the first service that consumes it.
+    `entry` is the service that accepts the request that starts a saga, and `table` holds that service's aggregates.
+    `event` defaults to the first event in the entry's contract that has a subscriber. `subscriber` defaults to the
+    first service that consumes that event.
     """
 
     entry: str | None = None
@@ -72,7 +73,10 @@ class Roles(Declared):
 
 
 def _is_returned_if_unbound(publisher: str, one: Subscription) -> bool:
-    """Whether the broker returns the event without this binding: it must be mandatory, with no other queue."""
+    """Whether the broker would return the event to its publisher if this subscription's binding were removed.
+
+    That requires the event to be published as mandatory, and to be bound to no other queue.
+    """
     route = (one.vhost, f"{FIRST}.{one.event}")
     if sum((row["vhost"], row["routing_key"]) == route for row in read_definitions()["bindings"]) > 1:
         return False
@@ -104,10 +108,10 @@ def subscriptions() -> list[Subscription]:
 
 @cache
 def _entry() -> str:
-    """Return the service that receives the load script's first `START` request, or else the first service."""
+    """Return the service whose route the load script calls to start a saga, or else the first service."""
     try:
         path = script().starts[0].partition(" ")[2]
-    except StackError:  # a drill with load reports this; `fault` and the list need no script
+    except StackError:  # `drill fault` and `drill list` work without a load script; other commands report the error
         path = ""
     hosted = {name: one for name, one in SERVICES.items() if name not in SIDECARS}
     owners = (name for name, one in hosted.items() if any(f"{path}/".startswith(f"{own}/") for own in one.paths))

@@ -18,7 +18,7 @@ from quicksand.load.verdict import EXIT, Verdict
 from quicksand.observe.boards.kit import Panel
 
 LONGEST_SECONDS = 7200.0
-LOAD = 0.33  # of the capacity
+LOAD = 0.33  # the default load, as a share of the measured capacity
 
 
 def stack_option() -> Parser:
@@ -40,7 +40,7 @@ def load_options() -> Parser:
 
 
 def gates() -> Gates:
-    """Return a drill's pass criteria. Requests may fail during a fault; the drill's checks and invariants count."""
+    """Return a drill's pass criteria. They tolerate failed requests, so the drill's checks and invariants decide."""
     return replace(PROFILES["ramp"].gates, rejected=None)
 
 
@@ -57,19 +57,20 @@ def run_under_load(
 ) -> Verdict:
     """Run the experiment `act` under load, print what failed, and write the report.
 
-    `load` is a share of the capacity; `rate` gives it in sagas/s instead. `options` are for the load script.
+    `load` is a share of the capacity; `rate` sets the load in sagas/s instead. `options` are for the load script.
     Raises `StackError` if the run is not possible, and `SystemExit` after the report of an interrupted one.
     """
     confirm_production(target.stack)
     profile = Profile(name, "as long as the drill takes", (Phase(load, LONGEST_SECONDS),), options or {}, gates=gates())
     directory = new_directory(arguments.id, name)
-    window = getattr(arguments, "verify_window", False)  # a caller may have a parser of its own
+    window = getattr(arguments, "verify_window", False)  # a project's own parser may lack this option
     with exclusive_run(target.stack.name):
         wanted = RunOptions(
             profile, directory, arguments.rate or rate, seconds=None, seed=arguments.seed, verify_window=window
         )
         verdict = run_to_undo(run(target, wanted, act, panels))
-    report = page.write(directory)  # first: Ctrl-C also ends a `tee` that reads the output
+    # Write before printing, which may fail: Ctrl-C also ends a `tee` that reads our output.
+    report = page.write(directory)
     failed = [check for check in verdict.checks if not check.ok]
     for line in (*verdict.notes, *failed, *verdict.broken, *verdict.doubts):
         print(line)

@@ -13,11 +13,14 @@ UNDOING = "\nundoing the faults; Ctrl-\\ ends at once, and leaves them active"
 
 
 def confirm_production(stack: Stack) -> None:
-    """Ask for confirmation on a production stack. `python -m` and some project commands bypass the CLI's guard."""
+    """Ask for confirmation on a production stack.
+
+    The `quicksand` command asks too, but `python -m` and some project commands do not go through that check.
+    """
     if stack.in_production:
         guard.confirm(stack.name, "disturbs")
 
 
 def run_to_undo(work: Awaitable[T]) -> T:
-    """Like `asyncio.run`, but ignore a second Ctrl-C, which would cancel the undo."""
+    """Run `work` like `asyncio.run`, but ignore a second Ctrl-C, which would cancel the undoing of the faults."""
     return run_cancelling_once(work, UNDOING)

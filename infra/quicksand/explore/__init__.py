@@ -1,4 +1,7 @@
-"""Searches the schedules of the in-process system for a violated invariant: docs/reference/explore.md."""
+"""Runs all services in one process, and searches orderings of events and faults for a violated invariant.
+
+See docs/reference/explore.md.
+"""
 
 from quicksand.explore.actions import action
 from quicksand.explore.clients import Act, Resend

@@ -1,4 +1,7 @@
-"""`quicksand explore`. Exit status: 0 without a violation, 1 with one, 2 if the search could not run or finish."""
+"""`quicksand explore`. Exit status: 0 without a violation, 1 with one, 2 if the search could not run or finish.
+
+The search plays many histories (simulated executions of all services), and shrinks the first one that fails.
+"""
 
 import argparse
 import asyncio
@@ -34,7 +37,7 @@ def main() -> None:
     search = Search(seed, seconds, arguments.histories or math.inf, further, _show_progress)
     for number in (signal.SIGINT, signal.SIGTERM):
         signal.signal(number, partial(_interrupt, search))
-    if signal.getsignal(signal.SIGHUP) != signal.SIG_IGN:  # as under nohup
+    if signal.getsignal(signal.SIGHUP) != signal.SIG_IGN:  # keep ignoring SIGHUP under nohup
         signal.signal(signal.SIGHUP, lambda *_: setattr(search, "interrupted", True))
     try:
         if not (workload := actions.load()).actions:
@@ -46,7 +49,7 @@ def main() -> None:
             with workers.forked(count, address, workload) if count > 1 else nullcontext() as pool:
                 asyncio.run(_run(search, workload, address, pool.play if pool else None))
     except KeyboardInterrupt:
-        search.shrunk = search.shrunk or search.found
+        search.shrunk = search.shrunk or search.found  # report a failure even if it has not been shrunk yet
     except StackError as error:
         _status("")
         parser.exit(EXIT_USAGE, f"{error}\n")

@@ -1,4 +1,7 @@
-"""Loads the clients' actions, which the project declares in `loadtest/PACKAGE/actions.py`."""
+"""Loads the clients' actions, which the project declares in `loadtest/PACKAGE/actions.py`.
+
+`quicksand explore` combines these actions into histories: simulated executions of all services.
+"""
 
 import ast
 import inspect
@@ -47,8 +50,8 @@ def action(
 ) -> Callable[[Function], Action]:
     """Declare the decorated async function as a client's action, which the search may call at any time.
 
-    The function takes the `System`, and one parameter for each of `choices`. Those list literal values, the simplest
-    first. An action `after` another one continues that one's saga, and gets its result as the second argument.
+    The function takes the `System`, and one parameter for each of `choices`. A choice lists literal values, simplest
+    first. With `after`, the action continues that earlier action's saga, and its second argument is the earlier result.
 
     `when` takes the same positional arguments, and returns whether the action is possible now. Unless `retried` is
     false, the search may resend the action's last command. A rejected request is no violation; a failed `assert` is.
@@ -85,17 +88,19 @@ class Workload:
     """The project's actions and settings for a search."""
 
     actions: Mapping[str, Action]
-    prepare: Callable[[System], Awaitable[None]] | None = None  # before each history
-    checks: Sequence[Check] = ()  # after each history, when all time has passed
-    starts: Sequence[str] = ()  # the load script's START
-    ends: Sequence[str] = ()  # the load script's ENDS
+    prepare: Callable[[System], Awaitable[None]] | None = None  # runs before each history
+    checks: Sequence[Check] = ()  # run after each history, once all timers have fired
+    starts: Sequence[str] = ()  # the requests that start a saga (the load script's START)
+    ends: Sequence[str] = ()  # the events that end a saga (the load script's ENDS)
     waits: Sequence[str] = ()  # events after which a saga may wait for a client for ever
-    strict: bool = False  # whether the built-in checks and an inconclusive search fail
-    successful_ends: Sequence[str] = ()  # the load script's SUCCESSFUL_END; without one, their checks only warn
+    strict: bool = False  # whether a failed built-in check or an inconclusive search is a failure, not just a warning
+    # The events that end a saga successfully (the load script's SUCCESSFUL_END). If this is empty, the checks for
+    # success only warn.
+    successful_ends: Sequence[str] = ()
     copies: Collection[str] = ()  # services copied from a template, whose faults are tried last
 
     def is_helper(self, name: str) -> bool:
-        """Whether this action is part of no chain of `after`, in a project that has such chains."""
+        """Whether this action neither follows nor precedes another through `after`. False if no action uses `after`."""
         followed = {each.after.name for each in self.actions.values() if each.after}
         return bool(followed) and name not in followed and not self.actions[name].after
 
@@ -115,7 +120,7 @@ def load() -> Workload:
     except StackError:
         if strict:
             raise
-        journeys = None  # it is needed only for a warning
+        journeys = None  # unless strict, the load script only serves for warnings
     return Workload(
         actions={each.name: each for each in vars(module).values() if isinstance(each, Action)},
         prepare=functions.get("prepare"),
@@ -130,7 +135,7 @@ def load() -> Workload:
 
 
 def _copies() -> set[str]:
-    """Return the services copied from a template. They are recognized by calling one of Quicksand's simulators."""
+    """Return the services copied from a template. Such a service depends on one of Quicksand's simulators."""
     pinned = {
         each.container
         for name, each in SIMULATORS.items()

@@ -1,4 +1,4 @@
-"""Runs the clients' steps of a history: an action, and the retry of its request."""
+"""Runs the clients' steps of a history (a simulated execution): an action, and the retry of its request."""
 
 from collections import Counter
 from collections.abc import Iterator
@@ -18,8 +18,8 @@ from quicksand.system.requests import Request
 from quicksand.system.state import Rows, State
 from quicksand.system.steps import Step
 
-MAX_TRIES = 2  # of one action in one saga
-BOOKKEEPING = ("version", "updated_at")  # columns that an idempotent PUT changes, too
+MAX_TRIES = 2  # how often one action may run in one saga
+BOOKKEEPING = ("version", "updated_at")  # columns to ignore after a retry, because even an idempotent PUT changes them
 
 
 class Act:
@@ -67,7 +67,10 @@ class Clients:
         self.warnings: dict[str, ViolationError] = {}  # by invariant
 
     def report(self, violation: ViolationError) -> None:
-        """Raise a built-in check's violation if the project has opted in, and else keep it as a warning."""
+        """Raise a built-in check's violation, or keep it as a warning if the project has not opted in.
+
+        A project opts in to `UnsuccessfulError` by declaring a successful end, and to other violations with `strict`.
+        """
         if self.workload.successful_ends if isinstance(violation, UnsuccessfulError) else self.workload.strict:
             raise violation
         self.warnings.setdefault(violation.invariant, violation)
@@ -127,7 +130,7 @@ class Clients:
         return True
 
     def _describe(self, step: Act, entries: list[Entry]) -> None:
-        """Add to the journal what the action's requests do not show, such as a change of a fake."""
+        """Add to the journal (the log of steps) what no request shows: an action without requests, or chosen values."""
         if not entries:
             text = " ".join([step.action, step.saga, *(f"{name}={value!r}" for name, value in step.values.items())])
             self._system.world.journal.append(Entry(self._system.now, OUTSIDE, text, [(OUTSIDE, OUTSIDE, text)]))
@@ -137,6 +140,7 @@ class Clients:
                 entries[0].notes.insert(0, Note("with", f" {name}={value!r}"))
 
     async def _resend(self, step: Resend) -> bool:
+        """Send an action's last command again, and check that it has no second effect. False if there is no command."""
         if (command := self.commands.get((step.action, step.saga))) is None:
             return False
         (request, first), world = command, self._system.world

@@ -1,4 +1,7 @@
-"""Tracks and reports which actions, handlers, effects, timers and state transitions a search has reached."""
+"""Tracks and reports which actions, handlers, effects, timers and state transitions a search has reached.
+
+A history is one simulated execution. A path is a history without faults; single faults are tried only along paths.
+"""
 
 from collections import defaultdict
 from collections.abc import Iterable, Iterator
@@ -17,13 +20,14 @@ class Coverage:
     def __init__(self) -> None:
         self.unused: dict[str, str] = {}  # actions that never succeeded, with their last rejection
         self.emitted: set[str] = set()  # event types
-        self._never_ran: set[tuple[str, str, str]] = set()
-        self._off_paths: set[tuple[str, str, str]] = set()
+        self._never_ran: set[tuple[str, str, str]] = set()  # (service, "handler" or "effect" or "timer", name)
+        self._off_paths: set[tuple[str, str, str]] = set()  # likewise, for those that ran on no path
         self._has_ends = self._has_successful_end = True
         self._reached: set[Transition] = set()
-        self._ended: set[tuple[str, str, str]] = set()
+        self._ended: set[tuple[str, str, str]] = set()  # (service, table, a row's final status)
 
     def declare(self, host: Host, workload: Workload) -> None:
+        """Record all actions, handlers, effects and timers of the project as not reached yet."""
         self.unused = dict.fromkeys(workload.actions, "")
         for service, each in host.instances.items():
             kinds = {"handler": [*each.contract.homes], "effect": [*each.performers], "timer": each.timer_kinds}

@@ -2,6 +2,11 @@
 
 The idea is that of Emmi, Qadeer and Rakamarić, *Delay-Bounded Scheduling*, and of Meiklejohn et al., *Service-Level
 Fault Injection Testing*: most bugs need only one or two departures from the ordinary schedule.
+
+A history is one simulated execution, and a path is a history without faults. A point is the moment before one of its
+steps. A `Plan` replays a `prefix` of steps, runs the `deviation`, and holds the `later` steps back until the system is
+idle. A repetition is a step that should change nothing, such as a duplicate. A follow-up is a client's action that
+continues a saga.
 """
 
 import math
@@ -15,12 +20,12 @@ from quicksand.explore.points import Point, general
 from quicksand.system.steps import Call, Deliver, Fire, GiveUp, LateRequest, LateResponse, Redeliver, Run, Wait
 
 REPETITION, SECOND_SAGA = "repetition", "second saga"
-JOB_DELAY_SECONDS = 3600  # for a periodic job whose deadline is in no column
+JOB_DELAY_SECONDS = 3600  # how far to advance the clock for a periodic job if no row holds a time that it awaits
 
 
 @dataclass(frozen=True)
 class Deviation:
-    kind: str  # its description without sagas and times
+    kind: str  # the deviation's description, without saga labels and times
     point: Point
     plan: Plan
 
@@ -33,7 +38,7 @@ class Deviation:
 
     @property
     def service(self) -> str | None:
-        """The service that has the fault, or is delayed by it. `None` for repetitions, which share a history."""
+        """The service that has the fault, or is delayed by it. `None` for repetitions, which are played together."""
         services = (getattr(step, "service", None) for step in (*self.plan.deviation, self.point.step))
         return None if self.kind == REPETITION else next(filter(None, services), None)
 
@@ -41,7 +46,8 @@ class Deviation:
     def key(self) -> Hashable:
         """A key that is equal for the same fault on two paths, so that it is tried once.
 
-        A call's fault and a delayed step keep their whole prefix, because their result depends on values and fakes.
+        For a call's fault or a delayed step, the key includes the whole prefix, because the result depends on the
+        actions' values and on the state of the fake external systems.
         """
         own_steps = self.plan.deviation
         if not own_steps or (isinstance(own_steps[0], Call) and own_steps[0].fault):
@@ -80,7 +86,10 @@ def _repetitions(point: Point, prefix: Steps, *, is_last: bool) -> Iterator[AnyS
 
 
 def _call_faults(point: Point, base: Plan) -> Iterator[Plan]:
-    """Yield a call's faults, each followed by the retry. One with an unknown outcome may also last to the deadline."""
+    """Yield a plan for each fault of an external call, followed by the call's retry.
+
+    If the fault leaves the outcome unknown, another plan gives up at the effect's deadline instead of retrying.
+    """
     if not isinstance(call := point.step, Call):
         return
     key = call.service, call.effect
@@ -97,8 +106,9 @@ def _call_faults(point: Point, base: Plan) -> Iterator[Plan]:
 
 
 def _timeouts(point: Point, base: Plan) -> Iterator[Plan]:
+    """Yield plans in which a timer, a deadline, a periodic job or a cron job comes before the point's step."""
     yield from (replace(base, deviation=(step,)) for step in point.timeouts if step != point.step)
-    if point.jobs and (point.due or base.later):  # otherwise the time passes anyway
+    if point.jobs and (point.due or base.later):  # with no work left, the history's end runs the jobs anyway
         for at in point.awaited or [math.ceil(point.seconds) + JOB_DELAY_SECONDS]:
             yield replace(base, deviation=tuple(replace(job, at=at) for job in point.jobs))
     for fire, seconds in point.crons.items():
@@ -118,7 +128,7 @@ def _delayed(planned: Steps, seconds: int) -> Steps:
 
 
 def _reorderings(point: Point, base: Plan) -> Iterator[Plan]:
-    """Yield plans in which the step runs after all other work, or after or in a batch with one step of its service."""
+    """Yield plans that delay the step: behind all other work, behind another step of its service, or into a batch."""
     if not isinstance(step := point.step, Deliver | Call):
         return
     if others := [other for other in point.due if other != step]:
@@ -131,7 +141,11 @@ def _reorderings(point: Point, base: Plan) -> Iterator[Plan]:
 
 
 def _actions(point: Point, base: Plan, paths: Paths) -> Iterator[Plan]:
-    """Yield plans that insert a follow-up or another first action. The latter is skipped where it would commute."""
+    """Yield plans that insert a client's action: a follow-up, or a different action that starts a new saga.
+
+    While work is due, a new saga is inserted only if it involves a service of the point's step. Otherwise the order of
+    the two would not matter.
+    """
     begun = {step.action for step in base.prefix if isinstance(step, Act) and not paths.workload.is_helper(step.action)}
     for name, saga in point.actions:
         if paths.workload.actions[name].after:

@@ -9,20 +9,20 @@ from quicksand.system.journal import Entry
 
 @dataclass(frozen=True)
 class Divergence:
-    """The common beginning of two runs, and the first entry of each that differs."""
+    """The log entries that two runs share, and the first entry of each run that differs."""
 
     common: list[Entry]
     first: Entry | None
     second: Entry | None
-    values: dict[int, list[str]]  # for the numbers of common steps, the columns and events whose values differ
+    values: dict[int, list[str]]  # by step number: the columns and events to which the runs wrote different values
 
 
 def between(first: History, second: History) -> Divergence | None:
-    """Return where two histories first behave differently, or `None`. Different values alone do not count."""
+    """Return where two runs first behave differently, or `None`. Different written values alone do not count."""
     values: dict[int, list[str]] = {}
     failed_alike = first.violation and second.violation and first.violation.invariant == second.violation.invariant
     for position, (one, other) in enumerate(zip_longest(first.entries, second.entries)):
-        if failed_alike and not (one and other):  # an endless loop is cut off at another step
+        if failed_alike and not (one and other):  # two runs of the same endless loop may be cut off at different steps
             return None
         if not (one and other and one.facts == other.facts):
             return Divergence(first.entries[:position], one, other, values)

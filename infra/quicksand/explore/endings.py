@@ -1,4 +1,8 @@
-"""Checks how the sagas of a history have ended: in a final state, and at least once successfully."""
+"""Checks how the sagas of a history have ended: in a final state, and at least once successfully.
+
+A history is one simulated execution, and a path is a history without faults. The project's load script declares `START`
+(the requests that start a saga), `ENDS` (the events that end one) and `SUCCESSFUL_END`.
+"""
 
 import re
 from collections.abc import Collection, Iterator, Sequence
@@ -11,7 +15,7 @@ from quicksand.system.world import World
 
 
 class UnsuccessfulError(ViolationError):
-    """Sagas cannot succeed, although they may end cleanly. Only a warning until the script has a `SUCCESSFUL_END`."""
+    """No saga can succeed, even if all end cleanly. It is only a warning unless `SUCCESSFUL_END` is declared."""
 
 
 def is_among(event: str, names: Sequence[str]) -> bool:
@@ -35,7 +39,10 @@ def check(world: World, workload: Workload) -> ViolationError | None:
 
 
 def check_performers(world: World) -> ViolationError | None:
-    """Return a violation if a performer has a bug. The saga would hide it by retrying, giving up and compensating."""
+    """Return a violation if a performer (the function that makes an external call) has raised an unexpected error.
+
+    Otherwise the saga would hide that bug by retrying, giving up and compensating.
+    """
     for (service, kind), error in world.performer_bugs.items():
         advice = "correct it, or raise RetryableError if the call should be retried"
         invariant = f"The performer of {kind} in {service} raises an unexpected exception"
@@ -53,7 +60,7 @@ def check_reached(wanted: Sequence[str], emitted: Collection[str]) -> ViolationE
 
 
 def never_reached(ends: Sequence[str], emitted: Collection[str]) -> Iterator[ViolationError]:
-    """Yield a warning for each end that was never reached. Without a `SUCCESSFUL_END`, any could be that one."""
+    """Yield a warning for each end event that was never emitted, because it might be the successful end."""
     for end in ends:
         if not any(is_among(event, [end]) for event in emitted):
             yield UnsuccessfulError(f"No history reaches {end}", ["that is a bug if it is the successful end"])

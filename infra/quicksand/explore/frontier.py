@@ -1,4 +1,9 @@
-"""The plans that the search has not tried yet, the most novel first: single faults, pairs and random histories."""
+"""The plans that the search has not tried yet, the most novel first: single faults, pairs and random histories.
+
+A history is one simulated execution, and a plan says which steps it takes. A path is a history without faults. A single
+fault is one deviation from a path, and a pair adds a second deviation. A behaviour is a step together with the changes
+that it made. A deviation's family is its kind, regardless of service and event.
+"""
 
 import math
 from collections import Counter, defaultdict
@@ -15,15 +20,15 @@ from quicksand.explore.paths import Paths, clients_part, steps
 from quicksand.explore.points import general
 from quicksand.system.steps import Fire
 
-MAX_BASES = 500  # histories from which pairs and random histories branch off
-UNTRIED_ENTRY = 0.001  # the familiarity of a pair that may reach a new transition
-GUIDED_RATE = 0.6  # the share of random histories that branch off a known one
+MAX_BASES = 500  # the most histories that are kept for pairs and random histories to branch off from
+UNTRIED_ENTRY = 0.001  # the score of a pair that may reach a new state transition; the lowest score is tried first
+GUIDED_RATE = 0.6  # the share of random histories that branch off a kept history
 
 
 class Group(NamedTuple):
     """One kind of fault along one path."""
 
-    is_in_copy: bool  # in a copy of a template, not in code that the user has written
+    is_in_copy: bool  # whether the fault hits a service copied from a template, not one that the user wrote
     rank: int  # the number of earlier groups of its kind
     family: Hashable
     plans: list[Plan]
@@ -33,26 +38,26 @@ class Frontier:
     def __init__(self, paths: Paths, seed: int) -> None:
         self._paths, self._random = paths, Random(seed)  # noqa: S311  no secret
         self.singles = 0  # the number of single faults planned so far
-        self._expanded: set[int] = set()  # the identities of paths
+        self._expanded: set[int] = set()  # the `id()` of each path whose single faults are planned
         self._planned: set[Hashable] = set()
         self._groups: list[Group] = []
-        self._ranks: Counter[tuple[str, bool]] = Counter()  # groups, by kind and `is_in_copy`
+        self._ranks: Counter[tuple[str, bool]] = Counter()  # the number of groups, by kind and `is_in_copy`
         self._families: set[Hashable] = set()  # families of which a group was taken
-        self._tried: Counter[Hashable] = Counter()  # situations
+        self._tried: Counter[Hashable] = Counter()  # counts the keys from `_situations` and `_entries`
         self._behaviours: Counter[Hashable] = Counter()
         self._origins: dict[Hashable, tuple[History, int]] = {}  # the history and position of each new behaviour
-        self._bases: list[History] = []  # with one fault, and not yet expanded
+        self._bases: list[History] = []  # histories with one fault, whose pairs are not planned yet
         self._kept = 0
-        self._pairs: list[tuple[float, float, Deviation]] = []  # a heap
+        self._pairs: list[tuple[float, float, Deviation]] = []  # a heap of (rank, random weight, deviation)
 
     def expand(self) -> None:
-        """Plan the single faults of the new paths. A point that paths share uses the path that gets furthest."""
+        """Plan the single faults of the new paths. A fault that several paths share goes to the furthest path."""
         for path in (path for path in self._paths.furthest_first() if id(path) not in self._expanded):
             self._expanded.add(id(path))
             groups = defaultdict[tuple[str, bool], list[Deviation]](list)
             for each in deviations.of(path, self._paths):
                 if (key := each.key) in self._planned:
-                    self._add_pair(each)  # of the fault and this path's values or follow-ups
+                    self._add_pair(each)  # already planned on another path, so try it here only as a pair
                     continue
                 self._planned.add(key)
                 self._count(each)
@@ -61,12 +66,13 @@ class Frontier:
             for (kind, is_in_copy), found in groups.items():
                 rank = self._ranks[kind, is_in_copy]
                 self._groups.append(Group(is_in_copy, rank, found[0].family, [each.plan for each in found]))
-                self._ranks[kind, is_in_copy] += kind != REPETITION  # those take one history for each path
+                # Repetitions keep rank 0, because they cost only one history per path.
+                self._ranks[kind, is_in_copy] += kind != REPETITION
 
     def take_singles(self, *, new_kinds_only: bool) -> list[list[Plan]]:
         """Take the planned single faults: one group of each family, then the user's services, then copies of templates.
 
-        `new_kinds_only` postpones the copies, and each kind that an earlier path has.
+        `new_kinds_only` postpones the faults in copies, and each kind of fault that an earlier path already has.
         """
         firsts, others, later = [], [], []
         for group in sorted(self._groups, key=lambda group: (group.is_in_copy, group.rank, len(group.plans))):
@@ -81,7 +87,7 @@ class Frontier:
         return [group.plans for group in (*firsts, *others)]
 
     def learn(self, history: History, *, is_single: bool) -> None:
-        """Keep a history as a base for further ones if one of its steps has behaved in a new way."""
+        """Keep a history to branch off from, if one of its steps has behaved in a new way."""
         behaviours = {(general(point.step), point.facts): at for at, point in enumerate(history.points, 1)}
         new = {behaviour: (history, at) for behaviour, at in behaviours.items() if behaviour not in self._behaviours}
         if new and self._kept < MAX_BASES:
@@ -91,6 +97,7 @@ class Frontier:
         self._behaviours.update(behaviours.keys())
 
     def pairs(self) -> Iterator[Plan]:
+        """Yield the plans with two faults, the least familiar first."""
         while self._bases:
             base = self._bases.pop()
             for each in deviations.of(base, self._paths, base.deviated_at):
@@ -121,14 +128,14 @@ class Frontier:
         self._tried.update([*_situations(deviation), *_entries(deviation)])
 
     def _familiarity(self, deviation: Deviation) -> float:
-        """Score how often similar deviations were tried. It never falls, so a rank in the heap is a lower bound."""
+        """Score how often similar deviations were tried. Scores never fall, so a stored rank is a lower bound."""
         if not all(self._tried[entry] for entry in _entries(deviation)):
             return UNTRIED_ENTRY
         return math.prod(1 + 2 * self._tried[situation] for situation in _situations(deviation))
 
 
 def _entries(deviation: Deviation) -> list[Hashable]:
-    """Pair an action or timer with each current status. The pairs approximate the transition tables' entries."""
+    """Combine an action or timer with each row's current status. These keys approximate state transitions."""
     is_input = deviation.kind != REPETITION and any(isinstance(step, Act | Fire) for step in deviation.plan.deviation)
     return [(deviation.kind, status) for status in deviation.point.statuses] if is_input else []
 

@@ -1,4 +1,4 @@
-"""A history is one execution of the system. This module has its plan and its result, which workers exchange."""
+"""A history is one simulated execution of all services. A worker process gets a `Plan`, and returns a `History`."""
 
 from dataclasses import dataclass, field
 from datetime import datetime
@@ -10,7 +10,7 @@ from quicksand.system.clock import EPOCH
 from quicksand.system.journal import Entry, summarized
 from quicksand.system.transitions import Transition
 
-SHORT_STORY = 12  # steps; a longer one is summarized
+SHORT_STORY = 12  # a report summarizes a history that has more steps than this
 
 Steps = tuple[AnyStep, ...]
 
@@ -18,28 +18,29 @@ Steps = tuple[AnyStep, ...]
 @dataclass(frozen=True)
 class Plan:
     prefix: Steps = ()  # run first, in this order
-    deviation: Steps = ()  # run right after the prefix
+    deviation: Steps = ()  # the fault or reordering to try, right after the prefix
     later: Steps = ()  # each is held back until nothing else is due
     seed: int | None = None  # if set, random steps run before the `later` ones
 
 
 @dataclass
 class History:
-    steps: list[AnyStep] = field(default_factory=list)  # the scheduled steps that were possible
-    entries: list[Entry] = field(default_factory=list)  # the journal of those steps, and of all that followed
-    skipped: list[AnyStep] = field(default_factory=list)  # scheduled, but impossible
-    points: list[Point] = field(default_factory=list)  # one before each step, and one at the end
-    deviated_at: int = 0  # the first point after the deviation
-    plans: int = 1  # the number of plans that it has carried out
-    ran: set[tuple[str, str, str]] = field(default_factory=set)  # as in `World`
+    steps: list[AnyStep] = field(default_factory=list)  # the planned steps that were run
+    entries: list[Entry] = field(default_factory=list)  # the log of those steps, and of all that followed
+    skipped: list[AnyStep] = field(default_factory=list)  # the planned steps that were impossible
+    points: list[Point] = field(default_factory=list)  # a snapshot before each step, and one at the end
+    deviated_at: int = 0  # the index of the first point after the deviation
+    plans: int = 1  # how many plans this history covers: deviations that change nothing share a history
+    # A service; "handler", "effect" or "timer"; and its name.
+    ran: set[tuple[str, str, str]] = field(default_factory=set)
     ended: set[tuple[str, str, str]] = field(default_factory=set)  # a service, a table, and the last status of a row
     emitted: set[str] = field(default_factory=set)  # event types
     warnings: dict[str, ViolationError] = field(default_factory=dict)
     reached: set[Transition] = field(default_factory=set)
-    succeeded: set[str] = field(default_factory=set)  # actions
-    rejections: dict[str, str] = field(default_factory=dict)
+    succeeded: set[str] = field(default_factory=set)  # the names of the actions that succeeded
+    rejections: dict[str, str] = field(default_factory=dict)  # the last rejection of each action
     violation: ViolationError | None = None
-    scheduled_until: datetime = EPOCH
+    scheduled_until: datetime = EPOCH  # the simulated time after the last planned step
 
     @property
     def story(self) -> list[Entry]:

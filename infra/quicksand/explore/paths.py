@@ -1,6 +1,8 @@
 """Finds a project's paths: histories without faults, each of which does something that no earlier one does.
 
-Paths grow from single actions, by one action or one value at a time. Clients act only while the services are idle.
+A history is one simulated execution, with a point before each step. A point's facts are the changes that its step made.
+Paths grow from single client actions, by one action or one value at a time. Clients act only while the services are
+idle. A first action starts a saga, a follow-up continues one, and a helper stands alone, such as topping up a balance.
 """
 
 from collections.abc import Iterator, Sequence
@@ -26,9 +28,9 @@ class Paths:
         own = acts(history.points)
         facts = {name for point in history.points for name, _ in point.actions}
         for point in history.points:
-            # A follow-up that changes nothing leads nowhere, unless other actions wait for it.
+            # Ignore the facts of a follow-up that changes nothing. It still counts if it makes another action possible.
             is_empty = isinstance(point.step, Act) and point.step is not own[0] and not point.facts[1:]
-            # A helper's change, such as that of a balance, counts as new again when a saga makes it.
+            # Prefix a helper's facts, so that the same change counts as new again when a saga makes it.
             is_helper = isinstance(point.step, Act) and self.workload.is_helper(point.step.action)
             origin = "helper: " if is_helper else ""
             facts.update(origin + fact for fact in point.facts if not is_empty and " ignores " not in fact)
@@ -53,7 +55,7 @@ class Paths:
         return [group for group in new if group]
 
     def furthest_first(self) -> list[History]:
-        """Return the paths by most events before the saga ends, and then by fewest actions."""
+        """Return the paths, sorted by the most events before the saga ends, and then by the fewest actions."""
 
         def rank(path: History) -> tuple[int, int]:
             facts = [*dict.fromkeys(fact for point in path.points for fact in point.facts if " emits " in fact)]
@@ -82,14 +84,14 @@ class Paths:
                         yield Plan(steps(path.points[:position]), (act,))
 
     def _after_all_others(self, path: History) -> Iterator[Plan]:
-        """Yield a plan that runs all other first actions before one that is rejected on its own."""
+        """If the path's only action was rejected, yield a plan that runs all other first actions before it."""
         first, *others = acts(path.points)
         if not others and first.action in path.rejections:
             before = (each for each in self.workload.actions.values() if not each.after and each.name != first.action)
             yield Plan(later=(*(variants(each, f"#{number}")[0] for number, each in enumerate(before, 2)), first))
 
     def _combined(self, path: History) -> Iterator[Plan]:
-        """Yield the path with an unused value, after another unused first action, and after a competing saga."""
+        """Yield the path with an unused value, preceded by an unused first action, and preceded by a rival saga."""
         script, own = clients_part(path.points), acts(path.points)
         used = [act for each in self.found for act in acts(each.points)]
         for act in own:
@@ -113,6 +115,7 @@ def variants(action: Action, saga: str) -> list[Act]:
 
 
 def rival(act: Act, saga: str) -> Act:
+    """Return the same action with the same values, for another saga."""
     return Act(act.action, saga, **act.values)
 
 

@@ -1,4 +1,8 @@
-"""Plays a history: its planned steps, then no more faults until all sagas have ended, then the invariants."""
+"""Plays a history: its planned steps, then no more faults until all sagas have ended, then the invariants.
+
+A history is one simulated execution. Its `Plan` has a `prefix` of steps, a `deviation` (the fault to try), and `later`
+steps. `World` holds the simulated services, broker and clock.
+"""
 
 import inspect
 from collections import deque
@@ -23,11 +27,11 @@ from quicksand.system.system import started
 from quicksand.system.world import World
 from quicksand.verify.own import describe
 
-INSTANT_SECONDS = 0.5  # a deviation that takes longer has changed the time
-GROWTH = 4  # factor between the final pauses, so that a timer which sets itself again costs few steps
+INSTANT_SECONDS = 0.5  # a deviation that advances the simulated clock by more than this counts as a change
+GROWTH = 4  # at a history's end, each pause is this much longer, so that a recurring timer costs few steps
 MAX_PAUSE = timedelta(days=1)
-MAX_EXTENSIONS = 3  # of the horizon, each to a timer beyond it; a subscription would go on for ever
-LAST_PAUSE = timedelta(hours=1)  # for periodic jobs whose deadline is in no column
+MAX_EXTENSIONS = 3  # how often a history is prolonged to reach a distant timer; a recurring timer would never end
+LAST_PAUSE = timedelta(hours=1)  # a final wait, for periodic jobs that await a time which no row holds
 
 
 @dataclass(frozen=True)
@@ -57,7 +61,7 @@ class Playback:
         self._system, self._world, self._workload = system, system.world, workload
         self._clients = Clients(system, workload)
         self._history = History()
-        self._is_scheduled = True
+        self._is_scheduled = True  # true while the plan's steps run, false while the history finishes by itself
         self._world.skips_idle_crons = workload.strict
         self._checked = -1  # the number of changes at the last run of the services' checks
 
@@ -89,7 +93,11 @@ class Playback:
         return history
 
     async def _deviate(self, plan: Plan, plans: deque[Plan]) -> Plan:
-        """Run prefixes and deviations, until one changes something. Returns the plan to go on with."""
+        """Run the plan's prefix and deviation. Returns the plan to go on with.
+
+        If the deviation changes nothing, and the next plan extends the same prefix, that plan is run in this history
+        too.
+        """
         done = 0
         while True:
             await self._run(plan.prefix[done:])
@@ -119,6 +127,7 @@ class Playback:
         )
 
     async def _resume(self, plan: Plan) -> None:
+        """Run the rest of the plan: random steps if it has a seed, then each `later` step once the system is idle."""
         world = self._world
         if plan.seed is not None:
             await self._run(Scheduler(Random(plan.seed), world, self._clients))  # noqa: S311  no secret
@@ -137,7 +146,7 @@ class Playback:
                 history.steps.append(step)
             if isinstance(step, Act) and self._clients.sagas and not point.due:
                 try:
-                    await self._check_if_quiescent()  # the action may undo what is wrong
+                    await self._check_if_quiescent()  # check first, because the action may hide a violation
                 except ViolationError as violation:
                     self._clients.report(violation)
             if await (self._clients.run(step) if isinstance(step, Act | Resend) else step.run(world)):
@@ -159,7 +168,7 @@ class Playback:
             self._checked = changes
 
     async def _finish(self) -> None:
-        """Let the time pass until nothing is left to do. The checks must hold whenever `verify` would run them."""
+        """Advance the clock until nothing is left to do. Run the services' checks whenever the system is quiescent."""
         world, pause = self._world, timedelta(seconds=1)
         end, extensions = world.clock.now + HORIZON, 0
         jobs_may_wait = bool(settling.cron_times(world)) or any(instance.jobs for instance in world.instances.values())

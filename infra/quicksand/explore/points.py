@@ -1,4 +1,4 @@
-"""A point of a history: the step that was taken there, and what else was possible."""
+"""A point is one moment of a history (a simulated execution): the step taken there, and what else was possible."""
 
 import math
 import re
@@ -21,29 +21,30 @@ INSTANCE = re.compile(r" ?#[\d.]+( \(\d+\))?|(, at|until)=[\d.]+")  # the parts 
 class Point:
     step: AnyStep
     seconds: float  # since the start
-    statuses: frozenset[tuple[str, str, str]]
+    statuses: frozenset[tuple[str, str, str]]  # (service, table, status) of the rows that have a status
     due: list[Step]  # steps that are due; empty if the system is idle
-    timeouts: list[Step]  # timers and effects' deadlines that could come first
-    jobs: list[Run]
-    awaited: list[int]  # future times in rows, in seconds since the start, for which those jobs may wait
-    crons: dict[Fire, float]  # with the seconds of their next run
-    actions: list[tuple[str, str]]  # each with its saga
+    timeouts: list[Step]  # the timers and effect deadlines that could fire before the step
+    jobs: list[Run]  # the periodic jobs that could run
+    awaited: list[int]  # the future times stored in rows, which those jobs may await, in seconds since the start
+    crons: dict[Fire, float]  # each cron job's next run, in seconds since the start
+    actions: list[tuple[str, str]]  # the possible client actions, as (name, saga label)
     resends: list[Resend]
     # The results of the step:
-    facts: tuple[str, ...] = ()  # its changes, without sagas and values
-    parties: frozenset[str] = frozenset()  # the services that it has involved, and the outside
-    calls: int = 0
+    facts: tuple[str, ...] = ()  # the changes that the step made, without saga labels and values
+    parties: frozenset[str] = frozenset()  # the services involved, plus `OUTSIDE` if an external system was called
+    calls: int = 0  # the number of calls to external systems
     is_idle: bool = False
 
     @property
     def situation(self) -> Hashable:
-        """A key that is equal for points with the same statuses and pending work, whose steps do the same."""
+        """A key that is equal for points with the same statuses, the same pending work, and equivalent steps."""
         pending = sorted(general(step) for step in (*self.due, *self.timeouts))
         return self.statuses, tuple(pending), getattr(self.step, "action", "") or general(self.step), self.facts
 
     def record(self, entries: Sequence[Entry]) -> None:
         """Add what the step has done."""
         facts = [f"{entry.service} {general(note.fact)}" for entry in entries for note in entry.notes]
+        # Drop the notes that only show an action's values.
         facts = [fact for fact in facts if not fact.endswith(" with")]
         if isinstance(self.step, Act):
             facts.append(f"{self.step.action} {entries[-1].fact}")

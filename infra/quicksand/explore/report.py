@@ -1,4 +1,7 @@
-"""Formats the result of a search as text: the violation with a regression test, or the coverage."""
+"""Formats the result of a search as text: the violation with a regression test, or the coverage.
+
+A history is one simulated execution, and a path is a history without faults.
+"""
 
 import math
 from collections.abc import Iterator
@@ -32,7 +35,7 @@ def text(search: Search, command: str = "quicksand explore") -> str:
 
 
 def failure(history: History) -> Iterator[str]:
-    """Yield the violated invariant, the history's steps and their sequence diagram."""
+    """Yield the lines that show the violated invariant, the history's steps and their sequence diagram."""
     assert history.violation
     yield from _violation(history.violation)
     if history.entries:
@@ -51,6 +54,7 @@ def _violation(violation: ViolationError) -> Iterator[str]:
 
 
 def _test(history: History, number: int) -> Iterator[str]:
+    """Yield the source of a regression test that replays the history."""
     names = sorted({"replay", *(type(step).__name__ for step in history.steps)})
     yield from (
         "A regression test, for a file in tests/:",
@@ -89,6 +93,7 @@ def _nondeterminism(divergence: Divergence, failed: History | None) -> Iterator[
 
 
 def _passed(search: Search) -> Iterator[str]:
+    """Yield the report of a search that found no violation, even if it was interrupted or inconclusive."""
     verdict = "INTERRUPTED" if search.interrupted else "PASSED" if search.is_conclusive else "INCONCLUSIVE"
     only_warns = verdict == "INCONCLUSIVE" and not search.strict
     effort = f"{search.steps:,} steps, {search.seconds:.0f} s, seed {search.seed}"

@@ -1,9 +1,9 @@
-"""Chooses the steps of a random history, among all that are possible in production.
+"""Chooses the steps of a random history (a simulated execution), among all that are possible in production.
 
 A uniform choice rarely lets one queue fall far behind, or a saga get far before a fault. So each history has its own
-speed for every queue, effect and action, and changes them at a few random points, after Burckhardt et al., *A
-Randomized Scheduler with Probabilistic Guarantees of Finding Bugs*. It also leaves out some kinds of faults altogether,
-after Groce et al., *Swarm Testing*.
+speed for every queue, effect and action, and redraws the speeds at a few random points (see Burckhardt et al., *A
+Randomized Scheduler with Probabilistic Guarantees of Finding Bugs*). Each history also leaves out some kinds of faults
+altogether (see Groce et al., *Swarm Testing*).
 """
 
 import math
@@ -36,20 +36,21 @@ from quicksand.system.steps import (
 )
 from quicksand.system.world import World
 
-HORIZON = timedelta(days=31)  # from now: how long retries and the times in rows are waited for
+HORIZON = timedelta(days=31)  # retries, and times stored in rows, are awaited only this far ahead
 TIMER_HORIZON = timedelta(days=3660)  # a later timer means "never"
-FAULTY_CALLS = (1, 1, 1, 1, 1, 1, 2, 2, 3)  # most performers make only one
-SAGAS = (1, 2, 2, 3, 4)
+FAULTY_CALLS = (1, 1, 1, 1, 1, 1, 2, 2, 3)  # which of an effect's calls gets the fault; most effects make only one
+SAGAS = (1, 2, 2, 3, 4)  # the choices for a history's number of sagas
 STEPS_PER_SAGA = 16
-MAX_HELPERS = 3  # actions that stand alone; they do not count as sagas
+MAX_HELPERS = 3  # the limit for helpers: actions that neither start nor continue a saga
 SPEEDS = (0.03, 0.3, 1, 1, 3)
-CHANGE_RATE = 0.08  # per step, of the speeds
-BEFORE_CRON_RATE = 0.5  # the share of histories that begin just before a cron job, which otherwise follows all timeouts
+CHANGE_RATE = 0.08  # the probability, at each step, that the speeds are redrawn
+# The share of histories that begin just before a cron job. Otherwise the job would run after all sagas' timeouts.
+BEFORE_CRON_RATE = 0.5
 STOP_WEIGHT = 0.04  # the weight of ending the history; it matters once little else can happen
 
 
 class Option(NamedTuple):
-    actor: tuple[str, ...]  # options of one actor share a speed
+    actor: tuple[str, ...]  # the queue, effect or action; its options share one speed
     weight: float
     step: AnyStep
 
@@ -88,6 +89,7 @@ class Scheduler:
     def _client_steps(self) -> Iterator[Option]:
         clients = self._clients
         is_helper = clients.workload.is_helper
+        # `begun[True]` counts helpers, and `begun[False]` counts sagas.
         begun = Counter(is_helper(name) for name, _ in clients.tries if not clients.actions[name].after)
         for action, saga in clients.possible():
             if action.after:  # an action with a condition is possible only for a while, so it gets more weight
@@ -127,7 +129,8 @@ class Scheduler:
         world = self._world
         for name in world.instances:
             for label, effect in steps.effects(world, name).items():
-                weight = 0.1 if (name, label) in world.responses else 1  # its lease must expire first
+                # While a response is delayed, a retry is unlikely, because the effect's lease must expire first.
+                weight = 0.1 if (name, label) in world.responses else 1
                 fault = self._fault(CallFault, self._call_fault_rate)
                 nth = self._random.choice(FAULTY_CALLS) if fault in get_args(NetworkFault) else 1
                 yield Option((name, effect.kind), weight, Call(name, label, fault, nth))

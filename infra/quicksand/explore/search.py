@@ -1,5 +1,6 @@
 """Plays the paths, their single faults, and then pairs and random histories, until one fails or the budget ends.
 
+A history is one simulated execution, and a path is a history without faults. A pair is a history with two faults.
 Results are taken in the order of their plans, and plans depend only on earlier results and the seed. So the outcome is
 the same with any number of workers.
 """
@@ -26,8 +27,11 @@ from quicksand.explore.player import Player
 from quicksand.explore.shrinking import Shrinker
 from quicksand.system import ViolationError
 
-REPLAYED_FIRST, REPLAYED_EVERY = 3, 50  # histories that are played twice, to notice nondeterminism
-ROUND, PAIRS_PER_ROUND = 50, 30  # of further histories; there are too many pairs for the random ones to wait
+# The first 3 histories and every 50th are played twice, to detect nondeterminism.
+REPLAYED_FIRST, REPLAYED_EVERY = 3, 50
+# After the single faults, each round of 50 histories has up to 30 pairs, and the rest are random. They alternate
+# because there are too many pairs to finish them first.
+ROUND, PAIRS_PER_ROUND = 50, 30
 
 Phase = Literal["paths", "single faults", "pairs", "random histories"]
 Groups = Sequence[Sequence[Plan]]
@@ -41,25 +45,25 @@ class Search:
     seed: int
     max_seconds: float = math.inf
     max_histories: float = math.inf
-    max_further: float = math.inf  # histories after the single faults
+    max_further: float = math.inf  # the limit for histories after the single faults
     progress: Callable[["Search"], None] = lambda _: None
     interrupted: bool = False
 
     strict: bool = False
     phase: Phase = "paths"
-    tried: Counter[Phase] = field(default_factory=Counter)  # plans
+    tried: Counter[Phase] = field(default_factory=Counter)  # the number of plans tried in each phase
     paths: int = 0
     singles: int = 0  # the number of single faults on those paths
     has_all_paths: bool = False
     histories: int = 0
     steps: int = 0
-    seconds: float = 0  # without shrinking
+    seconds: float = 0  # the search's duration, not counting the shrinking
     coverage: Coverage = field(default_factory=Coverage)
-    warnings: dict[str, ViolationError] = field(default_factory=dict)  # the first of each invariant
-    found: History | None = None
+    warnings: dict[str, ViolationError] = field(default_factory=dict)  # the first warning for each invariant
+    found: History | None = None  # the first failing history
     shrunk: History | None = None
     divergence: Divergence | None = None
-    unreached: ViolationError | None = None  # if no path has the successful end
+    unreached: ViolationError | None = None  # set if no path ends a saga successfully
 
     @property
     def ok(self) -> bool:
@@ -91,7 +95,10 @@ class Search:
             self.warnings |= {each.invariant: each for each in missed}
 
     async def _systematic(self) -> None:
-        """Play the paths and their single faults. Each kind is first tried on the plain paths, where most bugs show."""
+        """Play the paths and their single faults: first the plain paths, where most bugs show, then the combined ones.
+
+        A combined path adds a saga to another path, or changes one of its values.
+        """
         for combined in (False, True):
             complete = True
             while complete and (groups := self._paths.candidates(combined=combined)):

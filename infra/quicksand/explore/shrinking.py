@@ -1,4 +1,7 @@
-"""Shrinks a failing history: fewer sagas, fewer steps, fewer faults and simpler values, with the same violation."""
+"""Shrinks a failing history: fewer sagas, fewer steps, fewer faults and simpler values, with the same violation.
+
+A history is one simulated execution of all services. Each candidate is replayed, and kept if it still fails.
+"""
 
 from collections.abc import Callable, Iterator, Sequence
 from dataclasses import replace
@@ -10,11 +13,11 @@ from quicksand.explore.player import Player
 from quicksand.system.names import SAGA
 from quicksand.system.steps import Call, Deliver, Redeliver
 
-MAX_STEPS = 10_000  # of all replays together
+MAX_STEPS = 10_000  # the budget of steps for all replays together
 
 
 class Shrinker:
-    """Shrinks one history. `proceed` gets the smallest one before each replay, and returns whether to go on."""
+    """Shrinks one history. Before each replay, `proceed` gets the smallest so far, and returns false to stop."""
 
     def __init__(self, player: Player, history: History, proceed: Callable[[History], bool]) -> None:
         self._player, self._best, self._proceed = player, history, proceed
@@ -38,7 +41,7 @@ class Shrinker:
         return self._best
 
     async def _remove_steps(self) -> None:
-        """Remove steps, starting from the end, because the fault-free schedule takes over where a history stops."""
+        """Remove runs of steps, starting from the end. A shortened history still finishes, without further faults."""
         end, size = len(self._best.steps), max(1, len(self._best.steps) // 2)
         while end > 0:
             start = max(0, end - size)

@@ -1,4 +1,4 @@
-"""The search and the replay of a history, for tests with the fixture `system`."""
+"""Lets a test with the fixture `system` search histories (simulated executions), or replay a single one."""
 
 from collections import deque
 
@@ -13,8 +13,9 @@ from quicksand.system import System
 async def explore(system: System, *, histories: int = 50, seed: int = 0, further: int | None = None) -> None:
     """Search as `quicksand explore` does, in this process. Raises `AssertionError` with a shrunk failing history.
 
-    With `further`, it tries all single faults and so many more histories, which depend on `seed`. Without it, a strict
-    project tries all single faults and `histories` more, and another project stops after `histories` in all.
+    With `further`, the search tries all single faults, and then that many more histories, chosen by `seed`. Without
+    `further`, the search stops after `histories` in total. If the project sets `strict = true` under `[explore]`,
+    `further` defaults to `histories`.
 
     Each history resets the databases and the fakes, so the test cannot use `system` before or afterwards.
     """

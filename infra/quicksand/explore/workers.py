@@ -1,4 +1,4 @@
-"""Plays histories in several processes. Each has its own services and databases, on the same Postgres."""
+"""Plays histories (simulated executions) in worker processes. Each worker has its own services and databases."""
 
 import asyncio
 import math
@@ -24,19 +24,19 @@ from quicksand.system.host import hosted
 from quicksand.system.logs import described
 
 CGROUP = Path("/sys/fs/cgroup")
-BYTES_PER_PROCESS = 330 * 2**20  # with its databases and their connections
+BYTES_PER_PROCESS = 330 * 2**20  # a worker's memory, including its databases and their connections
 CONNECTIONS_PER_SERVICE = 4
-STOP_SECONDS = 60  # to end a history and drop the databases
-ABORT_SECONDS = 2  # after the second Ctrl-C
+STOP_SECONDS = 60  # how long a worker may take to end its history and drop its databases
+ABORT_SECONDS = 2  # replaces STOP_SECONDS after a second Ctrl-C
 FREE_CONNECTIONS = "SELECT CAST(current_setting('max_connections') AS int) - count(*) FROM pg_stat_activity"
 
-Results = deque[History | StackError | None]  # of a group, which `None` ends
+Results = deque[History | StackError | None]  # the results of one group of plans; `None` marks the end
 
 
 async def worker_count(address: str) -> int:
     """Return the number of workers: one per CPU, as far as the memory and Postgres' connections allow."""
     limits = [*_host_limits()]
-    with suppress(OSError, ValueError, asyncpg.PostgresError):  # the start of the services reports it
+    with suppress(OSError, ValueError, asyncpg.PostgresError):  # starting the services will report such an error
         server = await asyncpg.connect(address, database="postgres")
         limits.append(await server.fetchval(FREE_CONNECTIONS) // (CONNECTIONS_PER_SERVICE * max(1, len(SERVICES))) - 1)
         await server.close()
@@ -44,13 +44,15 @@ async def worker_count(address: str) -> int:
 
 
 def _host_limits() -> Iterator[int]:
-    yield len(os.sched_getaffinity(0)) if hasattr(os, "sched_getaffinity") else 1  # elsewhere `fork` is unsafe
-    with suppress(OSError, ValueError):  # there is no such limit
+    # One worker outside Linux, where `fork` is unsafe.
+    yield len(os.sched_getaffinity(0)) if hasattr(os, "sched_getaffinity") else 1
+    with suppress(OSError, ValueError):  # the cgroup may have no CPU limit
         quota, period = map(int, (CGROUP / "cpu.max").read_text().split())
         yield math.ceil(quota / period)
     with suppress(OSError, ValueError):
         yield int((CGROUP / "memory.max").read_text()) // BYTES_PER_PROCESS - 1
-    yield os.sysconf("SC_PHYS_PAGES") * os.sysconf("SC_PAGE_SIZE") // 2 // BYTES_PER_PROCESS  # half of the host's
+    # Use at most half of the host's memory.
+    yield os.sysconf("SC_PHYS_PAGES") * os.sysconf("SC_PAGE_SIZE") // 2 // BYTES_PER_PROCESS
 
 
 class Workers:
@@ -61,7 +63,7 @@ class Workers:
     async def play(self, groups: Groups) -> AsyncGenerator[History]:
         """Yield the histories in the order of their plans. If the caller stops early, the workers cannot be reused.
 
-        Raises a worker's `StackError`, or one of its own if a worker has died.
+        Raises `StackError` if a worker reports one, or has died.
         """
         waiting = deque((plans, Results()) for plans in groups)
         for _, results in [*waiting]:
@@ -91,7 +93,10 @@ class Workers:
 
 @contextmanager
 def forked(number: int, address: str, workload: Workload) -> Iterator[Workers]:
-    """Fork the workers, outside an event loop. Each ends when its pipe closes, so also if this process is killed."""
+    """Fork the workers. Call this outside an event loop.
+
+    A worker ends when its pipe closes, which also happens if this process is killed.
+    """
     context, pipes, processes = multiprocessing.get_context("fork"), list[Connection](), []
     seconds = STOP_SECONDS
     try:

@@ -1,6 +1,8 @@
-"""python -m quicksand.failover --node http://127.0.0.1:8008 --node http://127.0.0.1:8009 --password-file patroni
+"""Switches the Postgres primary over to its synchronous standby, through Patroni.
 
-python -m quicksand.failover --hand-over   on a node that is about to stop
+python -m quicksand.failover --node http://127.0.0.1:8008 --node http://127.0.0.1:8009 --password-file patroni
+
+python -m quicksand.failover --hand-over    # on a node that is about to stop
 """
 
 import argparse
@@ -43,7 +45,8 @@ def main() -> None:
     arguments, report = _arguments(), partial(print, flush=True)
     nodes = [Node(url) for url in arguments.node or [THIS_NODE]]
     try:
-        password = arguments.password_file.read_text().strip().partition("\n")[0].strip()  # old passwords may follow
+        # Take the first line: during a rotation, old passwords follow it.
+        password = arguments.password_file.read_text().strip().partition("\n")[0].strip()
         if arguments.hand_over:
             hand_over(nodes[0], password, report)
         else:

@@ -1,15 +1,15 @@
-"""The switchover before a node stops, as in a pod's preStop hook. It needs the address of that node only."""
+"""Switches over before a Postgres node stops, as in a pod's preStop hook. Only that node's address is needed."""
 
 import time
 
 from quicksand.failover.node import FailoverError, Node
 from quicksand.failover.switch import NO_CANDIDATE, POLL_SECONDS, Report
 
-TIMEOUT_SECONDS = 20.0  # the hook counts towards the pod's grace period, and the node still has to shut down
+TIMEOUT_SECONDS = 20.0  # must leave enough of the pod's grace period for the node to shut down afterwards
 
 
 def hand_over(node: Node, password: str, report: Report, timeout_seconds: float = TIMEOUT_SECONDS) -> Node | None:
-    """If this node is the primary, switch over to its synchronous standby, and return that once it accepts writes.
+    """If this node is the primary, switch over to its synchronous standby. Returns the new primary when writable.
 
     Returns `None` at once if the node is down, is a standby, or has no synchronous standby that responds. Raises
     `FailoverError` if Patroni rejects the switchover, and after the timeout.
@@ -26,7 +26,7 @@ def hand_over(node: Node, password: str, report: Report, timeout_seconds: float 
             return None
         new = standby.name()
         rejection = node.switch_over(node.name(), new, password, remaining)
-        if NO_CANDIDATE in rejection:  # the standby was busy, or is stopping, too
+        if NO_CANDIDATE in rejection:  # retry: the standby was too busy to respond, or is stopping too
             time.sleep(POLL_SECONDS)
             continue
         while not standby.leads():

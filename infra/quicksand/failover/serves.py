@@ -1,6 +1,6 @@
 """The health check of a Postgres container: `python -m quicksand.failover.serves http://127.0.0.1:8008`.
 
-Exits with 0 on the primary and on a synchronous standby. If both nodes are healthy, either may fail without data loss.
+Exits with 0 on the primary and on a synchronous standby. So once both pass, either can fail without data loss.
 """
 
 import sys

@@ -1,4 +1,4 @@
-"""Requests a planned switchover, waits for it, and reports how long it took."""
+"""Requests a planned Postgres switchover from Patroni, waits for it, and reports how long it took."""
 
 import time
 from collections.abc import Callable, Sequence
@@ -14,9 +14,9 @@ Report = Callable[[str], None]
 
 
 def switch_over(nodes: Sequence[Node], password: str, report: Report, timeout_seconds: float = TIMEOUT_SECONDS) -> Node:
-    """Promote the synchronous standby. Returns it once it accepts writes and has a synchronous standby itself.
+    """Promote the synchronous standby. Returns that node once it is writable and has a synchronous standby.
 
-    Waiting commits are preserved; connections to the old primary are closed. Raises `FailoverError`, and changes
+    Commits in flight are preserved, and connections to the old primary are closed. Raises `FailoverError`, and changes
     nothing, if there is no primary or no synchronous standby.
     """
     leader, standby = _primary_and_standby(nodes)

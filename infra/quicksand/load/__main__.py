@@ -1,4 +1,4 @@
-"""`python -m quicksand.load`: run smoke | verdict RUN | report RUN | compare A B | capacity --SUBJECTS-per-day N.
+"""`python -m quicksand.load`: runs a load test, judges or reports it again, compares runs, or estimates capacity.
 
 Exit status of a run: 0 passed, 1 failed, 2 could not run or was interrupted, 3 invalid (it proves nothing).
 """
@@ -27,7 +27,7 @@ from quicksand.ops import starting
 
 
 def main() -> None:
-    with sentences():
+    with sentences():  # prints an expected error as one line, and exits with status 2
         arguments = _parser().parse_args()
         sys.exit(COMMANDS[arguments.command](arguments))
 
@@ -55,9 +55,11 @@ def _verdict(arguments: argparse.Namespace) -> int:
 
 
 def _report_verdict(verdict: Verdict, name: str) -> int:
-    report = page.write(RUNS / name)  # first: Ctrl-C also ends a `tee` that reads the output
+    # Write before printing, which may fail: Ctrl-C also ends a `tee` that reads our output.
+    report = page.write(RUNS / name)
     *details, summary = verdict.lines
     print("\n".join(details))
+    # A ramp: print its knee, the rate at which the stack saturated.
     if Plan.read(RUNS / name / "plan.json").profile.stops and not verdict.interrupted:
         print(results.knee_in_words(results.read(RUNS / name)["steps"]))
     print(f"report: {report}\n{summary}")
@@ -99,7 +101,7 @@ def _capacity(arguments: argparse.Namespace) -> int:
 
 
 def _latest(*profiles: str) -> Path:
-    """Return the newest complete run of the first of these profiles that has one."""
+    """Return the newest uninterrupted run of the first profile, or else of the next profile, and so on."""
     for profile in profiles:
         for directory in reversed(_finished_runs()):
             plan = Plan.read(directory / "plan.json")

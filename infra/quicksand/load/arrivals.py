@@ -1,4 +1,4 @@
-"""The arrival times of virtual users in an open-loop test. They do not depend on any response.
+"""The arrival times of virtual users in an open-loop test. The times do not depend on any response.
 
 A closed-loop generator waits for each response, so it sends nothing while the server stalls, and misses the latencies
 that matter most ("coordinated omission": Tene, *How NOT to Measure Latency*, 2015).
@@ -15,7 +15,7 @@ class Phase(NamedTuple):
 
 
 def arrivals(phases: Sequence[Phase], seed: str) -> Iterator[float]:
-    """Yield arrival times in seconds from the start, repeatable by the seed. It is a Poisson process, with bursts."""
+    """Yield the arrival times of a Poisson process, in seconds from the start. The same seed gives the same times."""
     random = Random(f"{seed}/arrivals")  # noqa: S311  a choice that can be repeated, not a secret
     start = 0.0
     for phase in phases:

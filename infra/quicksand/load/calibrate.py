@@ -1,7 +1,7 @@
-"""Measures the capacity before a run: some hundred sagas, in a closed loop, at a concurrency that keeps the SLO.
+"""Measures the stack's capacity before a load test, with a burst of a few hundred sagas in a closed loop.
 
-Other load on the host affects the result. These sagas count for every SLO and alert, so the concurrency stays low
-enough that requests are accepted well within the latency SLO.
+The burst is sent in batches, called slices. Its sagas count for every SLO and alert, so the concurrency stays low
+enough that requests are accepted well within the latency SLO. Other load on the host affects the result.
 """
 
 import asyncio
@@ -26,12 +26,12 @@ from quicksand.load.target import Target
 from quicksand.load.words import SUBJECT, SUBJECTS
 
 SLICE, SLICES = 50, 6  # sagas per slice, and the number of slices that are measured
-BURST_SECONDS = 10.0  # on a slow machine fewer slices are enough
+BURST_SECONDS = 10.0  # no further slice starts after this time, so a slow host measures fewer slices
 DRAIN_SECONDS = 60.0
 MIN_CONCURRENCY, MAX_CONCURRENCY = 1, 32  # the range of concurrent requests
 USUAL_SECONDS = 0.3  # in place of a latency SLO, if the project has none
-# The share of a burst's rate that can be sustained: full batches make a saga cheap, and a burst is over before late
-# work is due. Ramps of minutes had their knee at 0.52 to 0.65 of the burst before them.
+# The share of a burst's rate that can be sustained. A burst overstates the capacity, because its full batches make
+# sagas cheap, and it ends before deferred work is due. Ramp tests saturated at 0.52 to 0.65 of the burst's rate.
 SUSTAINED_SHARE = 0.6
 
 
@@ -63,7 +63,7 @@ SendSlice = Callable[[int], Awaitable[Slice]]  # sends a slice with the given co
 async def capacity(target: Target, plan: Plan) -> float:
     """Return the sagas per second that the stack sustains. Raises `StackError` if they are rejected or never settle.
 
-    The project's module `measuring` may have a `burst_rate` of its own.
+    The project's module `measuring` may define a function that replaces `burst_rate`.
     """
     measure: Callable[[Target, Plan], Awaitable[float]] = getattr(PROJECT.module("measuring"), "burst_rate", burst_rate)
     return SUSTAINED_SHARE * await measure(target, plan)
@@ -82,6 +82,8 @@ async def burst_rate(target: Target, plan: Plan) -> float:
 
 
 class _Visits:
+    """Sends slices by running the load script's visits (one per virtual user), and waits for their sagas."""
+
     def __init__(self, target: Target, plan: Plan) -> None:
         self._target = target
         self._plan = plan
@@ -108,6 +110,7 @@ class _Visits:
         return [response for response in responses if response is not None]
 
     async def drained(self) -> float:
+        """Wait until the sagas have settled, and return the UNIX time at which the last one did."""
         async with self._sagas:
             if latest := await self._sagas.drained(DRAIN_SECONDS):
                 return latest
@@ -121,7 +124,7 @@ class _Visits:
 
 
 async def climb(send_slice: SendSlice) -> tuple[int, int]:
-    """Double the concurrency while the latency allows. Returns the highest good one, and the requests accepted."""
+    """Double the concurrency while the latency allows. Returns the last good value, and the accepted count."""
     concurrency, accepted = MIN_CONCURRENCY, 0
     while True:
         found = await send_slice(concurrency)

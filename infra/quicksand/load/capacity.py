@@ -22,13 +22,16 @@ MAX_UTILIZATION = 0.6  # the target utilization of a core at the peak; beyond it
 MULTI_CORE = ("postgres", "rabbitmq", "edge")  # components that use several cores
 NODES = 2  # primary and replica; each writes all of the WAL
 SERVICE_CORES = 1  # one event loop
-MIN_SAMPLES = 6  # for a slope
+MIN_SAMPLES = 6  # the fewest samples from which a growth rate is computed
 MIN_SAGAS = 100
 MAX_RATE_FACTOR = 2  # within this factor of the run's rate, a saga's cost is about the same
 
 
 def per_saga(results: dict[str, Any]) -> dict[str, Any]:
-    """Return the resources per saga in ms and KB, until quiescence. The generator is listed, but not in the total."""
+    """Return the resources used per saga, in ms and KB, including the time to drain after the load.
+
+    The load generator is listed among the components, but does not count towards the total CPU time.
+    """
     used = results["system"]
     sagas = sum(results["outcomes"].values())
     divisor = max(1, sagas)
@@ -89,7 +92,7 @@ def _growth(name: str, hours: list[float], values: list[float]) -> Growth:
 
 
 class Cpu(NamedTuple):
-    """A component's cost: `idle` in cores, and `ms` of CPU time for each saga beyond that."""
+    """A component's CPU cost: the cores that it uses when `idle`, plus `ms` of CPU time for each saga."""
 
     idle: float
     ms: float
@@ -138,7 +141,7 @@ def lines(directory: Path, per_day: float, peak_factor: float) -> Iterator[str]:
 
 
 def _cpu_costs(run: str, used: dict[str, Any], sagas: int) -> dict[str, Cpu]:
-    """Split each component's CPU time into idle and per-saga cost. Raises `StackError` if the run cannot tell."""
+    """Split each component's CPU time into idle and per-saga cost. Raises `StackError` if data is lacking."""
     if missing := [name for name in SERVICES if name not in used["cpu"]]:
         raise StackError(
             f"run {run} has no CPU time of {', '.join(missing)}: measure on the host that runs the stack,"
@@ -180,7 +183,7 @@ def _io_lines(costs: dict[str, Any], found: dict[str, Any], per_day: float, peak
 
 
 def _bottleneck_lines(costs: dict[str, Cpu], replicas: int, peak: float, cores: int) -> Iterator[str]:
-    """Yield the bottlenecks, the first one first. A service has one core per instance; all share the host's cores."""
+    """Yield the bottlenecks, lowest limit first. Each instance can use one core, and all share the host's cores."""
     limits = {f"{name}, with {_instances(replicas)}": costs[name].limit(replicas * SERVICE_CORES) for name in SERVICES}
     limits[f"the host, with its {cores} cores"] = _total(costs.values()).limit(cores)
     first = min(limits, key=lambda name: limits[name])

@@ -18,7 +18,7 @@ from quicksand.load.words import ONE, SUBJECTS
 
 MAX_RATE_RATIO = 1.05
 MIN_REPEATS = 3
-# Two-sided 1 % points of Student's t, by degrees of freedom; between two, the larger value is used.
+# Critical values of Student's t (two-sided, 1 %), by degrees of freedom. Between two keys, the lower key applies.
 CRITICAL = {
     1: 63.66, 2: 9.925, 3: 5.841, 4: 4.604, 5: 4.032, 6: 3.707, 7: 3.499, 8: 3.355, 9: 3.250, 10: 3.169, 12: 3.055,
     15: 2.947, 20: 2.845, 30: 2.750, 60: 2.660, 120: 2.617,
@@ -45,6 +45,8 @@ class Difference:
 
 @dataclass(frozen=True)
 class Side:
+    """One of the two sets of runs that are compared."""
+
     name: str
     directories: tuple[Path, ...]
 
@@ -55,7 +57,7 @@ class Side:
 
 @dataclass(frozen=True)
 class Row:
-    """One metric of the comparison. It does not say whether higher or lower is better."""
+    """One metric of the comparison."""
 
     name: str
     unit: str
@@ -117,6 +119,7 @@ def page(rows: Sequence[Row], a: Side, b: Side) -> str:
 
 
 def _figures(found: dict[str, Any]) -> Iterator[tuple[tuple[str, str], float]]:
+    """Yield ((name, unit), value) for each metric of one run's results."""
     for what in ("accepted", "finished"):
         yield (f"{SUBJECTS} {what}", "/s"), found[f"{what}_{SUBJECTS}_per_second"]
     for what in ("place", "complete"):

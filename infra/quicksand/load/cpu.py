@@ -12,7 +12,7 @@ from quicksand.base.simulators import SIMULATORS
 
 PROC = Path("/proc")
 GENERATOR, ELSEWHERE = "generator", "others on the machine"
-OUTSIDE = (*SIMULATORS, "edge", GENERATOR)  # their cost does not depend on the services' code
+OUTSIDE = (*SIMULATORS, "edge", GENERATOR)  # components whose cost does not depend on the services' code
 SHOWN = (*SERVICES, "postgres", "rabbitmq", *OUTSIDE)
 SIMULATOR_NAMES = {one.container: name for name, one in SIMULATORS.items()}
 REST = "the rest of the stack"  # prometheus, redis, epmd, etcd: mostly idle
@@ -27,7 +27,7 @@ def by_component(figures: Mapping[str, float]) -> dict[str, float]:
 
 
 def as_shown(components: Mapping[str, float]) -> defaultdict[str, float]:
-    """Sum a stack's `cpu_seconds` into the rows of a report."""
+    """Sum the CPU seconds of a stack's processes into the rows of a report."""
     used: defaultdict[str, float] = defaultdict(float)
     for name, seconds in by_component(components).items():
         component = SIMULATOR_NAMES.get(name, name)
@@ -36,7 +36,7 @@ def as_shown(components: Mapping[str, float]) -> defaultdict[str, float]:
 
 
 def sample(components: Mapping[str, float]) -> Mapping[str, float]:
-    """Return the CPU seconds so far by row, including the generator and the host's other processes."""
+    """Return the CPU seconds so far by report row, including the load generator and the host's other processes."""
     used = as_shown(components)
     used[GENERATOR] = sum(os.times()[:2])
     if components:  # empty for a remote stack, of which only the addresses are known
@@ -50,7 +50,7 @@ def difference(before: Mapping[str, float], after: Mapping[str, float]) -> dict[
 
 def _machine_seconds() -> float:
     """Return the host's busy CPU seconds, without idle time and I/O wait."""
-    if sys.platform != "linux":  # the container engine runs in a virtual machine
+    if sys.platform != "linux":  # elsewhere the containers run in a virtual machine, so there is no figure
         return 0.0
     user, nice, system, _, __, irq, soft_irq = map(int, (PROC / "stat").read_text().split()[1:8])
     return (user + nice + system + irq + soft_irq) / os.sysconf("SC_CLK_TCK")

@@ -1,4 +1,7 @@
-"""Runs the load script outside Locust, on a blocking connection: for its set-up, the calibration and probes."""
+"""Runs the load script outside Locust, on a blocking connection: for its set-up, the calibration and probes.
+
+A visit is one virtual user's run through the script. Think time is the script's waiting between requests.
+"""
 
 import json
 import time
@@ -18,8 +21,8 @@ from quicksand.load.plan import Plan
 from quicksand.load.script import FILE, running, script
 from quicksand.load.session import TIMEOUT_SECONDS, Call, Response, Session, parsed
 
-SET_UP_SESSION = -1  # the number of the set-up's session, which no virtual user has
-SKIPPED_SECONDS = 0.01  # in place of think time, so that a script that polls does not spin
+SET_UP_SESSION = -1  # the set-up's session number, which no virtual user has
+SKIPPED_SECONDS = 0.01  # think time is shortened to this, not to 0, so that a polling script does not spin
 
 
 class EndVisit(BaseException):
@@ -43,7 +46,7 @@ class Direct:
         return time.monotonic()
 
     def sleep(self, seconds: float) -> None:
-        self.close()  # the edge may close an idle connection
+        self.close()  # reconnect afterwards, because the edge may close an idle connection
         time.sleep(min(seconds, self._remaining_seconds()))
 
     def send(self, call: Call) -> Response:
@@ -75,7 +78,7 @@ class Direct:
 
 
 class StrictDirect(Direct):
-    """A transport that raises `StackError` for a failed request. A shed one is retried first, with the same key."""
+    """A transport that raises `StackError` for a failed request. A request that was shed is retried first."""
 
     def send(self, call: Call) -> Response:
         deadline = self.now() + retries.RETRY_SECONDS
@@ -107,7 +110,7 @@ def as_admin(edge: str, tokens: Tokens, plan: Plan, work: Callable[[Session], An
 
 
 def set_up(edge: str, tokens: Tokens, plan: Plan) -> tuple[Plan, list[Exchange]]:
-    """Run the script's `set_up`. Returns the plan with its result, and its requests. Raises `StackError`."""
+    """Run the script's `set_up`. Returns the plan with the result as `data`, and the requests. Raises `StackError`."""
     data, exchanges = as_admin(edge, tokens, plan, script().set_up)
     return plan.model_copy(update={"data": data}), exchanges
 
@@ -122,7 +125,7 @@ class _SessionWithoutThinkTime(Session):
 def visit_without_think_time(transport: Direct, plan: Plan, number: int) -> Response | None:
     """Run one visit without think time, up to its first wait after it has started a saga.
 
-    Returns the response to the request that started it, if any. Raises `StackError` if the script raises.
+    Returns the response to the request that started the saga, if any. Raises `StackError` if the script raises.
     """
     user = _SessionWithoutThinkTime(transport, plan, number)
     with running(), suppress(EndVisit):

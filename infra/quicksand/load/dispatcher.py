@@ -18,9 +18,10 @@ from quicksand.metrics.load import result_of
 
 
 class Dispatcher:
-    """The transport under load. A virtual user beyond `plan.most_in_flight` active ones is dropped, not delayed.
+    """Starts virtual users, and is their HTTP transport during a load test.
 
-    `started` is the run's start on the monotonic clock, from which `due` counts. `failed` gets the script's exceptions.
+    While `plan.most_in_flight` users are active, a new one is dropped, not delayed. `started` is the run's start on the
+    monotonic clock, and each `due` is in seconds after it. `failed` is called with the load script's exceptions.
     """
 
     def __init__(

@@ -20,9 +20,9 @@ def notify(message: str) -> None:
 
 
 def run_cancelling_once(work: Awaitable[T], notice: str = "") -> T:
-    """Like `asyncio.run`, but only the first Ctrl-C cancels the work. It also prints the notice.
+    """Like `asyncio.run`, but only the first Ctrl-C has an effect: it prints `notice`, and cancels the work.
 
-    A second one would cancel the cleanup, and programs such as `timeout` send their signal twice.
+    Later ones are ignored, because they would cancel the cleanup. Programs such as `timeout` send their signal twice.
     """
 
     async def guarded() -> T:
@@ -31,7 +31,7 @@ def run_cancelling_once(work: Awaitable[T], notice: str = "") -> T:
             return await work
 
         def once(number: int, frame: FrameType | None) -> None:
-            signal.signal(signal.SIGINT, signal.SIG_IGN)  # the cleanup's subprocesses inherit that
+            signal.signal(signal.SIGINT, signal.SIG_IGN)  # the cleanup's subprocesses then ignore Ctrl-C too
             notify(notice)
             cancel(number, frame)
 

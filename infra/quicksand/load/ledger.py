@@ -1,4 +1,7 @@
-"""The bookkeeping of one load generator process: its files, counters and metrics, and a ramp's stop condition."""
+"""The bookkeeping of one load generator process: its files, counters and metrics, and a ramp's stop condition.
+
+A ramp is a load test that raises its rate in steps until the stack cannot keep up.
+"""
 
 import os
 import time
@@ -16,7 +19,7 @@ from quicksand.load.record import REQUESTS, SECONDS, TOLD, Lines, Request, Secon
 from quicksand.load.statistics import percentile
 from quicksand.metrics.load import DEFAULT_START, LoadMeter, Result
 
-SHOWN_SECONDS = 5.0
+SHOWN_SECONDS = 5.0  # the progress line shows the latencies of this many recent seconds
 MIN_SERVED_SHARE = 0.7  # a ramp goes on while this share of a step's virtual users is served
 
 GAUGES = {  # in the order in which `tick` sets them
@@ -37,8 +40,9 @@ class Ledger:
         self._requests = Lines(directory / REQUESTS, Request)
         self._seconds = Lines(directory / SECONDS, Second)
         self._lag = 0.0
+        # At the last `tick`: due, dropped, time, CPU seconds.
         self._last = (0, 0, time.perf_counter(), sum(os.times()[:2]))
-        self._recent: deque[tuple[float, float]] = deque()
+        self._recent: deque[tuple[float, float]] = deque()  # (time, latency) of the recent responses
         self._gauges = [Gauge(name, description, registry=self.meter.registry) for name, description in GAUGES.items()]
 
     def arrived(self, lag: float) -> None:
@@ -53,6 +57,7 @@ class Ledger:
         self.meter.drop()
 
     def left(self) -> None:
+        """Count a virtual user that has finished."""
         self.in_flight -= 1
 
     def responded(self, request: Request, result: Result) -> None:

@@ -24,12 +24,12 @@ from quicksand.load.record import SCRIPT_ERROR
 from quicksand.load.script import failure
 from quicksand.load.session import TIMEOUT_SECONDS
 
-FIRST_ARRIVAL_SECONDS = 0.5  # after everything is ready
-FINISH_SECONDS = 90.0  # for the users who are still active after the last arrival
+FIRST_ARRIVAL_SECONDS = 0.5  # the delay between the end of the set-up and the start of the arrivals
+FINISH_SECONDS = 90.0  # how long active users may take to finish after the last arrival
 STOP_POLL_SECONDS = 1.0
-PRIORITY = -10  # a nice value; the generator uses only about a tenth of a core
+PRIORITY = -10  # a nice value; it starves nothing, because the generator uses only about a tenth of a core
 METRICS_HOST = os.environ.get("LOAD_METRICS_HOST", "127.0.0.1")
-LINE_SECONDS = 5 if not sys.stdout.isatty() else 1
+LINE_SECONDS = 5 if not sys.stdout.isatty() else 1  # between two progress lines
 _log = logging.getLogger(__name__)
 PLAN = Plan.read(Path(os.environ[VARIABLE]))
 
@@ -50,9 +50,11 @@ class Arrivals(FastHttpUser):
         raise StopUser
 
     def _set_up_and_run(self) -> None:
-        for number in (signal.SIGINT, signal.SIGHUP):  # the parent gets them too, and lets the active users finish
+        # Ignore these signals: the parent process gets them too, and then stops the arrivals gracefully.
+        for number in (signal.SIGINT, signal.SIGHUP):
             signal.signal(number, signal.SIG_IGN)
-        with suppress(PermissionError):  # needs privileges; it keeps arrivals punctual on a busy host
+        # A higher priority keeps arrivals punctual on a busy host, but needs privileges.
+        with suppress(PermissionError):
             os.setpriority(os.PRIO_PROCESS, 0, PRIORITY)
         tokens = Tokens.load(PLAN.stack or None)
         for customer in range(PLAN.customers):  # sign the tokens in advance, outside the measurement

@@ -20,8 +20,8 @@ class Plan(BaseModel):
     """The configuration of one run. Here the profile's phases are in sagas per second, not in shares of the capacity.
 
     `starts` are the requests that start a saga, and `data` is what the script's `set_up` returned. `simulators`
-    has the URL of each simulator that the generator can reach, by name. With `verify_since`, the run ends with a live
-    `verify` from then on.
+    has the URL of each simulator that the generator can reach, by name. If `verify_since` is set, the final
+    `verify` runs in live mode, and covers only the time since then.
     """
 
     model_config = ConfigDict(frozen=True, extra="ignore")  # plans of earlier releases have further fields

@@ -20,7 +20,10 @@ CONNECT_SECONDS = 10.0
 
 
 class Probe:
-    """Sends probes, and adds their requests to the client history `told`. Without a `plan`, it runs `set_up` first."""
+    """Sends probes (single sagas), and appends their requests to the client history in the file `told`.
+
+    Without a `plan`, the first probe runs the load script's `set_up`.
+    """
 
     def __init__(self, target: Target, told: Path | None, plan: Plan | None = None) -> None:
         self._target = target
@@ -29,9 +32,10 @@ class Probe:
         self._numbers = count()
 
     async def once(self, seconds: float) -> bool:
-        """Start a saga, and return whether it completes within `seconds`. An outage gives false.
+        """Start a saga, and return whether it completes within `seconds`. Returns false during an outage.
 
-        The script's `probe` does that. Without one, a visit starts the saga, and its end is read from the databases.
+        If the load script has a function `probe`, that function decides. Otherwise one virtual user starts the saga,
+        and the databases are polled for the saga's end.
         Raises `StackError` if the script raises, or if its `set_up` fails.
         """
         if self._plan is None:
@@ -44,7 +48,7 @@ class Probe:
             try:  # connect before the clock starts, so that finding the primary does not count as latency
                 async with asyncio.timeout(CONNECT_SECONDS):
                     sagas = await opened.enter_async_context(Sagas(self._target.stack, plan))
-            except OUTAGES:  # a timeout is an OSError
+            except OUTAGES:  # includes the timeout, which is an OSError
                 return False
             deadline = time.monotonic() + seconds
             return await asyncio.to_thread(self._request, plan, deadline) and await _ends_in_time(sagas, deadline)

@@ -20,18 +20,19 @@ Share = Annotated[float, Field(ge=0, le=1)]
 
 @dataclass(frozen=True, config=STRICT)
 class Gates:
-    """A run's pass criteria, besides the invariants. Times are seconds, shares are 0 to 1, and `None` is unchecked."""
+    """A run's pass criteria, besides the invariants. Times are seconds, shares are 0 to 1; `None` skips a check."""
 
-    errors: Share = 0.0  # of all requests: no response, or 5xx other than 503
-    refused: Share | None = 0.0  # of all requests: shed with 429 or 503
-    rejected: Share | None = 0.0  # of the requests that start a saga: other 4xx
-    objectives: bool = True  # SLOs must be met, and no alert may fire; under overload, use the latency limits instead
+    errors: Share = 0.0  # the allowed share of all requests with no response, or a 5xx other than 503
+    refused: Share | None = 0.0  # the allowed share of all requests that are shed with 429 or 503
+    rejected: Share | None = 0.0  # the allowed share of saga-starting requests with a 4xx other than 429
+    # Whether SLOs must be met and no alert may fire. Overload profiles use the limits below instead.
+    objectives: bool = True
     place_p95: float | None = None  # latency of the requests that start a saga
     place_p99: float | None = None
     complete_p95: float | None = None  # end-to-end latency of the sagas
-    backlog: float = 30.0  # time to drain after the last arrival
-    unasked: int | None = 0  # sagas that fail unexpectedly, for the project's invariants
-    gap: float | None = 30.0  # the longest time without progress, for the project's invariants
+    backlog: float = 30.0  # the longest time to drain after the last arrival
+    unasked: int | None = 0  # how many sagas may fail unexpectedly; the project's invariants check this
+    gap: float | None = 30.0  # the longest time without progress; the project's invariants check this
     drops: bool = False  # whether the generator may drop virtual users, or be saturated
 
 

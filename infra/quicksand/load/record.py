@@ -8,6 +8,7 @@ from typing import IO, NamedTuple, Self, TypeVar
 from quicksand.base import text
 from quicksand.metrics.load import Result, result_of
 
+# The files' names. `TOLD` is the client history: every request and response, as JSON lines.
 REQUESTS, SECONDS, SAGAS, TOLD = "requests.csv", "generator.csv", "sagas.csv", "told.jsonl"
 SCRIPT_ERROR = "script-error.txt"
 
@@ -15,7 +16,8 @@ SCRIPT_ERROR = "script-error.txt"
 class Request(NamedTuple):
     """One request. `due` is in seconds from the run's start, and `status` is 0 if there was no response.
 
-    `seconds` is the latency from when it was due, `service` the latency from when it was sent.
+    `seconds` is the latency from when the request was due, and `service` the latency from when it was really sent.
+    `visit` is the number of the virtual user.
     """
 
     due: float
@@ -31,7 +33,7 @@ class Request(NamedTuple):
 
 
 class Second(NamedTuple):
-    """One second of the generator: virtual users that were due, dropped, and in flight at its end (`at`).
+    """The load generator's second that ends at `at`: how many virtual users were due, dropped and still in flight.
 
     `lag` is the longest delay in starting a virtual user. `cpu` is the generator's share of one core.
     """

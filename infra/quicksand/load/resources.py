@@ -13,7 +13,7 @@ from quicksand.load import cpu
 from quicksand.load.sagas import DATABASES, Reading
 from quicksand.stack import Stack
 
-IDLE_SECONDS = 5.0  # one scrape interval, so that each component is scraped once
+IDLE_SECONDS = 5.0  # how long `idle_cores` measures: one scrape interval, so every component is scraped once
 FIGURES = """
     SELECT (pg_current_wal_lsn() - '0/0')::float8 AS wal_bytes,
            (SELECT sum(pg_database_size(datname))::float8 FROM pg_database WHERE datname = ANY($1)) AS database_bytes,
@@ -25,9 +25,10 @@ EVENTS = "SELECT count(*)::float8, coalesce(sum(length(data::text)), 0)::float8 
 
 
 class Sample(NamedTuple):
-    """Resource usage at one time. CPU is in seconds, sizes are bytes, and counters run from the server's start.
+    """Resource usage at one time. CPU is in seconds, sizes are bytes, and counters are cumulative.
 
-    `instances` has the counters `cpu` and `written` of each instance, because each can restart on its own.
+    `cpu`, `memory` and `written` are keyed by component. `instances` has `cpu` and `written` again, keyed by instance,
+    because a restart resets the counters of only one instance.
     """
 
     at: float
@@ -39,10 +40,12 @@ class Sample(NamedTuple):
     database_bytes: float
     commits: float
     connections: float
-    instances: dict[str, dict[str, float]] = {}  # noqa: RUF012  a field's default, which nothing changes
+    instances: dict[str, dict[str, float]] = {}  # noqa: RUF012  the default is never mutated
 
 
 class ResourceSampler(Reading):
+    """Takes samples. The base class is an async context manager that connects to each database on the primary."""
+
     @property
     def primary(self) -> "asyncpg.Connection[Any]":
         """A connection to the primary, in any of the services' databases."""
@@ -51,7 +54,7 @@ class ResourceSampler(Reading):
     async def sample(self) -> Sample:
         memory, written = await asyncio.to_thread(self._stack.footprint)
         flushes = None
-        with suppress(asyncpg.UndefinedColumnError):  # PostgreSQL 18 counts them elsewhere
+        with suppress(asyncpg.UndefinedColumnError):  # PostgreSQL 18 has no column `wal_sync`
             flushes = await self.primary.fetchval(FLUSHES)
         (figures,) = await self.primary.fetch(FIGURES, DATABASES)
         at, seconds = time.time(), await asyncio.to_thread(self._stack.cpu_seconds)
@@ -89,7 +92,7 @@ def increase(samples: Sequence[Mapping[str, float]]) -> dict[str, float]:
 
 
 async def idle_cores(stack: Stack) -> dict[str, float]:
-    """Measure the CPU cores that each component uses now, for some seconds. Empty if the stack cannot tell."""
+    """Measure for `IDLE_SECONDS` how many CPU cores each component uses. Empty if the runtime reports no CPU time."""
     if not (before := await asyncio.to_thread(stack.cpu_seconds)):
         return {}
     began = time.monotonic()
@@ -101,16 +104,19 @@ async def idle_cores(stack: Stack) -> dict[str, float]:
 
 
 def consumption(samples: Sequence[Sample]) -> dict[str, Any]:
-    """Return the field `system` of a run's results. Call it after the generator's process has ended."""
+    """Total a run's resource usage, for the field `system` of its results.
+
+    Call this after the load generator has exited, because a child process' CPU time is only reported then.
+    """
     before, after = samples[0], samples[-1]
     spent = cpu.as_shown(increase([sample.instances["cpu"] for sample in samples]))
     generator = os.times().children_user + os.times().children_system  # 0 on Windows
-    if cpu.ELSEWHERE in after.cpu:
+    if cpu.ELSEWHERE in after.cpu:  # the CPU time of the host's processes outside the stack
         own = after.cpu[cpu.GENERATOR] - before.cpu[cpu.GENERATOR]
         machine = sum(after.cpu.values()) - sum(before.cpu.values())
         spent[cpu.ELSEWHERE] = max(0.0, machine - sum(spent.values()) - own - generator)
     spent[cpu.GENERATOR] = generator
-    # A crash of the primary resets these, and after a failover they are another node's.
+    # Sum the increases between samples, because a crash or failover of the primary resets these counters.
     database = increase([{"commits": sample.commits, "flushes": sample.flushes or 0.0} for sample in samples])
     return {
         "seconds": after.at - before.at,

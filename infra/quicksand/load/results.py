@@ -24,7 +24,7 @@ FILE = "results.json"
 PLACE = metrics.load.DEFAULT_START
 OFFERED, ACCEPTED, FINISHED = (f"{what}_{SUBJECTS}_per_second" for what in ("offered", "accepted", "finished"))
 SATURATED_CPU, SATURATED_LAG_SECONDS = 0.85, 0.5
-SUSTAINED_SHARE = 0.9  # a step is sustained if this share of its offered sagas is accepted, and as many end
+SUSTAINED_SHARE = 0.9  # a step is sustained if this share of the offered rate is both accepted and finished
 
 
 def figures(directory: Path) -> dict[str, Any]:
@@ -83,12 +83,12 @@ def _share(run: Tables, rows: str, *results: Result) -> float:
 
 
 def _succeeded(run: Tables, successful_ends: Sequence[str]) -> int:
-    outcomes = run.counts("outcome", "ended").items()  # each a status, perhaps with " (reason)"
+    outcomes = run.counts("outcome", "ended").items()  # an outcome is "STATUS" or "STATUS (reason)"
     return sum(count for outcome, count in outcomes if is_outcome(outcome.partition(" (")[0], successful_ends))
 
 
 def _lost_reads(run: Tables, starts: Sequence[str]) -> int:
-    """Count the 404 responses to reads of new subjects: `GET /bookings/{id}` after `POST /bookings`."""
+    """Count the 404 responses to reads of what was just created: `GET /bookings/{id}` after `POST /bookings`."""
     reads = "|".join(rf"GET {re.escape(name.partition(' ')[2])}/\{{\w+\}}" for name in starts)
     return sum(
         count for name, count in run.counts("name", "requests WHERE status = 404").items() if re.fullmatch(reads, name)
@@ -102,7 +102,10 @@ def _late_share(run: Tables, objective: Objective, rows: str, *arguments: object
 
 
 def _generator(seconds: list[Second]) -> dict[str, float | int]:
-    """Summarize the generator's load. Lag is weighted by virtual users, because a long stall leaves only one row."""
+    """Summarize the generator's CPU usage and its lag, which is how late it started virtual users.
+
+    Each row's lag is weighted by the virtual users that were due, because a long stall is recorded as a single row.
+    """
     by_lag = sorted((second for second in seconds if second.due), key=lambda second: second.lag)
     users = list(accumulate(second.due for second in by_lag))
     busy = [second.cpu for second in seconds if second.due]
@@ -162,7 +165,7 @@ def _steps(phases: Sequence[Phase], run: Tables, seconds: list[Second]) -> list[
         finished = run.count(ending, start + shift, end + shift) / phase.seconds
         previous_median = median
         offered = sum(statuses.values()) / phase.seconds
-        dropped = sum(second.dropped for second in seconds if start < second.at - 0.5 <= end)  # `at`: the second's end
+        dropped = sum(second.dropped for second in seconds if start < second.at - 0.5 <= end)  # `at` ends the second
         rows.append(
             {
                 "asked": phase.per_second,
@@ -177,7 +180,7 @@ def _steps(phases: Sequence[Phase], run: Tables, seconds: list[Second]) -> list[
 
 
 def knee(steps: list[dict[str, Any]]) -> dict[str, Any] | None:
-    """Return the last sustained step before the first one that was not; `None` if even the first was not."""
+    """Return the last step before the first unsustained step; `None` if the very first step was not sustained."""
     carried = list(takewhile(lambda step: step["carried"], steps))
     return carried[-1] if carried else None
 

@@ -35,8 +35,8 @@ from quicksand.verify.bounds import Bounds
 
 LOCUSTFILE = Path(__file__).with_name("locustfile.py")
 SAMPLE_SECONDS = 10.0
-DRAIN_SECONDS = 60.0  # the wait for the backlog is the next multiple of this above its gate
-ELECTION_SECONDS = 60
+DRAIN_SECONDS = 60.0  # the wait for the backlog ends at the next multiple of this above the profile's backlog limit
+ELECTION_SECONDS = 60  # the timeout for a new Postgres primary after an interrupted experiment
 FINISHING = "interrupted: waiting for the backlog and verify, then writing the report; Ctrl-\\ ends at once"
 LONG_HISTORY = "this stack has a long history, so verify may take minutes: --verify-window leaves that out"
 SPARE_FILES = 512  # file descriptors in addition to one per virtual user
@@ -48,21 +48,21 @@ class RunOptions:
 
     profile: Profile
     directory: Path
-    rate: float | None  # initial sagas per second; `None`: the profile's share of the measured capacity
-    seconds: float | None  # total duration; `None`: the profile's own
+    rate: float | None  # initial sagas per second; `None` derives the rate from the measured capacity
+    seconds: float | None  # total duration; `None` keeps the profile's duration
     seed: str
-    verify_window: bool = False  # verify live, and only since the run began
+    verify_window: bool = False  # check only the data since the run began, as `verify --live --since` does
 
 
-# An experiment that runs beside the load, which lasts until it ends. It returns its checks.
-# Ctrl-C cancels it. If `plan.interrupted`, it may still return the checks that it has completed.
+# An experiment, such as a drill, that runs during the load and returns its checks. The load stops when the experiment
+# ends. Ctrl-C cancels the experiment, which may then still return the checks that it has completed.
 Act = Callable[[Plan], Coroutine[None, None, list[Check]]]
 
 
 async def run(target: Target, options: RunOptions, act: Act | None = None, panels: Sequence[Panel] = ()) -> Verdict:
     """Generate the load, wait for quiescence, verify and judge. Raises `StackError` before any file is written.
 
-    `panels` of the dashboards are shown in the report. Once the load has begun, a cancellation ends only the load and
+    `panels` are dashboard panels to show in the report. Once the load has begun, a cancellation ends only the load and
     the experiment `act`: the run is still evaluated, and its verdict is marked as interrupted.
     """
     directory = options.directory
@@ -112,7 +112,7 @@ async def _measure(
         checks = await load
     finally:
         sampling.cancel()
-        await asyncio.gather(sampling, return_exceptions=True)  # it has connections to close
+        await asyncio.gather(sampling, return_exceptions=True)  # let the sampler close its connections
     if plan.interrupted:
         await _wait_for_primary(target.stack)
     async with ResourceSampler(target.stack) as system, tracker:  # reconnect: another node may be the primary by now
@@ -153,7 +153,7 @@ async def _capacity(target: Target, options: RunOptions) -> float:
 
 
 async def _generate(plan: Plan, target: Target, act: Act | None, interrupted: asyncio.Event) -> list[Check]:
-    """Run Locust as a subprocess, and the experiment beside it. Locust's output then goes to its log only.
+    """Run Locust as a subprocess, and the experiment `act` meanwhile. With an experiment, Locust prints nothing.
 
     Returns the experiment's checks. Raises `StackError` if the generator fails.
     """
@@ -179,7 +179,7 @@ async def _generate(plan: Plan, target: Target, act: Act | None, interrupted: as
                 await process.wait()
     if code == killed.STATUS:
         raise StackError(killed.explained("the generator"))
-    if plan.interrupted:  # the signal may have reached the generator, or the reader of its output
+    if plan.interrupted:  # ignore the exit status: Ctrl-C may have hit the generator, or its output pipe
         if not (plan.directory / "started").exists():
             raise asyncio.CancelledError
         if not (plan.directory / "ended").exists():
@@ -226,8 +226,8 @@ async def _wait_for_primary(stack: Stack) -> None:
 
 
 def _raise_file_limit(number: int) -> None:
-    if sys.platform != "win32":  # which has no such limit
-        import resource  # noqa: PLC0415  and no such module
+    if sys.platform != "win32":  # Windows has no limit on open files
+        import resource  # noqa: PLC0415  Windows lacks this module
 
         soft, hard = resource.getrlimit(resource.RLIMIT_NOFILE)
         if soft < number <= hard:

@@ -27,7 +27,7 @@ def new_directory(wanted: str | None, profile: str) -> Path:
 
 @contextmanager
 def exclusive_run(stack: str) -> Iterator[None]:
-    """Hold this user's lock on load tests of the stack. Raises `StackError` if another process holds it."""
+    """Hold the stack's load test lock, which is per OS user. Raises `StackError` if another process has the lock."""
     user = os.getuid() if os.name == "posix" else ""  # Windows has a temporary directory for each user
     with try_lock(Path(tempfile.gettempdir()) / f"quicksand-load-{stack}-{user}.lock") as held:
         if not held:

@@ -1,8 +1,9 @@
-"""Measures when a run's sagas ended, from the chassis' tables in each service's database, read as `verifier`.
+"""Measures when a run's sagas ended, from the chassis' tables in each service's database, as the role `verifier`.
 
-A saga's subject is the command id of the request that started it. It has *settled* when each of its events is published
-and handled by every subscriber, and each of its effects is done. It has *ended* with the first event that the script's
-`ENDS` names, or else when it has settled. A parked event is not handled, although it is in the inbox.
+A saga is identified by its subject (the aggregate's id), which is the command id of the request that started the saga.
+A saga has *settled* when all its events are published and handled by every subscriber, and all its effects (external
+calls) are done. A saga has *ended* at the first event that the load script lists in `ENDS`; without `ENDS`, on
+settling. A parked (dead-lettered) event does not count as handled, although it has a row in the inbox.
 """
 
 import asyncio
@@ -42,7 +43,8 @@ EVENTS = """
     FROM outbox WHERE subject = ANY($1)
 """
 HANDLED = "SELECT id, extract(epoch FROM handled_at)::float8 FROM inbox WHERE subject = ANY($1)"
-# One snapshot, because an effect is done as soon as it is parked. The last column is the type of a dead letter.
+# Read both tables in one statement: parking an effect marks it as done, so two reads could mistake it for a success.
+# The last column is the type of a dead letter, and NULL for other rows.
 WORK = """
     SELECT subject, extract(epoch FROM done_at)::float8, NULL FROM effects WHERE subject = ANY($1)
     UNION ALL SELECT subject, NULL, CASE WHEN state = 'dead' THEN type END FROM parked WHERE subject = ANY($1)
@@ -50,7 +52,7 @@ WORK = """
 
 
 class Reading:
-    """A context manager with connections to the primary, by database. A cancelled entry closes those opened so far."""
+    """An async context manager that connects to each database on the primary, and closes the connections at exit."""
 
     def __init__(self, stack: Stack) -> None:
         self._stack = stack
@@ -83,7 +85,10 @@ class Progress(NamedTuple):
 def progress(
     began: float, events: Sequence[tuple[float, str]], steps: Collection[float | None], ends: Collection[str]
 ) -> Progress:
-    """Compute a saga's progress. `events` are (time, type); `steps` are times of deliveries and effects, or `None`."""
+    """Compute a saga's progress from its `events`, which are pairs of a time and a type.
+
+    `steps` has the completion time of each publication, delivery and effect, or `None` for a pending step.
+    """
     named = [(at, unversioned(type_), type_) for at, type_ in sorted(events)]
     done = [at for at in steps if at is not None]
     settled = max([began, *done]) if len(done) == len(steps) else None
@@ -97,7 +102,7 @@ def progress(
 
 
 class Sagas(Reading):
-    """Measures a load test's sagas from the databases. A subclass `Sagas` in the module `measuring` replaces it."""
+    """Measures a load test's sagas. A project can substitute a subclass, named `Sagas`, in its module `measuring`."""
 
     def __init__(self, stack: Stack, plan: Plan) -> None:
         super().__init__(stack)
@@ -138,8 +143,8 @@ class Sagas(Reading):
     async def _progress(self, began: Mapping[UUID, float]) -> dict[UUID, Progress]:
         """Read each saga's progress: first the inboxes, then effects and parked work, then the outboxes.
 
-        A step commits together with what follows from it, so the successors of a delivery that is seen as done are
-        seen, too. Effects cause effects in one database only.
+        A step commits in one transaction with the work that it causes. In this sequence of reads, a step that is seen
+        as done therefore never has unseen successors. An effect's follow-up effects are read by the same statement.
         """
         handled = {(service, id_): at for service, (id_, at) in await self._query_all(HANDLED, began)}
         events: defaultdict[UUID, list[tuple[float, str]]] = defaultdict(list)

@@ -1,4 +1,4 @@
-"""The project's load script, `loadtest/PACKAGE/journeys`; without one, a script made from the OpenAPI document."""
+"""Loads the project's load script, `loadtest/PACKAGE/journeys`, or else derives a script from the OpenAPI document."""
 
 import json
 import re
@@ -26,12 +26,12 @@ NO_SUCCESSFUL_END = f"{FILE} names no SUCCESSFUL_END"
 
 
 class NoOptions(BaseModel, extra="forbid"):
-    """A profile has no additional fields."""
+    """The default for a script without `Options`: a load profile may then have no additional fields."""
 
 
 @dataclass(frozen=True)
 class Script:
-    """The parts of a load script, with their defaults: docs/how-to/load-testing.md#the-load-script."""
+    """The functions and constants of a load script. See docs/how-to/load-testing.md#the-load-script."""
 
     visit: Callable[[Any], object]
     starts: tuple[str, ...] = (DEFAULT_START,)
@@ -45,13 +45,13 @@ class Script:
 
 @cache
 def script() -> Script:
-    """Load the project's script, or derive one from OpenAPI. Raises `StackError` if it is invalid or no route fits."""
+    """Load the project's script, or derive a script from OpenAPI. Raises `StackError` if neither is usable."""
     module = PROJECT.module("journeys")
     return of_module(module) if module else of_openapi(OPENAPI)
 
 
 def options_model() -> type[Any]:
-    """Return the model that validates a profile's additional fields. This works without a script."""
+    """Return the model that validates a load profile's additional fields; `NoOptions` if the project has no script."""
     return script().options if PROJECT.module("journeys") else NoOptions
 
 
@@ -96,7 +96,7 @@ def _strings(module: ModuleType, name: str, pattern: str, example: str) -> tuple
 
 
 def of_openapi(file: Path) -> Script:
-    """Build a script that posts `{}` to a random idempotent route that accepts it. Raises `StackError` if none does."""
+    """Build a script that posts `{}` to random idempotent routes. Raises `StackError` if no route accepts `{}`."""
     document = json.loads(file.read_bytes()) if file.exists() else {}
     routes = [path for path, item in document.get("paths", {}).items() if _takes_no_input(item.get("post"), document)]
     if not routes:
@@ -122,7 +122,7 @@ def _takes_no_input(operation: dict[str, Any] | None, document: dict[str, Any]) 
 
 
 def failure(error: Exception, what: str = "the load script") -> str:
-    """Return the error message for an exception of the script, with its last line in the project's code."""
+    """Return the error message for an exception of the script, with the innermost line of the project's code."""
     own = [frame for frame in traceback.extract_tb(error.__traceback__) if _is_project_code(Path(frame.filename))]
     place = f"{Path(own[-1].filename).relative_to(CHECKOUT)}, line {own[-1].lineno}" if own else FILE
     return f"{what} raised {type(error).__name__}: {' '.join(str(error).split())} ({place})"

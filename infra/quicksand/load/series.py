@@ -11,12 +11,12 @@ from quicksand.observe.preview.formatting import legend
 from quicksand.stack import StackError
 
 FIRING = 'max by (alertname, severity, set) (ALERTS{alertstate="firing"})'
-LOOKBACK_SECONDS = 10.0  # two evaluations of the rules; alerts are read from this long before the run
+LOOKBACK_SECONDS = 10.0  # alerts are read from this long before the run: two evaluations of the alert rules
 MAX_POINTS = 600
-GAP_SECONDS = 10.0  # a longer gap separates two faults of the same name; Prometheus scrapes every 5 s
+GAP_SECONDS = 10.0  # samples of a fault that are further apart are separate injections; a scrape takes place every 5 s
 FAULTS = "Faults"
 QUEUES = '{__name__=~"rabbitmq_(detailed_)?queue_messages_(ready|unacked)",queue!~".+[.]marker"}'
-PANELS = {  # by title
+PANELS = {  # the query of each plot in the report, keyed by title
     "Messages in queues": f"sum by (vhost) ({QUEUES})",
     "Events in outboxes": "max by (service) (outbox_pending_events)",
     "Effects waiting": "max by (service) (effects_pending)",
@@ -30,7 +30,7 @@ Lines = dict[str, list[tuple[float, float]]]
 
 
 def of(prometheus: str, panel: Panel, start: float, seconds: float) -> Lines:
-    """Return a panel's series by legend, in seconds since the UNIX time `start`; empty if Prometheus is down."""
+    """Return a panel's series, keyed by legend, with times relative to `start`. Empty if Prometheus is down."""
     window = Window(start, start + seconds, max(1.0, round(seconds / MAX_POINTS)))
     try:
         return {
@@ -60,7 +60,7 @@ def _points(line: Series, start: float) -> list[tuple[float, float]]:
 
 
 class Alert(NamedTuple):
-    """An alert that fired during the run. `before` means that it was firing already, so the run is not its cause."""
+    """An alert that fired during the run. `before` means that the alert was already firing when the run began."""
 
     name: str
     severity: str
@@ -71,7 +71,7 @@ class Alert(NamedTuple):
 
 
 def fired(prometheus: str, start: float, end: float) -> list[Alert] | None:
-    """Return the alerts that fired between two UNIX times, by name; `None` if Prometheus does not respond."""
+    """Return the alerts that fired between two UNIX times, sorted; `None` if Prometheus does not respond."""
     try:
         return alerts(Prometheus(prometheus).rows(FIRING, Window(start - LOOKBACK_SECONDS, end)), start)
     except StackError:

@@ -19,7 +19,7 @@ FIRST_POLL_SECONDS, LONGEST_BACKOFF_SECONDS, POLLING_SECONDS = 0.25, 2.0, 60.0
 
 
 class Call(NamedTuple):
-    """A request. `name` is its method and route template; `due` is on the transport's clock."""
+    """A request. `name` is its method and route template; `due` is its scheduled time, by `Transport.now`."""
 
     name: str
     method: str
@@ -27,7 +27,7 @@ class Call(NamedTuple):
     headers: dict[str, str]
     content: str | None
     due: float
-    visit: int
+    visit: int  # the number of the virtual user
 
 
 class Response(NamedTuple):
@@ -39,7 +39,7 @@ class Response(NamedTuple):
     status: int
     json: Any
     headers: Mapping[str, str]
-    seconds: float  # from when the request was due
+    seconds: float  # measured from the request's scheduled time, not from when it was sent
 
     @property
     def ok(self) -> bool:
@@ -61,15 +61,15 @@ class Transport(Protocol):
 class Session:
     """One virtual user of a load test. It times each request, and records it in the client history.
 
-    A route is a template, which keyword arguments fill, and under which the request is counted. Each request returns a
-    `Response`, and never raises for a failure. Latency counts from when a request was due: at arrival, after a `wait`,
-    or at the previous response. Requests carry a bearer token, and the consistency token of the last write.
+    A route is a path template that keyword arguments fill in. Statistics are grouped by route. Each request returns a
+    `Response`, and never raises for a failure. Latency counts from when a request was due: at the user's arrival, after
+    a `wait`, or at the previous response. Requests carry a bearer token, and the consistency token of the last write.
 
-    The attribute `name` is the token's subject, and `number` is the user's number in this run. `random` is a generator,
-    seeded by `--seed` and that number. `plan.simulators` has the URL of each reachable simulator, by name.
+    The attribute `name` is the bearer token's `sub`, and `number` is the user's number in this run. `random` is seeded
+    by `--seed` and that number. `plan.simulators` has the URL of each reachable simulator, by name.
 
-    Set the attributes `scope` and `claims` for the token, and `headers` for all further requests. A header with the
-    value `None`, such as `Authorization`, is not sent.
+    Set the attributes `scope` and `claims` for the bearer token, and `headers` for all further requests. A header with
+    the value `None`, such as `Authorization`, is not sent.
 
     ```python
     def visit(user: Session) -> None:
@@ -87,7 +87,7 @@ class Session:
         self.claims: dict[str, object] = {}
         self.headers: dict[str, str | None] = {}
         self.random = Random(f"{plan.seed}/{number}")  # noqa: S311  repeatable choices, not secrets
-        self.started: Response | None = None  # the response to its last request that starts a saga
+        self.started: Response | None = None  # the response to the latest request that starts a saga
         self._transport = transport
         self._due = due
         self._consistency: dict[str, str] = {}
@@ -113,7 +113,7 @@ class Session:
         return self.request("GET", route, **parameters)
 
     def post(self, route: str, body: object = None, /, **parameters: object) -> Response:
-        """Send a POST request with a JSON body. It has an idempotency key only if it is the script's `START`."""
+        """Send a POST request with a JSON body. Only the script's `START` routes get an idempotency key."""
         return self.request("POST", route, body, **parameters)
 
     def put(self, route: str, body: object = None, /, **parameters: object) -> Response:
@@ -178,7 +178,10 @@ class Session:
         return response
 
     def _key(self, *, starts: bool) -> str:
-        """Return a new idempotency key. Only those that start a saga have the prefix `RUN-`, which finds the sagas."""
+        """Return a new idempotency key. The run's id is followed by "-" only if the request starts a saga.
+
+        The measurement finds the run's sagas by that prefix.
+        """
         key = f"{self.plan.run}{'-' if starts else '.'}{self.number}{f'-{self._commands}' if self._commands else ''}"
         self._commands += 1
         return key

@@ -1,8 +1,8 @@
 """Loads the requests and sagas of runs into temporary SQLite tables, for exact percentiles of runs larger than memory.
 
-The arguments `value` and `at` are SQL expressions, and `rows` is a table with an optional WHERE. None is user input.
+The arguments `value` and `at` are SQL expressions; `rows` is a table with an optional WHERE. No user input gets there.
 """
-# ruff: noqa: S608  see above
+# ruff: noqa: S608  the SQL fragments are constants of the callers
 
 import sqlite3
 from collections.abc import Iterable, Iterator
@@ -71,6 +71,7 @@ class Tables:
 def tables(
     requests: Iterable[Request], sagas: Iterable[Saga], starts: Iterable[str] = (DEFAULT_START,)
 ) -> Iterator[Tables]:
+    """Load these requests and sagas into a temporary database. `starts` names the requests that start a saga."""
     with scratch(SCHEMA) as database:
         request_rows = ((row.due, row.name, row.status, row.result, row.seconds, row.service) for row in requests)
         database.executemany("INSERT INTO requests VALUES (?, ?, ?, ?, ?, ?)", request_rows)
@@ -80,6 +81,7 @@ def tables(
 
 
 def of_runs(*directories: Path) -> AbstractContextManager[Tables]:
+    """Load the recorded requests and sagas of these run directories into one temporary database."""
     requests = chain.from_iterable(map(record.requests, directories))
     starts = {name for directory in directories for name in Plan.read(directory / "plan.json").starts}
     return tables(requests, chain.from_iterable(map(record.sagas, directories)), starts)

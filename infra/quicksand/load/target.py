@@ -29,7 +29,7 @@ class Target:
 
     @classmethod
     def find(cls, name: str | None) -> "Target":
-        """Return the running stack of this name as a target. Raises `StackError` if it does not run."""
+        """Return the stack of this name as a target. Raises `StackError` if the stack is not running."""
         return cls.of(runtimes.running(name))
 
     @classmethod
@@ -72,9 +72,9 @@ class Target:
             raise StackError(f"nothing responds at {self.edge} ({reason}): see quicksand status") from None
 
     def plan(self, profile: Profile, directory: Path, seed: str) -> Plan:
-        """Create a plan for this stack, before the script's set-up. Raises `StackError` if the script is invalid."""
+        """Create a plan for this stack, without the set-up's data. Raises `StackError` for an invalid load script."""
         return Plan(
-            run=f"{directory.name}-{uuid4().hex[-6:]}",  # so an earlier run of this name has other idempotency keys
+            run=f"{directory.name}-{uuid4().hex[-6:]}",  # unique, because it prefixes the idempotency keys
             profile=profile,
             directory=directory,
             stack=self.stack.name,

@@ -16,7 +16,7 @@ from quicksand.observe.slos import OBJECTIVES
 
 Outcome = Literal["passed", "failed", "interrupted", "invalid"]
 EXIT: Mapping[Outcome, int] = {"passed": 0, "failed": 1, "interrupted": 2, "invalid": 3}
-MAX_NAMED = 5
+MAX_NAMED = 5  # how many items of a list a message shows
 NOISY_SHARE = 0.25  # if other processes used more of the host's CPU time, they may have caused a failed check
 
 
@@ -40,10 +40,10 @@ class Verdict:
     checks: list[Check]
     doubts: list[str]  # why the run is invalid, whatever its checks say
     broken: list[str]  # violated invariants, which fail even an invalid run
-    faults: list[str] = field(default_factory=list)  # injected during the run, each as "FAULT TARGET"
+    faults: list[str] = field(default_factory=list)  # the faults injected during the run, as "FAULT TARGET"
     noise: float = 0.0  # the share of the host's CPU time that other processes used
     interrupted: bool = False
-    notes: list[str] = field(default_factory=list)  # these do not change the outcome
+    notes: list[str] = field(default_factory=list)  # remarks that do not change the outcome
 
     @property
     def outcome(self) -> Outcome:
@@ -90,7 +90,10 @@ class Verdict:
 
 
 def judge(gates: Gates, results: dict[str, Any], verified: dict[str, Any] | None) -> Verdict:
-    """Judge a run's results. `verified` is the report of `verify --json`; `None` if it could not check."""
+    """Judge a run's results against the pass criteria in `gates`.
+
+    `verified` is the report of `verify --json`, or `None` if `verify` could not check the invariants.
+    """
     interrupted = results.get("interrupted", False)
     doubts = [f"the load ran for {results['seconds']:.0f} s before the interruption"] if interrupted else []
     generator = results["generator"]
@@ -129,6 +132,7 @@ def _notes(results: dict[str, Any]) -> Iterator[str]:
 
 
 def _checks(gates: Gates, results: dict[str, Any]) -> Iterator[Check]:
+    """Yield a check for each pass criterion. After an injected fault, a run may pass without any successful saga."""
     if ends := results["successful_ends"]:
         found, excused = results["succeeded"], bool(results["faults"])
         shown = f"{found} of {sum(results['outcomes'].values())}"

@@ -1,7 +1,8 @@
 """The Locust file for the web UI, with any number of workers: docker compose --profile loadtest up.
 
-Each Locust user is an independent open-loop source of one saga per second. Poisson processes add up, however they are
-spread over workers. So "Number of users" is the rate, which the UI can change while the test runs.
+Each Locust user is an independent open-loop source of one saga per second. Independent Poisson processes add up, on
+any number of workers. So "Number of users" in the UI is the rate in sagas per second, and can be changed during a test.
+A Locust user starts many *virtual users*, each of which runs the load script once.
 """
 
 import os
@@ -35,10 +36,11 @@ from quicksand.load.script import failure, script
 from quicksand.load.session import TIMEOUT_SECONDS
 from quicksand.load.words import SUBJECTS
 
-KINDS = ("steady", *(name for name in PROFILES if name != "steady" and PROFILES[name].options))  # others differ in rate
+# The UI sets the rate, so it offers only the profiles that differ from "steady" in more than their rate.
+KINDS = ("steady", *(name for name in PROFILES if name != "steady" and PROFILES[name].options))
 FOREVER_SECONDS = 1e9
-MAX_IN_FLIGHT = 60  # concurrent virtual users of one Locust user
-EXPECTED_SAGAS = 1000  # sagas, for a set-up that depends on their number
+MAX_IN_FLIGHT = 60  # the limit on concurrent virtual users, per Locust user
+EXPECTED_SAGAS = 1000  # the total that the script's set-up prepares for, since a test here has no fixed length
 METRICS_PORT = int(os.environ.get("LOAD_METRICS_PORT", "9646"))
 DIRECTORY = Path(os.environ.get("LOADTEST_DIRECTORY", "/data"))
 
@@ -50,12 +52,12 @@ class SagaASecond(FastHttpUser):
     network_timeout = connection_timeout = TIMEOUT_SECONDS
     ledger: ClassVar[Ledger]
     tokens: ClassVar[Tokens]
-    plan: ClassVar[Plan | None] = None  # of the test that runs, unless its set-up has failed
+    plan: ClassVar[Plan | None] = None  # the current test's plan; `None` if the set-up has failed
     numbers: ClassVar[Iterator[int]]
 
     @task
     def generate(self) -> None:
-        """Start virtual users until the UI stops this Locust user. The active ones still finish."""
+        """Start virtual users until the UI stops this Locust user. Active virtual users still finish."""
         if self.plan is None:
             raise StopUser
         name = f"{self.environment.runner.worker_index}-{next(self.numbers)}"
@@ -134,7 +136,7 @@ def _plan(options: Namespace) -> Plan:
 def _report(environment: Environment, message: str) -> None:
     """Add the message to the UI's list of exceptions, which counts its occurrences."""
     hook = environment.events.user_error
-    hook.fire(user_instance=None, exception=RuntimeError(message), tb=None)  # type: ignore[no-untyped-call]  # the library's own
+    hook.fire(user_instance=None, exception=RuntimeError(message), tb=None)  # type: ignore[no-untyped-call]  # untyped in Locust
 
 
 def _tick_each_second(environment: Environment, started: float) -> None:
@@ -149,7 +151,7 @@ def _tick_each_second(environment: Environment, started: float) -> None:
 
 
 def _listen(hook: EventHook, listener: Callable[..., None]) -> None:
-    hook.add_listener(listener)  # type: ignore[no-untyped-call]  # the library's own
+    hook.add_listener(listener)  # type: ignore[no-untyped-call]  # untyped in Locust
 
 
 _listen(events.init_command_line_parser, _add_arguments)

@@ -6,6 +6,7 @@ from prometheus_client import CollectorRegistry, Gauge
 
 
 def registry(wanted: int) -> CollectorRegistry:
+    """Build the metrics of a step that scaled a service to `wanted` instances."""
     metrics = CollectorRegistry()
     help_text = "Instances of a service after its last scaling step."
     Gauge("autoscale_wanted_instances", help_text, registry=metrics).set(wanted)

@@ -1,4 +1,4 @@
-"""The catalogue of all metrics. Ours are read from their collectors, and the servers' from foreign.yml."""
+"""The catalogue of all metrics. Quicksand's are read from their collectors; third-party metrics from foreign.yml."""
 
 import importlib
 from collections.abc import Iterable
@@ -20,6 +20,7 @@ from quicksand.metrics.verdict import registry as verdict
 from quicksand.metrics.workloads import registry as workloads
 
 PACKAGES = sorted(file.parent.name for file in Path(chassis.__path__[0]).glob("*/metrics.py"))
+# Module names: `SHARED` has the chassis' modules that define metrics, and `OWN` has those of the services.
 SHARED = (*(f"chassis.{package}.metrics" for package in PACKAGES), "chassis.messaging.saga")
 OWN = [
     ".".join(file.relative_to(CHECKOUT / "services" / service).with_suffix("").parts)
@@ -36,8 +37,8 @@ FOREIGN = [
 
 
 def declared() -> list[Metric]:
-    """Return all our metrics, sorted by source and name. A metric with several sources is listed under the first."""
-    collectors = [
+    """Return Quicksand's metrics, sorted by source and name. A metric with several sources gets the first source."""
+    collectors = [  # the tools' registries are built with dummy values, only to list their metrics
         *(("every service", _module_values(module)) for module in SHARED),
         *((module.partition(".")[0], _module_values(module)) for module in OWN),
         ("load generator", _collectors(LoadMeter().registry)),
@@ -62,11 +63,11 @@ def _module_values(name: str) -> Iterable[object]:
 
 
 def _collectors(registry: CollectorRegistry) -> Iterable[object]:
-    return registry._collector_to_names  # noqa: SLF001  the library has no other way to list them
+    return registry._collector_to_names  # noqa: SLF001  the library has no public list of collectors
 
 
 def _metric(collector: MetricWrapperBase, source: str) -> Metric:
     (found,) = collector.describe()
     name = f"{found.name}_total" if found.type == "counter" else found.name
     buckets = tuple(getattr(collector, "_upper_bounds", ())[:-1])
-    return Metric(name, found.type, tuple(collector._labelnames), found.documentation, source, buckets)  # noqa: SLF001  likewise
+    return Metric(name, found.type, tuple(collector._labelnames), found.documentation, source, buckets)  # noqa: SLF001  no public API

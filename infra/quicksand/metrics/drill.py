@@ -9,12 +9,15 @@ from quicksand.metrics.gateway import push
 
 Phase = Literal["over", "broken", "recovering", "alerts ending"]
 PHASES: tuple[Phase, ...] = ("over", "broken", "recovering", "alerts ending")
-# Selects the drill whose fault is active. The phase alone is not enough: a killed drill leaves it behind.
+# Selects the drill whose fault is active. `faults_active` is needed because a killed drill's phase stays at 1.
 ACTIVE = "drill_phase == 1 and on () faults_active == 1"
 
 
 def registry(phase: Phase, seconds: Mapping[str, float], *, passed: bool | None) -> CollectorRegistry:
-    """Build a drill's metrics. `seconds` has the time to each observation; `passed` is `None` until the drill ends."""
+    """Build a drill's metrics. `passed` is `None` until the drill ends.
+
+    `seconds` maps each observation, such as the symptom or an alert, to how long it took to appear.
+    """
     metrics = CollectorRegistry()
     help_text = "Phase of a drill: 0 over, 1 broken, 2 recovering, 3 waiting for its alerts to end."
     Gauge("drill_phase", help_text, registry=metrics).set(PHASES.index(phase))

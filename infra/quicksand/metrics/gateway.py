@@ -1,4 +1,4 @@
-"""A client of the Pushgateway. An unreachable gateway raises no error, so that it never fails the caller's work."""
+"""A client of the Pushgateway. An unreachable gateway raises no error, because metrics must not fail the caller."""
 
 import json
 from typing import Any

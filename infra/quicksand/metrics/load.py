@@ -15,7 +15,7 @@ from quicksand.base.project import PROJECT
 Result = Literal["ok", "rejected", "refused", "failed", "timeout"]
 RESULTS: tuple[Result, ...] = ("ok", "rejected", "refused", "failed", "timeout")
 DEFAULT_START = f"POST /{PROJECT.subjects}"  # the request that starts a saga, unless the load script names another
-BUCKETS = (0.005, 0.01, 0.025, 0.05, 0.1, 0.2, 0.3, 0.5, 1.0, 2.5, 5.0, 10.0, 30.0)  # as in the services, to compare
+BUCKETS = (0.005, 0.01, 0.025, 0.05, 0.1, 0.2, 0.3, 0.5, 1.0, 2.5, 5.0, 10.0, 30.0)  # the services' buckets, too
 
 
 class LoadMeter:
@@ -47,7 +47,7 @@ class LoadMeter:
             registry=registry,
         )
         self._active = Gauge("loadtest_active_requests", "Requests in flight.", registry=registry)
-        for result in RESULTS:
+        for result in RESULTS:  # export each series from the start, at 0
             self._answers.labels(result)
 
     @contextmanager

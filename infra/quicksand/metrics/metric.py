@@ -5,7 +5,7 @@ from dataclasses import dataclass
 
 @dataclass(frozen=True)
 class Metric:
-    """`name` is as Prometheus stores it, and `source` is the exporter. Only a histogram has `buckets`, without +Inf."""
+    """A metric's description. `name` includes any `_total`, `source` is the exporter, and `buckets` omit +Inf."""
 
     name: str
     kind: str

@@ -1,4 +1,4 @@
-"""The result of the last `verify` at the Pushgateway: the number of violations of each invariant, and the time."""
+"""Stores the result of the last `verify` in the Pushgateway, and reads it back: the violations of each invariant."""
 
 import time
 from collections.abc import Mapping
@@ -11,11 +11,12 @@ from quicksand.metrics.gateway import push, read_groups
 VIOLATIONS = "verify_invariant_violations"
 MARKS = "verify_violation_window_start_timestamp_seconds"
 
+# By invariant number, then by subject (an aggregate's id): the start of the time window in which a violation was found.
 Marks = dict[int, dict[str, float]]
 
 
 class Verdict(NamedTuple):
-    """A run's result by invariant. `marks` say what a live run must check again: see `verify.carryover`."""
+    """A run's result, keyed by invariant number. The next `verify --live` checks the subjects in `marks` again."""
 
     violations: dict[int, int]
     marks: Marks

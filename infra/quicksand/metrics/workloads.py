@@ -8,7 +8,7 @@ from prometheus_client import CollectorRegistry, Gauge
 
 @dataclass(frozen=True)
 class Workload:
-    """A Deployment or StatefulSet. `in_transition` says by pod name whether it is starting or terminating."""
+    """A Deployment or StatefulSet. `in_transition` maps each pod's name to whether the pod is starting or stopping."""
 
     name: str
     wanted: int

@@ -12,13 +12,13 @@ from quicksand.base.checkout import CHECKOUT
 from quicksand.base.services import DECLARED
 
 SEVERITIES = ("page", "ticket")
-GRAFANA = "{{ $externalLabels.grafana_url }}"  # each runtime's prometheus.yml says where a browser finds it
+GRAFANA = "{{ $externalLabels.grafana_url }}"  # each runtime's prometheus.yml sets this to Grafana's public URL
 Name = Annotated[str, StringConstraints(pattern=r"^[a-zA-Z_][a-zA-Z0-9_:]*$")]
 Duration = Annotated[str, StringConstraints(pattern=r"^(\d+(ms|[smhdwy]))+$")]
 
 
 class Rule(BaseModel):
-    """A Prometheus rule. An alert gets links to its runbook and to the overview dashboard, unless it has its own."""
+    """A Prometheus rule. By default, an alert is annotated with links to its runbook and the overview dashboard."""
 
     model_config = ConfigDict(extra="forbid", coerce_numbers_to_str=True)
     alert: Name | None = None

@@ -15,7 +15,7 @@ def files() -> dict[str, str]:
 
 
 def rendered() -> dict[str, str]:
-    """Return the same files as `files`, without checking the SLOs, which imports the services."""
+    """Return the same files as `files`, but skip the check of the SLOs, because that check imports the services."""
     return {
         "infra/prometheus/rules/runbooks.html": runbooks.page(),
         "infra/prometheus/rules/services.yml": alerts.services_file(),

@@ -26,7 +26,7 @@ from quicksand.stack import StackError
 
 PAGE = KIT / "grafana" / "pictures"
 BROWSERS = ("chromium-headless-shell", "chromium", "google-chrome")
-WIDTH, ROW, HEAD = 1520, 38, 80  # pixels, as app.jsx lays the panels out
+WIDTH, ROW, HEAD = 1520, 38, 80  # page width, grid row and header height in pixels, as in app.jsx
 TIMEOUT_SECONDS = 300
 LOADERS = [f"--loader:.{kind}=dataurl" for kind in ("ttf", "woff", "woff2")]
 
@@ -118,7 +118,7 @@ def _run(program: str | Path, *argv: str | Path) -> str:
     """Run a program, and return its standard error. Raises `StackError` if it fails."""
     name = Path(program).name
     try:
-        done = subprocess.run([program, *argv], check=True, capture_output=True, text=True, timeout=TIMEOUT_SECONDS)  # noqa: S603  ours
+        done = subprocess.run([program, *argv], check=True, capture_output=True, text=True, timeout=TIMEOUT_SECONDS)  # noqa: S603  no shell
     except FileNotFoundError:
         raise StackError(f"{name} is not installed: run {script('grafana/install')} pictures") from None
     except subprocess.TimeoutExpired:

@@ -1,4 +1,4 @@
-"""Renders all runbooks as one HTML page. Prometheus serves it, so an alert's link works wherever Prometheus runs."""
+"""Renders all runbooks as one HTML page. Prometheus serves the page, so the alerts' links work on every runtime."""
 
 import re
 from html import escape
@@ -11,13 +11,14 @@ from quicksand.base.checkout import CHECKOUT, KIT
 from quicksand.observe import alerts, slos
 
 DIRECTORY = CHECKOUT / "docs" / "runbooks"
-BUILT_IN = KIT / "docs" / "runbooks"
+BUILT_IN = KIT / "docs" / "runbooks"  # `KIT` is Quicksand's directory, and `CHECKOUT` is the project's
 TEMPLATE = Path(__file__).with_name("runbooks.html.jinja")
 HEADING = re.compile(r"^## (.+)$", re.MULTILINE)
 TITLE = re.compile(r"\A# .*\n+")
 LINK = r"\[(?P<words>[^]]+)]\((?P<file>[^)#\s]*)[^)\s]*\)"
 ALERT = re.compile(r"^ +- alert: (\w+)$", re.MULTILINE)
 MISSING = "This alert has no runbook yet. Write docs/runbooks/{}.md, and run `quicksand generate`.\n"
+# The default runbook of an SLO's burn-rate alert.
 BURNING = """\
 ## What it means
 

@@ -1,8 +1,8 @@
 """Service level objectives: recording rules under Sloth's names, and burn-rate alerts over several windows.
 
-After Beyer et al., *The Site Reliability Workbook* (2018), chapter 5. An alert needs a long window, so that it is
-significant, and a short one, so that it ends when the fault does. The *lab* set has windows of minutes, so that a
-15-minute drill can fire it. It never pages.
+After Beyer et al., *The Site Reliability Workbook* (2018), chapter 5. An alert needs errors in a long window, to be
+significant, and in a short window, to end when the fault does. The alerts labelled `set: lab` are for experiments:
+their windows are minutes long, so that a 15-minute drill can fire them, and they never page.
 """
 
 import json
@@ -26,14 +26,14 @@ PERIOD_DAYS = 7  # as long as Prometheus keeps its data
 REQUESTS = "http_server_request_duration_seconds"
 RESPONSES = "haproxy_frontend_http_responses_total"
 EDGE = 'proxy="edge"'
-# The edge counts a load balancer's health checks among its responses. They would dilute the errors.
+# The edge counts a load balancer's health checks among its responses. Subtract them, or they would dilute the errors.
 HEALTH_CHECKS = '(sum(rate(haproxy_backend_http_responses_total{proxy="edge.health",code="2xx"}[WINDOW])) or vector(0))'
 Name = Annotated[str, StringConstraints(pattern=r"^[a-z][a-z0-9]*(-[a-z0-9]+)*$")]
 Identifier = Annotated[str, StringConstraints(pattern=r"^[a-zA-Z_][a-zA-Z0-9_]*$")]
 
 
 class Naming(BaseModel):
-    """The table `[slos]` of quicksand.toml. `service` is Sloth's label for the whole system, and begins each id."""
+    """The table `[slos]` of quicksand.toml. `service` is Sloth's label for the whole system, and prefixes SLO ids."""
 
     model_config = ConfigDict(extra="forbid")
     service: Annotated[str, StringConstraints(pattern=r"^[\w-]+$")] = PROJECT.name
@@ -44,10 +44,10 @@ SYSTEM = declarations.validated(Naming, dict(PROJECT.tables["slos"]), CHECKOUT /
 
 @dataclass(frozen=True)
 class Objective:
-    """An SLO. `bad` and `all` are expressions with `WINDOW` for the range.
+    """An SLO. `bad` and `all` are PromQL rates with `WINDOW` for the range. `words` describes the good case.
 
-    A latency SLO has the `histogram`, the labels that select its `series`, and the threshold in `seconds`, which
-    is 0 for others. Load tests are judged by the SLOs, too (`load.verdict`).
+    A latency SLO has the `histogram`, the labels that select its `series`, and the threshold in `seconds`. Other
+    SLOs have 0 `seconds`. Load tests are judged by the SLOs, too (`load.verdict`).
     """
 
     name: str
@@ -111,8 +111,8 @@ def selector(labels: Mapping[str, str]) -> str:
     return f"{{{','.join(f'{name}={json.dumps(value)}' for name, value in labels.items())}}}" if labels else ""
 
 
-# Availability is measured at the edge: a service that is down counts nothing, and does not see what the edge rejects.
-# HAProxy counts all routes together, so they all are in this SLO. `other` are clients that left before the response.
+# Availability is measured at the edge: a service counts no requests while down, nor those that the edge rejects.
+# The SLO covers all routes, because HAProxy counts them together. `code="other"` means that the client left early.
 AVAILABILITY = Objective(
     name="availability",
     words="requests get a non-5xx response at the edge",
@@ -147,13 +147,13 @@ Burns = tuple[tuple[float, str, str], ...]
 FAST: Burns = ((13.44, "5m", "1h"), (3.5, "30m", "6h"))
 SLOW: Burns = ((1.4, "2h", "1d"), (0.98, "6h", "3d"))
 LAB: Burns = ((13.44, "1m", "5m"),)
-# By rule file: the labels of each alert that every SLO gets, and the burn rates at which it fires.
+# Keyed by rule file: the labels of each alert that every SLO gets, and the burn rates at which it fires.
 ALERTS: dict[str, list[tuple[dict[str, str], Burns]]] = {
     "burn-rates": [({"severity": "page"}, FAST), ({"severity": "ticket"}, SLOW)],
     "lab": [({"severity": "ticket", "set": "lab"}, LAB)],
 }
-# Other programs saturate the host's CPUs. That makes requests slow for as long as it lasts, and a page that always
-# fires is ignored. The alert of the lower severity stays.
+# True while other programs saturate the host's CPUs. The request latency SLO does not page then, because the page would
+# fire constantly and be ignored. The SLO's ticket alerts still fire.
 HOST_SATURATED = (
     '(max(avg_over_time(machine_pressure_ratio{resource="cpu"}[5m])) > 0.5'
     ' and sum(rate(process_cpu_seconds_total{job="services"}[5m])) < 0.5)'
@@ -188,7 +188,7 @@ def files() -> dict[str, str]:
 
 
 def _alerting(name: str, labels: dict[str, str], burns: Burns) -> dict[str, object]:
-    """Build a group with one alert for each SLO. With only long windows, it is evaluated as seldom as they are."""
+    """Build a group with one alert for each SLO. A group with only long windows is evaluated less often."""
     rules = [_alert(slo, labels, burns) for slo in OBJECTIVES]
     if all(short in LONG_WINDOWS for _, short, _ in burns):
         return {"name": f"{name}-long", "interval": f"{LONG_INTERVAL_SECONDS}s", "rules": rules}
@@ -206,7 +206,7 @@ def _recorded(slo: Objective) -> list[dict[str, object]]:
 def _errors(slo: Objective, windows: tuple[str, ...]) -> list[dict[str, object]]:
     rules: list[dict[str, object]] = []
     for window in windows:
-        # No requests count as no errors. Otherwise an idle hour would be a gap, and a gap ends an alert.
+        # Record 0 if there were no requests. Otherwise an idle hour would be a gap, and a gap ends an alert.
         ratio = f"({slo.bad}) / ({slo.all} > 0) or vector(0)".replace("WINDOW", window)
         labels = {**slo.labels, "sloth_window": window}
         rules.append({"record": f"slo:sli_error:ratio_rate{window}", "expr": ratio, "labels": labels})
@@ -226,7 +226,7 @@ def _metadata(slo: Objective) -> list[dict[str, object]]:
 def _period(slo: Objective) -> list[dict[str, object]]:
     errors = f"avg_over_time(slo:sli_error:ratio_rate5m{slo.selector}[{PERIOD_DAYS}d])"
     burn = f"slo:period_burn_rate:ratio{slo.selector}"
-    # Time without data has used no budget. Else one bad minute of a new stack would count as a bad week.
+    # Scale by the share of the period that has data. Otherwise a new stack's one bad minute would count as a bad week.
     known = f"count_over_time({burn}[{PERIOD_DAYS}d]) / {PERIOD_DAYS * 86_400 // LONG_INTERVAL_SECONDS}"
     expressions = {
         "slo:period_burn_rate:ratio": _burn_rate(slo, errors),
@@ -253,7 +253,7 @@ def _alert(slo: Objective, labels: dict[str, str], burns: Burns) -> dict[str, ob
         return f"max(slo:sli_error:ratio_rate{window}{slo.selector})"
 
     def burning(factor: float, short: str, long: str) -> str:
-        # Time without data has used no budget. Else ten slow requests of a new stack would count as three bad days.
+        # Scale by the share of the window that has data, so that a new stack's few errors do not count as bad days.
         spent = errors(long) if burns is LAB else f"{errors(long)} * {_known_share(long, slo.selector)}"
         return f"({errors(short)} > {factor:g} * {budget} and {spent} > {factor:g} * {budget})"
 

@@ -45,7 +45,7 @@ def lines(boards: Sequence[Board], prometheus: Prometheus) -> Iterator[str]:
 
 
 def _has_values(panel: Panel) -> bool:
-    """Whether the panel's values fit on a line. The buckets of a histogram's heatmap do not."""
+    """Whether the panel is shown. A histogram's heatmap is left out, because its buckets do not fit on a line."""
     return not any(legend == "{{le}}" for legend in panel.expressions)
 
 

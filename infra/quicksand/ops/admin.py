@@ -24,7 +24,8 @@ from quicksand.stack import Stack
 PSQL_FLAGS = "-[aAbeEHnqStwxXz01]*"  # short options without a value, as before the `c` of `-Atc`
 PSQL_COMMAND = re.compile(rf"{PSQL_FLAGS}[cl]|--command|--list")
 PSQL_INPUT = re.compile(rf"^({PSQL_FLAGS}f|--file)|(?i:stdin)|\\(i|!|password|prompt)")
-# Given exactly this many arguments, rabbitmqctl reads the missing one from stdin. `--quiet` would count as one.
+# For each command, the number of arguments at which rabbitmqctl reads one more from stdin. `--quiet` counts as an
+# argument, so `run` omits that option for such a call.
 RABBITMQ_INPUT = {
     "eval": 0,
     "hash_password": 0,
@@ -38,7 +39,8 @@ RABBITMQ_INPUT = {
 def may_read(server: str, arguments: Sequence[str]) -> bool:
     """Whether the client may read standard input. False if the arguments are a complete command.
 
-    `docker exec` and `kubectl exec` drain their input even then, which would end a script's `while read` loop.
+    A client that needs no input gets none, because `docker exec` and `kubectl exec` would drain stdin anyway, and so
+    end the `while read` loop of a calling script.
     """
     if not arguments:
         return True
@@ -61,7 +63,7 @@ def run(stack: Stack, server: str, arguments: Sequence[str]) -> bool:
             raise StackError(f"{server}'s client cannot be started from here: use quicksand admin where the stack runs")
         print(stack.control(server, *arguments).rstrip())
         return True
-    signal.signal(signal.SIGINT, lambda *_: None)  # Ctrl-C reaches the client, too: psql only cancels its query
+    signal.signal(signal.SIGINT, lambda *_: None)  # leave Ctrl-C to the client: psql only cancels its query
     stdin = None if reads or terminal else subprocess.DEVNULL
     with subprocess.Popen(client.command, env=client.environment, stdin=stdin) as process:  # noqa: S603  no shell
         signal.signal(signal.SIGTERM, lambda *_: process.terminate())

@@ -28,14 +28,14 @@ def main() -> None:
 def run_as(service: str, module: str, *command: str, more_variables: Callable[[], dict[str, str]] = dict) -> None:
     """Run a module with this process' arguments and the service's settings, on any runtime.
 
-    `command` precedes these arguments in the container `tools`. `more_variables` returns further environment variables,
-    and may use `output_as`. Raises `SystemExit` if the module ran in a container.
+    On Compose and Kubernetes, the container `tools` runs the module, and `command` is put before the arguments there.
+    `more_variables` returns further environment variables. Raises `SystemExit` if the module ran in a container.
     """
     typed = [*command, *sys.argv[1:]]
     with sentences():
         if service not in SERVICES:
             raise StackError(f"there is no service '{service}': choose one of {', '.join(SERVICES)}")
-        if os.environ.get("RUNTIME") == "remote":  # in the container
+        if os.environ.get("RUNTIME") == "remote":  # this process already runs in the container `tools`
             os.environ.update(more_variables() | _remote_variables(service))
         elif isinstance(stack := runtimes.running(), compose.ComposeStack):
             argv = ["compose", *stack.image_set.options, "run", "--rm", "--no-deps", "--no-TTY", "tools"]
@@ -49,12 +49,15 @@ def run_as(service: str, module: str, *command: str, more_variables: Callable[[]
         else:
             os.environ.update(more_variables() | stack.variables(service))
     if not hasattr(sys.modules.get(module), "__path__"):
-        sys.modules.pop(module, None)  # runpy warns of a plain module that is imported already
+        sys.modules.pop(module, None)  # else runpy warns that the module is already imported
     runpy.run_module(module, run_name="__main__", alter_sys=True)
 
 
 def output_as(service: str, *module_and_arguments: str) -> str:
-    """Return a module's output with the service's settings: natively, on Swarm or in `tools`. Raises `StackError`."""
+    """Run a module with the service's settings, and return the output. Raises `StackError`.
+
+    This works on the native runtime, on Swarm, and inside the container `tools`.
+    """
     if os.environ.get("RUNTIME") == "remote":
         variables = _remote_variables(service)
     elif isinstance(stack := runtimes.running(), ContainerStack):
@@ -69,9 +72,10 @@ def output_as(service: str, *module_and_arguments: str) -> str:
 
 
 def _remote_variables(service: str) -> dict[str, str]:
+    """Return the service's environment for use inside the container `tools`."""
     secrets, declared = str(Path(os.environ["QUICKSAND_SECRETS"]) / service), SERVICES[service]
     found = {"QS_SECRETS_DIR": secrets, **declared.variables(**ADDRESSES), **own_servers.variables(service)}
-    if not own_servers.in_use():  # this container's environment names the stack's Postgres, which is not a sidecar's
+    if not own_servers.in_use():  # override the container's default database, because a sidecar uses another server
         found |= declared.database_variables("compose") | declared.overridden()
     return declared.in_checkout(found)
 

@@ -1,4 +1,4 @@
-"""`backfill`: runs the chassis' command as the subscriber, with access to its publishers' databases."""
+"""Runs the chassis' `backfill` command with a subscriber's settings, and with access to the publishers' databases."""
 
 from functools import partial
 
@@ -20,6 +20,7 @@ def main() -> None:
 
 
 def _publishers(subscriber: str) -> dict[str, str]:
+    """Return the environment variable with the database access of each service that the subscriber consumes from."""
     subscribers = subscriptions()
     publishers = [name for name in SERVICES if any(subscriber in names for names in subscribers[name].values())]
     if not publishers:

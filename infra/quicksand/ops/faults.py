@@ -1,7 +1,7 @@
-"""The commands that inject a fault. Each fault is pushed to Prometheus, and shown as a band behind every panel.
+"""The commands that inject a fault. Each fault is pushed as a metric, and shown as a band behind every dashboard panel.
 
-`freeze`, `stop` and `lose` are shown until `resume`, `start`, `restart` or `kill`. `kill`, `restart` and `failover` are
-shown until the component is ready again, and for at least one scrape.
+The band of `freeze`, `stop` or `lose` lasts until `resume`, `start`, `restart` or `kill`. The band of `kill`, `restart`
+or `failover` lasts until the component is ready again, and for at least one scrape.
 """
 
 import sys
@@ -20,11 +20,11 @@ COMMANDS = {
     "stop": "stop a component gracefully; it stays down until start",
 }
 LASTING = ("freeze", "stop", "lose")
-SHOWN_SECONDS = 6  # Prometheus scrapes every 5 s, and might miss a shorter fault
+SHOWN_SECONDS = 6  # the shortest band: Prometheus scrapes every 5 s, and might miss a shorter fault
 
 
 def perform(stack: Stack, command: str, component: str) -> None:
-    from quicksand.metrics import faults  # noqa: PLC0415  `quicksand status` starts without it
+    from quicksand.metrics import faults  # noqa: PLC0415  keeps `quicksand status` quick to start
 
     gateway = _gateway(stack)
     if command in LASTING:
@@ -50,7 +50,7 @@ def perform(stack: Stack, command: str, component: str) -> None:
 
 def clear_metrics(name: str) -> None:
     """Delete the metrics of a stack's active faults, before `up` or `down`. Do nothing if the stack is not running."""
-    from quicksand.metrics import faults  # noqa: PLC0415  likewise
+    from quicksand.metrics import faults  # noqa: PLC0415  keeps `quicksand status` quick to start
 
     try:
         faults.end_all(_gateway(running(name)))
@@ -59,9 +59,9 @@ def clear_metrics(name: str) -> None:
 
 
 def _end_lasting(gateway: str, component: str) -> bool:
-    from quicksand.metrics import faults  # noqa: PLC0415  likewise
+    from quicksand.metrics import faults  # noqa: PLC0415  keeps `quicksand status` quick to start
 
-    return all([faults.end(gateway, fault, component) for fault in LASTING])  # noqa: C419  no short circuit: each one must be ended
+    return all([faults.end(gateway, fault, component) for fault in LASTING])  # noqa: C419  a list, so that every fault is ended
 
 
 def _gateway(stack: Stack) -> str:

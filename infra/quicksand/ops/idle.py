@@ -1,7 +1,7 @@
 """`quicksand bench idle`: measure the CPU time and the disk writes of a running stack without load.
 
 It reads /proc and sends no request, so that measuring causes no work. Under Compose the Docker engine is counted, too,
-with the health checks that it starts and with its work for any other containers.
+including its health checks and any work for containers outside the stack.
 """
 
 import json
@@ -26,7 +26,7 @@ Usage = dict[str, tuple[float, float]]  # CPU seconds and bytes written, by comp
 
 
 def processes(stack: Stack) -> dict[str, set[int]]:
-    """Return the PIDs of each component and of their supervisor. Raises `StackError` if they are on another host."""
+    """Return the PIDs of each component and of the supervisor. Raises `StackError` for a stack on another host."""
     pids, parent = {one.name: one.pid for one in stack.components() if one.pid}, parents()
     engine = [pid for pid in parent if _name(pid) in ENGINE] if stack.runtime == "compose" else []
     starters = {parent.get(pid, 0) for pid in pids.values()}  # supervisord, or each container's shim
@@ -45,7 +45,7 @@ def sample(stack: Stack) -> Usage:
 
 
 def rates(before: Usage, after: Usage, seconds: float) -> Usage:
-    """Return each component's CPU cores and written bytes/s. Raises `StackError` if one has stopped or started."""
+    """Return each component's CPU cores and written bytes/s. Raises `StackError` if any stopped or started."""
     changed: Collection[str] = before.keys() ^ after.keys() or [name for name in after if after[name] < before[name]]
     if changed:
         raise StackError(f"{', '.join(sorted(changed))} stopped or started during the measurement: measure again")
@@ -64,7 +64,7 @@ def table(found: Mapping[str, tuple[float, float]]) -> Iterator[str]:
 
 
 def _name(pid: int) -> str:
-    with suppress(OSError):  # it has ended
+    with suppress(OSError):  # the process has ended
         return (PROC / str(pid) / "comm").read_text().strip()
     return ""
 

@@ -48,7 +48,7 @@ def main() -> None:
 
 
 def _export_cluster(arguments: argparse.Namespace) -> None:
-    """Pass the Kubernetes options on through the environment. Any of them selects that runtime."""
+    """Pass the Kubernetes options on through the environment. Giving any of them selects Kubernetes."""
     values = os.pathsep.join(getattr(arguments, "values", []))
     given = {target.CONTEXT: getattr(arguments, "context", ""), target.NAMESPACE: getattr(arguments, "namespace", "")}
     for variable, value in (
@@ -140,11 +140,11 @@ def _down(arguments: argparse.Namespace) -> None:
 
 
 def _reject_foreign_data(stack: Stack) -> None:
-    """Raise `StackError` if the stack's data belongs to another clone. That can also be true of a stopped stack."""
+    """Raise `StackError` if the stack's data belongs to another clone of the repository, even if the stack is down."""
     try:
         owner = stack.checkout
     except StackError:
-        return  # it has never been up
+        return  # the stack has never been started
     if owner is not None and owner != CHECKOUT and owner.exists():
         raise StackError(
             f"'{stack.name}' has the data of another clone, {owner}: to delete it, name it:"
@@ -185,7 +185,7 @@ def _logs(arguments: argparse.Namespace) -> None:
     if arguments.format == "json":
         raise StackError(f"--{PROJECT.subject} prints only text: leave out --format")
     sys.argv[1:] = [*(["--stack", arguments.stack] if arguments.stack else []), "--", arguments.subject]
-    runpy.run_module("quicksand.ops.story", run_name="__main__")  # only now: it is slow to import
+    runpy.run_module("quicksand.ops.story", run_name="__main__")  # loaded only here, because it is slow to import
 
 
 def _env(arguments: argparse.Namespace) -> None:
@@ -212,7 +212,7 @@ def _rotate(arguments: argparse.Namespace) -> None:
     if unknown := [kind for kind in kinds if kind not in (*KINDS, ALL)]:
         raise StackError(f"no secrets are called {unknown[0]}: choose from {', '.join((*KINDS, ALL))}")
     if arguments.manager:
-        from quicksand.runtimes.swarm import own  # noqa: PLC0415  `status` starts without it
+        from quicksand.runtimes.swarm import own  # noqa: PLC0415  keeps `status` quick to start
 
         stack = own.find(arguments.stack, arguments.manager, _print)
     else:
@@ -228,7 +228,7 @@ def _rotate(arguments: argparse.Namespace) -> None:
 
 
 def _secrets(arguments: argparse.Namespace) -> None:
-    from quicksand.runtimes.docker import production  # noqa: PLC0415  `status` starts without it
+    from quicksand.runtimes.docker import production  # noqa: PLC0415  keeps `status` quick to start
 
     directory = home.expanded(arguments.directory)
     if arguments.production:

@@ -8,7 +8,7 @@ import sys
 import textwrap
 
 HEAD = ("time", "level", "service", "event")
-CONTROL = re.compile(r"[\x00-\x08\x0b-\x1f\x7f-\x9f\ud800-\udfff]")  # a logged value must not steer the terminal
+CONTROL = re.compile(r"[\x00-\x08\x0b-\x1f\x7f-\x9f\ud800-\udfff]")  # escaped, so logs cannot steer the terminal
 
 
 def as_text(line: str) -> str:
@@ -35,10 +35,10 @@ def _value(value: object) -> str:
 def print_as_text(options: list[str]) -> int:
     """Run `logs` with these options, print its lines through `as_text`, and return its exit status.
 
-    It needs a process of its own, because a runtime leaves its output to a program such as `tail` or `kubectl`.
+    `logs` runs as a subprocess so that its output can be captured: the runtimes print through `tail` or `kubectl`.
     """
     command = [sys.executable, "-P", "-m", "quicksand.ops.lifecycle", "logs", "--format=json", *options]
-    env = os.environ | {"PYTHONPATH": os.pathsep.join(sys.path)}  # the launcher has extended the path
+    env = os.environ | {"PYTHONPATH": os.pathsep.join(sys.path)}  # pass on the launcher's additions to the path
     with subprocess.Popen(command, env=env, stdout=subprocess.PIPE, encoding="utf-8", errors="replace") as child:  # noqa: S603  our own program
         try:
             for line in child.stdout or ():

@@ -44,7 +44,7 @@ def _forwarded(arguments: argparse.Namespace) -> list[str]:
 
 
 def python_in(stack: Stack, service: str, *argv: str) -> Client:
-    """Return the command that runs Python in a ready instance, or natively with its settings. Raises `StackError`."""
+    """Return the command that runs Python in a ready instance, or as a native process. Raises `StackError`."""
     if isinstance(stack, KubernetesStack):
         for pod in stack.release().pods_of(service):
             if pod.ready:
@@ -60,8 +60,11 @@ def python_in(stack: Stack, service: str, *argv: str) -> Client:
 
 
 def attached(client: Client, files: bytes) -> int:
-    """Run the client, pipe `files` to it, and return its exit status. A signal closes the pipe, which interrupts it."""
-    # In its own session the client outlives Ctrl-C, and shows how the command has ended.
+    """Run the client command, write `files` to its stdin, and return its exit status.
+
+    On Ctrl-C or SIGTERM the pipe is closed, which tells the script or job to stop.
+    """
+    # Start a new session, so that the client survives Ctrl-C and can report how the script or job ended.
     command, variables = client.command, client.environment
     with subprocess.Popen(command, env=variables, stdin=subprocess.PIPE, start_new_session=True) as process:  # noqa: S603  no shell
         assert process.stdin

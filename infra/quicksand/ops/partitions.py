@@ -29,7 +29,8 @@ from quicksand.topology.files import is_marker, read_definitions
 from quicksand.topology.management import Management
 from quicksand.topology.partitions import extended, with_live_partitions
 
-# A single instance writes no heartbeats. It is alive if the broker has its consumer: $1 has the consumed partitions.
+# Each partition with the instance that holds it. A service's only instance writes no heartbeats, so a holder also
+# counts as alive if the broker reports a consumer. $1 lists the partitions that have a consumer.
 HOLDERS = """
     SELECT number, active, CASE WHEN expires_at > now() OR number = ANY($1::int[]) THEN holder END AS holder
     FROM partitions LEFT JOIN members ON name = holder ORDER BY number
@@ -45,7 +46,7 @@ Holders = dict[str, list[tuple[int, bool, str | None]]]  # by service: number, w
 
 
 def table(holders: Holders, ready: Mapping[str, int], pending: Mapping[str, Mapping[int, int]]) -> Iterator[str]:
-    """Yield the table's lines. `ready` has messages by `vhost/queue`, and `pending` sagas by service and partition."""
+    """Yield the table's lines. `ready` counts messages per `vhost/queue`; `pending` counts sagas per partition."""
     last = f" pending {PROJECT.subjects}" if pending else ""
     yield LINE.format("service", "partition", "state", "consumed by", "waiting", last)
     for service, rows in holders.items():
@@ -65,7 +66,7 @@ async def run(stack: str | None) -> int:
 
 
 async def _holders(databases: Node, consumed: set[str]) -> Holders:
-    """Return each subscriber's partitions with their consumers. For an external service, only the broker knows them."""
+    """Return each subscriber's partitions and consumers. An external service's consumers come from the broker."""
     subscribers = {queue.partition(".")[0] for _, queue in broker.declared_queues()}
     found: Holders = {}
     for service, connection in databases.items():
@@ -92,11 +93,11 @@ async def _pending(databases: Node) -> dict[str, dict[int, int]]:
 
 
 def change(name: str | None, count: int) -> None:
-    """Let new subjects use the first `count` partitions. An interrupted change can be repeated.
+    """Let new subjects (aggregates) use the first `count` partitions. An interrupted change can be repeated.
 
-    New partitions are used once all of them have a consumer. A subject stays in the partition that it was given, and a
-    partition that gets no more subjects keeps its queues and its consumer: events of its subjects may be republished.
-    Raises `StackError` and `ManagementError`. Then new subjects use the partitions that they used before.
+    New partitions are used once all of them have a consumer. An existing subject stays in its partition. A retired
+    partition therefore keeps its queues and its consumer, also because old events may be republished.
+    Raises `StackError` or `ManagementError`, in which case new subjects keep using the previous partitions.
     """
     if not 1 <= count <= MAXIMUM:
         raise StackError(f"there cannot be {count} partitions: choose a number from 1 to {MAXIMUM}")
@@ -113,7 +114,7 @@ def change(name: str | None, count: int) -> None:
 
 
 async def _in_sidecars(stack: Stack, statement: str) -> None:
-    """Run the statement in each sidecar's database, as its own role: the stack has no administrator on that server."""
+    """Run the statement in each sidecar's database, as the sidecar's role, because no administrator is known there."""
     addresses, logins = Addresses.load(stack.name), {}
     for name, settings in addresses.sidecars.items():
         password = SecretStr(stack.secret(f"{name}_app"))
@@ -127,7 +128,7 @@ def _declare(management: Management, count: int) -> set[str]:
     """Declare the missing partitions on the broker, and return the names of all subscribers' queues."""
     declared = read_definitions()
     if apply.without_new_bindings(declared, management.get("definitions")) != declared:
-        # The services that run would park the events of such a binding.
+        # Do not add new bindings here: the running services have no handler for their events, and would park them.
         raise StackError("the broker lacks bindings that this checkout declares: run quicksand up first")
     definitions = extended(with_live_partitions(declared, management), count)
     if lines := apply.import_definitions(definitions, management) + differences(definitions, management):

@@ -55,22 +55,25 @@ def script(name: str, secrets: Path, variables: Mapping[str, str], stack: str = 
 
 
 def reject_public_password(password: str, hosts: str) -> None:
-    """Raise `StackError` if a remote server would get a development password: any clone could log in with it."""
+    """Raise `StackError` if a remote server would get a development password: those passwords are public."""
     is_local = all(node.strip().rpartition(":")[0] in HOSTS.values() for node in hosts.split(","))
     if password.startswith("dev-only-") and not is_local:
         raise StackError(f"{hosts} would get the repository's public passwords: set SECRETS, see quicksand secrets")
 
 
 def _secrets(runtime: str, name: str) -> Path:
-    """Return the directory of the stack's secrets. A native stack's are generated now: its start needs the roles."""
-    if runtime == "kubernetes" and os.environ.get("SECRETS"):  # for an installation with Helm, no cluster is named
+    """Return the directory of the stack's secrets.
+
+    A native stack's secrets are generated here, because the sidecar's roles must exist before the stack first starts.
+    """
+    if runtime == "kubernetes" and os.environ.get("SECRETS"):  # installed with Helm, so no cluster is configured
         return preflight.secrets_directory().resolve()
     if runtime in {"compose", "kubernetes"}:
         return select.implementation(runtime)(name).secrets
     if runtime != "native":
         raise StackError(f"a sidecar does not run with RUNTIME={runtime}: use native, compose or kubernetes")
     from quicksand.runtimes.native import NativeStack  # noqa: PLC0415  it needs Linux
-    from quicksand.runtimes.native.passwords import generate  # noqa: PLC0415  likewise
+    from quicksand.runtimes.native.passwords import generate  # noqa: PLC0415  it needs Linux
 
     layout = NativeStack(name).layout
     layout.require_stack_directory()

@@ -71,7 +71,7 @@ def _start(
             if not stack.up(replicas=replicas, settings=settings):
                 report(f"'{stack.name}' is up already, nothing to do")
         except BaseException:
-            # Remember a partly started stack. One that ran before may belong to another clone, or use other ports.
+            # Remember a partly started stack, unless it was already running: another clone may own that stack.
             if not was_running and _is_running(stack):
                 remembered.started(name, runtime, base_port)
             raise
@@ -82,7 +82,7 @@ def _start(
 
 
 def unless_running(name: str | None, report: Report = _print) -> None:
-    """Start the stack with default options, unless it runs. This completes an interrupted start. Raises `StackError`.
+    """Start the stack with default options, unless it runs, or complete an interrupted start. Raises `StackError`.
 
     A stack whose edge and services run keeps its replicas, settings and faults.
     """
@@ -92,7 +92,7 @@ def unless_running(name: str | None, report: Report = _print) -> None:
     except ForeignError:
         raise
     except StackError as error:
-        if is_on_cluster(name or remembered.name_or_default()):  # only `up` itself deploys there
+        if is_on_cluster(name or remembered.name_or_default()):  # only an explicit `up` deploys to a cluster
             raise StackError(f"{error}; to run on this host instead, set RUNTIME=compose or RUNTIME=native") from None
     try:
         _start(name, report, base_port=parse_base(os.environ.get("BASE_PORT") or None))
@@ -102,7 +102,7 @@ def unless_running(name: str | None, report: Report = _print) -> None:
 
 
 def interrupted(name: str | None) -> str:
-    """Return the advice to print after Ctrl-C. It names the stack in full, as the clone may not remember it yet."""
+    """Return the advice to print after Ctrl-C. The advice names the stack, which may not be the default yet."""
     name = name or os.environ.get("STACK")
     given = [f"{each}={os.environ[each]}" for each in (target.CONTEXT, target.NAMESPACE) if os.environ.get(each)]
     command = shlex.join([*given, "quicksand", "down", *(["--stack", name] if name else [])])
@@ -124,7 +124,7 @@ def with_new_services(name: str | None) -> Stack:
 
 
 def _reject_foreign() -> None:
-    """Raise `ForeignError` if another clone runs the stack: Compose would apply this clone's migrations to its data."""
+    """Raise `ForeignError` if another git clone runs the stack, to keep this clone's migrations off its data."""
     try:
         running()
     except ForeignError:
@@ -149,6 +149,6 @@ def _is_running(stack: Stack) -> bool:
 
 
 def _was_started(stack: Stack) -> bool:
-    if stack.runtime not in PLACES:  # these are only started by an explicit `up`
+    if stack.runtime not in PLACES:  # neither native nor Compose: only an explicit `up` starts such a stack
         return True
     return {"edge", *SERVICES} <= {split_instance(each.name)[0] for each in stack.components() if each.pid}

@@ -9,7 +9,7 @@ from quicksand.base.checkout import CHECKOUT
 from quicksand.runtimes.kubernetes import target
 from quicksand.stack import Report, Stack, StackError, remembered
 
-# Each runtime's class, below this package.
+# The class of each runtime, as an import path relative to this package.
 CLASSES = {
     "compose": "compose.ComposeStack",
     "swarm": "swarm.SwarmStack",
@@ -18,12 +18,13 @@ CLASSES = {
     "remote": "remote.stack.RemoteStack",
     "reached": "remote.network_faults.ReachedStack",
 }
-# A new stack starts on the first of these that this host can run.
+# The runtimes that run on this host.
 LOCAL = ("compose", "swarm", "native")
-RUNTIMES = (*LOCAL, "kubernetes")  # a cluster is used only if it was named
+RUNTIMES = (*LOCAL, "kubernetes")  # Kubernetes is used only if the user has named a cluster
 ELSEWHERE = ("remote", "reached")  # for stacks that were started elsewhere
-PORTABLE = ("compose",)  # all others need Linux
-PLACES = {"compose": "containers", "native": "native processes"}  # no Swarm: its lab starts only with RUNTIME=swarm
+PORTABLE = ("compose",)  # the runtimes that work without Linux
+# The runtimes that `up` tries for a new stack, in order, with their names in messages. Swarm needs RUNTIME=swarm.
+PLACES = {"compose": "containers", "native": "native processes"}
 
 
 class ForeignError(StackError):
@@ -31,7 +32,7 @@ class ForeignError(StackError):
 
 
 def implementation(runtime: str) -> type[Stack]:
-    """Import and return a runtime's class. The import is lazy, because it is slow, and two runtimes need Linux."""
+    """Import and return a runtime's class. The import is lazy, because it is slow, and some runtimes need Linux."""
     module, _, name = CLASSES[runtime].rpartition(".")
     found: type[Stack] = getattr(import_module(f"quicksand.runtimes.{module}"), name)
     return found
@@ -40,12 +41,13 @@ def implementation(runtime: str) -> type[Stack]:
 def running(name: str | None = None, report: Report = lambda _: None) -> Stack:
     """Return the running stack of this name, on any runtime. The default is STACK, or this clone's last stack.
 
-    Raises `StackError` if it is not running, and `ForeignError` if it is another clone's and was not named.
+    Raises `StackError` if the stack is not running, and `ForeignError` if another clone started it and the user did not
+    name it.
     """
     named = name or remembered.is_claimed()
     name = name or remembered.name_or_default()
     reason = f"'{name}' does not run: start it with: quicksand up --stack {name}"
-    for runtime in reversed(_allowed(name)):  # the container engine is the slowest to query
+    for runtime in reversed(_allowed(name)):  # try Compose last, because the container engine is the slowest to query
         try:
             stack = implementation(runtime)(name, report=report)
         except StackError as error:  # the native runtime rejects names and paths that Compose accepts
@@ -62,7 +64,10 @@ def running(name: str | None = None, report: Report = lambda _: None) -> Stack:
 
 
 def for_up(name: str) -> tuple[str, str]:
-    """Return the runtime for `up` and the reason: RUNTIME, where the stack runs or has data, or the first usable."""
+    """Return the runtime for `up`, and the reason for the choice.
+
+    In order of precedence: RUNTIME, the runtime where the stack runs, where it has data, or the first usable one.
+    """
     if len(allowed := _allowed(name)) == 1:
         why = "its cluster is named" if allowed == ("kubernetes",) else "the native runtime needs Linux"
         return allowed[0], "RUNTIME says so" if os.environ.get("RUNTIME") else why
@@ -79,7 +84,7 @@ def for_up(name: str) -> tuple[str, str]:
         except StackError as error:
             reasons.append(str(error))
             continue
-        if reasons:  # Docker's own message and the advice would read as a failure
+        if reasons:  # give only the short cause, because Docker's full error message would look like a failure of `up`
             cause = re.split(r" \(|: ", reasons[0])[0]
             why = f"starting without containers, because {cause} (RUNTIME=compose has the details)"
         return runtime, why
@@ -107,7 +112,10 @@ def is_on_cluster(name: str) -> bool:
 
 
 def _runtimes_with_data(name: str) -> list[str]:
-    """Return the runtimes with databases of this stack, the last used first. Raises if that one cannot be queried."""
+    """Return the runtimes that have databases of this stack, the most recently used runtime first.
+
+    Raises `StackError` if the most recently used runtime cannot be queried.
+    """
     last, found = remembered.runtime(name), []
     for runtime, place in PLACES.items():
         try:

@@ -10,7 +10,7 @@ NODES = "/api/nodes?columns=disk_free_alarm,disk_free,disk_free_limit,mem_alarm,
 
 
 def alarm(management_port: int, user: str, password: str) -> str:
-    """Return an error message for the broker's alarm. Empty if it has none, or does not respond."""
+    """Return an error message for the broker's alarm, or "" if the broker has no alarm or does not respond."""
     response = probes.http_get(management_port, NODES, user=user, password=password)
     return first_alarm(json.loads(response[1]) if response and response[0] == 200 else [])
 

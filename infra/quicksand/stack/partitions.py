@@ -17,13 +17,13 @@ def add(stack: Stack, count: int) -> None:
 
 
 def use(stack: Stack, count: int) -> None:
-    """Route new subjects to the first `count` partitions. Raises `StackError`."""
+    """Route new subjects (aggregate ids) to the first `count` partitions. Raises `StackError`."""
     for service in HOSTED.values():
         stack.sql(USE.format(last=count - 1), service.database)
 
 
 def equalize(stack: Stack) -> None:
-    """Give every service the highest partition count, so that a new service catches up. Raises `StackError`."""
+    """Raise each service's partition count to the highest, which a new service may lack. Raises `StackError`."""
     counts = {int(stack.sql("SELECT count(*) FROM partitions", service.database)) for service in HOSTED.values()}
     if len(counts) > 1:
         add(stack, max(counts))

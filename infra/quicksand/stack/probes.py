@@ -38,7 +38,7 @@ class Waiting(NamedTuple):
 
 
 def parse_waiting(text: str) -> Waiting:
-    """Parse a `/readyz` response, which may follow a health check's other output. Empty for any other text."""
+    """Parse a `/readyz` response, skipping any text before its JSON. Other input gives an empty `Waiting`."""
     try:
         found = json.loads(text[text.index("{") :])["waiting"]
         return Waiting(found["reason"], found["seconds"])
@@ -53,7 +53,7 @@ def fetch_waiting(port: int) -> Waiting:
 
 
 def replies(port: int, request: bytes, reply: bytes) -> bool:
-    """Send bytes over TCP, and return whether the expected reply comes back. Send nothing to check a greeting."""
+    """Send `request` over TCP, and return whether `reply` comes back. An empty request checks a server's greeting."""
     try:
         with socket.create_connection((HOST, port), timeout=TIMEOUT_SECONDS) as connection:
             connection.sendall(request)

@@ -12,7 +12,7 @@ from quicksand.base.files import write_atomically
 from quicksand.stack.stack import DEFAULT_STACK
 
 FILE = CHECKOUT / ".stacks.json"
-Starts = dict[str, tuple[str, int | None]]  # by stack name: the runtime, and the base port if the user gave one
+Starts = dict[str, tuple[str, int | None]]  # maps a stack's name to its runtime and the base port that the user gave
 
 
 def name() -> str | None:
@@ -21,7 +21,7 @@ def name() -> str | None:
 
 
 def is_claimed() -> bool:
-    """Whether STACK is set, or this clone has an undeleted stack. If not, the default may be another clone's."""
+    """Whether the default stack is ours: STACK names it, or this clone started it and has not deleted it."""
     return bool(os.environ.get("STACK") or runtime(name_or_default()))
 
 
@@ -30,7 +30,7 @@ def name_or_default() -> str:
 
 
 def runtime(stack: str) -> str:
-    """Return the runtime that the stack last ran on. Empty if that is unknown, or its data was deleted."""
+    """Return the runtime that the stack last ran on, or "" if that is unknown or the stack's data was deleted."""
     return _read().get(stack, ("", None))[0]
 
 
@@ -40,6 +40,7 @@ def base_port(stack: str) -> int | None:
 
 
 def started(stack: str, runtime: str, base_port: int | None) -> None:
+    """Record that a stack was started, which makes it the default stack."""
     known = _read()
     known.pop(stack, None)
     _write({**known, stack: (runtime, base_port)})
@@ -56,7 +57,7 @@ def deleted(stack: str, *, named: bool) -> None:
 
 
 def _read() -> Starts:
-    """Read the record. An unreadable file counts as empty, because the user can give all of it as options."""
+    """Read the record. An unreadable file counts as empty, because command-line options can replace the record."""
     try:
         return {name: (str(runtime), port) for name, (runtime, port) in json.loads(FILE.read_text()).items()}
     except (OSError, ValueError, TypeError, AttributeError):

@@ -1,11 +1,11 @@
 """Rotates passwords and the token signing key of a running stack, without locking any client out.
 
-Postgres and RabbitMQ store one password for each user, so the services get the new one first, and try both. Redis
-accepts both passwords, and the services accept tokens signed with either key.
+Postgres and RabbitMQ store only one password per user, so the services get the new password first, and try both the old
+and the new. Redis accepts both passwords, and the services accept tokens signed with either key.
 
 1. The services get the new public key. Redis also accepts the new passwords.
 2. Each password file gets the new password as its first line, above the old one. The services reread it.
-3. Postgres and RabbitMQ get the new passwords, and all servers will start with them.
+3. Postgres and RabbitMQ get the new passwords, and so does every server's configuration for its next start.
 4. The old password is removed from each file, and from Redis.
 5. Tokens are signed with the new key. This comes last, so that a rerun does not invalidate tokens in use.
 
@@ -32,16 +32,17 @@ from quicksand.stack.stack import Stack
 
 TOKENS = "tokens"
 KINDS = (TOKENS, *dict.fromkeys(path.partition("/")[0] for path in FILES.values()))  # postgres, rabbitmq, ..
-# These roles are on an application's server, which the stack does not administer.
+# The password files of sidecars' roles. They are not rotated, because the stack does not administer that Postgres
+# server.
 EXTERNAL = {FILES[f"{name}_{kind}"] for name in SIDECARS for kind in ("app", "owner")}
-Lines = Mapping[str, list[str]]  # by relative file path: the new password, then the ones that it replaces
+Lines = Mapping[str, list[str]]  # maps a file's relative path to its lines: the new password, then the old ones
 
 
 def rotate(stack: Stack, kinds: Collection[str]) -> None:
-    """Rotate the secrets of these kinds, and any whose rotation was interrupted. Raises `StackError`."""
+    """Rotate the secrets of these kinds, and of any kind whose rotation was interrupted. Raises `StackError`."""
     directory = stack.own_secrets
     with _rotation_lock(directory):
-        for user in FILES:  # rejects a file that servers and services would read differently
+        for user in FILES:  # validate each file: reading raises if servers and services would parse it differently
             read_password(directory, user)
         found = {path: read(directory / path) for path in FILES.values()}
         wanted = {*kinds, *(_kind(path) for path, lines in found.items() if len(lines) > 1)}
@@ -56,11 +57,12 @@ def rotate(stack: Stack, kinds: Collection[str]) -> None:
 
 
 def _replace(stack: Stack, directory: Path, old: Lines) -> None:
+    """Replace the passwords in `old` with new random ones: steps 1 to 4 above, apart from the key."""
     new, kinds = {path: token_urlsafe(24) for path in old}, set(map(_kind, old))
     _update_redis(stack, new)
     write(directory, {path: [password, *old[path]] for path, password in new.items()})
     stack.tell_services()
-    time.sleep(RELOAD_SECONDS)  # for clients that read the old file just before, and are connecting now
+    time.sleep(RELOAD_SECONDS)  # let clients that have just read the old file finish connecting
     _update_postgres(stack, new)
     _update_rabbitmq(stack, new)
     stack.tell_servers(kinds)
@@ -82,8 +84,8 @@ def _rotation_lock(directory: Path) -> Iterator[None]:
 def is_current(directory: Path, deployed: Mapping[str, str]) -> bool:
     """Whether a cluster's secrets come from this directory, even during a rotation. Raises `StackError`.
 
-    `deployed` maps relative paths to the cluster's content. Deploying from an outdated copy of the directory would
-    bring old secrets back.
+    `deployed` maps relative paths to the cluster's content. The check matters because deploying from an outdated copy
+    of the directory would bring old secrets back.
     """
 
     def matches(path: str, content: str) -> bool:
@@ -91,7 +93,7 @@ def is_current(directory: Path, deployed: Mapping[str, str]) -> bool:
         if path in FILES.values():
             return bool({*ours} & {line.strip() for line in content.splitlines()})
         own, theirs = json.loads("".join(ours))["keys"], json.loads(content)["keys"]  # public keys, the newest first
-        # After two interrupted rotations, each side has a new key that has never signed.
+        # The second case accepts two interrupted rotations, which leave each side a new key that has never signed.
         return theirs[0] in own or (own[0] not in theirs and theirs[-1] in own)
 
     try:
@@ -109,16 +111,16 @@ def read(file: Path) -> list[str]:
 
 
 def write(directory: Path, passwords: Lines) -> None:
-    """Overwrite password files in place, because a bind mount would keep showing a file that was replaced.
+    """Overwrite password files in place, because a bind mount would keep showing the old file after a rename.
 
-    No file is ever empty. Raises `StackError` if one cannot be written.
+    A reader never sees an empty file. Raises `StackError` if a file cannot be written.
     """
     for path, lines in passwords.items():
         try:
             with (directory / path).open("r+") as file:
                 file.write("\n".join(lines) + "\n")
                 file.truncate()
-                os.fsync(file.fileno())  # before any server depends on it
+                os.fsync(file.fileno())  # make the password durable before any server requires it
         except OSError as error:
             raise StackError(f"{error.filename} cannot be written ({error.strerror})") from None
 
@@ -133,7 +135,7 @@ def _by_user(kind: str, passwords: Mapping[str, str]) -> dict[str, str]:
 
 
 def _update_postgres(stack: Stack, passwords: Mapping[str, str]) -> None:
-    """Change the roles' passwords. The SQL is not logged, and goes through stdin: command lines are public."""
+    """Change the roles' passwords. To keep them secret, the SQL is not logged, and is passed through stdin."""
     if roles := _by_user("postgres", passwords):
         quiet = (
             "SET log_statement = 'none'; SET log_min_duration_statement = -1; SET log_min_error_statement = 'panic';"

@@ -33,7 +33,7 @@ def with_otlp_endpoints(settings: Settings, endpoint: str | None, logs: str | No
 
 
 def with_login(settings: Settings) -> Settings:
-    """Return the settings plus those from the shell and .env. A service's own take precedence, as under Compose."""
+    """Add the variables from the shell and .env to the settings. A service's own values win, as under Compose."""
     common, shared = login.given(*login.EVERY_SERVICE), {"edge": login.given(*login.EDGE)}
     for name, service in SERVICES.items():
         declared = service.environment | service.overrides.get("native", {})

@@ -1,4 +1,4 @@
-"""Finds the simulators that a real system has replaced, and warns about the others in production."""
+"""Finds the simulators that a real system has replaced, and warns if production still uses a simulator."""
 
 from collections.abc import Collection, Mapping
 
@@ -27,6 +27,7 @@ def variable(simulator: str) -> str:
 
 
 def declared_replaced(variables: Mapping[str, str]) -> frozenset[str]:
+    """Return the simulators whose `variable` is set to `true`."""
     return frozenset(name for name in SIMULATORS if variables.get(variable(name)) == "true")
 
 

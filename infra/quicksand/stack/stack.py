@@ -24,12 +24,12 @@ from quicksand.stack import internal
 DEFAULT_STACK = PROJECT.name
 ACTIONS = frozenset({"kill", "lose", "freeze", "stop", "restart", "failover", "control"})
 READY_SECONDS = 180.0  # timeout for a component's start, on a slow and busy host
-WAITING_SECONDS = 30.0  # `up` fails if a service has waited this long for a dependency: longer than a failover
-JOB_SECONDS = 3600.0  # a migration may rewrite a large table
-COPY_SECONDS = 3600.0  # timeout for a Postgres node to copy the databases from another
+WAITING_SECONDS = 30.0  # `up` fails if a service waits this long for a dependency; a failover takes less
+JOB_SECONDS = 3600.0  # timeout for a job; long, because a migration may rewrite a large table
+COPY_SECONDS = 3600.0  # timeout for a Postgres node to copy the databases from another node
 
 Report = Callable[[str], None]
-Settings = Mapping[str, Mapping[str, str]]  # by service: QS_ variables that all its instances get
+Settings = Mapping[str, Mapping[str, str]]  # maps a service to the QS_ variables that all its instances get
 T = TypeVar("T")
 
 
@@ -39,16 +39,16 @@ class Component:
 
     name: str
     state: str
-    pid: int  # 0 if it is not running
+    pid: int  # 0 if the component is not running
     started: float  # UNIX time
     ports: tuple[int, ...]
     node: str = ""  # the Kubernetes node, if any
 
 
 class Extra(Protocol):
-    """An additional instance of a service that gets no traffic from the edge. It stops with the stack at the latest."""
+    """An additional instance of a service that gets no traffic from the edge. Stopping the stack also stops it."""
 
-    log: str  # a path or command that shows its log
+    log: str  # a path or command that shows the instance's log
 
     def runs(self) -> bool:
         """Whether the instance is still running."""
@@ -62,7 +62,7 @@ class Extra(Protocol):
 
 @dataclass(frozen=True)
 class Client:
-    """The command that starts a server's command-line client. Without `environment`, it inherits the caller's."""
+    """The command that starts a server's command-line client. Without `environment`, the caller's is inherited."""
 
     command: Sequence[str | Path]
     environment: Mapping[str, str] | None = None
@@ -70,7 +70,7 @@ class Client:
 
 @dataclass(frozen=True)
 class Disk:
-    """The file system of a Postgres node's data. `path` is as the node sees it."""
+    """The file system of a Postgres node's data. `path` is the path as the node sees it."""
 
     path: str
     free_bytes: int
@@ -114,7 +114,7 @@ class Stack(Protocol):
 
     @property
     def exists(self) -> bool:
-        """Whether any part of the stack exists, even if only its data."""
+        """Whether any part of the stack exists. Leftover data counts."""
 
     @property
     def has_data(self) -> bool:
@@ -138,7 +138,7 @@ class Stack(Protocol):
         return ACTIONS
 
     def kill(self, component: str) -> None:
-        """Kill a component and its child processes with SIGKILL. It is then restarted."""
+        """Kill a component and its child processes with SIGKILL. The runtime then restarts the component."""
 
     def lose(self, component: str) -> None:
         """Kill a component with SIGKILL if it is running. It stays down until `start`."""
@@ -151,7 +151,7 @@ class Stack(Protocol):
 
     @contextmanager
     def frozen(self, *services: str) -> Iterator[None]:
-        """Freeze all instances of these services for the block."""
+        """Freeze all instances of these services during the `with` block."""
         instances = [instance for service in services for instance in self.instances(service)]
         try:
             for instance in instances:
@@ -193,7 +193,7 @@ class Stack(Protocol):
         return ""
 
     def cut(self, instance: str, servers: Iterable[str]) -> AbstractContextManager[None]:
-        """Silently drop all packets between an instance and these servers for the block. Raises if unsupported."""
+        """Drop all packets between an instance and these servers during the `with` block. Raises if unsupported."""
 
     def post_internal(self, instance: str, path: str, token: str, body: str) -> str:
         """POST to the internal port of a service's instance. Returns the response's body, or raises `StackError`."""
@@ -203,9 +203,10 @@ class Stack(Protocol):
         """Start an additional instance with its own settings, without waiting for it."""
 
     def configured(self, service: str, settings: Mapping[str, str]) -> AbstractContextManager[None]:
-        """Run all instances of a service with these additional settings for the block.
+        """Run all instances of a service with these additional settings during the `with` block.
 
-        The instances restart on entry and exit. Raises at once in production, or if the runtime cannot do that.
+        The instances restart on entry and on exit. Raises at once in production, or if the runtime does not support
+        this.
         """
 
     def _find(self, component: str, running: Mapping[str, T]) -> T:
@@ -235,12 +236,15 @@ class Stack(Protocol):
 
     @property
     def environments(self) -> Settings:
-        """The known variables of each service: at least those that differ from its service.toml."""
+        """Each service's environment variables. A runtime may omit those that have the value in service.toml."""
         return self.settings
 
     @property
     def https(self) -> str:
-        """The edge's HTTPS address, as `host:port`. Empty if it has none, or that is unknown."""
+        """The edge's HTTPS address, as `host:port`.
+
+        Empty if the edge has no such address, or the runtime cannot tell.
+        """
         return ""
 
     @property
@@ -266,11 +270,11 @@ class Stack(Protocol):
 
     @property
     def load_port(self) -> int | None:
-        """The port on this host where Prometheus scrapes a load generator, or `None` if it scrapes none here."""
+        """The port on this host where Prometheus scrapes a load generator, or `None` if there is no such port."""
         return None
 
     def variables(self, component: str) -> dict[str, str]:
-        """Return a component's environment variables, for starting one by hand."""
+        """Return a component's environment variables, for starting the component by hand."""
 
     def show_log(self, component: str | None, *, lines: int, follow: bool) -> None:
         """Print the last lines of one component's log, or of all logs."""
@@ -287,7 +291,7 @@ class Stack(Protocol):
         return {}
 
     def client(self, server: str, *args: str, terminal: bool) -> Client | None:
-        """Return the command behind `control`, for callers that attach their own streams. `None` if unavailable."""
+        """Return the command that `control` runs, for callers that attach their own streams. `None` if unavailable."""
         return None
 
     def control(self, server: str, *args: str, stdin: str = "") -> str:
@@ -304,7 +308,10 @@ class Stack(Protocol):
 
     @property
     def own_secrets(self) -> Path:
-        """`secrets`, for a rotation. Raises `StackError` if the directory is shared, or the stack is incomplete."""
+        """The `secrets` directory, checked for a rotation.
+
+        Raises `StackError` if it is shared or a component is down.
+        """
         return self.secrets
 
     def secret(self, user: str) -> str:
@@ -313,20 +320,20 @@ class Stack(Protocol):
 
     @property
     def signing_key(self) -> Path:
-        """The private key that bearer tokens are signed with; the services have the public one only."""
+        """The private key that bearer tokens are signed with. The services have only the public key."""
         return self.secrets / "tokens" / "signing_key.json"
 
     def rotate_key(self, tell_services: Callable[[], None] | None = None) -> None:
-        """Sign with a new key from now on. Tokens of the one before stay valid until the next rotation.
+        """Sign with a new key from now on. Tokens of the previous key stay valid until the next rotation.
 
-        The callback runs before the first token is signed with the new key. It defaults to the method of its name.
+        The callback, by default `self.tell_services`, runs before the first token is signed with the new key.
         """
 
     def tell_services(self) -> None:
         """Make every running service reread its passwords from `secrets`."""
 
     def tell_servers(self, kinds: Collection[str]) -> None:
-        """Make the servers use the current passwords of these kinds, now and after a restart."""
+        """Make the servers use the current passwords, now and after a restart. `kinds` are names such as `redis`."""
 
     def tell_exporters(self, kinds: Collection[str]) -> None:
         """Make the Prometheus exporters of these kinds of servers reread their passwords."""
@@ -375,7 +382,7 @@ class Stack(Protocol):
         raise StackError(f"the backups of '{self.name}' are reached where it was started, by the command quicksand")
 
     def reopening(self) -> Callable[[], None]:
-        """Return a function that starts the current number of instances of all services, and waits for them."""
+        """Return a function that undoes a later `close`: it starts the current instances again, and waits."""
         return partial(_in_parallel, self.start, [name for service in SERVICES for name in self.instances(service)])
 
     def close(self) -> Callable[[], None]:
@@ -385,7 +392,7 @@ class Stack(Protocol):
         return reopen
 
     def migrate(self, service: str) -> None:
-        """Run the service's migration job again, natively with the checkout's code. Raises `StackError` if it fails."""
+        """Rerun the service's migration job; the native runtime uses the checkout's code. Raises `StackError`."""
         raise StackError(f"the migrations of {service} cannot be started from here")
 
     def stop_node(self, node: str) -> None:
@@ -406,7 +413,7 @@ class Stack(Protocol):
             raise StackError(f"{node} does not serve after {COPY_SECONDS:.0f} s: quicksand logs {node}")
 
     def up_from(self, cluster: IO[bytes]) -> None:
-        """Start only the Postgres nodes of a new stack, from a cluster that `quicksand.archive` has exported."""
+        """Start only the Postgres nodes of a new stack, from a data directory that `quicksand.archive` has exported."""
         raise StackError(f"'{self.name}' cannot begin with a restored cluster: use the Compose or the native runtime")
 
 

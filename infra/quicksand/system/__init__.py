@@ -1,7 +1,7 @@
-"""All of a project's services in one process, on a temporary Postgres: docs/reference/explore.md.
+"""Runs all of a project's services in one process, on a temporary Postgres. See docs/reference/explore.md.
 
 Routes, handlers, effects, timers and periodic jobs run their production code, one transaction at a time. The broker,
-the network and the clock are replaced.
+the network and the clock are simulated.
 """
 
 from quicksand.system.errors import ResponseError, ViolationError

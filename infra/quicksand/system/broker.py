@@ -16,7 +16,7 @@ class Message:
 
 
 class Broker:
-    """The services' queues. With `by_partition`, a partition's subjects share one; else each subject has its own."""
+    """The services' queues. Each subject (aggregate id) has its own queue, or with `by_partition` each partition."""
 
     def __init__(self, contracts: Iterable[Contract], *, by_partition: bool) -> None:
         self._contracts = list(contracts)
@@ -39,7 +39,10 @@ class Broker:
                 )
 
     def heads(self, after: Sequence[Message] = ()) -> Iterator[Message]:
-        """Yield the messages that can be delivered next, oldest first. `after` are those already in the batch."""
+        """Yield the messages that can be delivered next, oldest first.
+
+        Messages in `after` count as already delivered.
+        """
         seen = set()
         for message in self.waiting:
             if message.queue not in seen and message not in after:

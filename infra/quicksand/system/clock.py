@@ -15,17 +15,19 @@ import time_machine
 from chassis.data.ids import generated_by
 
 EPOCH = datetime(2030, 1, 7, 9, tzinfo=UTC)  # a Monday morning
-TICK = timedelta(milliseconds=1)  # the duration of a step
+TICK = timedelta(milliseconds=1)  # the virtual duration of one step of the simulation
 UUID7_BITS = 7 << 76 | 2 << 62  # version and variant
 
 
 class Clock:
-    """A clock that advances only when it is moved. `time.monotonic`, and so the event loop, keeps real time."""
+    """A clock that advances only through `move_to`. `time.monotonic` keeps real time, and so does the event loop."""
 
     def __init__(self) -> None:
         self.now = EPOCH
         self._ids = 0  # ids generated since the clock last moved
-        self._draws: Counter[int] = Counter()  # random draws since then, by size, so that a login's nonce shifts no id
+        # Calls of `os.urandom` since the clock last moved. Each size is counted apart, so that drawing a nonce does not
+        # change the ids drawn afterwards.
+        self._draws: Counter[int] = Counter()
 
     @contextmanager
     def installed(self) -> Iterator[None]:
@@ -42,7 +44,7 @@ class Clock:
     def seeding(self) -> Iterator[None]:
         """Derive `os.urandom` from this clock in the block, which also makes `uuid4` and `secrets` repeatable."""
         before = os.urandom
-        os.urandom = vars(random)["_urandom"] = self._next_bytes  # `secrets` reads the second name
+        os.urandom = vars(random)["_urandom"] = self._next_bytes  # `secrets` uses `random._urandom`
         try:
             yield
         finally:
@@ -57,7 +59,7 @@ class Clock:
 
     @property
     def seconds(self) -> float:
-        """The seconds since the history's start."""
+        """The virtual seconds since `EPOCH`."""
         return (self.now - EPOCH).total_seconds()
 
     def _next_bytes(self, size: int, /) -> bytes:
@@ -67,4 +69,4 @@ class Clock:
     def _next_id(self) -> UUID:
         self._ids += 1
         ascending = round(self.now.timestamp() * 1000) << 80 | UUID7_BITS | self._ids << 32
-        return UUID(int=ascending | crc32(ascending.to_bytes(16)))  # the last bits choose the partition
+        return UUID(int=ascending | crc32(ascending.to_bytes(16)))  # vary the last bits, which choose the partition

@@ -1,4 +1,4 @@
-"""Runs a service's `app.py` with development settings, in which only the database's address is real."""
+"""Runs a service's `app.py` with development settings. Of all addresses in them, only the database's is real."""
 
 import json
 import os
@@ -73,7 +73,7 @@ def compose(name: str, database: DatabaseSettings, secrets: Secrets) -> Service:
 
 @contextmanager
 def _environment(variables: Mapping[str, object]) -> Iterator[None]:
-    """Set these variables for the block. The shell's settings are removed, since they may have real keys and hosts."""
+    """Set these variables during the block, and hide the shell's QS_ settings, which may have real keys and hosts."""
     before = dict(os.environ)
     for name in before:
         if name.startswith("QS_") or name in ("ENVIRONMENT", "FAULT"):

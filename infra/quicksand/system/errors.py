@@ -1,4 +1,4 @@
-"""The exceptions with which a test of the in-process system fails."""
+"""The exceptions that fail a test of the in-process system (all services, simulated in one process)."""
 
 from collections.abc import Iterable
 

@@ -1,6 +1,7 @@
-"""Redirects the calls of the services' clients to fakes, and injects the faults of a network into them.
+"""Redirects the services' calls to external systems to fakes, and injects network faults into those calls.
 
-A fake is a subclass of its client's class. The client object stays, because performers and routes hold it.
+A fake is a subclass of a client's class. The client object is patched in place, because routes and performers (the
+functions that run effects) already hold references to it.
 """
 
 import asyncio
@@ -24,7 +25,10 @@ NetworkFault = Literal["request lost", "response lost", "request delayed"]
 
 
 class Fakes:
-    """Holds the fakes. `fault` hits the `nth` call from now, and `delayed` is that call while it is in flight."""
+    """Holds the fakes.
+
+    `fault` is injected into the `nth` call from now. `delayed` holds a call that a fault delayed.
+    """
 
     def __init__(self) -> None:
         self._kinds: dict[type, None] = {}  # the clients' classes, as an ordered set
@@ -34,7 +38,8 @@ class Fakes:
         self.nth = 1
         self._loop_thread = threading.current_thread()
         self.delayed: Callable[[], Awaitable[Any]] | None = None
-        self.missing = ""  # an error message; it is kept here because the services catch what a client raises
+        # A setup error, such as a missing fake; stored, because the services catch a client's exceptions.
+        self.missing = ""
 
     def load(self) -> None:
         """Import the declared fakes. Raises `StackError`."""
@@ -45,7 +50,8 @@ class Fakes:
 
     def redirect(self, service: str, client: object) -> None:
         """Make the client's public methods and attributes resolve to those of its fake."""
-        kind: type = getattr(type(client), "__faked__", type(client))  # services may share a client
+        # Another service may have patched this client already.
+        kind: type = getattr(type(client), "__faked__", type(client))
         self._kinds[kind] = None
         members = {
             "__slots__": (),
@@ -85,13 +91,14 @@ class Fakes:
         return next((fake for fake in self._fakes if isinstance(fake, kind)), None)
 
     def snapshot(self) -> object:
-        """Return a value that equals an earlier one only if no fake has changed since."""
+        """Return a value that equals an earlier snapshot only if no fake has changed in between."""
         try:
             return pickle.dumps(self._fakes)
         except Exception:  # noqa: BLE001  a fake may hold anything, and then counts as changed
             return object()
 
     def note_connection(self, service: str | None, address: str) -> None:
+        """Record a blocked connection attempt as an error, which `check` raises."""
         self.missing = (
             f"{service or 'a test or a thread'} has tried to connect to {address}, and nothing was sent:"
             f" make the call in a client of `Clients(..)`, and fake that in {_fakes_file(service or 'NAME')}"
@@ -134,12 +141,15 @@ class Fakes:
         raise RetryableError("timeout")
 
     def _send_blocking(self, /, *arguments: Any, **options: Any) -> Any:
-        """Call a synchronous method. Faults apply only outside the loop's thread, as in a blocking performer."""
+        """Call a synchronous method.
+
+        Faults are injected only into calls from worker threads, not from the event loop.
+        """
         call = partial(self._call, *arguments, **options)
         if threading.current_thread() is self._loop_thread or (fault := self._next_fault()) is None:
             return call()
         if fault == "response lost":
-            with suppress(Exception):  # a rejection is a response, too
+            with suppress(Exception):  # an exception is also a response, and is lost too
                 call()
         elif fault == "request delayed":
             self.delayed = partial(asyncio.to_thread, call)
@@ -155,12 +165,12 @@ class Fakes:
 
 async def call_and_discard(call: Callable[[], Awaitable[Any]]) -> None:
     """Make a call, and discard its result or exception, as if the response was lost."""
-    with suppress(Exception):  # a rejection is a response, too
+    with suppress(Exception):  # an exception is also a response, and is lost too
         await call()
 
 
 def _declared() -> Iterator[type]:
-    """Yield the classes in the project's `fakes.py`, then those in each service's."""
+    """Yield the classes in the project's `fakes.py`, then the classes in each service's `fakes.py`."""
     own = (import_module(name) for service in SERVICES if find_spec(name := f"{service}.fakes"))
     for module in filter(None, [PROJECT.module("fakes"), *own]):
         yield from (

@@ -1,4 +1,4 @@
-"""Hosts all services and their databases in this process. They are set up once, and reset for each history."""
+"""Hosts all services and their databases in this process. They are set up once, and reset for each simulated run."""
 
 import gc
 from collections.abc import AsyncIterator, Iterator
@@ -24,7 +24,7 @@ class Host:
         self.fakes = Fakes()
 
     def offline(self, service: str | None = None) -> AbstractContextManager[None]:
-        """Block all connections but those to Postgres in the block. An attempt is noted in `fakes.missing`."""
+        """Return a context that allows connections only to Postgres, and records other attempts in `fakes.missing`."""
         return network.closed(self._postgres, partial(self.fakes.note_connection, service))
 
     def owner(self, path: str) -> str:
@@ -49,7 +49,7 @@ async def hosted(address: str) -> AsyncIterator[Host]:
                 await _start(host, databases, parts)
             yield host
         finally:
-            with host.offline(), suppress(OSError):  # a part may try to send something as it closes
+            with host.offline(), suppress(OSError):  # a service's component may try to connect while closing
                 await parts.aclose()
 
 
@@ -71,7 +71,7 @@ async def _start(host: Host, databases: dict[str, storage.Storage], parts: Async
 
 @contextmanager
 def _without_collection() -> Iterator[None]:
-    """Disable garbage collection during startup, and freeze its objects: they stay, so scanning them is wasted."""
+    """Disable garbage collection during startup, then exempt the objects created so far, which live until exit."""
     gc.disable()
     try:
         yield
@@ -82,6 +82,7 @@ def _without_collection() -> Iterator[None]:
 
 @contextmanager
 def _starting(host: Host, service: str) -> Iterator[None]:
+    """Block the network while a service starts, and turn a startup failure into a `StackError`."""
     host.fakes.missing = ""
     try:
         with host.offline(service):

@@ -1,4 +1,4 @@
-"""One service in this process. None of its loops runs: each method does one unit of its work."""
+"""One service in the simulation. No background loop runs: instead, each method does one unit of the service's work."""
 
 import asyncio
 from collections.abc import Awaitable, Callable, Iterator, Sequence
@@ -37,8 +37,8 @@ from quicksand.system.network import guarded
 from quicksand.system.state import OpenEffect, State
 from quicksand.system.storage import Storage
 
-HANDLER_SECONDS = 20.0  # of real time; a handler's own timeout would make a history depend on the host's load
-MAX_BATCHES = 100  # of a job, in one step
+HANDLER_SECONDS = 20.0  # real time; replaces the handlers' shorter timeouts, so that host load cannot change a result
+MAX_BATCHES = 100  # the most batches that a job may process in one step
 
 PartT = TypeVar("PartT", bound=Part)
 
@@ -47,16 +47,18 @@ class Instance:
     def __init__(self, service: Service, storage: Storage) -> None:
         self.storage = storage
         self.shared = service.shared
-        self.shared.start_context = copy_context()  # as `Service.run` does: with what `app.py` has set
+        # As in `Service.run`: keep the context variables that `app.py` has set.
+        self.shared.start_context = copy_context()
         self.contract = service.shared.get(Contract)
         self.database = service.shared.get(Database)
         self.api: ASGIApp | None = None
         self._parts = service.parts
         self.clients = [each for part in self._all(Clients) for each in part.clients if not isinstance(each, Peer)]
         self.performers = {each.kind: each for part in self._all(Effects) for each in part.performers}
-        # Only schedulers and the service's own parts are opened. The chassis' others need a server, or only observe.
+        # A service consists of parts, such as `Http` or `Timers`. Open only the schedulers and the parts that the
+        # service defines itself, because the other chassis parts need a server or only report metrics.
         self._own = [part for part in service.parts if part.stage is Stage.SCHEDULE or not _is_chassis_part(part)]
-        # Importing `Timers` would declare its table for services that have none.
+        # Detect `Timers` by its attribute, because importing the class would declare its table for every service.
         self._firings = [_with_long_timeout(part.firing) for part in self._own if hasattr(part, "firing")]
         self.timer_kinds = [kind for firing in self._firings for kind in getattr(firing, "_handlers", ())]
         looping = (part for part in self._own if isinstance(part, Looping) and not hasattr(part, "firing"))
@@ -69,15 +71,16 @@ class Instance:
         await check_migrated(self.database, self.contract.service)
         if isinstance(hand_over := self.database.shared.get(HandOver), HandOver):
             self._lease_seconds = hand_over.lease_seconds
-            self.database.shared[HandOver] = replace(hand_over, room=lambda _: 0)  # no effect starts by itself
+            # Leave no free slot, so no effect starts itself.
+            self.database.shared[HandOver] = replace(hand_over, room=lambda _: 0)
         for part in reversed(self._own):
             stack.push_async_callback(part.close)
             await part.open()
-        for name in self.jobs:  # as at every start
-            with suppress(Exception):  # a history runs it again, and reports the error
+        for name in self.jobs:  # run each job once, as a real start does
+            with suppress(Exception):  # the simulation runs the job again later, and then reports the error
                 await self.run_job(name)
         for http in self._all(Http):
-            self.shared.put(Admission())  # rate limits and load shedding go by real time
+            self.shared.put(Admission())  # no rate limits or load shedding, which depend on real time
             self.shared.get(Commands).pacing.share = 1
             self.api = await stack.enter_async_context(http.application())
 
@@ -86,8 +89,9 @@ class Instance:
 
     async def read(self) -> State:
         """Read the database's state. A sidecar first moves its application's events into the outbox."""
+        # Detect `Intake` by its attribute, because importing the class would declare its table for every service.
         for intake in (part for part in self._parts if hasattr(part, "move") and _is_chassis_part(part)):
-            await _drain(intake.move)  # importing `Intake` would declare its table for all services
+            await _drain(intake.move)
         state = await self.storage.read()
         if MayBeInvalid in self.database.shared and (reasons := hold_back(state.published)[1]):
             raise ViolationError(f"The application of {self.contract.service} emits invalid data", [*reasons.values()])
@@ -97,7 +101,7 @@ class Instance:
         await Retries(_with_long_timeout(self.shared.get(Consumer)), self.database).step()
 
     async def fire_timers(self) -> set[tuple[UUID, str]]:
-        """Fire the due timers. Returns (row id, kind) of each one that was dropped without a call of its handler."""
+        """Fire the due timers. Returns (row id, kind) of each timer that was dropped without a call of its handler."""
         dropped: set[tuple[UUID, str]] = set()
 
         async def fire(original: Any, transaction: object, keys: Sequence[tuple[UUID, str]], progress: object) -> Any:
@@ -107,7 +111,7 @@ class Instance:
             return fired
 
         for firing in map(copy, self._firings):
-            if hasattr(firing, "fire"):  # cron jobs have no rows
+            if hasattr(firing, "fire"):  # skip cron jobs, which belong to no row
                 firing.fire = partial(fire, firing.fire)
             await _drain(partial(firing.step, self.database))
         return dropped
@@ -116,16 +120,20 @@ class Instance:
         await _drain(self.jobs[name].step)
 
     async def lease(self, effect: OpenEffect) -> Attempt:
-        """Begin an attempt at an effect that is due, and the first of its subject."""
+        """Lease an effect and return the attempt.
+
+        The effect must be due, and the first open effect of its aggregate.
+        """
         only_this = Selection(newest_first=True, before=effect.seq + 1)
         async with self.database.query("primary") as query:
             [attempt] = await lease(query, [effect.kind], 1, self._lease_seconds, only_this, performers=self.performers)
         return attempt
 
     async def perform(self, attempt: Attempt, on_bug: Callable[[str], object]) -> Result:
-        """Run the performer, without a circuit breaker, which could only delay it.
+        """Make the effect's external call. No circuit breaker is used, because it would only add delay.
 
-        `on_bug` gets any exception that is not an outage of the dependency, as one line. The effect is still retried.
+        Any exception other than an outage of the dependency is passed to `on_bug` as one line. The effect is still
+        retried.
         """
         call = asyncio.create_task(self._outcome(attempt), context=guarded(self.shared.new_context()))
         result = await result_of(attempt, call)
@@ -154,7 +162,7 @@ async def _drain(step: Callable[[], Awaitable[float | None]]) -> None:
 
 
 def _bug(error: BaseException) -> BaseException | None:
-    """Return the error if it is a bug, or `None` for an outage. A typo is a bug even inside a `RetryableError`."""
+    """Return the error if it is a bug, or `None` for an outage. A wrapped error such as a `TypeError` is a bug, too."""
     if isinstance(wrapped := error.__cause__ or error.__context__, TypeError | AttributeError | NameError):
         return wrapped
     causes = filter(None, (error, error.__cause__))
@@ -162,12 +170,12 @@ def _bug(error: BaseException) -> BaseException | None:
 
 
 def _is_chassis_part(part: Part) -> bool:
-    """Whether the part is one of the chassis', or derived from one."""
+    """Whether the part's class is defined in the chassis, or derived from such a class."""
     return any(each.__module__.startswith("chassis.") for each in type(part).__mro__ if each not in (Part, Looping))
 
 
 def _with_long_timeout(handlers: Any) -> Any:
-    """Return a copy of the handlers with a long timeout. The original is a module's global, which other tests use."""
+    """Return a copy of the handlers with a long timeout. The original must not change, because other tests share it."""
     copied = copy(handlers)
     copied.timeout_seconds = HANDLER_SECONDS
     return copied

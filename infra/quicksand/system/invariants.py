@@ -1,4 +1,4 @@
-"""The invariants of the in-process system. Each function raises `ViolationError`."""
+"""The invariants of the in-process system (the simulation). Each `check_` function raises `ViolationError`."""
 
 from contextlib import AsyncExitStack
 
@@ -32,7 +32,7 @@ def check_progress(world: World) -> None:
 
 
 async def check_services(world: World) -> None:
-    """Run the checks in `services/*/checks`, as `verify` does. Raises `StackError` if one cannot be run."""
+    """Run the checks in `services/*/checks`, as `verify` does. Raises `StackError` if a check cannot be run."""
     async with AsyncExitStack() as stack:
         databases = await world.databases()
         for connection in databases.values():
@@ -52,6 +52,7 @@ async def pending(world: World) -> int:
 
 
 async def check_ended(world: World) -> None:
+    """Check that no saga is unfinished."""
     if count := await pending(world):
         raise ViolationError(f"{PROJECT.a_subject.capitalize()} never ends", [f"pending: {count}"])
 

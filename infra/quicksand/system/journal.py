@@ -1,4 +1,4 @@
-"""The journal of a history: an entry for each step, with its trigger and the changes that it has made."""
+"""The journal of a simulated run: an entry for each step, with the step's trigger and the changes that it made."""
 
 import json
 from collections import defaultdict
@@ -12,13 +12,13 @@ from typing import Any, NamedTuple
 from quicksand.system.names import ID, Names
 from quicksand.system.state import State, Table
 
-OUTSIDE = "outside"
-MAX_COLUMNS = 4  # shown of a changed row
-MAX_VALUE = 24  # characters
+OUTSIDE = "outside"  # stands for external systems, in place of a service's name
+MAX_COLUMNS = 4  # the most columns shown for a changed row
+MAX_VALUE = 24  # the most characters shown for a value
 
 
 class Note(NamedTuple):
-    """One change by a step. `fact` is the same in every run; `detail` may have values that are random by design."""
+    """One change by a step. `fact` is the same in every run; `detail` may contain values that differ between runs."""
 
     fact: str
     detail: str = ""
@@ -31,11 +31,11 @@ class Entry:
     text: str
     arrows: list[tuple[str, str, str]] = field(default_factory=list)  # for the diagram: from, to, label
     notes: list[Note] = field(default_factory=list)
-    is_idle: bool = False  # a periodic job that has changed nothing visible
+    is_idle: bool = False  # true for a run of a periodic job that changed nothing visible
     times: int = 1
-    fact: str = ""  # replaces `text` in comparisons, if that differs between runs
-    calls: int = 0  # made by a performer to its clients
-    written: dict[str, str] = field(default_factory=dict)  # the values of changed rows and events, by column or type
+    fact: str = ""  # replaces `text` in comparisons, for steps whose text differs between runs
+    calls: int = 0  # the number of calls to external systems in this step
+    written: dict[str, str] = field(default_factory=dict)  # new values, keyed by column or by event type
 
     @property
     def facts(self) -> tuple[str, ...]:
@@ -51,8 +51,8 @@ def condensed(entries: Iterable[Entry]) -> list[Entry]:
 def summarized(entries: Iterable[Entry], since: datetime) -> list[Entry]:
     """Shorten a long journal for a reader.
 
-    An event that is only ignored or postponed joins the previous step, if that has emitted it. After `since`, a step
-    that recurs with the same facts is counted at its first occurrence.
+    A step that only ignores or postpones an event is merged into the previous step, if the previous step emitted the
+    event. After `since`, a step that recurs with the same facts is shown once, with a count.
     """
     kept: list[Entry] = []
     firsts: dict[frozenset[str], Entry] = {}
@@ -78,7 +78,10 @@ def _is_ignored_event(entry: Entry, before: Entry) -> bool:
 
 
 def differences(before: State, after: State, tables: Mapping[str, Table], names: Names) -> list[Note]:
-    """Return a step's changes as notes. Subjects are named before rows, so that they get the names without suffix."""
+    """Return a step's changes as notes.
+
+    Events, effects and timers are labelled before rows, so that their aggregate gets the short name: `#1`, not `#1.1`.
+    """
     work = [Note(f"emits {names.label(event.type, event.subject)}") for event in after.published]
     known = {effect.seq for effect in before.effects}
     work += [

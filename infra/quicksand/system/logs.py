@@ -1,4 +1,4 @@
-"""Keeps the services' log off the terminal, and reports the exceptions in it."""
+"""Keeps the services' log off the terminal, and reports the logged exceptions."""
 
 import logging
 import sys
@@ -19,7 +19,7 @@ def captured(report: Callable[[str], None]) -> Iterator[None]:
 
     def capture(_: object, __: str, fields: structlog.typing.EventDict) -> NoReturn:
         error = sys.exception() if fields.get("exc_info") is True else fields.get("exc_info")
-        # Work that is retried or parked has its error in the database, and a traceback only in some of its lines.
+        # Skip errors of retried or parked work: the database records those, and only some log lines have the traceback.
         if isinstance(error, BaseException) and fields.keys().isdisjoint({"raised_at", "parked_id"}):
             report(described(error))
         raise structlog.DropEvent
@@ -34,7 +34,7 @@ def captured(report: Callable[[str], None]) -> Iterator[None]:
 
 
 def described(error: BaseException) -> str:
-    """Describe an exception by its class, its message's first line, and its last line in the project's code."""
+    """Describe an exception by its class, its message's first line, and its innermost frame in the project's code."""
     text = f"{type(error).__name__}: {error}".partition("\n")[0].removesuffix(": ")
     for frame in reversed(traceback.extract_tb(error.__traceback__)):
         file = Path(frame.filename)

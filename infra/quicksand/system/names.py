@@ -1,4 +1,7 @@
-"""Short names for ids, which stay the same when other sagas are removed from a history."""
+"""Short names for the UUIDs of a simulated run.
+
+A saga's names do not change when other sagas are removed from the run.
+"""
 
 import re
 from itertools import count
@@ -9,7 +12,7 @@ SAGA = re.compile(r"#\d+")
 
 
 class Names:
-    """The first id of a saga is `#1`. Further ids that its steps create are `#1.1`, `#1.2` and so on."""
+    """Assigns names to ids. A saga's first id is named `#1`, and its further ids `#1.1`, `#1.2` and so on."""
 
     def __init__(self) -> None:
         self.saga = ""  # the saga of the running step; if empty, a new id begins a new saga

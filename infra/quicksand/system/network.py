@@ -9,9 +9,9 @@ from functools import cache
 from pathlib import Path
 from typing import Any
 
-NOWHERE = "nowhere.invalid"  # the host of Redis and the broker; the services go on as during an outage of Redis
+NOWHERE = "nowhere.invalid"  # the host name given for Redis and the broker; the services treat its failure as an outage
 
-Guard = tuple[set[str], Callable[[str], None]]  # the permitted addresses, and the callback for any other
+Guard = tuple[set[str], Callable[[str], None]]  # the permitted addresses, and a callback for each blocked address
 
 _guards: list[Guard] = []
 _inherited: ContextVar[Guard | None] = ContextVar("guard", default=None)
@@ -19,9 +19,10 @@ _inherited: ContextVar[Guard | None] = ContextVar("guard", default=None)
 
 @contextmanager
 def closed(postgres: Iterable[tuple[str, int]], report: Callable[[str], None]) -> Iterator[None]:
-    """Make each connection or DNS lookup for another address raise `OSError` in the block, and pass it to `report`.
+    """Within the block, make connections and DNS lookups for anything but Postgres raise `OSError`.
 
-    This applies to all threads. A task that is created in the block stays guarded afterwards.
+    Each blocked address is passed to `report`. The guard applies to all threads. A task that is created in the block
+    stays guarded afterwards.
     """
     _install()
     guard, outer = ({each for node in postgres for each in _addresses(*node)}, report), _inherited.get()
@@ -49,7 +50,7 @@ def _addresses(host: str, port: int) -> list[str]:
 
 @cache
 def _install() -> None:
-    sys.addaudithook(_audit)  # a hook cannot be removed
+    sys.addaudithook(_audit)  # installed only once, because an audit hook cannot be removed
 
 
 def _audit(event: str, arguments: tuple[Any, ...]) -> None:
@@ -57,7 +58,7 @@ def _audit(event: str, arguments: tuple[Any, ...]) -> None:
         return
     target = arguments if event == "socket.getaddrinfo" else arguments[1]
     address = f"{target[0]}:{target[1]}" if isinstance(target, tuple) else str(target)
-    if address.startswith(NOWHERE):  # also after the step: its lookup runs in a thread
+    if address.startswith(NOWHERE):  # fail even without a guard: the lookup runs in a thread, and may outlast the block
         raise OSError("the in-process system has no such server")
     for permitted, report in filter(None, [_inherited.get(), *reversed(_guards)]):
         if address not in permitted:

@@ -1,4 +1,4 @@
-"""HTTP without a network: a request goes straight into the ASGI application of the service that has its path."""
+"""HTTP without a network: a request goes straight into the ASGI application of the service that serves the path."""
 
 import json
 from collections.abc import Mapping
@@ -15,7 +15,7 @@ from quicksand.system.errors import ResponseError
 from quicksand.system.logs import described
 from quicksand.system.world import World
 
-MAX_BODY = 120  # characters in a story
+MAX_BODY = 120  # the most characters of a request's body that the journal shows
 
 
 @dataclass(frozen=True)
@@ -28,7 +28,10 @@ class Request:
 
 
 async def send(world: World, request: Request, *, again: bool = False) -> Any:
-    """Send a request as one step. Returns its JSON, or else its text. Raises `ResponseError` unless it is 2xx."""
+    """Send a request as one simulation step, and return the response's JSON or text.
+
+    Raises `ResponseError` unless the status is 2xx. `again` marks the request as a retry in the journal.
+    """
     service, line = world.host.owner(request.path), world.names.within(f"{request.method} {request.path}")
     if service in world.paused:
         raise StackError(f"{line} gets no response while {service} is paused: send it after the block")
@@ -51,7 +54,7 @@ async def send(world: World, request: Request, *, again: bool = False) -> Any:
 
 
 async def query_peer(world: World, name: str, path: str, headers: Mapping[str, str]) -> Any:
-    """Send one service's query to another, within the caller's step."""
+    """Send a GET from one service to another service, as part of the step that is already running."""
     if (service := world.host.owner(path)) in world.paused:
         raise TimeoutError
     await world.instances[service].storage.set_time(world.clock.now)
@@ -68,7 +71,7 @@ async def _exchange(world: World, service: str, request: Request) -> tuple[int, 
     async def observed(scope: Scope, receive: Receive, respond: Send) -> None:
         state = scope.setdefault("state", {})
         await api(scope, receive, respond)
-        if error := state.get(SYSTEMIC_ERROR):  # the log has only the first ones of a series
+        if error := state.get(SYSTEMIC_ERROR):  # read it here, because the log omits repeated errors
             world.note_error(described(error))
 
     start, *parts = await exchange(observed, request.method, request.path, request.headers, request.body)

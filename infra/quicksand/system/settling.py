@@ -1,4 +1,4 @@
-"""The fault-free schedule: runs whatever is due, the oldest first, until the system is quiescent."""
+"""Runs the simulation without faults: whatever is due runs, the oldest first, until the system is quiescent."""
 
 from collections.abc import Container, Iterator
 from datetime import datetime, timedelta
@@ -9,21 +9,22 @@ from quicksand.system.errors import ViolationError
 from quicksand.system.steps import Call, Deliver, Fire, LateRequest, LateResponse, Retry, Run, Step, effects
 from quicksand.system.world import World
 
-MAX_STEPS = 1000  # of one `settle`
-MAX_STEPS_PER_ITEM = 100  # additional steps for each piece of work that waits at its start
-MAX_JOB_RUNS = 60  # of one job in one `advance`, besides those at other work's times
-MAX_IDLE_RUNS = 3  # of a cron job, in a row
-RETRY_SHARE = 0.2  # the minimum backoff, as a share of the time advanced so far, so that days take few attempts
+MAX_STEPS = 1000  # the step limit of one `settle`
+MAX_STEPS_PER_ITEM = 100  # raises that limit for each message, effect or timer that is waiting when `settle` starts
+MAX_JOB_RUNS = 60  # one `advance` schedules at most this many runs of a job; the job also runs when other work is due
+MAX_IDLE_RUNS = 3  # a cron job counts as idle after this many consecutive runs that changed nothing
+# The minimum backoff as a share of the time advanced so far, so that advancing days needs few retries.
+RETRY_SHARE = 0.2
 
 
 async def settle(world: World) -> None:
-    """Run all that is due, and all that follows from it. Raises `ViolationError` if that does not end."""
+    """Run all due work, and all work that follows from it. Raises `ViolationError` if the work never ends."""
     for step in until_rest(world):
         await step.run(world)
 
 
 def until_rest(world: World, held: Container[object] = ()) -> Iterator[Step]:
-    """Yield the steps of `settle`, except those `held` back. The caller must run each before taking the next."""
+    """Yield the steps of `settle`, except those in `held`. The caller must run each step before taking the next."""
     waiting = len(world.broker.waiting) + sum(len(state.effects) + len(state.timers) for state in world.states.values())
     jobs, retried = _due_jobs(world), dict[str, int]()
     for _ in range(MAX_STEPS + MAX_STEPS_PER_ITEM * waiting):
@@ -52,7 +53,7 @@ async def advance(world: World, span: timedelta) -> None:
 
 
 def deadlines(world: World) -> Iterator[datetime]:
-    """Yield the future times of timers, effects' deadlines, and rows of services that have periodic jobs."""
+    """Yield the future deadlines of timers and effects, and the future timestamps in rows that a job may wait for."""
     for name in _running(world):
         state = world.states[name]
         times = [timer.due_at for timer in state.timers if not (timer.error or timer.is_cron)]
@@ -62,7 +63,7 @@ def deadlines(world: World) -> Iterator[datetime]:
 
 
 def cron_times(world: World, idle_until: datetime = EPOCH) -> list[datetime]:
-    """Return each cron job's next run. In a search, a job that keeps changing nothing waits for `idle_until`."""
+    """Return each cron job's next run. With `world.skips_idle_crons`, an idle job is postponed to `idle_until`."""
     idle = {key for key, runs in world.idle_runs.items() if world.skips_idle_crons and runs >= MAX_IDLE_RUNS}
     return [
         max(timer.due_at, idle_until) if (name, timer.kind) in idle else timer.due_at
@@ -82,7 +83,11 @@ def retry_times(world: World) -> Iterator[datetime]:
 
 
 def due(world: World, retried: dict[str, int]) -> Iterator[Step]:
-    """Yield the steps that are due, except jobs. `retried` has the delivery count at each service's failed retry."""
+    """Yield the steps that are due, except jobs.
+
+    `retried` maps a service to the number of deliveries at its last failed retry. The service is retried again only
+    after a further delivery.
+    """
     running, now = _running(world), world.clock.now
     yield from (Deliver(each.service, each.label) for each in world.broker.heads() if each.service in running)
     yield from (LateResponse(*key) for key in world.responses if key[0] in running)
@@ -101,7 +106,7 @@ def due(world: World, retried: dict[str, int]) -> Iterator[Step]:
 
 
 def _due_jobs(world: World) -> Iterator[Step]:
-    """Yield each due job once, so that a frequent one cannot keep the system busy."""
+    """Yield each due job once, so that a frequent job cannot keep the system busy."""
     for key, interval in _jobs(world):
         if key not in world.ran_at or world.ran_at[key] + interval <= world.clock.now:
             yield Run(*key)
@@ -111,7 +116,7 @@ def _due_jobs(world: World) -> Iterator[Step]:
 
 
 def _job_times(world: World, stride: timedelta) -> Iterator[datetime]:
-    """Yield each job's next run: after the stride, or on time if a deadline in its service's rows has passed."""
+    """Yield each job's next run. Runs are at least `stride` apart, unless a timestamp in the rows has just passed."""
     for key, interval in _jobs(world):
         last = world.ran_at.get(key, world.clock.now)
         is_awaited = any(last < at <= world.clock.now for at in world.row_times[key[0]])

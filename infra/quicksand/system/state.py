@@ -1,4 +1,4 @@
-"""The state of a service's database between two steps, and the single SQL statement that reads it."""
+"""The state of a service's database between two simulation steps, and the single SQL statement that reads the state."""
 
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
@@ -10,9 +10,9 @@ from pydantic import BaseModel
 
 from chassis.messaging.publishing.message import Stored
 
-Rows = dict[str, dict[str, Any]]  # by primary key
+Rows = dict[str, dict[str, Any]]  # a table's rows, keyed by primary key
 
-# This statement also replaces the relay: events count as published once it has returned them.
+# This statement also stands in for the outbox relay: it marks the events that it returns as published.
 READ = """
     WITH published AS (
         UPDATE outbox SET published_at = now() WHERE published_at IS NULL
@@ -38,8 +38,8 @@ ROWS = """ || jsonb_build_object($name${name}$name$, (
 class Table:
     name: str  # quoted where SQL needs that, as are `key` and `columns`
     key: Sequence[str]
-    columns: Sequence[str]  # without generated ones
-    times: Sequence[str]  # the names of its columns of type timestamptz
+    columns: Sequence[str]  # generated columns are omitted
+    times: Sequence[str]  # the names of the columns of type timestamptz
 
 
 @dataclass(frozen=True)
@@ -47,7 +47,7 @@ class OpenEffect:
     seq: int
     kind: str
     subject: UUID
-    due_at: datetime  # the end of its backoff or its lease
+    due_at: datetime  # when the effect's backoff or lease ends
     give_up_at: datetime | None
     error: str | None
 
@@ -76,14 +76,14 @@ class SetTimer:
 
 
 class State(BaseModel):
-    published: list[Stored] = []  # since the last reading
+    published: list[Stored] = []  # the events emitted since the state was last read
     effects: list[OpenEffect] = []
     parked: list[ParkedItem] = []
     timers: list[SetTimer] = []
-    tables: dict[str, Rows] = {}  # the service's own
+    tables: dict[str, Rows] = {}  # the service's own tables, without the chassis' tables
 
     def next_effects(self) -> Iterator[OpenEffect]:
-        """Yield the first open effect of each subject, unless a parked one blocks it."""
+        """Yield the first open effect of each subject (aggregate id), unless the subject has a dead-lettered effect."""
         blocked = {item.subject for item in self.parked if item.source == "effect"}
         for effect in self.effects:
             if effect.subject not in blocked:
@@ -96,10 +96,11 @@ class State(BaseModel):
         return min((item.retry_at for item in self.parked if item.retry_at), default=None)
 
     def times(self, tables: Mapping[str, Table]) -> Iterator[datetime]:
-        """Yield all timestamps in the service's rows. A periodic job may wait for one of them."""
+        """Yield all timestamps in the service's rows, because a periodic job may be waiting for any of them."""
         for name, rows in self.tables.items():
             values = (row[column] for column in tables[name].times for row in rows.values())
-            yield from (datetime.fromisoformat(value) for value in values if value and value[4] == "-")  # not infinity
+            # A date has a dash after the year. The test skips `infinity` and `-infinity`.
+            yield from (datetime.fromisoformat(value) for value in values if value and value[4] == "-")
 
 
 def statement(watched: Mapping[str, Table], *, has_timers: bool) -> str:

@@ -1,7 +1,7 @@
-"""The steps of a history. Each names what it acts on, and does nothing if that is not possible now.
+"""The steps of a history (one simulated run). A step names its target, and does nothing if the target is absent.
 
-A history therefore stays valid when steps are removed from it, or when the services' code changes. A step that is
-not due yet advances the clock, because in production everything else can be late by any amount.
+A history therefore stays valid when steps are removed from it, or when the services' code changes. A step that is not
+due yet advances the clock without running other due work, because in production that work can be late by any amount.
 """
 
 from abc import ABC, abstractmethod
@@ -115,8 +115,8 @@ class Retry(Step):
 class Call(Step):
     """A step: a service performs an effect, and writes the outcome. After its deadline, the effect is given up.
 
-    `fault` is `"request lost"`, `"request delayed"`, `"response lost"`, `"response delayed"` or
-    `"crash before commit"`. The first three hit the `nth` of the performer's calls to clients.
+    `fault` is `"request lost"`, `"request delayed"`, `"response lost"`, `"response delayed"` or `"crash before
+    commit"`. The first three apply to the `nth` external call that the effect makes.
     """
 
     service: str
@@ -145,7 +145,7 @@ class Call(Step):
             world.ran.add((self.service, "effect", effect.kind))
             if self.nth > 1 and not fakes.fault:
                 entry.notes.append(Note(f"in its call number {self.nth}:"))
-            with _injected(None if fakes.fault else self.fault, entry):  # a fault that is still set has hit no call
+            with _injected(None if fakes.fault else self.fault, entry):  # a fault that is still set was never injected
                 if fakes.delayed:
                     world.delayed[key] = fakes.delayed
                 fakes.fault = fakes.delayed = None
@@ -208,7 +208,7 @@ class LateRequest(Step):
 
 @dataclass(frozen=True)
 class Fire(Step):
-    """A step: a timer or cron job fires, with all others of its service that are then due.
+    """A step: a timer or cron job fires, together with the service's other timers that are due by then.
 
     `fault` may be `"crash before commit"`.
     """
@@ -294,6 +294,7 @@ def effects(world: World, service: str) -> dict[str, OpenEffect]:
 
 @contextmanager
 def _injected(fault: str | None, entry: Entry) -> Iterator[None]:
+    """Record the fault in the journal entry. For a crash before commit, also make the block's commit crash."""
     if fault:
         entry.notes.append(Note(f"FAULT: {FAULTS[fault]}"))
         entry.arrows = [(source, target, f"{label} ({fault})") for source, target, label in entry.arrows]

@@ -1,4 +1,4 @@
-"""A service's temporary database: migrated once, with a virtual `now()`, and reset before each history."""
+"""A service's temporary database: migrated once, with a virtual `now()`, and reset before each simulated run."""
 
 import asyncio
 import re
@@ -23,11 +23,11 @@ from quicksand.system import state
 from quicksand.system.clock import EPOCH
 from quicksand.system.state import State, Table
 
-MAX_WATCHED_ROWS = 200  # a table that starts with more is reference data, and would slow down every step
-RESETS_PER_TRUNCATE = 50  # DELETE is much faster, but leaves dead rows
+MAX_WATCHED_ROWS = 200  # a table that starts with more rows is not tracked: reading it would slow down every step
+RESETS_PER_TRUNCATE = 50  # most resets use DELETE, which is much faster; an occasional TRUNCATE removes the dead rows
 CHASSIS_TABLES = {*re.findall(r"CREATE TABLE (\w+)", CHASSIS_SQL), "timers", "alembic_version"}
 
-# Functions in the schema `virtual` hide those of `pg_catalog`. Defaults bind to them when the migrations run.
+# This search path makes the functions in `virtual` hide those of `pg_catalog`, also in the migrations' column defaults.
 SETTINGS = ("search_path = public, virtual, pg_catalog", "synchronous_commit = off", "timezone = 'UTC'", "jit = off")
 CLOCK = """
     CREATE SCHEMA virtual; GRANT USAGE ON SCHEMA virtual TO PUBLIC;
@@ -66,7 +66,7 @@ DAYS = "SELECT string_agg(tablename, ', ') FROM pg_tables WHERE tablename ~ '^(i
 
 
 class Storage:
-    """One service's database. `settings` are the service's login; `connection` is the admin's, and sees all rows."""
+    """One service's database. `settings` has the service's login. `connection` is an admin's, and sees all rows."""
 
     def __init__(self, logins: Logins, connection: Connection) -> None:
         self.settings = logins.app
@@ -82,9 +82,10 @@ class Storage:
         await self.connection.execute(";".join([CLOCK, *functions, RANDOM_UUID.format(service=service)]))
         await self.set_time(EPOCH)
         await asyncio.to_thread(upgrade, service, Database(self._owner))
-        if days := await self.connection.fetchval(DAYS):  # partitions for real dates, which only cost planning time
+        if days := await self.connection.fetchval(DAYS):  # drop the daily partitions, which only slow down planning
             await self.connection.execute(f"DROP TABLE {days}")
-        if service in SIDECARS:  # the id of an application's event follows from the time of its commit
+        # Use the virtual clock in the trigger too, because event ids derive from the commit time.
+        if service in SIDECARS:
             trigger = f"{sidecar_schema(service)}.chassis_position_at_commit"
             await self.connection.execute(f"ALTER FUNCTION {trigger} SET search_path = virtual, pg_catalog")
 
@@ -117,7 +118,7 @@ class Storage:
         async with self.connection.transaction():
             with suppress(asyncpg.InsufficientPrivilegeError):
                 async with self.connection.transaction():
-                    await self.connection.execute("SET LOCAL session_replication_role = replica")  # no triggers
+                    await self.connection.execute("SET LOCAL session_replication_role = replica")  # skip triggers
             empty = self._delete if self._resets % RESETS_PER_TRUNCATE else self._truncate
             await self.connection.execute(f"{empty}; {self._refill}")
         await self.set_time(EPOCH)
@@ -159,5 +160,5 @@ async def created(address: str, service: str) -> AsyncIterator[Storage]:
 
 
 def _combined(statements: list[str]) -> str:
-    """Combine the statements into one, so that foreign keys are checked after all of them."""
+    """Combine the statements into one, so that foreign keys are checked only at the end."""
     return f"WITH {', '.join(f'_{number} AS ({each})' for number, each in enumerate(statements))} SELECT"

@@ -1,4 +1,4 @@
-"""Formats a history for a reader: as numbered steps, and as a sequence diagram."""
+"""Formats the journal of a simulated run for a reader: as numbered steps, and as a sequence diagram."""
 
 from collections.abc import Iterator, Sequence
 from datetime import timedelta
@@ -7,7 +7,7 @@ from quicksand.base.services import SERVICES
 from quicksand.system.clock import EPOCH
 from quicksand.system.journal import OUTSIDE, Entry
 
-MAX_STEPS = 60  # of a longer history, the first ones are shown
+MAX_STEPS = 60  # later steps are not shown
 MAX_NOTES = 10
 UNITS = (("d", 86_400), ("h", 3600), ("min", 60), ("s", 1))
 
@@ -29,7 +29,7 @@ def steps(entries: Sequence[Entry]) -> Iterator[str]:
 
 
 def duration(length: timedelta) -> str:
-    """Format a duration in its two largest units; empty below half a second."""
+    """Format a duration in its two largest units. Returns an empty string for less than half a second."""
     seconds, parts = round(length.total_seconds()), []
     for unit, size in UNITS:
         if seconds >= size:
@@ -39,7 +39,7 @@ def duration(length: timedelta) -> str:
 
 
 def diagram(entries: Sequence[Entry]) -> Iterator[str]:
-    """Yield a sequence diagram: a lifeline for each party, and an arrow at the step that receives each message."""
+    """Yield the lines of a sequence diagram: a lifeline for each party, and an arrow where a message is received."""
     arrows = [(number, *arrow) for number, entry in enumerate(entries[:MAX_STEPS], 1) for arrow in entry.arrows]
     involved = dict.fromkeys(party for _, source, target, _ in arrows for party in (source, target))
     ranks = {name: rank for rank, name in enumerate([*SERVICES, OUTSIDE], 1)}

@@ -1,4 +1,4 @@
-"""`System` and `User`: the API of the in-process system for tests and actions."""
+"""`System` and `User`: the API of the in-process system, for tests and for the actions of `quicksand explore`."""
 
 import json
 from collections.abc import AsyncIterator, Iterator, Mapping
@@ -29,7 +29,7 @@ T = TypeVar("T")
 
 
 class System:
-    """All services of the project in one process, as the fixture `system` and every action get them.
+    """All services of the project in one process. Tests get it from the fixture `system`, and actions as an argument.
 
     Nothing runs in the background: only requests, `settle`, `advance` and `verify` make progress.
     """
@@ -75,7 +75,7 @@ class System:
     async def webhook(self, path: str, body: object, headers: Mapping[str, str] | None = None) -> Any:
         """POST a webhook, and return the response's JSON. Raises `ResponseError` unless the status is 2xx.
 
-        Without `headers`, it is signed by Standard Webhooks with `webhook_secret`.
+        Without `headers`, the request is signed with `webhook_secret`, as Standard Webhooks specifies.
         """
         content = _content(body)
         signed = sign(SECRET, str(uuid7()), self.now.timestamp(), content) if headers is None else headers
@@ -145,12 +145,13 @@ class System:
         storage = self.world.instances[self._known(service)].storage
         await storage.set_time(self.now)
         rows = await storage.connection.fetch(sql, *arguments)
+        # The statement may have written rows or emitted events, so read the service's state again.
         if not sql.lstrip().upper().startswith("SELECT") or "emit_event" in sql:
             await self.world.read(service)
         return rows
 
     async def verify(self) -> None:
-        """Settle, then check the invariants. Raises `ViolationError` for the first one that is violated.
+        """Settle, then check the invariants. Raises `ViolationError` for the first invariant that is violated.
 
         No route may have failed, no event may be parked, no work may keep failing, and `services/*/checks` must pass.
         """
@@ -169,7 +170,7 @@ class System:
 class User:
     """An HTTP client of the in-process system, from `System.user`.
 
-    Each method returns the response's JSON, or else its text. It raises `ResponseError` unless the status is 2xx.
+    Each method returns the response's JSON, or else its text, and raises `ResponseError` unless the status is 2xx.
     """
 
     system: System
@@ -200,7 +201,7 @@ class User:
 
 @asynccontextmanager
 async def started(host: Host) -> AsyncIterator[System]:
-    """Reset the host to its state after the first start, and yield a `System`. Only one can run at a time."""
+    """Reset the services and databases to their state just after startup, and yield a `System`. Not reentrant."""
     world, before = World(host), Peer.transport
     with world.clock.installed(), logs.captured(world.note_error), transitions.recorded(world.note_transition):
         await world.reset()

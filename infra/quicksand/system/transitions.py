@@ -1,4 +1,4 @@
-"""Records which entries of the services' transition tables are looked up."""
+"""Records which entries of the services' state-transition tables a simulated run uses."""
 
 from collections.abc import Callable, Iterator
 from contextlib import ExitStack, contextmanager
@@ -34,13 +34,14 @@ class _Recording(dict[Key, str | Verdict]):
 
 
 def declared() -> list[Transition]:
-    """Return the entries of all transition tables, except those that a table declares impossible (`PARK`)."""
+    """Return the entries of all transition tables, except the entries that are declared impossible (`PARK`)."""
     entries = (_transition(model, key, result) for model in _models() for key, result in model.transitions.items())
     return [entry for entry in entries if entry.result is not Verdict.PARK]
 
 
 @contextmanager
 def recorded(report: Callable[[Transition], None]) -> Iterator[None]:
+    """Within the block, pass each lookup in a transition table to `report`."""
     with ExitStack() as stack:
         for model in _models():
             stack.callback(setattr, model, "transitions", model.transitions)

@@ -1,4 +1,4 @@
-"""The mutable state of one history, and `World.step`, in which each of its steps runs."""
+"""The mutable state of one simulated run, and `World.step`, the context in which each step of the run executes."""
 
 import asyncio
 from collections import Counter
@@ -28,7 +28,7 @@ Key = tuple[str, str]  # a service, and the label of an effect or the name of a 
 
 
 class World:
-    step_seconds = 30.0  # of real time
+    step_seconds = 30.0  # the timeout of a step, in real time
 
     def __init__(self, host: Host) -> None:
         self.host = host
@@ -39,20 +39,20 @@ class World:
         by_partition = any(getattr(each, "partitioning", "hash") != "hash" for each in settings)
         self.broker = Broker((each.contract for each in host.instances.values()), by_partition=by_partition)
         self.states: dict[str, State] = {}
-        self.row_times: dict[str, list[datetime]] = {}  # in the rows of each service that has periodic jobs
+        self.row_times: dict[str, list[datetime]] = {}  # per service with periodic jobs: the timestamps in its rows
         self.paused: list[str] = []
         self.responses: dict[Key, Result] = {}  # delayed responses, whose results are not written yet
         self.delayed: dict[Key, Callable[[], Awaitable[Any]]] = {}  # requests that have timed out, and may still arrive
         self.ran_at = {(name, job): self.clock.now for name, each in host.instances.items() for job in each.jobs}
-        self.failed_jobs: dict[Key, str] = {}  # with the error of the last run
-        self.performer_bugs: dict[Key, str] = {}  # by service and kind: the first exception that was no outage
+        self.failed_jobs: dict[Key, str] = {}  # the error of each job whose last run failed
+        self.performer_bugs: dict[Key, str] = {}  # per service and effect kind: the first error that was not an outage
         self.server_errors: list[tuple[int, Entry]] = []
         self.journal: list[Entry] = []
         self.reached: set[Transition] = set()
-        self.ran: set[tuple[str, str, str]] = set()  # a service; "handler", "effect" or "timer"; the type or kind
-        self.idle_runs: Counter[Key] = Counter()  # of each cron job, in a row
-        self.skips_idle_crons = False  # in `advance`
-        self.subjects: list[tuple[str, set[UUID]]] = []  # each request's method and path, and its events' subjects
+        self.ran: set[tuple[str, str, str]] = set()  # what has run: (service, "handler"/"effect"/"timer", type or kind)
+        self.idle_runs: Counter[Key] = Counter()  # per cron job: consecutive runs that changed nothing
+        self.skips_idle_crons = False  # whether `advance` postpones cron jobs that keep changing nothing
+        self.subjects: list[tuple[str, set[UUID]]] = []  # per request: method and path, and its events' aggregate ids
         self._sees_all_rows = False
         self._entry: Entry | None = None
         self._lock = asyncio.Lock()
@@ -68,7 +68,7 @@ class World:
         self._update_state(service, await self.instances[service].read())
 
     async def databases(self) -> Node:
-        """Return a connection to each service's database, at the virtual time. It sees the rows of all tenants."""
+        """Return a connection to each service's database. Each uses the virtual time, and sees all tenants' rows."""
         for instance in self.instances.values():
             await instance.storage.set_time(self.clock.now)
         databases = {name: instance.storage.connection for name, instance in self.instances.items()}
@@ -79,9 +79,9 @@ class World:
 
     @asynccontextmanager
     async def step(self, service: str, text: str) -> AsyncIterator[Entry]:
-        """Run code of a service, one tick later. Then record its changes, and publish its events.
+        """Advance the clock by a tick, and run the block as a step of the service. Then record and publish the changes.
 
-        Raises `StackError` if the code has needed a missing fake, and `ViolationError` if it does not end.
+        Raises `StackError` if the block needed a missing fake, and `ViolationError` if the block times out.
         """
         async with self._lock:
             storage, outer = self.instances[service].storage, self.names.saga
@@ -110,11 +110,12 @@ class World:
         self._note(Note("raises", f" {error}"))
 
     def _note(self, note: Note) -> None:
-        if self._entry and note not in self._entry.notes:  # a batch that is divided runs its handlers again
+        if self._entry and note not in self._entry.notes:  # skip duplicates: a split batch reruns its handlers
             self._entry.notes.append(note)
 
     @asynccontextmanager
     async def _confined(self, entry: Entry) -> AsyncIterator[None]:
+        """Run the block with a timeout, without a network, and with repeatable random numbers."""
         try:
             async with asyncio.timeout(self.step_seconds):
                 with self.host.offline(entry.service), self.clock.seeding():

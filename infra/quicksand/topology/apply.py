@@ -1,6 +1,7 @@
-"""The topology job: applies the committed definitions to the broker, and reports the remaining differences.
+"""The topology job: applies definitions.json to the broker, and reports the remaining differences.
 
-The job adds and overwrites, but never deletes: an undeclared queue may hold messages, so an operator decides.
+The job adds and overwrites, but never deletes: an undeclared queue may hold messages, so only an operator may delete
+it.
 """
 
 import os
@@ -15,7 +16,7 @@ from quicksand.topology.management import Management, ManagementError
 from quicksand.topology.partitions import with_live_partitions
 
 USER = "topology"
-QUEUES_PER_REQUEST = 50  # each starts a Raft cluster, so hundreds would exceed the request's timeout
+QUEUES_PER_REQUEST = 50  # each queue starts a Raft cluster, so importing hundreds at once would time out
 
 
 def run(
@@ -27,10 +28,11 @@ def run(
     rendered: Sequence[Row] = (),
     while_serving: bool = False,
 ) -> int:
-    """Apply if `change`, then compare. Returns 1 and prints a line per difference if there are any.
+    """Apply the definitions if `change` is true, then compare. Prints each difference, and returns 1 if there is any.
 
-    Leftovers of removed services only cause warnings. The `rendered` users that the broker lacks are added to it.
-    `while_serving` omits new bindings of existing queues: a consumer that does not know the event yet would park it.
+    Leftovers of removed services only cause warnings. `rendered` lists users to create if the broker lacks them.
+    `while_serving` omits new bindings of existing queues, because a running consumer that does not know the event type
+    yet would dead-letter the event.
     """
     reject_unknown_settings()
     if not (url := os.environ.get("QS_MANAGEMENT_URL")):
@@ -66,9 +68,10 @@ def run(
 def import_definitions(definitions: Definitions, management: Management) -> list[str]:
     """Import the definitions, section by section, so that a job that dies half-way has left no partial bindings.
 
-    A rejected import is returned as one line; the differences printed after it show the cause. The markers' bindings
-    come last, because publishers wait for them after a data loss. Sections that the broker has are skipped, because it
-    garbage-collects all its processes after an import, which delays confirms.
+    A rejected import is returned as one line; the differences printed after that line show the cause. The bindings of
+    the marker queues come last, because after a data loss publishers take them as the sign that all subscribers are
+    bound. Sections that the broker already has are skipped, because each import triggers a garbage collection in the
+    broker, which delays publisher confirms.
     """
     last = [row for row in definitions["bindings"] if is_marker(row["destination"])]
     first = definitions | {"bindings": [row for row in definitions["bindings"] if row not in last]}
@@ -88,8 +91,8 @@ def import_definitions(definitions: Definitions, management: Management) -> list
 def without_new_bindings(definitions: Definitions, live: Definitions) -> Definitions:
     """Return the definitions without the new bindings of existing queues.
 
-    If that leaves an event without any of the broker's current bindings, it is not bound to new queues either. Its
-    publisher then retries it, instead of delivering it to the new subscriber alone.
+    If an event type then has no binding in the broker, its bindings to new queues are omitted too. The publisher then
+    retries such events, instead of delivering them to the new subscriber alone.
     """
 
     def event(row: Row) -> tuple[str, ...]:
@@ -115,7 +118,7 @@ def add_new_users(rendered: Sequence[Row], management: Management) -> None:
 
 
 def missing_users(definitions: Definitions, management: Management) -> str:
-    """Describe the users that the broker lacks, if any. It responds before loading them, and may never load them."""
+    """Describe the users that the broker lacks, if any. A booting broker responds before it has loaded its users."""
     existing = {row["name"] for row in management.get("users")}
     missing = [user for user in users_of(definitions) if user not in existing]
     if not missing:

@@ -1,4 +1,4 @@
-"""Builds the AsyncAPI 3.0 document of all events: channels, publishers, consumers and the fields that each reads."""
+"""Builds the AsyncAPI 3.0 document of all events: channels, publishers, consumers, and the fields that are read."""
 
 from collections.abc import Sequence
 from typing import Any
@@ -13,7 +13,7 @@ from chassis.messaging.publishing.message import ONE, SEVERAL
 from quicksand.topology.contracts import publishers
 
 SCHEMAS = "#/components/schemas"
-BATCH = "batch"  # a channel's second message
+BATCH = "batch"  # the key of a channel's second message type, a list of events
 
 
 def build(contracts: Sequence[Contract], partitions: int) -> dict[str, Any]:
@@ -41,14 +41,14 @@ def build(contracts: Sequence[Contract], partitions: int) -> dict[str, Any]:
 
 
 def envelope() -> dict[str, Any]:
-    """Return the envelope's schema on the wire: optional fields without a value are omitted, all others required."""
+    """Return the envelope's schema as sent. Fields that default to `None` are optional, and all others are required."""
     schema = Envelope.model_json_schema()
     schema["required"] = [name for name, field in Envelope.model_fields.items() if field.default is not None]
     return schema
 
 
 class AsSent(GenerateJsonSchema):
-    """Names each model's fields as `emit` does: by alias only if that model has `serialize_by_alias`."""
+    """Names a model's fields as they are published: by alias only if the model has `serialize_by_alias`."""
 
     def model_schema(self, schema: ModelSchema) -> dict[str, Any]:
         outer, self.by_alias = self.by_alias, schema["cls"].model_config.get("serialize_by_alias", False)
@@ -58,12 +58,12 @@ class AsSent(GenerateJsonSchema):
             self.by_alias = outer
 
     def decimal_schema(self, schema: DecimalSchema) -> dict[str, Any]:
-        """A `Decimal` is sent as a string. Its format distinguishes it from text."""
+        """Mark a `Decimal`, which is sent as a string, with a format that distinguishes it from text."""
         return super().decimal_schema(schema) | {"format": "decimal"}
 
 
 def schemas(event: type[Event]) -> dict[str, Any]:
-    """The schema of an event's data as it is sent, and those of the models inside it."""
+    """Return the schema of an event's data as it is sent, and the schemas of the nested models."""
     name = f"{event.type}.data"
     schema = event.model_json_schema(
         mode="serialization", schema_generator=AsSent, ref_template=f"{SCHEMAS}/{name}.{{model}}"
@@ -73,7 +73,7 @@ def schemas(event: type[Event]) -> dict[str, Any]:
 
 
 def server(contract: Contract) -> dict[str, Any]:
-    """Describe a vhost as an AsyncAPI server, since it needs its own connection and permissions."""
+    """Describe a vhost as an AsyncAPI server, because each vhost needs its own connection and permissions."""
     return {
         "host": "rabbitmq:5672",
         "protocol": "amqp",
@@ -135,7 +135,7 @@ def message(contract: Contract, event: type[Event]) -> dict[str, Any]:
 
 
 def batch(event: type[Event]) -> dict[str, Any]:
-    """A message with several events of this type."""
+    """Describe the message that carries several events of this type."""
     return {
         "name": f"{event.type}.{BATCH}",
         "summary": "Several events of this type and one partition, in order. Every consumer must accept it.",

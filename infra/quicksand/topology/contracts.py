@@ -1,6 +1,6 @@
 """Loads the services' messaging contracts, from `events.py` or an external service's manifest, and cross-checks them.
 
-An event without a publisher never arrives, and one without a consumer is silently lost. Both are rejected here.
+An event without a publisher never arrives, and an event without a consumer is silently lost. Both are rejected here.
 """
 
 import importlib
@@ -14,11 +14,11 @@ from chassis.messaging.events import Contract, Event
 from chassis.messaging.payloads import read_keys, written_keys
 from quicksand.base.services import DECLARED, Service
 
-NOT_IMPORTED = {"app", "__main__", "migrations"}  # the first two read the environment when they are imported
+NOT_IMPORTED = {"app", "__main__", "migrations"}  # `app` and `__main__` read the environment when imported
 
 
 class ContractError(SystemExit):
-    """The contracts contradict each other: printed as one sentence, with exit status 1."""
+    """The contracts contradict each other. Unless caught, this prints its message and exits with status 1."""
 
 
 class Undescribed(Event, type=""):
@@ -26,7 +26,7 @@ class Undescribed(Event, type=""):
 
 
 def load(services: Mapping[str, Service] = DECLARED) -> list[Contract]:
-    """Return all contracts, sorted by service. Raises `ContractError` if one contradicts its service's manifest."""
+    """Return all contracts, sorted by service. Raises `ContractError` if a contract contradicts its service.toml."""
     found = {name: _import_contract(name, one) for name, one in sorted(services.items()) if not one.external}
     external = [one for one in services.values() if one.external]
     owners = {event.type: services[name] for name, contract in found.items() for event in contract.publishes}
@@ -36,7 +36,7 @@ def load(services: Mapping[str, Service] = DECLARED) -> list[Contract]:
 
 
 def members(service: str) -> Iterator[Any]:
-    """Imports the service's modules, and yields all that they define or import."""
+    """Import the service's modules, and yield every object that they define or import."""
     for module in pkgutil.walk_packages(importlib.import_module(service).__path__, f"{service}."):
         if NOT_IMPORTED.isdisjoint(module.name.split(".")):
             yield from [*vars(importlib.import_module(module.name)).values()]

@@ -12,14 +12,15 @@ from quicksand.topology.files import Definitions, Row
 
 SECTIONS = ("vhosts", "permissions", "exchanges", "topic_permissions", "policies", "queues", "bindings")
 DEAD_LETTERS = "dead-letters"
-# A backstop for consumers that crash before they can park an event, which takes seven crashes. Each crash also counts
-# against all prefetched messages, and several poison messages must not dead-letter their neighbours.
+# The broker dead-letters a message after this many deliveries. This is only a backstop: a consumer itself sets an event
+# aside after seven crashes. The limit is far higher, because each crash also counts against all prefetched messages,
+# and several poison messages must not dead-letter the healthy messages near them.
 DELIVERY_LIMIT = 60
-UNLIMITED = 1_000_000  # RabbitMQ 4 drops after 20 deliveries by default, and 3.10 has no unlimited value
+UNLIMITED = 1_000_000  # stands for no delivery limit: RabbitMQ 4 defaults to 20, and 3.10 cannot disable the limit
 NOTHING = "^$"
 EVERY_QUEUE = r"^[a-z0-9-]+\.(p[0-9]+|dead)$"
 
-# Replicated by consensus (Raft). A single active consumer keeps the order; the other instances stand by.
+# Quorum queues are replicated with Raft. A single active consumer keeps messages in order; other instances stand by.
 QUEUE_ARGUMENTS = {"x-queue-type": "quorum", "x-single-active-consumer": True}
 MARKER_ARGUMENTS = {"x-queue-type": "quorum"}
 
@@ -27,7 +28,7 @@ MARKER_ARGUMENTS = {"x-queue-type": "quorum"}
 def build(contracts: Sequence[Contract], partitions: int) -> Definitions:
     """Return the definitions of all vhosts, without users. The output is deterministic.
 
-    The job applies section after section, so each refers only to those before it.
+    The topology job imports the sections in order, so a section may refer only to earlier sections.
     """
     definitions: Definitions = {section: [] for section in SECTIONS}
     for owner in sorted(contracts, key=lambda contract: contract.vhost):
@@ -42,7 +43,8 @@ def build(contracts: Sequence[Contract], partitions: int) -> Definitions:
             definitions["queues"] += queues(vhost, subscriber, partitions)
             definitions["bindings"] += bindings(vhost, subscriber, partitions)
     for owner in sorted(contracts, key=lambda contract: contract.vhost):
-        # Last, because a publisher takes its marker's binding as the sign that its subscribers are bound.
+        # Each publisher has a marker queue, and takes the marker's binding as the sign that its subscribers are bound.
+        # So the markers come last.
         name = marker.queue(owner)
         definitions["queues"].append(queue_row(owner.vhost, name, MARKER_ARGUMENTS))
         definitions["bindings"].append(binding(owner.vhost, EXCHANGE, name, f"{marker.routing_prefix(owner)}.#"))
@@ -50,7 +52,10 @@ def build(contracts: Sequence[Contract], partitions: int) -> Definitions:
 
 
 def permissions(owner: Contract, consumers: Sequence[Contract]) -> Iterator[Row]:
-    """Yield the least-privilege permissions in the owner's vhost. The patterns are anchored, as RabbitMQ searches."""
+    """Yield the least-privilege permissions in the owner's vhost.
+
+    Patterns need anchors: RabbitMQ matches substrings.
+    """
 
     def permission(user: str, configure: str, write: str, read: str) -> Row:
         return {"user": user, "vhost": owner.vhost, "configure": configure, "write": write, "read": read}
@@ -59,14 +64,14 @@ def permissions(owner: Contract, consumers: Sequence[Contract]) -> Iterator[Row]
     for subscriber in consumers:
         if subscriber.service != owner.service:
             yield permission(subscriber.service, NOTHING, NOTHING, own_queues(subscriber))
-    # `monitor` counts messages by declaring queues passively, which needs any one permission from 4.2.7 on. Write
-    # permission on a queue allows only binding it, and that also needs read permission on an exchange.
+    # `monitor` counts messages by declaring queues passively. From RabbitMQ 4.2.7 on, that needs some permission on the
+    # queue. Write permission is harmless: it allows only binding, which also needs read permission on an exchange.
     yield permission("monitor", NOTHING, EVERY_QUEUE, NOTHING)
     yield permission("topology", ".*", ".*", ".*")
 
 
 def topic_permission(owner: Contract) -> Row:
-    """Limit the owner to the routing keys of its own event types: for all subscribers, or as a backfill to one."""
+    """Let the owner publish only its own event types, to all subscribers or (for a backfill) to one subscriber."""
     types = "|".join(re.escape(event.type) for event in owner.publishes)
     key = rf"^([a-z0-9-]+\.)?p[0-9]+\.({types})$"
     return {"user": owner.service, "vhost": owner.vhost, "exchange": EXCHANGE, "write": key, "read": NOTHING}
@@ -90,7 +95,10 @@ def exchange(vhost: str, name: str, kind: str) -> Row:
 
 
 def policies(vhost: str, consumers: Sequence[Contract]) -> Iterator[Row]:
-    """Yield the queue settings that can change in place. No max-length: a full queue would block every subscriber."""
+    """Yield the queue settings that can change in place.
+
+    None is max-length: a full queue would block all subscribers.
+    """
     for subscriber in consumers:
         yield policy(
             vhost,
@@ -108,7 +116,7 @@ def policies(vhost: str, consumers: Sequence[Contract]) -> Iterator[Row]:
 
 
 def policy(vhost: str, name: str, pattern: str, definition: dict[str, Any]) -> Row:
-    """Return a policy for all queues. RabbitMQ 3.10 lacks `quorum_queues`, and all queues here are of that type."""
+    """Return a policy. It applies to `queues`, because RabbitMQ 3.10 lacks the narrower value `quorum_queues`."""
     return {
         "vhost": vhost,
         "name": name,

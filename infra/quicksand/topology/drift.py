@@ -1,7 +1,7 @@
-"""Compares a live broker with the definitions. Each difference is one line that says how to fix it.
+"""Compares a live broker with the definitions. Each difference is reported as one line, with the remedy.
 
-RabbitMQ exports definitions in its import format, so both are compared row by row. Only the declared vhosts are
-checked, but these completely: an undeclared object is a difference too.
+RabbitMQ exports definitions in its import format, so the two are compared row by row. Only the declared vhosts are
+checked. Within those vhosts, an undeclared object is a difference too.
 """
 
 from collections.abc import Iterator
@@ -13,7 +13,7 @@ from quicksand.topology.management import Management
 from quicksand.topology.users import TAGS
 
 APPLY = "run python -m quicksand.topology apply"
-DEFAULTS = {"internal": False}  # fields that an export may omit, as that of 4.3 does
+DEFAULTS = {"internal": False}  # values for fields that an export may omit, as RabbitMQ 4.3 does
 
 
 class Kind(NamedTuple):
@@ -21,7 +21,7 @@ class Kind(NamedTuple):
 
     name: str
     remove: str
-    fixed: bool = False  # an existing object cannot be changed in place
+    fixed: bool = False  # true if an existing object cannot be changed in place
 
 
 KINDS = {
@@ -38,7 +38,7 @@ KINDS = {
         "topic permission of user {user} on {exchange}",
         "rabbitmqctl clear_topic_permissions --vhost {vhost} {user} {exchange}",
     ),
-    "parameters": Kind(  # operator policies, too
+    "parameters": Kind(  # this section includes operator policies
         "parameter {component} {name}", "rabbitmqctl clear_parameter --vhost {vhost} {component} {name}"
     ),
 }
@@ -74,7 +74,7 @@ def named(kind: Kind, vhost: str, rows: list[Row]) -> dict[str, Row]:
 
 
 def compare(kind: Kind, vhost: str, expected: dict[str, Row], found: dict[str, Row]) -> Iterator[str]:
-    """The differences of one kind in one vhost."""
+    """Yield a line for each difference among the objects of one kind in one vhost."""
     for name in sorted(expected.keys() - found.keys()):
         yield f"missing {name} in vhost {vhost}: {APPLY}"
     for name, row in found.items():
@@ -106,7 +106,7 @@ def flat(row: Row) -> dict[str, Any]:
 
 
 def tags(users: list[str], live: list[Row]) -> Iterator[str]:
-    """Yield a line for each user with wrong tags. Any tag opens the management API, and `administrator` every vhost."""
+    """Yield a line for each user with wrong tags. Tags matter because they grant access to the management API."""
     found = {row["name"]: row["tags"] for row in live}
     for user in users:
         wanted = TAGS.get(user, [])

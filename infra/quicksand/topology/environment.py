@@ -24,7 +24,7 @@ def secret(user: str) -> str:
 
 
 def read_secret(file: Path) -> str:
-    """A password. Raises `SystemExit` if its file is missing or unreadable, or has invalid content."""
+    """Return the password in a file. Raises `SystemExit` if the file is missing, unreadable or invalid."""
     try:
         content = file.read_bytes()
     except OSError as error:
@@ -34,4 +34,4 @@ def read_secret(file: Path) -> str:
         ) from None
     if reason := secret_problem(file.name, content, production=os.environ.get("ENVIRONMENT") == "production"):
         raise SystemExit(reason)
-    return content.decode(errors="replace").partition("\n")[0].strip()  # a second line holds the old password
+    return content.decode(errors="replace").partition("\n")[0].strip()  # during a rotation, line 2 is the old password

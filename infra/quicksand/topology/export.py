@@ -10,7 +10,7 @@ from quicksand.topology.users import user
 
 
 def run(definitions: Definitions, vhosts: str) -> int:
-    """Print the definitions with their users, except the topology job's: it would be one more administrator."""
+    """Print the definitions with their users. The topology job's user is omitted, to avoid adding an administrator."""
     ours = renamed(definitions, names(vhosts, vhosts_of(definitions)))
     ours["permissions"] = [row for row in ours["permissions"] if row["user"] != USER]
     users = [user(name, _password(name), os.urandom(4)) for name in users_of(ours) if name != USER]
@@ -19,7 +19,7 @@ def run(definitions: Definitions, vhosts: str) -> int:
 
 
 def names(vhosts: str, known: list[str]) -> dict[str, str]:
-    """Map each vhost to its name on the broker, given text as in QS_BROKER_VHOSTS. Raises `SystemExit` if invalid."""
+    """Map each vhost to its name on the external broker, given `ours=theirs,..`. Raises `SystemExit` if invalid."""
     found = {vhost: vhost for vhost in known}
     for pair in vhosts.split(",") if vhosts else ():
         ours, _, theirs = map(str.strip, pair.partition("="))

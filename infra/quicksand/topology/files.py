@@ -1,12 +1,13 @@
-"""Reads, queries and writes RabbitMQ's definitions.json. It has one object per line, so that diffs are readable."""
+"""Reads, queries and writes RabbitMQ's definitions.json. The file has one object per line, for readable diffs."""
 
 import json
 from collections.abc import Mapping
 from pathlib import Path
 from typing import Any
 
-KIT = Path(__file__).resolve().parents[3]
-CHECKOUT = KIT.parent if KIT.name == ".quicksand" else KIT  # as in base.checkout, which containers do not have
+KIT = Path(__file__).resolve().parents[3]  # Quicksand's root directory; in a user's project, that is `.quicksand`
+# The project's root. This repeats `quicksand.base.checkout`, because the topology job's container lacks that module.
+CHECKOUT = KIT.parent if KIT.name == ".quicksand" else KIT
 DEFINITIONS = CHECKOUT / "infra" / "rabbitmq" / "definitions.json"
 
 Row = dict[str, Any]
@@ -19,12 +20,12 @@ def read_definitions() -> Definitions:
 
 
 def is_marker(queue: str) -> bool:
-    """Whether this queue holds a publisher's marker. It has no consumer, and its message stays."""
+    """Whether this queue holds a publisher's marker: a message that is never consumed, and so reveals a data loss."""
     return queue.endswith(".marker")
 
 
 def vhosts_of(definitions: Definitions) -> list[str]:
-    """The vhosts that the topology owns."""
+    """Return the names of the vhosts in the definitions."""
     return [row["name"] for row in definitions["vhosts"]]
 
 

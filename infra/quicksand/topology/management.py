@@ -17,7 +17,7 @@ from urllib.parse import quote, urlencode
 REQUEST_TIMEOUT_SECONDS = 60.0  # importing a few dozen quorum queues takes seconds on a small machine
 POLL_SECONDS = 0.25
 CHECK_FAILED = 503  # the status of a failed health check
-CRASHED = 500  # listing statistics can fail with it while connections or queues are created or deleted
+CRASHED = 500  # the status that a statistics request can get while connections or queues are created or deleted
 READ_BACKOFF_SECONDS = (0.25, 0.5, 1.0)
 
 
@@ -51,9 +51,10 @@ class Management:
         return _parsed(read())
 
     def alarms(self) -> set[str]:
-        """The resources that any node has an alarm for now, such as "disk space" and "memory".
+        """Return the resources for which any node has an alarm now, such as "disk space" and "memory".
 
-        The flags in `get("nodes")` are sampled, so they are several seconds late. Raises `ManagementError`.
+        This uses the health check, because the flags in `get("nodes")` are several seconds late. Raises
+        `ManagementError`.
         """
         check = _parsed(self._request("GET", ("health", "checks", "alarms"), accepted_error=CHECK_FAILED))
         match check:

@@ -12,7 +12,10 @@ POLL_SECONDS = 1.0
 
 
 def missing(count: int, management: Management) -> str:
-    """Describe missing brokers, if any. All must run, because a queue gets its members when it is declared."""
+    """Describe missing brokers, if any.
+
+    All brokers must run, because a new queue is replicated only to running ones.
+    """
     if count == 1:
         return ""
     running = [row["name"] for row in management.get("nodes") if row["running"]]

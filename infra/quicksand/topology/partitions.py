@@ -15,7 +15,7 @@ def declared(definitions: Definitions) -> int:
 
 
 def extended(definitions: Definitions, partitions: int) -> Definitions:
-    """Return the definitions with this many partitions. The added ones are copies of the first."""
+    """Return the definitions with this many partitions. Each added partition is a copy of the first partition."""
     return definitions | {
         section: [
             *definitions[section],

@@ -1,6 +1,6 @@
 """Renders the definitions that a broker loads at boot: users with password hashes, and their permissions.
 
-They are rendered from secret files at every start, so no password is committed, and a new one applies at boot.
+The users are rendered from secret files at every start, so git holds no password, and a new password applies at boot.
 """
 
 import base64
@@ -15,7 +15,7 @@ TAGS: dict[str, list[str]] = {"monitor": ["monitoring"], "topology": ["administr
 
 
 def password_hash(password: str, salt: bytes) -> str:
-    """RabbitMQ's own format: base64 of a 4-byte salt and the SHA-256 of salt and password."""
+    """Hash a password in RabbitMQ's format: base64 of the 4-byte salt followed by SHA-256(salt + password)."""
     return base64.b64encode(salt + hashlib.sha256(salt + password.encode()).digest()).decode()
 
 
@@ -32,7 +32,7 @@ def user(name: str, password: str, salt: bytes) -> Row:
 def boot_definitions(definitions: Definitions, users: list[Row] | None = None) -> Definitions:
     """Return the definitions needed before any client connects. Raises `SystemExit` if a secret is missing.
 
-    Exchanges are included: from 4.3.1 on, a broker does not boot with a topic permission on a missing exchange.
+    Exchanges are included, because RabbitMQ 4.3.1 and later do not boot with a topic permission on a missing exchange.
     """
     return {
         "users": users or [user(name, secret(name), os.urandom(4)) for name in users_of(definitions)],

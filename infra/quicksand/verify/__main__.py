@@ -23,7 +23,7 @@ from quicksand.verify.quiescence import DEFAULT_TIMEOUT_SECONDS
 from quicksand.verify.report import UUIDS, Report
 
 WINDOW_SECONDS = 3600
-YEAR_SECONDS = 365 * 86_400  # beyond any retention, and within what a date can hold
+YEAR_SECONDS = 365 * 86_400  # caps the durations: longer than any retention, but too short to overflow a date
 
 
 def main() -> None:
@@ -56,7 +56,7 @@ async def _check(arguments: argparse.Namespace) -> Report:
 
 
 def _id(typed: str) -> str:
-    """Convert a UUID to lower case, as it is stored. Any other event id is returned unchanged."""
+    """Convert a UUID to lower case, as the database stores it. An id that is not a UUID is returned unchanged."""
     return typed.lower() if UUIDS.fullmatch(typed.lower()) else typed
 
 

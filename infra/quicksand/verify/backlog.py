@@ -1,4 +1,4 @@
-"""Distinguishes an event in flight from a lost one, in a system that is not quiescent."""
+"""Distinguishes an event in flight from a lost event, in a system that is still working (not quiescent)."""
 
 from collections.abc import Iterable, Mapping, Set
 from dataclasses import dataclass
@@ -17,11 +17,11 @@ def subscribers_of(queues: Iterable[str]) -> set[str]:
 
 @dataclass(frozen=True)
 class Backlog:
-    """The `drained` services have handled every event published before `times`, which has each publisher's clock."""
+    """`times` has a moment on each publisher's clock. The `drained` services have handled all events before then."""
 
     times: Mapping[str, datetime]
     drained: Set[str]
 
     async def later(self, primary: Node, subjects: Slice) -> set[object]:
-        """Return the ids of these subjects' events that were not yet published at `times`."""
+        """Return the ids of the events not published before `times`, for this range of subjects (aggregate ids)."""
         return {row[0] for name, at in self.times.items() for row in await primary[name].fetch(LATER, *subjects, at)}

@@ -5,7 +5,7 @@ from dataclasses import dataclass
 
 @dataclass(frozen=True)
 class Bounds:
-    """Limits on unexpected cancellations (applied by the project's invariants) and on downtime. `None` is no limit."""
+    """Limits on unexpected cancellations (`max_unasked`) and on downtime. `None` means no limit."""
 
     max_unasked: int | None = None
     max_gap_seconds: float | None = None

@@ -1,7 +1,7 @@
-"""Carries violations over from one live run to the next, so that an alert lasts until its cause is checked again.
+"""Carries violations over between runs of `verify --live`, so that an alert lasts until its cause is checked again.
 
-Each violation is stored at the Pushgateway with marks. A mark says what to check again, and its value is the start of
-the window that had the violation.
+Each violation is stored at the Pushgateway with marks. A mark names what to check again, usually a subject (an
+aggregate's id). The mark's value is the start of the time window in which the violation was found.
 """
 
 import math
@@ -17,13 +17,15 @@ from quicksand.verify.own import FIRST_NUMBER
 from quicksand.verify.report import Result
 from quicksand.verify.window import Window, subjects_in
 
-# A mark is a subject's id, or one of these two.
-NO_SUBJECT = "none"  # a violation without a subject: its check is repeated from the mark's time on
-UNNAMED = "all"  # unnamed subjects: only a window from the mark's time on clears it; with 0, only a complete run
+# Besides subjects, there are two special marks.
+NO_SUBJECT = "none"  # marks a violation that has no subject; the check is repeated from the mark's time on
+# Marks violators that are not listed one by one. Only a window that starts by the mark's time clears this mark. If that
+# time is 0, only a complete run (without `--live`) clears it.
+UNNAMED = "all"
 RETENTION = timedelta(days=KEPT_DAYS, minutes=1)  # the minute allows for the command's start-up
 MAX_WIDENING_SECONDS = 3600
-MAX_SUBJECTS = 1_000  # for each invariant, because each is a series in Prometheus
-ALWAYS_CHECKED = (0, 6)  # every live run checks these invariants completely
+MAX_SUBJECTS = 1_000  # the most subjects marked per invariant, because each mark is a series in Prometheus
+ALWAYS_CHECKED = (0, 6)  # the numbers of the invariants that every live run checks completely
 
 
 def subjects(earlier: Verdict) -> set[UUID]:
@@ -41,7 +43,7 @@ def start(earlier: Verdict, wanted: float) -> float:
 
 
 def since(earlier: Verdict, start: float) -> float:
-    """Return the Unix time from which to run the checks without a subject. It is at most an hour before `start`."""
+    """Return the Unix time from which to run the checks that have no subject: `start`, or up to an hour earlier."""
     marked = (marks.get(NO_SUBJECT, start) for marks in earlier.marks.values())
     return min([start, *(at for at in marked if at >= start - MAX_WIDENING_SECONDS)])
 
@@ -79,26 +81,29 @@ class Carryover:
                 yield f"an earlier violation of invariant {number} was not checked again, and stays: {remedy} checks it"
 
     def _marks(self, number: int, names: list[str]) -> dict[str, float]:
+        """Return the marks for an invariant's new findings, whose texts are `names`."""
         if names and self.window.recorded and number not in ALWAYS_CHECKED:
-            return {UNNAMED: 0}  # later runs lack this client history
+            return {UNNAMED: 0}  # only a complete run may clear this: later live runs lack this run's client history
         marks, before = {}, {} if number in self.window.timeless else self.earlier.marks.get(number, {})
         for name in names:
-            # A finding from outside the batches may name a subject, and yet not follow from checking that subject.
+            # A finding that no check of a subject produced also gets `NO_SUBJECT`, even if its text names a subject.
             blamed = [*map(str, self.window.blamed.get(name, ()))]
             for mark in blamed or [*map(str, subjects_in(name, self.window.judged)), NO_SUBJECT]:
                 marks[mark] = min(self.start, before.get(mark, self.start))
         return marks
 
     def _unchecked(self, number: int) -> dict[str, float]:
+        """Return the invariant's earlier marks that this run has not checked again."""
         if not self.earlier.violations.get(number):
             return {}
-        # A complete run leaves no marks.
+        # A complete run stores violations without marks. Only another complete run can clear those.
         marks = self.earlier.marks.get(number) or ({} if number in ALWAYS_CHECKED else {UNNAMED: 0})
         return {
             mark: at for mark, at in marks.items() if number not in self.results or not self._covers(number, mark, at)
         }
 
     def _covers(self, number: int, mark: str, at: float) -> bool:
+        """Whether this run has checked again what the mark names."""
         if mark == UNNAMED:
             return self.start <= at
         if mark != NO_SUBJECT:

@@ -37,8 +37,9 @@ async def run(
 ) -> Report:
     """Check all invariants, and push the result to the Pushgateway. Raises `StackError` if they cannot be checked.
 
-    `record` is the client history, and `explained` has the ids of `--explained`. Without `wait_seconds`, it waits for
-    quiescence as long as the backlog shrinks. Once `wait_seconds` have passed, a change no longer causes a retry.
+    `record` is the client history, and `explained` has the ids given with `--explained`. Without `wait_seconds`, the
+    run waits for quiescence as long as the backlog shrinks. Once `wait_seconds` have passed, a change during the check
+    no longer causes a retry.
     """
     started = time.monotonic()
     async with AsyncExitStack() as stack:
@@ -58,6 +59,7 @@ async def run(
             if not sample.is_working:
                 async with take_snapshot(backlog=waiting) as snapshot:
                     results = await merge_results(_check(snapshot))
+                # Number 10 is the invariant about deliveries, to which the sidecars' check belongs.
                 [deliveries] = (result for result in results if result.number == 10)
                 deliveries.include(await sidecars.check_sidecars(databases.primary))
                 results += [rest, await check_replica(databases)]
@@ -72,7 +74,9 @@ async def run(
                 if rest.ok and (seconds_left or (wait_seconds is None and reading < MIN_ATTEMPTS)):
                     say("the system changed during the check: checking again")
                     continue
-                if all(result.ok for result in results if result.number in (7, 10)):  # rereading would not help
+                # Only invariants 7 (event order) and 10 can be checked under load. If both hold, rereading would not
+                # help.
+                if all(result.ok for result in results if result.number in (7, 10)):
                     raise _undecided(sample.waiting_for if not rest.ok else "the system changed during the check")
             of_sidecars = await sidecars.check_sidecars(databases.primary)
             async with take_snapshot(backlog=waiting or await observe()) as snapshot:
@@ -99,7 +103,7 @@ def warn_unpublished(gateway: str) -> None:
 
 
 async def _check(snapshot: Snapshot) -> AsyncIterator[Result]:
-    """Yield all results. The project's come first: an invariant takes its name, wording and remark from its first."""
+    """Yield all results. The project's results come first, because an invariant's first result sets its wording."""
     if check := project.invariants().check:
         async for result in project.results("check", check, snapshot):
             yield result
@@ -111,6 +115,7 @@ async def _check(snapshot: Snapshot) -> AsyncIterator[Result]:
 
 
 async def _read_events(snapshot: Snapshot) -> None:
+    """Read the slices of events that the project's check has left unread, so that all deliveries are compared."""
     if not snapshot.exhausted:
         with progress("events") as advance:
             async for events in snapshot.slices():
@@ -136,7 +141,7 @@ def _undecided(work: str) -> StackError:
 
 
 async def merge_results(parts: AsyncIterator[Result]) -> list[Result]:
-    """Merge the partial results of each invariant. Only counts and findings stay in memory between two slices."""
+    """Merge each invariant's partial results. There is a partial result for each slice of the data."""
     results: dict[int, Result] = {}
     async for part in parts:
         if results.setdefault(part.number, part) is not part:

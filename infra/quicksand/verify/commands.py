@@ -1,6 +1,7 @@
 """Invariants 1 and 11, from the client history: no acknowledged command is lost, and clients were always served.
 
-A service stores a command's idempotency key and response in the command's own transaction. So the key is the evidence.
+A service stores a command's idempotency key and response in the command's own transaction. So a stored key proves that
+the command was committed.
 """
 
 import json
@@ -21,8 +22,8 @@ from quicksand.verify.snapshot import Snapshot
 
 NO_HISTORY = "no client history: give one with --told FILE"
 OPENAPI = INFRA / "edge" / "pages" / "openapi.json"
-BATCH_SIZE = 1_000  # commands
-KEY_REUSED = 422  # the key belongs to another command
+BATCH_SIZE = 1_000  # commands per query
+KEY_REUSED = 422  # the status for an idempotency key that belongs to another command
 
 ROUTES = "SELECT DISTINCT route FROM idempotency WHERE $1::timestamptz IS NULL OR created_at >= $1"
 # The lateral join makes Postgres use the primary key, whatever the statistics say.
@@ -32,13 +33,13 @@ STORED = """
         SELECT status, body FROM idempotency
         WHERE (caller, route, key) = (wanted.caller, wanted.route, wanted.key) LIMIT 1) AS stored
 """
-# This query scans the table. A stored key may end with a line break and its tenant.
+# This query scans the whole table. It splits each stored key, which may end with a line break and a tenant.
 OF_ANY_CALLER = """
     SELECT caller, route, split_part(key, chr(10), 1) AS key, status, body FROM idempotency
     WHERE split_part(key, chr(10), 1) IN (SELECT unnest($1::text[]))
 """
 
-Responses = set[tuple[int, str | None]]  # the status and the field `id` of each
+Responses = set[tuple[int, str | None]]  # pairs of a response's status and the `id` in its body
 
 
 class Identity(NamedTuple):
@@ -81,7 +82,10 @@ def _unchecked(number: int, name: str, snapshot: Snapshot) -> Result:
 
 
 async def _routes(snapshot: Snapshot, since: datetime | None) -> dict[str, re.Pattern[str]]:
-    """Return a pattern for each route that stores keys. The OpenAPI file adds the routes that have lost every key."""
+    """Return a pattern for each route that stores idempotency keys.
+
+    OpenAPI also lists routes whose keys are all lost.
+    """
     routes = {row["route"] for rows in (await from_each(snapshot.databases, ROUTES, since)).values() for row in rows}
     paths = json.loads(text.read(OPENAPI)).get("paths", {}) if OPENAPI.exists() else {}
     for path, operations in paths.items():
@@ -93,7 +97,7 @@ async def _routes(snapshot: Snapshot, since: datetime | None) -> dict[str, re.Pa
 
 
 def _comparable(snapshot: Snapshot, routes: dict[str, re.Pattern[str]]) -> Iterator[tuple[Identity, list[Command]]]:
-    """Yield the commands whose key must still be stored if they were committed, each with its attempts."""
+    """Yield each command with its attempts, if the command's idempotency key would still be stored after a commit."""
     since = (snapshot.now - timedelta(days=KEPT_DAYS)).timestamp()
     for keyed in snapshot.history.attempts():
         by_route: dict[str | None, list[Command]] = {}
@@ -103,7 +107,7 @@ def _comparable(snapshot: Snapshot, routes: dict[str, re.Pattern[str]]) -> Itera
             by_route.setdefault(next(matching, None), []).append(line)
         for route, attempts in by_route.items():
             first = attempts[0]
-            # Postgres has no text with a NUL or a lone surrogate, so no such key is stored.
+            # Skip unprintable keys, because Postgres cannot store text with a NUL or a lone surrogate.
             if route and first.sent >= since and f"{first.caller}{first.key}".isprintable():
                 yield Identity(first.caller or "", route, first.key or ""), attempts
 
@@ -111,8 +115,8 @@ def _comparable(snapshot: Snapshot, routes: dict[str, re.Pattern[str]]) -> Itera
 async def _responses(snapshot: Snapshot, commands: dict[Identity, list[Command]]) -> dict[Identity, Responses]:
     """Return the stored responses of these commands.
 
-    A service's own authentication may store a key under a principal or tenant that the client does not know. So an
-    acknowledged response is also searched under other callers, unless they have sent the same key themselves.
+    A service with custom authentication may store a key under a principal or tenant that the client does not know. So a
+    missing response is also searched under other callers, except callers that have sent the same key themselves.
     """
     stored: dict[Identity, Responses] = {identity: set() for identity in commands}
     for row in chain(*(await from_each(snapshot.databases, STORED, *zip(*commands, strict=True))).values()):

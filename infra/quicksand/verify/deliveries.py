@@ -1,4 +1,4 @@
-"""Invariant 10: every published event has reached every subscriber, and no other event has."""
+"""Invariant 10: every published event has reached every subscriber, and subscribers have received nothing else."""
 
 from collections import defaultdict
 from collections.abc import Collection, Mapping, Set
@@ -31,7 +31,7 @@ class Event(NamedTuple):
 
 
 class Events(NamedTuple):
-    """The events of a range of subjects. `subjects` is its first and last UUID, for SQL's `BETWEEN $1 AND $2`.
+    """The events of a range of subjects (aggregate ids). `subjects` has its bounds, for SQL's `BETWEEN $1 AND $2`.
 
     `published` and `received` have the rows of each service's outbox and inbox, with `id`, `type` and `subject`.
     """
@@ -42,10 +42,10 @@ class Events(NamedTuple):
 
 
 class Deliveries:
-    """Compares outboxes with inboxes, slice by slice.
+    """Compares outboxes with inboxes, one slice (a range of subjects) at a time.
 
     `parked` has the ids of each service's parked events. `joined` has the lowest event id that each service must
-    receive: a service that was added later has not lost the events before it.
+    receive, because a service that was added later is not expected to have earlier events.
     """
 
     def __init__(self, subscribers: Subscribers, parked: Mapping[str, Set[UUID]], joined: Mapping[str, UUID]) -> None:
@@ -53,13 +53,18 @@ class Deliveries:
         self._subscribers = subscribers
         self._parked = parked
         self._without_outbox = {type_ for service in EXTERNAL.values() for type_ in service.publishes}
-        self._without_outbox.update(*(subscribers[name] for name in SIDECARS))  # `verify.sidecars` checks these
+        # `verify.sidecars` checks the sidecars' events.
+        self._without_outbox.update(*(subscribers[name] for name in SIDECARS))
         self.handled = 0
-        self.queued = 0  # of the deliveries in flight, those that may be in a queue
+        self.queued = 0  # the number of deliveries in flight that may be in a queue
         self.result = Result(10, "deliveries", {"events": 0, "deliveries due": 0, "lost": 0})
 
     def add(self, events: Events, drained: Set[str] | None = None, later: Set[object] = frozenset()) -> None:
-        """Compare one slice. Without quiescence, only `drained` services can have lost events, and none in `later`."""
+        """Compare one slice.
+
+        Under load, an event is lost only if its subscriber is `drained` and its id is not in `later`. `drained` has the
+        services whose queues were seen empty, and `later` the events that were not yet published then.
+        """
         known = {service: {event.id for event in found} for service, found in events.received.items()}
         due: dict[str, set[UUID]] = {service: set() for service in known}
         missing = []
@@ -78,7 +83,7 @@ class Deliveries:
         self._record_missing(missing, known.keys() if drained is None else drained, later)
         for service, found in events.received.items():
             unexpected = [one for one in found if one.id not in due[service] and one.type not in self._without_outbox]
-            # Only a handler writes to the inbox, so an earlier version of the service has consumed these.
+            # An event without a current subscription is no violation: an earlier version of the service consumed it.
             if ended := {one for one in unexpected if one.id in subscribers and service not in subscribers[one.id]}:
                 self.result.counts[ENDED] = self.result.counts.get(ENDED, 0) + len(ended)
             self.result.blame(f"{service} handled an event that was never published for it", {*unexpected} - ended)
@@ -97,6 +102,9 @@ class Deliveries:
 
     @property
     def losses(self) -> Result:
-        """The result with only the lost events. While events flow, an inbox's snapshot may be ahead of an outbox's."""
+        """The result with only the lost events.
+
+        Under load, other findings may only reflect snapshots' different times.
+        """
         lost = {message: names for message, names in self.result.findings.items() if NEVER_RECEIVED in message}
         return replace(self.result, findings=defaultdict(list, lost))

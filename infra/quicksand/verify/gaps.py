@@ -8,7 +8,7 @@ from quicksand.clients.history import Status, unknown
 from quicksand.verify.spool import scratch
 
 SHED = (429, 503)
-RETRY_SECONDS = 5.0  # a client that is shed retries by then
+RETRY_SECONDS = 5.0  # a client whose request is shed retries within this time
 BEGINS, ENDS = 0, 1  # at equal times, a beginning sorts before an end
 
 WAITS = "CREATE TABLE waits (what TEXT, begins REAL, ends REAL, good INTEGER)"
@@ -34,7 +34,10 @@ class Waits:
         self._database.executemany("INSERT INTO waits VALUES (?, ?, ?, ?)", ((what, *wait) for wait in waits))
 
     def gap(self, what: str, retry_seconds: float = RETRY_SECONDS) -> float:
-        """Return the longest gap in seconds. A failure's gap continues if a wait begins within `retry_seconds`."""
+        """Return the longest gap in seconds.
+
+        After a failed request, a retry within `retry_seconds` continues the gap.
+        """
         longest, waiting, since, last, stuck = 0.0, 0, 0.0, 0.0, False
         for at, moment, good in self._database.execute(MOMENTS, {"what": what}):
             if moment == BEGINS:
@@ -51,5 +54,6 @@ class Waits:
 
 @contextmanager
 def waiting() -> Iterator[Waits]:
+    """Yield an empty `Waits`, backed by a temporary database."""
     with scratch(WAITS) as database:
         yield Waits(database)

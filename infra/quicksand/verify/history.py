@@ -1,4 +1,4 @@
-"""Copies the client history into temporary SQLite databases, so that `verify` needs no memory for it."""
+"""Copies the client history (the clients' requests and responses) into temporary SQLite databases, to save memory."""
 
 import sqlite3
 from collections.abc import Callable, Iterable, Iterator, Sequence
@@ -10,14 +10,17 @@ from quicksand.clients.history import Command, Line, dump, parse
 from quicksand.verify.gaps import Waits, served, waiting
 from quicksand.verify.spool import Spool, scratch, spooling
 
-BATCH_SIZE = 1_000  # lines
+BATCH_SIZE = 1_000  # lines per batch
 COMMANDS = "CREATE TABLE commands (identity TEXT, line BLOB)"
-ACCEPTED = "accepted"  # the group in `Waits` of the commands
+ACCEPTED = "accepted"  # the group under which `Waits` stores how long each command waited
 
 
 @dataclass
 class History:
-    """The client history. The project's `store` fills `spool`. `commands` is the number of `Command` lines."""
+    """The client history.
+
+    `spool` has the rows that the project stores for its checks. `commands` counts the commands.
+    """
 
     spool: Spool
     waits: Waits

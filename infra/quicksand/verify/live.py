@@ -1,4 +1,4 @@
-"""`verify --live`: under load, check the quiescent sagas of a time window, and count those in flight."""
+"""`verify --live`: under load, check the sagas of a time window that are quiescent, and count the sagas in flight."""
 
 import asyncio
 import time
@@ -31,16 +31,17 @@ SETTINGS = {
     "idle_in_transaction_session_timeout": "2min",  # ends a snapshot if an external system hangs
     "max_parallel_workers_per_gather": "0",
     "jit": "off",
-    # `$1 IS NULL OR id = ANY($1)` must use the index, also while the statistics say that the table is empty.
+    # Force index scans for `$1 IS NULL OR id = ANY($1)`, even while the statistics say that the table is empty.
     "plan_cache_mode": "force_custom_plan",
     "enable_seqscan": "off",
 }
-LARGE_HISTORY = 200_000  # events
+LARGE_HISTORY = 200_000  # the number of events above which a complete run takes minutes
 EVENTS = """
     SELECT coalesce(sum(greatest(reltuples, 0)), 0) FROM pg_class
     WHERE oid IN (SELECT inhrelid FROM pg_inherits WHERE inhparent = 'outbox'::regclass)
 """
-UNNUMBERED = 1_000_000  # the services' checks are numbered from here, until the project's numbers are known
+# Temporary numbers for the services' checks start here; `_number_services` assigns the final ones.
+UNNUMBERED = 1_000_000
 
 Checks = dict[str, list[own.Check]]
 
@@ -55,10 +56,10 @@ async def run(
     explained: Collection[str] = (),
     bounds: Bounds = UNBOUNDED,
 ) -> Report:
-    """Check the subjects with an event after `since`, and all unfinished ones. Raises `StackError` if it cannot.
+    """Check each saga that has an event after `since` or is unfinished. Raises `StackError` if the check cannot run.
 
-    It first waits for those sagas: for `wait_seconds`, or with `None` while their number shrinks. Work that has waited
-    for `overdue_seconds` is stuck. The rest is as in `checks.run`.
+    The run first waits for those sagas: for `wait_seconds`, or with `None` while their number shrinks. Work that has
+    waited for `overdue_seconds` counts as stuck. The other parameters are as in `checks.run`.
     """
     started = time.monotonic()
     if since < datetime.now(UTC) - carryover.RETENTION:
@@ -98,7 +99,7 @@ async def run(
 
 
 async def is_history_large(addresses: Addresses) -> bool:
-    """Whether a complete run would take minutes, by the planner's estimates. False if they cannot be read."""
+    """Whether a complete run would take minutes, by the planner's row estimates. False if those cannot be read."""
     try:
         async with primary.primary(addresses) as databases:
             return bool(sum(row[0] for [row] in (await from_each(databases, EVENTS)).values()) > LARGE_HISTORY)
@@ -143,7 +144,7 @@ async def _check_subjects(services: Checks, outside: dict[str, object], batch: B
 
 
 async def _check_twice(window: Window, check: own.Check, outside: dict[str, object], number: int) -> Result:
-    """Run a check that takes no subjects. A finding counts as a violation only if a second call repeats it."""
+    """Run a check that is not limited to given sagas. A finding is a violation only if a second call repeats it."""
     first, second = Result(number, ""), Result(number, "")
     for result, pause_seconds in ((first, 0), (second, quiescence.INTERVAL_SECONDS)):
         await asyncio.sleep(pause_seconds)
@@ -161,6 +162,7 @@ async def _check_twice(window: Window, check: own.Check, outside: dict[str, obje
 
 
 def _number_services(results: list[Result]) -> None:
+    """Renumber the services' results, so that they follow the built-in and the project's invariants."""
     first = max(own.FIRST_NUMBER, *(result.number + 1 for result in results if result.number < UNNUMBERED))
     for result in results:
         if result.number >= UNNUMBERED:
@@ -180,7 +182,10 @@ def _unchecked(since: datetime, services: Checks) -> Iterator[str]:
 
 
 def _publish(report: Report, window: Window, since: datetime) -> Report:
-    """Push the report, merged with the last result. That is read again, because another run may have ended since."""
+    """Push the report, merged with the last stored result.
+
+    That result is reread, because another run may have ended.
+    """
     if not (gateway := window.addresses.pushgateway):
         return report
     if (earlier := verdict.last(gateway)) is None:

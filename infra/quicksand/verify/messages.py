@@ -9,7 +9,7 @@ from quicksand.verify.snapshot import Snapshot
 
 DEAD = ".dead"  # the suffix of the broker's dead-letter queues
 
-# $1 is the project's word for a subject, and $2 has the kinds of its polling effects.
+# $1 is the project's word for a subject (an aggregate's id), for messages. $2 lists the effect kinds that poll.
 LEFTOVERS = """
     SELECT 'never published', type || ' ' || id || ' of ' || $1 || ' ' || subject FROM outbox WHERE published_at IS NULL
     UNION ALL SELECT 'never performed', kind || ' of ' || $1 || ' ' || subject || coalesce(': ' || outcome, '')
@@ -29,9 +29,10 @@ BACKWARD = """
     FROM (SELECT *, lag(sequence) OVER (PARTITION BY source, subject ORDER BY position) AS before FROM inbox) AS row
     WHERE sequence < before
 """
-LATE = "SELECT count(*) FROM inbox WHERE source ^@ 'late:'"  # by `quicksand backfill --late`
+LATE = "SELECT count(*) FROM inbox WHERE source ^@ 'late:'"  # counts events from `quicksand backfill --late`
 REPEATED = f"SELECT coalesce(sum(seen - 1), 0) FROM {INBOX_EVENTS} WHERE id >= $1"  # noqa: S608  a constant
-# All events caused by one event have the time of one transaction. Only an effect can add later ones.
+# Finds events that were handled twice. Handling an event once emits all resulting events in one transaction, and so
+# with one timestamp. Events that requested an effect are excluded, because the effect may emit more events later.
 APPLIED_TWICE = """
     SELECT causation_id AS id, subject FROM (
         SELECT causation_id, subject FROM outbox WHERE id >= $1 AND causation_id IS NOT NULL
@@ -41,7 +42,7 @@ APPLIED_TWICE = """
 
 
 async def check_events(snapshot: Snapshot) -> list[Result]:
-    """Check invariants 6, 7 and 10. Call this after all slices of the snapshot have been read."""
+    """Check invariants 6, 7 and 10. Call this only after `snapshot.slices()` is exhausted."""
     return [
         await check_leftovers(snapshot),
         Result(7, "sequence", {"events handled": snapshot.deliveries.handled}),
@@ -52,7 +53,7 @@ async def check_events(snapshot: Snapshot) -> list[Result]:
 
 
 async def check_leftovers(snapshot: Snapshot) -> Result:
-    """Invariant 6: there is no unpublished event, open effect, due timer, dead letter or unexplained parked event."""
+    """Invariant 6: there is no unpublished event, open effect, due timer, dead letter or unexpected parked event."""
     result = Result(6, "leftovers")
     found = [
         *(await snapshot.fetch(LEFTOVERS, PROJECT.subject, project.invariants().polls)).items(),
@@ -79,9 +80,10 @@ async def check_leftovers(snapshot: Snapshot) -> Result:
 
 
 async def check_sequence(snapshot: Snapshot) -> Result:
-    """Invariant 7: each consumer handled the events of each source and subject in order, unless that is explained.
+    """Invariant 7: each consumer handled the events of each source and subject in order.
 
-    An event that was lost and republished by hand may come after later ones of its subject.
+    Events named with `--explained` are exempt, because an event that was republished by hand may arrive after later
+    events.
     """
     result = Result(7, "sequence")
     backward = await snapshot.fetch(BACKWARD)

@@ -10,7 +10,7 @@ from quicksand.clients.addresses import Addresses
 from quicksand.verify.report import Report
 
 TIMEOUT = aiohttp.ClientTimeout(total=10.0)
-ATTEMPTS, BACKOFF_SECONDS = 5, 0.2  # one 503 may be load shedding
+ATTEMPTS, BACKOFF_SECONDS = 5, 0.2  # a 503 is retried, because it may only be load shedding
 
 
 async def conclude(report: Report, addresses: Addresses) -> Report:
@@ -25,7 +25,10 @@ async def conclude(report: Report, addresses: Addresses) -> Report:
 
 
 async def reason(edge: str, method: str, path: str, request: str) -> str:
-    """Return why a request does not reach its service, or "" if it does. `request` names it in that message."""
+    """Return why a request does not reach its service, or "" if it does.
+
+    `request` is the request's name in the text.
+    """
     try:
         status = await _status(method, edge + path)
     except (aiohttp.ClientError, TimeoutError):

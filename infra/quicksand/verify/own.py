@@ -1,10 +1,11 @@
-"""Loads and runs the services' own checks, from `services/<name>/checks/*.py`. Each service's checks are one invariant.
+"""Loads and runs the checks in `services/<name>/checks/*.py`. A service's checks together count as one invariant.
 
-A check is an `async def check_..(databases)`. It gets a read-only connection to each service's database, by service
-name, and returns the violations. The first line of its docstring is their heading in the report.
+A check is an `async def check_..(databases)`. It gets a read-only connection to each service's database, keyed by
+service name, and returns the violations. The first line of the check's docstring is their heading in the report.
 
 A check that needs external systems also takes a parameter from `OUTSIDE`, and runs only where that is available.
-`verify --live` runs only the checks that take a parameter from `LIVE`. A complete run passes `None` for those.
+`verify --live` runs only the checks that take a parameter from `LIVE`. A complete run passes `None` for those
+parameters.
 """
 
 import inspect
@@ -22,20 +23,20 @@ from quicksand.base.services import EXTERNAL
 from quicksand.clients.database import Node
 from quicksand.verify.report import Result
 
-FIRST_NUMBER = 17  # lower numbers are for the built-in invariants and the project's
+FIRST_NUMBER = 17  # lower numbers are reserved for the built-in invariants and the project-wide invariants
 OUTSIDE = (
-    "addresses",  # on a stack: its `Addresses`, with the simulators' URLs
-    "fake",  # in the in-process system: `System.fake`
+    "addresses",  # available on a running stack: the stack's `Addresses`, with the simulators' URLs
+    "fake",  # available in the in-process simulation: the method `System.fake`
 )
 LIVE = (
     "subjects",  # the ids of up to 500 quiescent sagas
-    "since",  # the window's start. Without `subjects`, the check runs once, while sagas are in flight
+    "since",  # the start of the time window. A check without `subjects` also sees sagas that are in flight
 )
 
 
 @dataclass(frozen=True)
 class Check:
-    """One function of a service's checks. `needs` has those of its parameters that `verify` fills."""
+    """One check function of a service. `needs` names the function's parameters from `OUTSIDE` and `LIVE`."""
 
     name: str
     file: Path
@@ -58,7 +59,7 @@ class Check:
 async def check_own(
     databases: Node, services: Path = CHECKOUT / "services", first: int = FIRST_NUMBER, **outside: object
 ) -> list[Result]:
-    """Run all checks over all subjects, and return a result per service. Raises `StackError` if one cannot be run."""
+    """Run all checks over all data, and return a result per service. Raises `StackError` if a check cannot be run."""
     arguments = dict.fromkeys(LIVE) | outside
     results = []
     for number, (service, checks) in enumerate(load(databases, services).items(), first):

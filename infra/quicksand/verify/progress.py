@@ -1,4 +1,4 @@
-"""Progress bars, on standard error and only if that is a terminal."""
+"""Progress bars. They are drawn on standard error, and only if standard error is a terminal."""
 
 import sys
 from collections.abc import Callable, Iterator

@@ -1,4 +1,4 @@
-"""Loads and calls the hooks that the project's module `invariants` adds to `verify`. Each hook is optional."""
+"""Loads and calls the hooks: the optional functions with which the project's module `invariants` extends `verify`."""
 
 from collections.abc import AsyncIterator, Awaitable, Callable, Iterator, Mapping, Sequence
 from contextlib import contextmanager
@@ -19,31 +19,32 @@ from quicksand.verify.snapshot import Snapshot
 from quicksand.verify.spool import Spool
 
 MODULE = f"loadtest/{PROJECT.package}/invariants"
-# Errors of the servers. They are not reported as bugs in the project's hooks.
+# Errors that come from a server or the network. They are not reported as bugs in the project's hooks.
 SERVER_ERRORS = (StackError, OSError, asyncpg.PostgresError, asyncpg.InterfaceError, asyncpg.InternalClientError)
 
 
 @dataclass(frozen=True)
 class Invariants:
-    # Yields results. Those with the same number are added up, also with those of the built-in invariants.
+    # Yields results. Results with the same invariant number are added up, including those of the built-in invariants.
     check: Callable[[Snapshot], AsyncIterator[Result]] | None = None
     # Counts the sagas that have not ended. `verify` waits for them.
     pending: Callable[[Node], Awaitable[int]] | None = None
     # Like `check`, for `verify --live`. It takes a `Window`.
     check_live: Callable[..., AsyncIterator[Result]] | None = None
-    # Returns since when each unfinished saga waits, among the given subjects, or with `None` among all.
+    # Returns when each unfinished saga began to wait. It takes the subjects (aggregate ids) to check, or `None` for
+    # all.
     unfinished: Callable[[Node, Sequence[UUID] | None], Awaitable[Mapping[UUID, datetime]]] | None = None
-    # Copies a batch of the client history to disk, where `check` reads it slice by slice.
+    # Copies a batch of the client history to disk, where `check` can read it in ranges of subjects.
     store: Callable[[Sequence[Line], Spool], None] | None = None
     # Adds to the report whether the services are available, and what could not be checked.
     conclude: Callable[[Report, Addresses], Awaitable[Report]] | None = None
-    # The constant POLLS: kinds of timers and effects that recur while a saga waits for an external system.
+    # The module's constant POLLS: the kinds of timers and effects that recur while a saga waits for an external system.
     polls: tuple[str, ...] = ()
 
 
 @cache
 def invariants() -> Invariants:
-    """Load the project's hooks. Raises `DeclarationError` if its module cannot be imported, or defines none."""
+    """Load the project's hooks. Raises `DeclarationError` if the module cannot be imported, or defines no hook."""
     module = PROJECT.module("invariants")
     names = [field.name for field in fields(Invariants) if field.name != "polls"]
     found = {name: getattr(module, name) for name in names if callable(getattr(module, name, None))}
@@ -64,7 +65,7 @@ def store(lines: Sequence[Line], spool: Spool) -> None:
 
 
 async def results(function: str, check: Callable[..., AsyncIterator[Result]], given: object) -> AsyncIterator[Result]:
-    """Yield the results of `check(given)`, the project's hook named `function`. Raises `StackError` for a bug in it."""
+    """Yield the results of `check(given)`, the hook named `function`. Raises `StackError` for a bug in the hook."""
     with reporting_errors(function):
         async for result in check(given):
             if result.number in (0, 8) and (result.number, result.name) != (0, "rest"):

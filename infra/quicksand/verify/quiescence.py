@@ -1,10 +1,11 @@
 """Waits for quiescence: the state in which nothing is in flight, so that anything missing is lost.
 
-It takes two equal samples, a second apart, with no ready or unacknowledged message, unpublished event, open effect, due
-timer, retried event or pending saga (if the project counts those). A poll that has just begun is ignored.
+Quiescence requires two equal samples, a second apart, with no ready or unacknowledged message, unpublished event, open
+effect, due timer, retried event or pending saga (if the project counts sagas). Timers and effects that poll an external
+system are ignored for their first five seconds.
 
-The count of unacknowledged messages can be stale (see `clients.broker`). It is trusted if the databases show that every
-event has reached every subscriber. Otherwise the sample must stay the same for `STATISTICS_AGE_SECONDS`.
+The broker's count of unacknowledged messages can be stale. The count is trusted if the databases show that every event
+has reached every subscriber. Otherwise the sample must stay the same for `STATISTICS_AGE_SECONDS`.
 """
 
 import asyncio
@@ -24,11 +25,12 @@ from quicksand.verify.backlog import Backlog, subscribers_of
 from quicksand.verify.report import Result
 
 INTERVAL_SECONDS = 1.0
-DEFAULT_TIMEOUT_SECONDS = 60.0  # the default timeout, counted from the backlog's last new minimum
-CONFIRMATION_SECONDS = 2 * STATISTICS_AGE_SECONDS  # a quiet system gets this long to confirm it, whatever the timeout
+DEFAULT_TIMEOUT_SECONDS = 60.0  # by default, give up when the backlog has reached no new minimum for this long
+CONFIRMATION_SECONDS = 2 * STATISTICS_AGE_SECONDS  # the minimum time allowed for confirming that a system is quiet
 QUEUED = "messages in queues"
 
-# $1 has the kinds of the project's polling effects. An effect behind a parked one waits for an operator.
+# $1 lists the effect kinds that poll. Effects queued behind a dead-lettered effect wait for an operator, and are
+# skipped.
 OPEN = """
     SELECT (SELECT count(*) FROM outbox WHERE published_at IS NULL) AS outbox,
            (SELECT count(*) FROM effects
@@ -59,7 +61,7 @@ RECEIVED = f"SELECT type, count(*), sum(seen) AS seen FROM {INBOX_EVENTS} WHERE 
 class Sample:
     """The work in flight at one moment. `deliveries` and `undelivered` count each event once per subscriber.
 
-    `is_working` says that an effect's first call is running, or that `wait` has recently seen progress.
+    `is_working` is true if an effect's first attempt is running, or if the function `wait` has recently seen progress.
     """
 
     waiting: dict[str, int]
@@ -70,7 +72,10 @@ class Sample:
 
     @property
     def progress(self) -> tuple[int, ...]:
-        """Counters that change when work arrives or is done. Queue depths are left out: they also change when stale."""
+        """Counters that change when work arrives or is done.
+
+        Queue depths are left out, because their statistics lag.
+        """
         return self.published, self.deliveries, *(count for what, count in self.waiting.items() if what != QUEUED)
 
     @property
@@ -85,7 +90,10 @@ class Sample:
 
 
 async def take_sample(primary: Node, broker: Broker, explained: Collection[str] = ()) -> Sample:
-    """Sample the work in flight. The queues are read last, so that an event leaving an outbox is counted there."""
+    """Sample the work in flight.
+
+    Queues are read last, so that an event moving from an outbox to a queue is not missed.
+    """
     since, subscribers = await kept_since(primary), subscriptions()
     retried = await from_each(primary, RETRIED, list(explained))
     polls = project.invariants().polls
@@ -121,7 +129,7 @@ async def take_sample(primary: Node, broker: Broker, explained: Collection[str] 
 async def wait(sampling: Callable[[], Awaitable[Sample]], seconds: float | None) -> tuple[Sample, Result]:
     """Wait for quiescence: for at most `seconds`, or with `None` while the backlog shrinks. Print the progress.
 
-    Return the last sample, and the result of invariant 0.
+    Return the last sample, and the result of invariant 0 ("nothing is in flight").
     """
     started = since = counted_from = time.monotonic()
     limit, progressed_at = DEFAULT_TIMEOUT_SECONDS if seconds is None else seconds, -math.inf
@@ -155,11 +163,15 @@ async def observe(primary: Node, broker: Broker) -> Backlog:
 
 
 def _sizes(sample: Sample) -> list[int]:
-    """Return the backlog's total and its parts. The total alone stays the same while queued events become effects."""
+    """Return the backlog's total and its parts.
+
+    The parts show progress even when queued events only turn into effects.
+    """
     return [sum(sample.waiting.values()), *sample.waiting.values()]
 
 
 def _stable_seconds(sample: Sample) -> float:
+    """Return how long the sample must stay unchanged to prove quiescence."""
     return STATISTICS_AGE_SECONDS if sample.undelivered else INTERVAL_SECONDS
 
 

@@ -9,7 +9,7 @@ from quicksand.verify.report import Result
 
 REPLAY_SECONDS = 10.0
 POLL_SECONDS = 0.02
-RECHECK_SECONDS = 0.2  # Postgres' wal_writer_delay
+RECHECK_SECONDS = 0.2  # the same as Postgres' wal_writer_delay
 
 TABLES = """
     SELECT relname FROM pg_class
@@ -20,7 +20,7 @@ TABLES = """
 POSITION = "SELECT pg_current_wal_lsn() - CAST('0/0' AS pg_lsn)"
 REPLAYED = "SELECT pg_last_wal_replay_lsn() - CAST('0/0' AS pg_lsn)"
 
-Sums = dict[str, tuple[int, int]]  # by table: the row count, and the sum of the rows' hashes
+Sums = dict[str, tuple[int, int]]  # maps a table to its row count and the sum of its rows' hashes
 
 
 async def check_replica(databases: Databases) -> Result:
@@ -56,10 +56,11 @@ def differences(database: str, ours: Sums, theirs: Sums) -> list[str]:
 
 
 async def _compare(primary: Connection, replica: Connection) -> tuple[Sums, Sums | None]:
-    """Return the primary's sums and the standby's (`None` if it lags). Differences are rechecked for `REPLAY_SECONDS`.
+    """Return the sums of the primary and of the standby. The standby's sums are `None` if it does not catch up.
 
-    A quiescent stack still writes: partitions are rebalanced, and old days are dropped. Those commits are asynchronous,
-    so the primary shows them before its WAL position has moved, and before the standby can have them.
+    Differences are rechecked for `REPLAY_SECONDS`, because even a quiescent stack writes: it rebalances queue
+    partitions, and drops expired table partitions. Those commits are asynchronous, so the primary shows them before its
+    WAL position has moved, and before the standby can have them.
     """
     on_primary: Sums = {}
     on_replica: Sums = {}

@@ -25,9 +25,9 @@ class Wording:
 class Result:
     """The result of one invariant. Results with the same `number` are added up.
 
-    `counts` says how much was checked, and `remark` is printed after them. `findings` lists the violators under each
-    message. Set `asked` to false if the invariant could not be checked, and `loud` for a warning that is no violation.
-    `wording` changes the printed report, but not its JSON.
+    `counts` says how much was checked, and `remark` is printed after the counts. `findings` lists the violators under
+    each message. Set `asked` to false if the invariant could not be checked, and set `loud` for a warning that is not a
+    violation. `wording` changes the printed report, but not the JSON.
     """
 
     number: int
@@ -40,7 +40,10 @@ class Result:
     wording: Wording | None = None
 
     def blame(self, words: str, names: Iterable[object]) -> int:
-        """Record each of `names` as a violation with the message `words`. Returns their number, which may be 0."""
+        """Record each of `names` as a violation with the message `words`.
+
+        Returns the number of names, which may be 0.
+        """
         if named := sorted(map(str, names)):
             self.findings[words] += named
         return len(named)
@@ -51,11 +54,14 @@ class Result:
             self.findings[message].append(name)
 
     def judge(self, each: Iterable[T], faults: Callable[[T], Iterable[str]], shown: Callable[[T], str]) -> None:
-        """Check the items in `each`: `faults(item)` yields a message per violation, and `shown(item)` is its name."""
+        """Check the items in `each`.
+
+        `faults(item)` yields a message per violation, and `shown(item)` names the item.
+        """
         self.blame_each((message, shown(one)) for one in each for message in faults(one))
 
     def include(self, part: "Result") -> None:
-        """Add the counts and findings of another slice. Call `settle` after the last one."""
+        """Add the counts and findings of a partial result. Call `settle` after the last partial result."""
         for what, count in part.counts.items():
             self.counts[what] = self.counts.get(what, 0) + count
         for message, names in part.findings.items():
@@ -63,7 +69,7 @@ class Result:
         self.loud |= part.loud
 
     def settle(self) -> None:
-        """Sort the findings and remove duplicates, so that they do not depend on the slices."""
+        """Sort the findings and remove duplicates, so that the output does not depend on how the data was split."""
         self.findings = defaultdict(list, {key: sorted({*self.findings[key]}) for key in sorted(self.findings)})
 
     @property
@@ -99,10 +105,10 @@ class Result:
 
 @dataclass(frozen=True)
 class Report:
-    """The results of one run of `verify`, which took `seconds`. The first result is that of quiescence.
+    """The results of one run of `verify`, which took `seconds`. The first result says whether work was in flight.
 
-    `closed` says why the system is unavailable, if it is, and is printed after `outage`. `unseen` has a message for
-    each thing that could not be checked.
+    If the system is unavailable, `closed` has the reason, which is printed after the heading `outage`. `unseen` has a
+    message for each thing that could not be checked.
     """
 
     results: list[Result]

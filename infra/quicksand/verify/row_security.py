@@ -1,6 +1,6 @@
-"""Makes sure that row-level security hides no rows from `verify`, which would miss their violations.
+"""Makes sure that row-level security hides no rows from `verify`, which would miss violations in hidden rows.
 
-The chassis tests policies by the same rule for erasures, but `verify` shares no code with it.
+The chassis has the same test for erasing personal data. The test is repeated here to keep `verify` independent.
 """
 
 from quicksand.base.errors import StackError
@@ -38,4 +38,5 @@ async def see_all_rows(databases: Node) -> None:
 
 
 def _admits_all(condition: str) -> bool:
+    """Whether a policy's condition is true for every row once `chassis.all_rows` is on."""
     return condition in ("true", PRINTED) or condition.startswith(f"({PRINTED} OR ")

@@ -1,4 +1,7 @@
-"""Finds the sagas of a live run's window, and reads what each of them still waits for."""
+"""Finds the sagas in the time window of `verify --live`, and reads what each saga still waits for.
+
+A saga is identified by its subject, the id of its aggregate.
+"""
 
 from collections.abc import AsyncIterator, Collection, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
@@ -22,7 +25,8 @@ ACTIVE = (
 PARKED_SUBJECTS = "SELECT subject FROM parked WHERE subject IS NOT NULL UNION SELECT subject FROM quarantine"
 POLLING = "SELECT aggregate_id FROM timers WHERE kind = ANY($1)"
 
-# Work behind a dead letter waits for an operator, and is left out, as in `quiescence`. $1 has the explained ids.
+# Work queued behind a dead letter is left out, because it waits for an operator. $1 has the ids given with
+# `--explained`.
 WORK = f"""
     SELECT subject, 'has not published ' || type, created_at FROM outbox WHERE published_at IS NULL
     UNION ALL SELECT subject, 'has not performed ' || kind, created_at FROM effects
@@ -36,7 +40,8 @@ DUE = "SELECT aggregate_id, 'has not fired the timer ' || kind, due_at FROM time
 INTAKE = """
     SELECT subject, 'has not taken its application''s ' || type, coalesce(committed_at, now()) FROM chassis_intake
 """
-FIRST_OF_INTAKE = f"{INTAKE} ORDER BY position LIMIT 1000"  # it has no index by subject, so each batch scans it
+# Limited, because the table has no index on `subject`, and so every batch of these subjects costs a full scan.
+FIRST_OF_INTAKE = f"{INTAKE} ORDER BY position LIMIT 1000"
 PUBLISHED = "SELECT id, type, subject, published_at FROM outbox WHERE id >= $1"
 RECEIVED = f"SELECT id, type, subject FROM {INBOX_EVENTS} WHERE id >= $1"  # noqa: S608  a constant
 OTHER_ROWS = f"""
@@ -46,7 +51,7 @@ OTHER_ROWS = f"""
 
 
 class Wait(NamedTuple):
-    """A step that `service` has yet to take. For a delivery, `publisher` is the service whose event it is."""
+    """A step that `service` has yet to take. For a delivery, `publisher` is the service that published the event."""
 
     service: str
     what: str
@@ -56,16 +61,19 @@ class Wait(NamedTuple):
 
 @dataclass
 class Saga:
-    """One subject's rows in all databases. It is quiescent without `waits`, and unchanged if two reads are equal."""
+    """One subject's rows in all databases. The saga is quiescent if `waits` is empty. Equal reads mean no change."""
 
     waits: set[Wait] = field(default_factory=set)
     published: dict[str, set[Event]] = field(default_factory=dict)
     received: dict[str, set[Event]] = field(default_factory=dict)
-    others: set[tuple[str, UUID]] = field(default_factory=set)  # its effects, webhooks and parked events
+    others: set[tuple[str, UUID]] = field(default_factory=set)  # (service, id) of effects, webhooks and parked events
 
 
 def periods(start: datetime, end: datetime) -> Iterator[tuple[datetime, datetime]]:
-    """Yield consecutive periods from `start` on. The last one ends well after `end`, because hosts' clocks differ."""
+    """Yield consecutive periods from `start` on.
+
+    The last period ends well after `end`, because hosts' clocks differ.
+    """
     while start < end + PERIOD:
         yield start, (start := start + PERIOD)
 
@@ -86,7 +94,10 @@ async def unfinished(primary: Node) -> set[UUID]:
 
 @dataclass(frozen=True)
 class Reader:
-    """Reads sagas. Events before the id `since` may have been dropped, and are ignored. `joined`: see `Deliveries`."""
+    """Reads sagas. Events with an id below `since` are ignored, because they may have expired.
+
+    `joined` has the lowest event id that each service must receive.
+    """
 
     primary: Node
     since: UUID
@@ -95,7 +106,7 @@ class Reader:
     subscribers: Subscribers = field(default_factory=subscriptions)
 
     async def read(self, subjects: Sequence[UUID]) -> dict[UUID, Saga]:
-        """Read the sagas of these subjects. Call this inside a snapshot."""
+        """Read the sagas of these subjects. Call this inside a database snapshot, so that the queries agree."""
         sagas = {subject: Saga() for subject in subjects}
         for subject, wait in await _work(self.primary, subjects, self.explained):
             sagas[subject].waits.add(wait)
@@ -125,6 +136,7 @@ async def _subjects(node: Node, query: str, *arguments: object) -> set[UUID]:
 
 
 async def _work(primary: Node, subjects: Sequence[UUID] | None, explained: Collection[str]) -> list[tuple[UUID, Wait]]:
+    """Return the pending work of these subjects, or with `None` of all subjects. Deliveries are not included."""
     results = (
         await each_scoped(primary, subjects, WORK, list(explained)),
         await each_scoped(await with_timers(primary), subjects, DUE),

@@ -1,4 +1,4 @@
-"""Limits a query to some subjects, so that one statement serves both a complete run and a live one."""
+"""Limits a query to some subjects (aggregate ids), so that `verify` can use the same SQL with and without `--live`."""
 
 import asyncio
 import re
@@ -10,6 +10,7 @@ import asyncpg
 
 from quicksand.clients.database import Connection, Node
 
+# Maps each of the chassis' tables to its subject column.
 CHASSIS = {
     **dict.fromkeys(("outbox", "inbox", "effects", "parked", "quarantine", "outbox_blocked"), "subject"),
     "chassis_intake": "subject",
@@ -19,9 +20,9 @@ CHASSIS = {
 
 @dataclass(frozen=True)
 class Scoped:
-    """A connection whose queries see only the rows of `subjects`, or all rows for `None`.
+    """A connection whose queries see only the rows of `subjects`, or all rows if `subjects` is `None`.
 
-    That applies to the chassis' tables, and to `tables`, which maps further tables to their subject column.
+    The filter applies to the chassis' tables, and to `tables`, which maps further tables to their subject column.
     """
 
     connection: Connection
@@ -35,7 +36,8 @@ class Scoped:
         }
         if self.subjects is None or not used:
             return await self.connection.fetch(query, *arguments)
-        # MATERIALIZED: whatever the statistics say, no plan reads the rows of another subject.
+        # MATERIALIZED makes Postgres filter first, so that no plan reads other subjects' rows, whatever the statistics
+        # say.
         limited = (
             f"{name} AS MATERIALIZED (SELECT * FROM {name} WHERE {column} = ANY(${len(arguments) + 1}::uuid[]))"  # noqa: S608  the caller's constants
             for name, column in used.items()

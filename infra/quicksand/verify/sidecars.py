@@ -1,4 +1,4 @@
-"""Part of invariant 10: a sidecar still has each event that its subscribers have handled."""
+"""Part of invariant 10 (deliveries): a sidecar's database still has each event that subscribers have handled."""
 
 from datetime import datetime
 

@@ -1,6 +1,6 @@
-"""The system at one moment: a snapshot of each database, read in slices of subjects.
+"""The system at one moment: a snapshot of each database, read in slices (ranges of subjects, the aggregates' ids).
 
-The slices cover all UUIDs, so that the rows of a subject that its own service has lost are seen, too.
+The slices cover all possible UUIDs, so that a subject's rows are checked even if the service that owns it has lost it.
 """
 
 import asyncio
@@ -25,9 +25,9 @@ from quicksand.verify.history import History
 from quicksand.verify.scope import each_scoped
 from quicksand.verify.spool import FIRST, LAST, Slice
 
-ROWS = 10_000  # of one table in a slice
+ROWS = 10_000  # the default limit on one table's rows in a slice
 
-# Statistics may be missing, or older than the newest rows. A slice must still cost no more than its own rows.
+# Force index scans, so that a slice reads only its own rows even if the planner's statistics are missing or stale.
 BY_INDEX = "SET LOCAL enable_seqscan = off; SET LOCAL enable_nestloop = off"
 AS_PLANNED = "SET LOCAL enable_seqscan = on; SET LOCAL enable_nestloop = on"
 NTH_EVENT = """
@@ -43,25 +43,26 @@ PARKED = "SELECT id, type, subject, reason FROM parked"
 class Snapshot:
     """The argument of the project's `check`: a repeatable-read snapshot of each service's database.
 
-    `databases` has the connections, and `parked` the parked events, both by service. `now` is the snapshot's time.
-    `history` is the client history, if one was `recorded`. `explained` has the ids of `--explained`, and `bounds` the
-    limits `max_unasked` and `max_gap_seconds`. `addresses.simulators` has the simulators' URLs.
+    `databases` has the connections, and `parked` the parked events, both keyed by service. `now` is the snapshot's
+    time. `history` is the client history, which is empty unless `recorded` is true. `explained` has the ids of
+    `--explained`, and `bounds` the limits `max_unasked` and `max_gap_seconds`. `addresses.simulators` has the
+    simulators' URLs.
     """
 
     databases: Node
     addresses: Addresses
     history: History
-    recorded: bool  # whether a client history was given
-    explained: frozenset[str]  # the ids of `--explained`
+    recorded: bool
+    explained: frozenset[str]
     bounds: Bounds
     now: datetime
     since: UUID  # the lowest event id that is still retained everywhere
     parked: dict[str, list[asyncpg.Record]]
-    ready: dict[str, int]  # messages by `vhost/queue`
-    deliveries: Deliveries  # of the slices that have been read
-    backlog: Backlog | None = None  # if the system is not quiescent
-    subjects: list[UUID] | None = None  # in a live run, the only ones to check
-    _low: UUID | None = field(default=FIRST, init=False)
+    ready: dict[str, int]  # the number of ready messages, keyed by `vhost/queue`
+    deliveries: Deliveries  # compares outboxes with inboxes, for the slices read so far
+    backlog: Backlog | None = None  # set only if the system is not quiescent
+    subjects: list[UUID] | None = None  # in a live run, the only subjects to check
+    _low: UUID | None = field(default=FIRST, init=False)  # where the next slice begins; `None` after the last slice
 
     @property
     def exhausted(self) -> bool:
@@ -78,7 +79,7 @@ class Snapshot:
 
     @cached_property
     def excused(self) -> frozenset[str]:
-        """The explained ids, and the subjects of explained parked events, whose sagas cannot have ended."""
+        """The ids to exempt from checks: those of `--explained`, and the subjects of the parked events among them."""
         parked = chain.from_iterable(self.parked.values())
         return frozenset({*self.explained, *(str(row["subject"]) for row in parked if self.is_explained(row))})
 
@@ -88,8 +89,8 @@ class Snapshot:
         """Yield `Events` for consecutive ranges of subjects, to check any amount of data in bounded memory.
 
         The ranges cover all UUIDs, and each is yielded only once. A range has up to about `rows` rows of an outbox or
-        an inbox, by default 10,000. `end` may shorten it: it takes the range's first subject, and returns its last one.
-        During the loop, queries use an index wherever there is one.
+        an inbox, by default 10,000. The callback `end` may shorten a range: it takes the range's first subject, and
+        returns the last subject. During the loop, queries use an index wherever possible.
         """
         await self._set(BY_INDEX)
         while (low := self._low) is not None:
@@ -135,7 +136,7 @@ async def open_snapshot(
     bounds: Bounds,
     backlog: Backlog | None = None,
 ) -> AsyncIterator[Snapshot]:
-    """Take a snapshot of the system. An external system that is read in the block is at least as recent."""
+    """Take a snapshot of the system. Whatever the block reads from an external system is no older than the snapshot."""
     since = await kept_since(primary)
     async with snapshots(primary) as now:
         parked = await from_each(primary, PARKED)

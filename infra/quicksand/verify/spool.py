@@ -1,7 +1,8 @@
-"""Stores rows on disk and reads them back in slices of subjects, for data that cannot be queried by subject.
+"""Stores rows on disk and reads them back in slices (ranges of subjects, the aggregates' ids).
 
-The file is a temporary one of SQLite, in `SQLITE_TMPDIR`, `TMPDIR` or `/var/tmp`. It has no name, so it disappears with
-the process. It is not created while the rows fit into 2 MB.
+This serves data whose source cannot be queried by subject. SQLite keeps the rows in a temporary file, in
+`SQLITE_TMPDIR`, `TMPDIR` or `/var/tmp`. The file has no name, so it disappears with the process. No file is created
+while the rows fit into 2 MB.
 """
 
 import sqlite3
@@ -47,7 +48,7 @@ class Slice(NamedTuple):
 
 
 class Row(NamedTuple):
-    """A spooled row with JSON `content`. If `Spool.own` has given its `name` to a subject, it moves to that subject."""
+    """A stored row with JSON `content`. If `Spool.own` assigns the row's `name` to a subject, the row moves there."""
 
     subject: bytes
     kind: str
@@ -77,7 +78,7 @@ def scratch(schema: str) -> Iterator[sqlite3.Connection]:
 
 
 class Spool:
-    """Add rows and owners in any order, `sort`, then read slices. More may be added before another `sort`."""
+    """Rows on disk. Call `add` and `own` in any order, then `sort`, then `read`. After adding more, `sort` again."""
 
     def __init__(self, database: sqlite3.Connection) -> None:
         self._database = database
@@ -86,7 +87,10 @@ class Spool:
         self._database.executemany("INSERT INTO rows (subject, kind, content, name) VALUES (?, ?, ?, ?)", rows)
 
     def own(self, owners: Iterable[tuple[str, UUID]]) -> None:
-        """Assign names to subjects. The last owner of a name counts."""
+        """Assign names to subjects: `sort` moves the rows with such a name to that subject.
+
+        The last assignment wins.
+        """
         rows = ((name, subject.bytes) for name, subject in owners)
         self._database.executemany("INSERT OR REPLACE INTO owners VALUES (?, ?)", rows)
 
@@ -117,5 +121,5 @@ def spooling() -> Iterator[Spool]:
 
 
 def array(contents: Sequence[bytes]) -> bytes:
-    """Join JSON documents into one array, which is parsed faster than each by itself."""
+    """Join JSON documents into one array, which is faster to parse than the separate documents."""
     return b"[" + b",".join(contents) + b"]"

@@ -1,7 +1,8 @@
 """Checks the sagas of a time window under load, in batches with one short snapshot each.
 
 The databases' snapshots begin at different moments, and external systems are read later still. So a finding may be
-false. Its subject is read again, and the finding counts only if the saga did not change during that second check.
+false. The finding's subject (the saga's aggregate id) is therefore checked again, and the finding counts only if the
+saga did not change during that second check.
 """
 
 import asyncio
@@ -26,12 +27,12 @@ from quicksand.verify.scope import each_scoped
 from quicksand.verify.snapshot import PARKED, Snapshot, snapshots
 from quicksand.verify.spool import FIRST, LAST, Slice
 
-BATCH = 500  # subjects
+BATCH = 500  # subjects per batch
 
 
 @dataclass(kw_only=True)
 class Batch(Snapshot):
-    """A `Snapshot` limited to `subjects`: up to 500 sagas that are quiescent or stuck. `events` has their events.
+    """A `Snapshot` limited to `subjects`: up to 500 sagas that are quiescent or stuck. `events` has the sagas' events.
 
     `is_reread` is true when an earlier finding is being confirmed. A check must then use no cached data.
     """
@@ -42,7 +43,7 @@ class Batch(Snapshot):
     _actions: list[Callable[[], object]] = field(default_factory=list)
 
     def once(self, action: Callable[[], object]) -> None:
-        """Call `action` later, if this batch's results are accepted. A subject may be reread, but counts once."""
+        """Call `action` only if this batch's results are accepted, so that a subject that is reread is counted once."""
         self._actions.append(action)
 
     def accept(self) -> None:
@@ -61,8 +62,9 @@ Check = Callable[[Batch], Awaitable[Iterable[Result]]]
 class Window:
     """The argument of the project's `check_live`.
 
-    `databases` has a connection to each service's primary, outside of any transaction. Read from `since` on what
-    belongs to no subject. Append to `unseen` a sentence for what is not checked. The rest is as in `Snapshot`.
+    `databases` has a connection to each service's primary, outside of any transaction. A check should read data that
+    belongs to no subject from the time `since` on, and append a sentence to `unseen` for anything that it cannot check.
+    The other fields are as in `Snapshot`.
 
     ```python
     async def check_batch(batch):
@@ -92,8 +94,8 @@ class Window:
     subjects: set[UUID]
     services_checks: Check
     reader: Reader
-    judged: set[UUID] = field(default_factory=set)
-    blamed: dict[str, set[UUID]] = field(default_factory=dict)  # by the name in a finding, the subjects behind it
+    judged: set[UUID] = field(default_factory=set)  # the subjects whose results were accepted
+    blamed: dict[str, set[UUID]] = field(default_factory=dict)  # maps a finding's text to the subjects that caused it
     is_judged: bool = False
     _backlog: Backlog | None = None
     _behind: set[str] = field(default_factory=set)  # the services with an overdue delivery
@@ -101,8 +103,8 @@ class Window:
     async def judge(self, check: Check | None = None) -> AsyncIterator[Result]:
         """Yield the results of `check(batch)` and of the built-in invariants, for all sagas that are not in flight.
 
-        A finding is yielded only if a second reading confirms it. If its name has no subject's id, its whole batch is
-        read again. Call this once.
+        A finding is yielded only if a second reading confirms it. If the finding's name contains no subject's id, the
+        whole batch is read again. Call this method only once.
         """
         self.is_judged = True
         if check:
@@ -139,7 +141,10 @@ class Window:
     async def _first_pass(
         self, subjects: list[UUID], check: Check | None, suspects: set[UUID], slow: set[UUID]
     ) -> list[Result]:
-        """First pass: return the clean subjects' results. Findings go to `suspects`, and late deliveries to `slow`."""
+        """Return the results of the subjects without findings.
+
+        Subjects with a finding are added to `suspects`, and subjects with a late delivery to `slow`.
+        """
         while True:
             batch, found, results = await self._check(subjects, check, is_reread=False)
             late = batch.now - timedelta(seconds=STATISTICS_AGE_SECONDS)
@@ -201,7 +206,10 @@ class Window:
         return Batch(*shared, now, self.reader.since, parked, {}, deliveries, subjects=[*judged], events=events)
 
     def _is_overdue(self, wait: Wait, now: datetime) -> bool:
-        """Whether a step has timed out. A delivery is overdue at once if its subscriber's queues have drained since."""
+        """Whether a step has timed out.
+
+        A delivery is overdue at once if the subscriber's queues were later seen empty.
+        """
         backlog = self._backlog
         if (
             backlog
@@ -213,7 +221,10 @@ class Window:
         return now - wait.since > self.overdue
 
     def _overdue_result(self, overdue: dict[UUID, list[Wait]], judged: dict[UUID, Saga], now: datetime) -> Result:
-        """Invariant 0: report overdue steps. Deliveries are left to invariant 10: their event may still be queued."""
+        """Invariant 0: report overdue steps.
+
+        Deliveries are left to invariant 10, because the event may still be queued.
+        """
         self._behind.update(wait.service for waits in overdue.values() for wait in waits if wait.publisher)
         result = Result(0, "rest", {"judged": sum(saga != Saga() for saga in judged.values())})
         result.blame_each(

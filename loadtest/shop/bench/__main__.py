@@ -1,4 +1,4 @@
-"""`quicksand bench`, on a running stack. It exits with `verify`'s status: a run that loses an order is void."""
+"""`quicksand bench`, on a running stack. It exits with `verify`'s status, so a run that loses an order fails."""
 
 import argparse
 import math

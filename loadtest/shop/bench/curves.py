@@ -1,4 +1,4 @@
-"""The latency curves of all rounds, as a table and as a chart."""
+"""Formats the benchmark's latency curves as a table and as a chart. A round measures each system once."""
 
 import math
 from collections.abc import Iterator, Mapping, Sequence
@@ -15,12 +15,12 @@ TITLES = {"post": "POST", "saga": "POST to email"}
 WIDTH, HEIGHT, LEFT = 880, 330, 52  # pixels
 LOWEST_MS, HIGHEST_MS = 2, 2000
 
-Curves = Mapping[str, Sequence[Sequence[Sample]]]  # for each system, the samples of each round
+Curves = Mapping[str, Sequence[Sequence[Sample]]]  # by system (Quicksand or a baseline): the samples of each round
 
 
 @dataclass(frozen=True)
 class Point:
-    """One system at one rate. `samples` come from the rounds that sustained it; `rounds` counts all rounds."""
+    """One system at one rate. `samples` come from the rounds that sustained the rate; `rounds` counts all rounds."""
 
     rate: float
     samples: Sequence[Sample]
@@ -32,7 +32,7 @@ class Point:
         return 2 * len(self.samples) > self.rounds
 
     def milliseconds(self, kind: str, percent: int) -> list[float]:
-        """Return this percentile of the `post` or `saga` latency for each round."""
+        """Return this percentile for each round. `kind` is `post` (until the response) or `saga` (until the email)."""
         return [1000 * percentile(getattr(sample, kind), percent) for sample in self.samples]
 
 

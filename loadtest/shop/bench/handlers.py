@@ -1,6 +1,6 @@
 """`quicksand bench handlers`: the throughput of one event handler with a backlog, on a running native stack.
 
-Three consumers (`shop.bench.wallet`) do the same work in turn, each with a new database and new queues.
+Three styles of consumer (`shop.bench.wallet`) do the same work in turn, each with a new database and new queues.
 """
 
 import asyncio
@@ -31,12 +31,14 @@ from shop.bench.wallet.models import CONTRACT, DebitRequested
 STYLES = {"changes": "chassis, Changes only", "session": "chassis, SQLAlchemy session", "plain": "plain consumer"}
 WALLETS = [UUID(int=number) for number in range(1, 1001)]
 BALANCE_CENTS = 1_000_000
-MIN_EVENTS, MAX_EVENTS = 300, 100_000  # the rate needs several batches; the backlog is built in memory
+# Measuring a rate takes several batches of events. The maximum exists because the backlog is built in memory.
+MIN_EVENTS, MAX_EVENTS = 300, 100_000
 STALLED_SECONDS = 60
 POLL_SECONDS = 0.25
 
 FILL = "INSERT INTO bench_wallets (id, partition, version, balance_cents) VALUES ($1, $2, 0, $3)"
-# `handled_at` is the start of a transaction, so the last transaction's events are outside of the interval.
+# Events per second. The last transaction's events are not counted, because `handled_at` is the start of a transaction:
+# they are handled after the measured interval.
 RATE = """
     SELECT count(*) FILTER (WHERE handled_at < (SELECT max(handled_at) FROM inbox))
            / extract(epoch FROM max(handled_at) - min(handled_at)) FROM inbox

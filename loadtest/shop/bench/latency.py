@@ -21,16 +21,19 @@ from shop.bench.shop import Order, Shop
 from shop.bench.watch import MailWatch, Watch
 
 RATES = (2.0, 20.0, 50.0, 100.0, 200.0)  # orders/s
-ORDERS = 300  # per rate and round, within the limits below
+ORDERS = 300  # orders per rate and round, adjusted to fit the limits below
 MIN_SECONDS, MAX_SECONDS = 4, 20
-MAX_ORDERS = 5000  # their emails are read in one page
+MAX_ORDERS = 5000  # the emails of all these orders must fit into one page of the mail server's API
 MAX_GROWTH = 0.15  # seconds by which the latency may grow per second of load; more means a growing backlog
 ORDER_ID = re.compile(r"[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}")
 
 
 @dataclass(frozen=True)
 class Sample:
-    """The latencies at one rate, in seconds, in order of arrival. `rejected` orders have none."""
+    """The latencies at one rate, in seconds, in order of arrival.
+
+    `post` is the time until the response, and `saga` the time until the email. `rejected` orders are only counted.
+    """
 
     rate: float
     post: list[float]
@@ -39,7 +42,7 @@ class Sample:
 
     @property
     def sustained(self) -> bool:
-        """Whether all orders were accepted, and the backlog did not grow from the second quarter to the last."""
+        """Whether all orders were accepted, and latency barely grew from the second quarter of them to the last."""
         if self.rejected or not self.saga:
             return False
         if (quarter := len(self.saga) // 4) == 0:
@@ -59,7 +62,7 @@ async def curve(
 ) -> tuple[list[Sample], list[Order]]:
     """Measure the rates in ascending order, up to the first that is not sustained. Also returns the placed orders.
 
-    A rate above `saturation`, the closed-loop throughput, is not measured: a short run could hide its backlog.
+    A rate above `saturation`, the closed-loop throughput, is not measured: a short run could hide the backlog.
     The same seed gives the same arrivals. Raises `StackError` if an accepted order gets no email.
     """
     samples: list[Sample] = []
@@ -112,7 +115,7 @@ async def _emails(shop: Shop, ids: Sequence[UUID]) -> dict[UUID, float]:
     """Return the Unix time at which each order's first email arrived. The orders must be the most recent ones."""
     async with session() as client:
         page = await ask(client, "GET", f"{shop.mailsink}/api/v1/messages", limit=2 * len(ids) + 1)
-    received = {  # the newest come first, so the oldest about an order is kept
+    received = {  # the newest emails come first, so each order's oldest email overwrites the others
         UUID(found[0]): datetime.fromisoformat(email["Created"]).timestamp()
         for email in page["messages"]
         if (found := ORDER_ID.search(email["Subject"]))

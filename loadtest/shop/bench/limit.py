@@ -1,6 +1,6 @@
 """Measures the upper limit of throughput: only the saga's SQL, run by pgbench with synchronous replication.
 
-It runs in a scratch database with copies of the services' tables, so the schema cannot drift from theirs.
+pgbench uses a scratch database with copies of the services' tables, so it always runs on the current schema.
 """
 
 import re

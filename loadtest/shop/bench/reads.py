@@ -22,14 +22,14 @@ from shop.skus import tool_sku
 SKU = tool_sku("bench-reads")
 CONNECTIONS = 8
 TURNS = 5
-MAX_READS = 15_000  # reads per source, below the edge's limit of 20,000 per address in ten seconds
+MAX_READS = 15_000  # reads per source; stays below the edge's rate limit of 20,000 per address in ten seconds
 PRODUCT = {"name": "Bench", "price_cents": 1000, "stocked": 1}
 PRIMARY = {"x_consistency_token": "primary"}  # this special token routes a read to the primary
 
 
 @dataclass(frozen=True)
 class Source:
-    """A source of reads, and a request that it serves. The product list bypasses the caches."""
+    """A cache or database, and a request that it serves. The databases get the product list, which is never cached."""
 
     name: str
     component: str
@@ -61,6 +61,7 @@ async def measure(stack: NativeStack, seconds: float) -> dict[str, float]:
 
 
 async def _client(stack: NativeStack, source: Source, until: float) -> int:
+    """Read from the source on one connection until the deadline, and return the number of responses."""
     connection, responses = await connect(stack.url(source.component)), 0
     try:
         while responses < MAX_READS // TURNS // CONNECTIONS and time.perf_counter() < until:

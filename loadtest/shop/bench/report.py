@@ -55,6 +55,7 @@ def _rates(results: Results) -> Iterator[str]:
 
 
 def _costs(results: Results, load: Load) -> Iterator[str]:
+    """Yield the rows for CPU time: per order, per component, and of unrelated processes on the host."""
     dual_write = [each.dual_write for each in results.rounds if each.dual_write]
     minimal = [each.minimal for each in results.rounds if each.minimal]
     sides = (load, *(Load.of(turns) if turns else None for turns in (dual_write, minimal)))
@@ -73,7 +74,7 @@ def _costs(results: Results, load: Load) -> Iterator[str]:
 
 
 def _ratios(results: Results) -> Iterator[str]:
-    """Yield the comparisons. Ratios are taken within each round, so a change in host speed affects both sides."""
+    """Yield the comparisons. Ratios are taken within each round, so that a change in host speed cancels out."""
     if pairs := [(each.load, each.minimal) for each in results.rounds if each.minimal]:
         yield from _compared("minimal saga", pairs)
     if pairs := [(each.load, each.dual_write) for each in results.rounds if each.dual_write]:

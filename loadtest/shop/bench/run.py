@@ -1,4 +1,7 @@
-"""Runs the benchmark: single orders first, then rounds of Quicksand, the baseline, the minimal saga and pgbench."""
+"""Runs the benchmark: single orders first, then rounds that measure four systems in turn.
+
+The systems are Quicksand, two baselines (a dual write and the minimal saga), and pgbench running only the saga's SQL.
+"""
 
 import asyncio
 import time
@@ -28,12 +31,15 @@ from shop.history.client_record import Record
 IDLE_ORDERS = 10
 WARM_UP_ORDERS = 200
 ROUNDS = 5
-BASELINE_DIVISOR = 3  # a baseline gets a third of the orders, so that its turns take about as long
+BASELINE_DIVISOR = 3  # a baseline is slower, so it gets a third of the orders and takes about as long
 
 
 @dataclass(frozen=True)
 class Load:
-    """The result of one load. `to_last_mail` and `to_idle` are seconds from the first POST; `cpu` is in seconds."""
+    """The result of placing a batch of orders.
+
+    `to_last_mail` and `to_idle` are seconds from the first POST. `cpu` holds the CPU seconds by component.
+    """
 
     orders: list[Order]
     to_last_mail: float
@@ -63,13 +69,13 @@ class Load:
 
     @property
     def relative_cpu(self) -> float:
-        """CPU time relative to that of the edge, simulators and generator, which cancels out the host's speed."""
+        """CPU time divided by that of the edge, simulators and load generator, to cancel out the host's speed."""
         return self.cpu_ms * self.accepted / 1000 / sum(self.cpu[name] for name in cpu.OUTSIDE)
 
 
 @dataclass(frozen=True)
 class Round:
-    """One turn of each system. The baselines `dual_write` and `minimal` are `None` on a container runtime."""
+    """One measurement of each system. `load` and `curve` are Quicksand's. Containers run no baselines (`None`)."""
 
     load: Load
     dual_write: Load | None
@@ -82,7 +88,7 @@ class Round:
 
 @dataclass(frozen=True)
 class Results:
-    """The results of a run. Latencies are in seconds; `completions` are those at saturation."""
+    """The results of a run, in seconds. `completions` are the times from placed to confirmed, at saturation."""
 
     idle_latencies: list[float]
     rounds: list[Round]
@@ -103,7 +109,7 @@ class Results:
 async def run(
     stack: Stack, orders: int, concurrency: int, rounds: int = ROUNDS, rates: Sequence[float] = (), *, edge: bool = True
 ) -> tuple[Results, list[Line | None]]:
-    """Measure saturation, and latency at these `rates`. Returns the results and the whole client history.
+    """Measure the maximum throughput, and the latency at these `rates`. Returns the results and the client history.
 
     Every second round runs in reverse order, so that a drift in the host's speed favours no system.
     """
@@ -169,7 +175,7 @@ def _without_edge(stack: Stack) -> dict[str, str]:
 async def _baseline(
     kind: type[Baseline], stack: Stack, orders: int, concurrency: int, rates: Sequence[float], *, seed: int
 ) -> tuple[Load, list[latency.Sample]]:
-    """Measure a baseline. The stack's services are frozen meanwhile, because idle ones use CPU too."""
+    """Measure a baseline. The stack's services are frozen meanwhile, because they use CPU even when idle."""
     with kind.running(stack) as baseline:
         baseline.stock(STOCK, PRICE_CENTS)
         shop = Shop(stack, baseline.addresses)

@@ -35,7 +35,7 @@ class OrderRequest(NamedTuple):
 
 
 class Order(Exchange):
-    """The request and response of `POST /orders`. `sent` and `at` are Unix times."""
+    """The request and response of `POST /orders`. `sent` and `at` are their Unix times."""
 
     @property
     def id(self) -> UUID | None:
@@ -48,7 +48,7 @@ class Order(Exchange):
 
 
 class Customer:
-    """Places orders one at a time on one connection, and reconnects for the next order if it breaks."""
+    """Places orders one at a time on one connection, and reconnects for the next order if the connection breaks."""
 
     def __init__(self, edge: str, tokens: Tokens) -> None:
         self._edge = edge
@@ -90,7 +90,7 @@ class Shop:
         self.mailsink = addresses["MAILSINK_URL"]
         self._tokens = Tokens.load(stack.name)
         self._run, self._numbers = uuid4().hex[:12], count()
-        self.history: list[Line] = []  # the client history of `stock`
+        self.history: list[Line] = []  # the requests that `stock()` has made, as lines of the client history
 
     async def stock(self, units_by_sku: Mapping[str, int] = STOCK) -> None:
         """Set the stock, given as units by SKU. Raises `StackError` with the response if the shop rejects it."""

@@ -1,6 +1,6 @@
 """Waits for the benchmark's orders to finish, and reads their timings from the databases as the role `verifier`.
 
-Polling is cheap enough under load: two lookups in partial indexes per database, and no counting until they are empty.
+Polling is cheap under load: two lookups in partial indexes per database. Rows are counted only once both find nothing.
 """
 
 import asyncio
@@ -30,14 +30,15 @@ IN_FLIGHT = {
     "payments": (OPEN, UNPUBLISHED),
     "notifications": (OPEN, UNPUBLISHED),
 }
-# DISTINCT, because a refunded order has three emails, which would make up for orders that have none yet. An order that
-# awaits its customer's confirmation counts as finished, since the services can take it no further.
+# Counts the finished orders. It uses DISTINCT, because the three emails of a refunded order would otherwise hide orders
+# without any. An order that awaits its customer's confirmation counts as finished: the services can take it no further.
 RECORDED = """
     SELECT count(DISTINCT subject) + (SELECT count(*) FROM orders WHERE id > $1 AND action IS NOT NULL)
     FROM inbox WHERE id > $1 AND type LIKE 'notification.%'
 """
 WAITING = "SELECT EXISTS (SELECT FROM payments WHERE id > $1 AND status IN ('requires_action', 'refund_pending'))"
-PARKED = "SELECT EXISTS (SELECT FROM parked WHERE subject > $1)"  # such an event is in the inbox, but not handled
+# A parked (dead-lettered) event is already in the inbox, although it has not been handled.
+PARKED = "SELECT EXISTS (SELECT FROM parked WHERE subject > $1)"
 DECIDED = "SELECT EXISTS (SELECT FROM orders WHERE id = $1 AND status <> 'pending')"
 COMPLETION = """
     SELECT extract(epoch FROM done.created_at - orders.created_at)::float8
@@ -103,7 +104,7 @@ class Watch(Reading):
 
 
 class MailWatch:
-    """The counterpart of `Watch` for a baseline. It polls the mail server, since the email is an order's last step."""
+    """The counterpart of `Watch` for a baseline (a shop without the chassis). It counts the mail server's emails."""
 
     def __init__(self, client: aiohttp.ClientSession, addresses: Mapping[str, str]) -> None:
         self._client = client
@@ -111,7 +112,7 @@ class MailWatch:
         self._before = 0
 
     def mark(self) -> None:
-        """Do nothing, because `wait_until_done` counts from its previous call."""
+        """Do nothing, because `wait_until_done` counts the emails since it was last called."""
 
     async def wait_until_done(self, orders: int) -> None:
         """Wait until this many more emails have arrived. Raises `StackError` on a timeout."""

@@ -15,7 +15,7 @@ from shop.skus import tool_sku
 
 Card = Literal["pays", "declined", "slow", "answer lost"]
 
-# Only the control room sells these, so `verify` can derive their stock from the client history.
+# Only the control room sells these products, so `verify` can derive their stock from the client history.
 PRODUCTS = (
     Product(tool_sku("room-concert"), "Concert", 2_500),
     Product(tool_sku("room-festival"), "Festival", 4_000),
@@ -28,7 +28,7 @@ CARDS: dict[Card, str] = {
     "answer lost": "tok_answer_lost",
 }
 MAX_UNITS = 3
-STOCKED_ORDERS = 300  # each product is stocked with a thousand units
+STOCKED_ORDERS = 300  # restock after this many orders, which cannot use up a product's 1,000 spare units
 EMAIL = "visitor@mail.example"
 
 
@@ -43,6 +43,7 @@ class Customer(Client):
         self._stocked = 0  # the number of orders until the next restocking
 
     async def prepare(self) -> None:
+        """Restock the products before the first order, and again after every `STOCKED_ORDERS` orders."""
         if self._stocked == 0:
             for product in PRODUCTS:
                 await self._shop.stock_up(product)

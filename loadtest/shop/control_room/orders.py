@@ -20,10 +20,10 @@ MAX_DESCRIPTION_LENGTH = 60
 ITEMS = "SELECT id, items FROM orders WHERE id = ANY($1)"
 NAMES = "SELECT sku, name FROM products WHERE sku = ANY($1)"
 COUNTS = "SELECT status, count(*) AS number FROM orders GROUP BY status"
-# An order with an action waits for its customer: it is neither slow nor stuck.
+# Leave out orders with an `action`: they wait for the customer to confirm a charge, and are neither slow nor stuck.
 PENDING = "SELECT count(*) FROM orders WHERE status = 'pending' AND action IS NULL"
 OVERDUE = f"{PENDING} AND action_required_at IS NULL AND created_at < now() - make_interval(secs => $1)"
-REQUESTS = {"after": -1000, "limit": 1000}  # only the end of the provider's log is read
+REQUESTS = {"after": -1000, "limit": 1000}  # query parameters for the last 1,000 entries of the provider's log
 MAILS = "SELECT kind, status, coalesce(reason, '') AS reason FROM notifications WHERE order_id = $1"
 
 
@@ -33,7 +33,7 @@ class Orders(Subjects):
         self._names: dict[str, str] = {}  # by SKU
 
     def ends(self) -> Collection[str]:
-        """Return the events that end a timed saga. The page shows the duration of successful orders only."""
+        """Return the event types that stop an order's timer. The page shows the duration of confirmed orders only."""
         return ("order.confirmed",)
 
     async def describe(self, subjects: Sequence[UUID]) -> dict[UUID, str]:
@@ -47,16 +47,17 @@ class Orders(Subjects):
         return {row["status"]: row["number"] for row in await self.databases.ask("order", COUNTS)}
 
     async def backlog(self, flow: Flow) -> tuple[int, int]:
-        """Count the pending orders, and then those plus the orders whose email is still to be sent."""
+        """Return the number of pending orders, and that number plus the orders whose email is still to be sent."""
         [(pending,)] = await self.databases.ask("order", PENDING)
         return pending, pending + flow.todo.get("mail", 0) + flow.queued("order>notification")
 
     async def overdue(self) -> int:
-        """Count late orders, including those without a waiting event or effect, as after a lost webhook."""
+        """Count the late orders, even those for which no event or effect is waiting, as after a lost webhook."""
         [(orders,)] = await self.databases.ask("order", OVERDUE, SLOW_SECONDS)
         return max(int(orders), await super().overdue())
 
     def is_timed(self, subject: Subject) -> bool:
+        """Whether the order's duration counts. It does not if the order had to wait for its customer."""
         return all(type_ != "payment.action_required" for type_, _, _ in subject.events)
 
     async def _load_names(self, skus: Iterable[str]) -> None:
@@ -73,7 +74,7 @@ class Orders(Subjects):
 
 
 async def details(databases: Databases, http: aiohttp.ClientSession, places: Places, order: UUID) -> dict[str, Any]:
-    """Return an order's emails, its charge (`None` if unknown), and its requests to the provider as steps."""
+    """Return an order's emails, its charge (`None` if unknown), and a timeline step for each call to the provider."""
     mails = [dict(row) for row in await databases.ask("notification", MAILS, order)]
     url = f"{places.simulators['provider']}/v1"
     charge, log = await _read(http, f"{url}/charges/{order}"), await _read(http, f"{url}/requests", **REQUESTS)
@@ -91,7 +92,7 @@ async def _read(http: aiohttp.ClientSession, url: str, **query: int) -> Any:
 
 
 def _attempts(requests: Iterable[dict[str, Any]]) -> Iterator[Step]:
-    """Yield a step per request, sorted by start. The log is in order of completion, so a retry may come first."""
+    """Yield a step per request, sorted by start time, because the provider logs requests as they complete."""
     ended = [(datetime.fromisoformat(request["at"]).timestamp(), request) for request in requests]
     numbers: Counter[str] = Counter()
     for end, request in sorted(ended, key=lambda pair: pair[0] - pair[1]["seconds"]):

@@ -1,4 +1,7 @@
-"""The control room's texts for the shop's invariants (docs/reference/invariants.md). They override built-in ones."""
+"""The control room's texts for the shop's invariants, keyed by their numbers in docs/reference/invariants.md.
+
+Each `Rule` has a title, the guarantee, and the message for a violation. These texts override the built-in ones.
+"""
 
 from quicksand.control_room.rules import Rule
 

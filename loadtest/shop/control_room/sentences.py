@@ -8,12 +8,12 @@ from quicksand.control_room.snapshot import Seen
 
 
 class ShopSentences(Sentences):
-    whole = "The shop"
+    whole = "The shop"  # the name of the whole system in messages
     invitation = "Place an order, and watch its events."
     called: ClassVar[Mapping[str, str]] = {"provider": "the card provider", "mailsink": "the mail server"}
 
     def outages(self, seen: Seen) -> Iterator[Sentence]:
-        """Yield outages by importance: those that stop orders, those that stop emails, then those of added services."""
+        """Yield a message per outage: first those that stop orders, then emails, then any other services."""
         flow = seen.flow
         if problem := service(seen, "order"):
             yield Sentence(f"Order {problem}.", "New orders fail; accepted ones are kept.")

@@ -1,4 +1,4 @@
-"""Describes each simulator's active fault for the control room, or returns "" if there is none."""
+"""Checks that describe a simulator's active fault for the control room. Each returns "" if there is no fault."""
 
 from typing import Any
 
@@ -27,7 +27,7 @@ async def provider(http: aiohttp.ClientSession, url: str) -> str:
 
 
 async def mail_server(http: aiohttp.ClientSession, url: str) -> str:
-    """Read the chaos triggers, which both our simulator and Mailpit report."""
+    """Report whether emails are being rejected, from Mailpit's chaos API, which our simulator also implements."""
     async with http.get(f"{url}/api/v1/chaos") as response:
         found = await response.json() if response.status == 200 else {}
     rejects = any(isinstance(each, dict) and each.get("Probability") for each in found.values())

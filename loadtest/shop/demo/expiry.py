@@ -24,7 +24,7 @@ class ShortTtlInstance:
 
     url: str
     internal_port: int
-    extra: Extra
+    extra: Extra  # the handle of the instance's process or container
 
     async def ready(self) -> None:
         """Wait until the instance is ready. Raises `StackError`."""

@@ -19,7 +19,7 @@ from shop.history.lines import ACCEPTED
 
 CUSTOMER = "demo"
 EMAIL = "demo@mail.example"
-SPARE_UNITS = 1_000  # units to stock beyond those that earlier runs have sold
+SPARE_UNITS = 1_000  # units to stock in addition to those that earlier runs have reserved or sold
 POLL_SECONDS = 0.02
 TIMEOUT_SECONDS = 60
 

@@ -22,16 +22,16 @@ PRODUCTS = (
     Product(FESTIVAL, "Festival, one day", 12_900),
 )
 SLOW_MS = 1500
-"""Long enough to cancel during the charge, but below the payment service's timeout."""
+"""The provider's delay: long enough to cancel during the charge, but below the payment service's timeout."""
 
 
 @dataclass(frozen=True)
 class Stage:
-    """The context of a scenario. `provider` is a URL. Only `expired` needs `stack` and the extra order instance."""
+    """The context of a scenario. `provider` is a URL. Only the scenario `expired` needs `stack` and `short_ttl`."""
 
     shop: Shop
     provider: str
-    chains: Chains
+    chains: Chains  # reads an order's events and effects from the services' databases
     stack: Stack | None
     short_ttl: ShortTtlInstance | None
 

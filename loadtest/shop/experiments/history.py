@@ -19,8 +19,8 @@ from shop.experiments.scaling import run_load
 
 TURNS = 6
 LINE = "{:>12}{:>17}{:>18}"
-DAYS = 6  # the outbox's retention is seven days
-# One row for each past order, with an identifier that begins with its time (RFC 9562, version 7).
+DAYS = 6  # the past orders span this many days, which is within the outbox's retention of seven days
+# One row for each past order, with a UUIDv7 that encodes the order's time.
 PAST = """
     CREATE TEMPORARY TABLE past AS
     SELECT n, at, CAST(lpad(to_hex(CAST(extract(epoch FROM at) * 1000 AS bigint)), 12, '0')
@@ -88,6 +88,7 @@ class Measured:
         self.turns: list[Load] = []
 
     def turn(self, orders: int) -> None:
+        """Run one load on the stack, and record the result."""
         load, history = uvloop.run(run_load(self.stack, orders))
         self.turns.append(load)
         self.history += history
@@ -139,7 +140,7 @@ def main() -> None:
     parser.add_argument("--stack", default="history", help="name of the temporary stacks")
     arguments = parser.parse_args()
     with sentences(), own_stack(arguments.stack) as one:
-        one.up()  # before the other one looks for free ports
+        one.up()  # start it first, so that the second stack does not pick the same free ports
         with own_stack(f"{arguments.stack}-past") as other:
             other.up()
             empty, full = Measured(one), Measured(other)

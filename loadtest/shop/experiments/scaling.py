@@ -22,13 +22,14 @@ from shop.bench.run import WARM_UP_ORDERS, Load, measure_load, own_stack, place_
 from shop.bench.shop import Shop
 from shop.bench.watch import Watch
 
-ROOT = Path("/sys/fs/cgroup")
-PERIOD_US = 20_000  # short, so that a throttled process resumes soon
+ROOT = Path("/sys/fs/cgroup")  # the root of the cgroup hierarchy
+PERIOD_US = 20_000  # the CPU quota's period; short, so that a throttled process resumes soon
 CLEANUP_SECONDS = 5.0  # the time allowed for the kernel to remove an exited process from its cgroup
 REPLICAS = (1, 2, 4)
 CONCURRENCY = 64
 POLL_SECONDS = 0.1
 REBALANCE_TIMEOUT_SECONDS = 60.0
+# The number of partitions that each live instance holds.
 SHARES = """
     SELECT count(number) FROM members LEFT JOIN partitions ON holder = name AND active
     WHERE expires_at > now() OR name = ALL(SELECT holder FROM partitions)  -- a lone replica writes no heartbeats
@@ -67,8 +68,8 @@ def _limit(pid: int, group: Path, limits: dict[str, str]) -> None:
 
 
 def _release(pid: int, group: Path, parent: Path) -> None:
-    """Remove the cgroup. Its process continues without a limit."""
-    with suppress(ProcessLookupError):  # it has ended
+    """Remove the cgroup. The process continues without a limit."""
+    with suppress(ProcessLookupError):  # the process has ended
         (parent / "cgroup.procs").write_text(str(pid))
     deadline = time.monotonic() + CLEANUP_SECONDS
     while group.is_dir():

@@ -17,7 +17,7 @@ from quicksand.load.statistics import percentile
 
 ORDERS = 20_000
 CUSTOMERS = 1_000
-LOAD = 0.7
+LOAD = 0.7  # the average utilization of a partition
 SERVICE_SECONDS = 0.02  # the time that a partition needs for one order
 SAMPLE_SECONDS = 1.0  # the interval at which queue depths are sampled
 PARTITIONS = 4
@@ -72,6 +72,7 @@ def simulate(partitions: Partitions, orders: Iterator[Arrival]) -> Outcome:
 
 
 def row(name: str, partitions: int, before: Outcome | None, *, skewed: bool) -> tuple[str, Outcome]:
+    """Simulate one case, and return its table row and outcome. `before` is the outcome with one partition fewer."""
     found = simulate(Partitions(partitions, strategy_of(name)), arrivals(PARTITIONS, skewed=skewed))
     settled = sum(len(homes) == 1 for homes in found.homes.values()) / len(found.homes)
     moved = "" if before is None or settled < 1 else f"{_moved(before, found):.0%}"

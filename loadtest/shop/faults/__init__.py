@@ -9,7 +9,7 @@ from shop.faults.simulated import Simulated
 
 KINDS = (Customer, Simulated)
 RECOVERY = OrderRecovery
-CALLED = {"provider": "the card provider", "mailsink": "the mail server"}
+CALLED = {"provider": "the card provider", "mailsink": "the mail server"}  # how messages name the simulators
 
 _UNRELIABLE = {
     "webhook_delay_ms": 3000,
@@ -21,6 +21,7 @@ _UNRELIABLE = {
 SCENARIOS = {"confirmations": Scenario("confirmations", (Simulated(simulator="provider", faults=_UNRELIABLE),))}
 
 _NEWEST = "FROM orders ORDER BY id DESC LIMIT 1"
+# Gray failures: locks and bugs that stall some of the orders while every service still looks healthy.
 GRAY = (
     Locked(service="order", lock=f"SELECT FROM stock WHERE sku = (SELECT items->0->>'sku' {_NEWEST}) FOR UPDATE"),
     Locked(service="order", lock="SELECT FROM orders WHERE status = 'pending' FOR UPDATE SKIP LOCKED"),

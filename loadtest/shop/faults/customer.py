@@ -1,4 +1,4 @@
-"""A gray failure in which one customer's traffic differs from everybody else's."""
+"""A fault for drills: one customer sends unusual traffic, while every component stays up."""
 
 import asyncio
 import time
@@ -29,8 +29,8 @@ POLL_SECONDS, POLLS = 0.5, 20
 class Customer(Fault):
     """An extra customer who places `orders` orders per second in an open loop, and reads each one `reads` times.
 
-    The orders use a separate product, and are not in the load's client history. The customer pays with `card`, confirms
-    at the bank if asked, and with `cancels` cancels each order once it is no longer pending.
+    The orders use a separate product, and are not in the load test's client history. The customer pays with `card` and
+    confirms at the bank if asked. If `cancels` is set, the customer cancels each order once it is no longer pending.
     """
 
     customer: str

@@ -1,4 +1,4 @@
-"""Reads the outcomes and latencies of a load's orders from the databases."""
+"""Reads the outcomes and latencies of a load test's orders from the databases."""
 
 from collections.abc import Collection, Iterable
 from typing import NamedTuple
@@ -16,6 +16,7 @@ ENDS = """
 STATUSES = "SELECT id, status FROM orders WHERE id = ANY($1)"
 PAYMENTS = "SELECT id, status FROM payments WHERE id = ANY($1)"
 PARKED = "SELECT subject FROM parked WHERE subject = ANY($1)"
+# The pairs of order status and payment status that are final and consistent.
 SETTLED = {("confirmed", "captured"), *(("cancelled", status) for status in ("declined", "voided", "refunded"))}
 
 
@@ -32,7 +33,7 @@ class Orders(Reading):
         return {id_: End(*rest) for id_, *rest in await self._connections["orders"].fetch(ENDS, ids)}
 
     async def unsettled(self, ids: Collection[UUID]) -> set[UUID]:
-        """Return the orders that have no outcome, a payment that does not match it yet, or a parked event."""
+        """Return the orders that have no outcome, a payment that does not match the outcome yet, or a parked event."""
         orders = await self._connections["orders"].fetch(STATUSES, ids)
         payments = {row["id"]: row["status"] for row in await self._connections["payments"].fetch(PAYMENTS, ids)}
         found = {id_ for id_, status in orders if (status, payments.get(id_)) not in SETTLED}
@@ -42,7 +43,10 @@ class Orders(Reading):
 
 
 def latencies(placed: Iterable[Placed], ends: dict[UUID, End]) -> list[float]:
-    """Seconds from POST to outcome, of the orders that were accepted and ended as their card or customer decided."""
+    """Return the seconds from POST to outcome of the orders that were confirmed, or cancelled for a valid reason.
+
+    The valid reasons are a request by the customer, and a test card that is always declined.
+    """
     found = []
     for one in placed:
         if one.order_id is None or (end := ends.get(one.order_id)) is None:

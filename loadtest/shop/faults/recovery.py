@@ -1,4 +1,4 @@
-"""Measures the shop's recovery in a drill. It follows the load's orders, so the drill places none itself."""
+"""Measures the shop's recovery in a drill, by following the orders of the load test that runs during the drill."""
 
 import asyncio
 import time
@@ -13,15 +13,17 @@ from shop.faults.outcomes import Orders, latencies
 from shop.history.lines import Placed
 
 GOOD_CARD = "tok_ok"
-COMPLETION_SECONDS = 2 * USUAL_SECONDS  # some of the load's cards are slow on purpose
+# Twice the time allowed for a normal order, because some test cards are slow on purpose.
+COMPLETION_SECONDS = 2 * USUAL_SECONDS
 
 
 class OrderRecovery(Recovery):
-    """Samples recovery by polling the newest order with a good card through the edge."""
+    """Samples recovery by polling, through the edge, the newest order that was placed with a good card."""
 
     pause_seconds = POLL_SECONDS
 
     def starts(self, request: Request) -> bool:
+        """Whether the request started a saga."""
         return isinstance(request, Placed) and request.accepted
 
     async def sample(self, newest: Sequence[Request]) -> Sample | None:
@@ -29,7 +31,7 @@ class OrderRecovery(Recovery):
         return Sample(plain[-1].at, await self._is_completed(plain[-1])) if plain else None
 
     async def completed(self, begun: float, over: float) -> Sequence[bool]:
-        """Return, for each order sent in this period, whether it ended in time as its card or customer decided."""
+        """Return, for each order sent from `begun` until `over`, whether it reached its expected outcome in time."""
         await asyncio.sleep(over + COMPLETION_SECONDS - time.time())
         requests = await asyncio.to_thread(requests_since, self._told, begun)
         placed = [one for one in requests if isinstance(one, Placed) and one.sent < over]

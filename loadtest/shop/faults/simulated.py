@@ -11,8 +11,9 @@ from quicksand.clients.http import ask, session
 from quicksand.drill.faults import Fault, marked
 from quicksand.stack import Stack, StackError
 
+# By simulator: the variable that holds its URL, and the path at which its faults are set.
 FAULTS_AT = {"provider": ("PROVIDER_URL", "/faults"), "mailsink": ("MAILSINK_URL", "/api/v1/chaos")}
-LEASE_SECONDS, RENEW_SECONDS = 30, 5  # the fault expires in the simulator if the drill is killed
+LEASE_SECONDS, RENEW_SECONDS = 30, 5  # a fault is leased, so that it expires if the drill is killed
 PROVIDER_DESCRIPTIONS = {
     "down": "is down",
     "latency_ms": "responds {} ms late",
@@ -49,7 +50,8 @@ class Simulated(Fault):
 
     @asynccontextmanager
     async def at_work(self, stack: Stack) -> AsyncIterator[None]:
-        # The provider exports its own metric of active faults.
+        """Keep the fault active during the block, and remove it afterwards."""
+        # Mark the mail server's fault for the dashboards. The provider needs no mark: it reports its faults itself.
         mark = nullcontext() if self.simulator == "provider" else marked(stack, "errors", "mailsink")
         stop = asyncio.Event()
         try:
@@ -60,7 +62,7 @@ class Simulated(Fault):
                     yield
             finally:
                 stop.set()
-                await renewing  # a cancelled request could still arrive after the repair
+                await renewing  # do not cancel the task: its request could still arrive after the repair
         finally:
             await self.repair(stack)
 

@@ -28,7 +28,7 @@ class Size:
     cpu_ms: dict[str, float]
 
     def cores(self, *components: str) -> float:
-        # Rounded, because a floating-point error just above a whole number would cost another instance.
+        # Round, because a floating-point error just above a whole number would make `instances` add an instance.
         return round(self.rate * sum(self.cpu_ms[name] for name in components) / 1000 / UTILIZATION, 6)
 
     def instances(self, *services: str) -> int:

@@ -8,13 +8,15 @@ from shop.generated.markdown import render
 from shop.isolation import table
 
 GUIDE, CATALOGUE, ISOLATION = "docs/how-to/drills.md", "docs/reference/drills.md", "docs/concepts/fault-isolation.md"
-PATTERNS = [GUIDE, CATALOGUE, ISOLATION, "docs/drills.md"]  # the last is a released path, which a merge can bring back
+# The last path is where earlier releases had the guide. It is listed so that a copy that a merge brings back is
+# removed.
+PATTERNS = [GUIDE, CATALOGUE, ISOLATION, "docs/drills.md"]
 
 
 def files() -> dict[str, str]:
-    pictured = {file.stem for file in pictures.DIRECTORY.glob("*.png")}  # a drill that is new has no picture
+    pictured = {file.stem for file in pictures.DIRECTORY.glob("*.png")}  # a new drill has no picture yet
     known = drills()
-    inapplicable = [name for name in sources(SERVICES) if name not in known]  # other pages link to them
+    inapplicable = [name for name in sources(SERVICES) if name not in known]  # still listed, because pages link to them
     return {
         GUIDE: render("drills", drills=known.values()),
         CATALOGUE: render("catalogue", drills=known.values(), inapplicable=inapplicable, pictured=pictured),

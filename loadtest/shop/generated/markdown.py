@@ -12,7 +12,7 @@ ALERT = re.compile(r"([A-Z]\w+)(?: \(lab\))?")
 
 
 def render(name: str, **values: object) -> str:
-    """Renders NAME.md.jinja, which may also call `anchor`, `runbooks` and `bullet`."""
+    """Render NAME.md.jinja. The template may also call `anchor`, `runbooks` and `bullet`."""
     source = Path(__file__).with_name(f"{name}.md.jinja").read_text()
     template = Template(source, trim_blocks=True, keep_trailing_newline=True, undefined=StrictUndefined)
     return str(template.render(values, anchor=_anchor, runbooks=_runbooks, bullet=_bullet))
@@ -23,6 +23,7 @@ def _anchor(heading: str) -> str:
 
 
 def _runbooks(alerts: Iterable[str]) -> str:
+    """Format the alerts as a list of links to their runbooks."""
     return ", ".join(ALERT.sub(r"[\1](../runbooks/\1.md)", alert) for alert in alerts) or "none"
 
 

@@ -1,4 +1,4 @@
-"""Copies the edge's stylesheet for the simulators' pages, because their images contain only services/."""
+"""Copies the edge's stylesheet for the simulators' pages, because the simulators' images contain only services/."""
 
 from quicksand.base.checkout import CHECKOUT
 

@@ -1,4 +1,4 @@
-"""The shop's client history in memory, grouped by kind of line."""
+"""The shop's client history (the clients' log of requests and responses) in memory, grouped by kind of line."""
 
 from collections import defaultdict
 from collections.abc import Iterable, Iterator
@@ -12,7 +12,7 @@ from quicksand.clients.history import Fault, Line, Recorder, record_fault, strea
 from shop.history import lines
 from shop.history.lines import OK, Placed, ProductPut
 
-__all__ = ["Price", "Record", "Recorder", "Shelf", "read", "record_fault", "stream"]  # releases had all of them here
+__all__ = ["Price", "Record", "Recorder", "Shelf", "read", "record_fault", "stream"]  # re-exported for compatibility
 
 LineT = TypeVar("LineT")
 Price = tuple[int, str]  # cents and currency
@@ -40,7 +40,7 @@ class Record:
 
     @cached_property
     def accepted(self) -> dict[UUID, Placed]:
-        """The first accepting response of each order, with `sent` moved back to the first attempt with its key."""
+        """The first 202 response for each order. Its `sent` is the time of the first attempt with the same key."""
         found: dict[UUID, Placed] = {}
         first: dict[tuple[str, str], float] = {}
         for placed in self.placed:
@@ -81,15 +81,15 @@ class Shelf:
         return {(put.price_cents, put.currency) for put in self._between(sku, sent, at)}
 
     def pieces(self, sku: str) -> set[int]:
-        """Return the possible final values of the product's `stocked`."""
+        """Return the values that the product's `stocked` (its total units) may have at the end of the history."""
         return {put.stocked for put in self._between(sku, float("inf"), float("inf"))}
 
     def ever(self, sku: str, at: float) -> set[Price]:
-        """Return every price that was submitted until `at`."""
+        """Return every price that had been submitted by the time `at`."""
         return {(put.price_cents, put.currency) for put in self._puts.get(sku, ()) if put.sent <= at}
 
     def covers(self, sku: str, since: float) -> bool:
-        """Whether an update was acknowledged by `since`, so that the history has every price that a cache may hold."""
+        """Whether an update was acknowledged by `since`. If so, the history has all the prices from then on."""
         return any(put.status == OK and put.at <= since for put in self._puts.get(sku, ()))
 
     def _between(self, sku: str, sent: float, at: float) -> list[ProductPut]:
@@ -98,7 +98,7 @@ class Shelf:
         done = [put for put in puts if put.status == OK and put.at <= sent]
         if not done:
             return []  # the product may be older than the history
-        newest = max(put.sent for put in done)  # updates that ended before this one began are overwritten
+        newest = max(put.sent for put in done)  # this update overwrote all that ended before it was sent
         return [put for put in puts if put.sent <= at and (put.at >= newest or unknown(put.status))]
 
 

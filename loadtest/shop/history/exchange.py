@@ -10,14 +10,14 @@ from quicksand.clients.history import READING, REPLAYED, SERVED_BY, TOKEN, Excha
 from shop.history import lines
 from shop.history.lines import ACCEPTED, OK
 
-__all__ = ["CURRENCY", "TOKEN", "Exchange", "line"]  # releases had `TOKEN` and `Exchange` here
+__all__ = ["CURRENCY", "TOKEN", "Exchange", "line"]  # `TOKEN` and `Exchange` are re-exported for compatibility
 
 CURRENCY = "EUR"  # the default for a product
-ROUTES = ("orders", "products", "payments", "notifications")
+ROUTES = ("orders", "products", "payments", "notifications")  # the first path segments of the shop's own API
 
 
 def line(exchange: Exchange) -> Line | None:
-    """Return the line for an exchange, or `None` if no invariant concerns it.
+    """Return the history line for an exchange, or `None` if no invariant needs the exchange.
 
     Raises `ValidationError` if a successful response does not match the shop's API.
     """
@@ -40,7 +40,7 @@ def line(exchange: Exchange) -> Line | None:
             _body_of(exchange) and (overview := _overview(_body_of(exchange), parts, query)) is not None
         ):
             kind, specific = lines.Overview, overview
-        case method, [first, *_]:  # of the rest, only commands to services that a user has added are recorded
+        case method, [first, *_]:  # other requests are recorded only if they are commands to a service outside the shop
             return None if method in READING or first in ROUTES else default_line(exchange)
     return _build(kind, _common_fields(exchange) | specific, exchange.status)
 
@@ -55,12 +55,12 @@ def _build(kind: type[Line], known: dict[str, Any], status: Status) -> Line | No
 
 
 def _overview(body: dict[str, Any], path: list[str], query: str) -> dict[str, Any] | None:
-    """Return the fields of an `Overview` that the response lacks or names differently; `None` for another path."""
+    """Return the `Overview` fields that cannot be copied by name from the body, or `None` if the path has none."""
     match path:
         case ["orders"]:
             return {}
         case ["orders", order_id, "timeline"]:
-            parts = {name: body.get(name) or () for name in ("payments", "notifications")}  # null if missing
+            parts = {name: body.get(name) or () for name in ("payments", "notifications")}  # null if a service was down
             return {"order_id": order_id, "orders": [body.get("order")], **parts}
         case ["payments" | "notifications"]:
             return {"order_id": dict(parse_qsl(query)).get("order_id")}
@@ -68,7 +68,7 @@ def _overview(body: dict[str, Any], path: list[str], query: str) -> dict[str, An
 
 
 def _order(exchange: Exchange) -> dict[str, Any]:
-    """Extract the order from the request. A malformed body gives {}, because `verify` does not judge it."""
+    """Extract the order from the request. A malformed body gives {}, because `verify` ignores such requests."""
     try:
         items = {line["sku"]: line["quantity"] for line in exchange.body["items"]}
         card = {"email": exchange.body["email"], "payment_token": exchange.body["payment_token"]}

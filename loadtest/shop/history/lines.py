@@ -8,7 +8,7 @@ from uuid import UUID
 from pydantic import AfterValidator, Field, model_validator
 from pydantic.dataclasses import dataclass
 
-from quicksand.clients.history import STRICT, Fault, Line, Request, Status, unknown  # noqa: F401  released names
+from quicksand.clients.history import STRICT, Fault, Line, Request, Status, unknown  # noqa: F401  re-exported
 from shop.history.spellings import normalize
 
 ACCEPTED, OK = 202, 200
@@ -19,7 +19,10 @@ Currency = Annotated[Code, AfterValidator(str.upper)]
 
 @dataclass(frozen=True, slots=True, kw_only=True, config=STRICT)
 class Placed(Request):
-    """POST /orders. The fields from `order_id` on come from a 202; `replayed` marks a stored response to a retry."""
+    """POST /orders. `order_id` and the fields below it are set only after a 202 response.
+
+    `replayed` is true if the shop answered a retry with the stored response.
+    """
 
     kind: Literal["placed"] = "placed"
     key: Name
@@ -56,14 +59,14 @@ class Placed(Request):
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class ActionShown:
-    """The action that an order asks of its customer. Its `client_secret` is not recorded."""
+    """What the customer must do to confirm a payment. The response's `client_secret` is not recorded."""
 
     url: str | None = None
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class OrderShown:
-    """An order in a response. Other fields are dropped, as in `PaymentShown` and `NotificationShown`."""
+    """An order as a response showed it. The `*Shown` classes keep only the fields that `verify` checks."""
 
     id: UUID
     status: str
@@ -99,7 +102,7 @@ class NotificationShown:
 class Cancelled(Request):
     """POST /orders/{id}/cancel, or /orders/staff/{id}/cancel with a member of staff as `customer`.
 
-    `order` is the response's body, and `shown` its status.
+    `order` is the response's body, and `shown` is the order's status in that body.
     """
 
     kind: Literal["cancelled"] = "cancelled"
@@ -111,7 +114,7 @@ class Cancelled(Request):
 
 @dataclass(frozen=True, slots=True, kw_only=True, config=STRICT)
 class OrderSeen(Request):
-    """GET /orders/{id}. `order` is the response's body, and `shown` its status.
+    """GET /orders/{id}. `order` is the response's body, and `shown` is the order's status in that body.
 
     `token` says whether the request had the client's latest consistency token. `served_by` names the database node.
     """
@@ -129,7 +132,7 @@ class OrderSeen(Request):
 
 @dataclass(frozen=True, slots=True, kw_only=True, config=STRICT)
 class Overview(Request):
-    """A 200 response to GET /orders (without `order_id`), an order's timeline, /payments or /notifications."""
+    """A 200 response to GET /orders, /payments, /notifications or an order's timeline. /orders has no `order_id`."""
 
     kind: Literal["overview"] = "overview"
     customer: Name
@@ -159,7 +162,7 @@ class ProductPut(Request):
 
 @dataclass(frozen=True, slots=True, kw_only=True, config=STRICT)
 class ProductSeen(Request):
-    """GET /products/{sku}."""
+    """GET /products/{sku}. `token` says whether the request had the client's latest consistency token."""
 
     kind: Literal["product_seen"] = "product_seen"
     sku: Code

@@ -1,4 +1,7 @@
-"""Stores the shop's client history in a spool on disk, indexed by order, so that `verify` can read it in slices."""
+"""Stores the shop's client history in a spool (a temporary store on disk), indexed by order.
+
+`verify` then reads the history in slices, which are ranges of order ids, to bound its memory.
+"""
 
 from collections.abc import Iterator, Sequence
 from uuid import UUID
@@ -17,6 +20,7 @@ def store(lines: Sequence[Line], spool: Spool) -> None:
     """Add these lines to the spool, each under its order."""
     spool.add(row for line in lines for row in _rows(line))
     placed = (line for line in lines if isinstance(line, Placed) and line.accepted)
+    # File all requests with an idempotency key under the order that the key created.
     spool.own((key_name(*line.identity), line.order_id) for line in placed if line.order_id)
 
 
@@ -33,7 +37,7 @@ def _rows(line: Line) -> Iterator[Row]:
             yield Row(line.order_id.bytes, "line", dump(line))
         case Overview():
             yield from (Row(id_.bytes, "line", dump(part)) for id_, part in line.by_order())
-        case ProductSeen() | StockSeen():  # these concern no order, so any slice can check them
+        case ProductSeen() | StockSeen():  # these concern no order, so spread them over the slices by their time
             yield Row(subject_of(str(line.at)), "line", dump(line))
 
 
@@ -43,13 +47,14 @@ def read_common(spool: Spool) -> Record:
 
 
 def read(spool: Spool, subjects: Slice | list[UUID], common: Record) -> tuple[Record, list[Placed]]:
-    """Read the history of these orders, and all requests with their idempotency keys. Call `spool.sort` first.
+    """Read the history of these orders, and every request that used one of their idempotency keys.
 
-    All requests with one key are in the same slice, even if their responses name different orders, or none.
+    Call `spool.sort` first. Requests with the same key are always in the same slice, whichever order they name.
     """
     found = spool.read(subjects)
     attempts = ATTEMPTS.validate_json(array(found["attempt"]))
-    unaccepted = (line for line in attempts if not line.accepted)  # a first attempt may have fixed the price
+    # Include failed attempts, because such an attempt may have created the order, at the price of that time.
+    unaccepted = (line for line in attempts if not line.accepted)
     return Record([*common, *unaccepted, *map(parse, found["line"])]), attempts
 
 

@@ -32,5 +32,5 @@ def address(text: str) -> str:
 
 
 def matches(shown: str, wanted: str) -> bool:
-    """Whether a mail server's recipient matches a normalized address. Mailpit unquotes it; the mail sink does not."""
+    """Whether a mail server's recipient matches a normalized address. Only some servers strip its quotes."""
     return wanted in (shown, address(shown))

@@ -1,4 +1,4 @@
-"""The shop's invariants on orders, money, stock and emails. This module exports the hooks that `verify` calls."""
+"""The shop's invariants on orders, money, stock and emails. This module exports the functions that `verify` calls."""
 
 from shop.history.on_disk import store
 from shop.invariants.asynchronous import POLLS

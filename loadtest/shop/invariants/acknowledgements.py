@@ -11,7 +11,7 @@ from shop.history.lines import Placed
 from shop.invariants.amounts import format_amount
 from shop.invariants.rows import Facts, Key, Order
 
-KEY_RETENTION = timedelta(days=7)  # the services forget keys after this
+KEY_RETENTION = timedelta(days=7)  # the services delete idempotency keys after this time
 NO_RECORD = "no client history: give one with --told FILE"
 OTHER_ADDRESS = "the order's email address differs from the one in the request"
 
@@ -39,7 +39,7 @@ def check_indeterminate(facts: Facts) -> Result:
     if not facts.whole.recorded:
         return Result(9, "indeterminate", asked=False, remark=NO_RECORD)
     placed = facts.attempts
-    acknowledged = {line.identity for line in placed if line.accepted}  # a rejected retry would prove nothing
+    acknowledged = {line.identity for line in placed if line.accepted}  # only a 202 settles the outcome
     unanswered = {line.identity: line for line in placed if line.indeterminate}
     unknown = {identity: line for identity, line in unanswered.items() if identity not in acknowledged}
     found = [(line, facts.keys[identity].order_id) for identity, line in unknown.items() if identity in facts.keys]

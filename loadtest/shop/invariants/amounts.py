@@ -1,6 +1,6 @@
 """Formats amounts as emails and reports must show them, independently of the services' code, which is under test.
 
-Source: ISO 4217, list one of 2026-01-01, column "Minor unit". Currencies without an entry there have two decimals.
+Source: ISO 4217, list one of 2026-01-01, column "Minor unit". Currencies that are not in `DECIMALS` have two decimals.
 """
 
 DECIMALS = {

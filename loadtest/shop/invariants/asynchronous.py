@@ -1,7 +1,8 @@
 """Checks payments with a delayed result: a confirmation at the bank (3-D Secure), or a pending or failed refund.
 
-A payment may wait for minutes or days, and the provider may know its result before the service does. That is no
-violation as long as the service keeps polling the provider, and has not ignored a response.
+A payment may wait for minutes or days, and the provider may know the result before the payment service does. The wait
+is no violation as long as the service keeps polling the provider, and has not ignored a response.
+Excused orders, whose violations an operator has declared as expected, are skipped.
 """
 
 import json
@@ -24,7 +25,7 @@ ROUNDING = timedelta(milliseconds=1)
 
 
 def check_waiting(facts: Facts) -> Result:
-    """Invariant 3: a payment waits only for an unreported result, and its id and refund match the provider's."""
+    """Invariant 3: a payment waits only until the provider reports a result. Its id and refund match the provider's."""
     counts = Counter(WAITING[row.status] for row in facts.payments.values() if row.status in WAITING)
     for order in facts.orders.values():
         counts.update(_count_labels(facts, order))
@@ -85,7 +86,7 @@ def _describe_payment(facts: Facts, payment: Payment) -> str:
 
 
 def check_actions(facts: Facts) -> Result:
-    """Invariant 16: a customer confirms only if the bank asked, and gets the bank's URL and the published time."""
+    """Invariant 16: a customer is asked to confirm only if the bank asked, with the bank's URL and enough time."""
     result = Result(16, "statements")
     judged = (order for order in facts.orders.values() if not facts.excused(order.id))
     result.judge(judged, partial(_action_violations, facts), _describe_order)

@@ -1,4 +1,4 @@
-"""Reads the provider simulator's list of charges, which has what the ledger lacks: ids, and unfinished refunds."""
+"""Reads the provider simulator's list of charges. Unlike the ledger, the list has charge ids and unfinished refunds."""
 
 from collections.abc import Callable
 
@@ -15,7 +15,10 @@ SPOOLED = TypeAdapter(list[tuple[str, Charge]])
 
 
 async def read(client: aiohttp.ClientSession, url: str, spool: Spool, advance: Callable[[int], None]) -> bool:
-    """Copy the list to the spool. Return False if the simulator is too old to have one. Raises `StackError`."""
+    """Copy the list to the spool (a temporary store on disk), and report the progress to `advance`.
+
+    Returns False if the simulator is too old to list its charges. Raises `StackError`.
+    """
     after: str | None = ""
     while after is not None:
         try:
@@ -29,6 +32,7 @@ async def read(client: aiohttp.ClientSession, url: str, spool: Spool, advance: C
 
 
 def encoded(listed: dict[str, object]) -> bytes:
+    """Serialize a listed charge for the spool."""
     return to_json((listed["key"], [listed[name] for name in Charge._fields]))
 
 

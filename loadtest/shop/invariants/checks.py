@@ -1,4 +1,7 @@
-"""Runs all of the shop's checks, on a snapshot or on the window of a live run."""
+"""Runs all of the shop's checks, on a database snapshot or on the recent time window of `verify --live`.
+
+To bound memory, the orders are checked in slices (ranges of ids).
+"""
 
 from collections import Counter
 from collections.abc import AsyncGenerator, AsyncIterator, Iterator, Sequence
@@ -55,7 +58,7 @@ async def pending(databases: Node) -> int:
 
 
 async def unfinished(databases: Node, subjects: Sequence[UUID] | None) -> dict[UUID, datetime]:
-    """Return the orders that `pending` counts, each with the time since which it has waited for the services."""
+    """Return the orders that `pending` counts, each with the time at which it began to wait for the services."""
     return {row[0]: row[1] for row in await Scoped(databases["order"], subjects, {"orders": "id"}).fetch(UNFINISHED)}
 
 
@@ -112,7 +115,7 @@ async def _check_all(snapshot: Snapshot) -> AsyncGenerator[Result]:
 
 async def _check_window(window: Window) -> AsyncGenerator[Result]:
     window.unseen += live.UNSEEN
-    window.timeless.add(4)  # the stock is always checked as a whole
+    window.timeless.add(4)  # invariant 4 checks the current stock, whatever the time window
     async with live.reading(window) as reading:
         with liveness(window.bounds, recorded=window.recorded) as waits:
             totals = Totals(waits)
@@ -123,7 +126,8 @@ async def _check_window(window: Window) -> AsyncGenerator[Result]:
                 results = _check_slice(found, losses, window.addresses)
                 return [*results, emitted.check_forgotten(found.whole), check_statements(found.whole)]
 
-            for result in await check_batch(empty_batch := await window.batch({}, window.now)):  # lists every invariant
+            # Check an empty batch first, so that the report lists every invariant even if there are no orders.
+            for result in await check_batch(empty_batch := await window.batch({}, window.now)):
                 yield result
             async for result in window.judge(check_batch):
                 yield result

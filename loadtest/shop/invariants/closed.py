@@ -1,4 +1,4 @@
-"""Checks whether the shop accepts orders now, since every invariant can hold while it is down."""
+"""Checks whether the shop accepts orders now, because all invariants can hold even while the shop is down."""
 
 from dataclasses import replace
 
@@ -21,5 +21,5 @@ async def conclude(report: Report, addresses: Addresses) -> Report:
 
 
 async def reason(edge: str) -> str:
-    """Return why orders fail, or "" if a probe reaches the order service, which rejects it for lack of a token."""
+    """Return why orders fail, or "" if the order service is reachable. The probe has no token, so it orders nothing."""
     return await outage.reason(edge, "POST", "/orders", "an order")

@@ -1,7 +1,7 @@
 """Extracts what a recipient reads in an email: its text part, and the visible text of its HTML part.
 
-The API's listing has only snippets, which Mailpit takes from the HTML part, so the raw emails are fetched. That does
-not mark them as read.
+The mail server's listing has only snippets, which Mailpit takes from the HTML part, so this module fetches the raw
+emails. Fetching them does not mark them as read.
 """
 
 import asyncio
@@ -20,7 +20,8 @@ from quicksand.clients.http import NotThereError, ask
 
 CONNECTIONS = 8
 INVISIBLE = re.compile(r"<!--.*?-->|<(head|style|script)\b.*?</\1\s*>", re.DOTALL | re.IGNORECASE)
-INLINE_TAG = re.compile(r"</?(?:a|b|code|em|font|i|small|span|strong|u)\b[^>]*>", re.IGNORECASE)  # no word breaks
+# Inline tags do not separate words, so they are removed. Any other tag becomes a space.
+INLINE_TAG = re.compile(r"</?(?:a|b|code|em|font|i|small|span|strong|u)\b[^>]*>", re.IGNORECASE)
 TAG = re.compile(r"<[a-zA-Z/!][^>]*>")
 
 

@@ -8,7 +8,7 @@ from shop.invariants.rows import Facts, GlobalFacts
 
 
 def check_forgotten(whole: GlobalFacts) -> Result:
-    """Invariant 10: report handled events that had no effect, which the order's later expiry would hide."""
+    """Invariant 10: report events that a service handled without any effect. The order's expiry would hide the bug."""
     result = Result(10, "deliveries")
     result.blame_each(
         (message, name) for message, name in whole.forgotten if name.removeprefix("order ") not in whole.excused
@@ -17,7 +17,7 @@ def check_forgotten(whole: GlobalFacts) -> Result:
 
 
 def check_versions(facts: Facts) -> Result:
-    """Invariant 10: the outbox has as many events as each aggregate's `version` says that it emitted."""
+    """Invariant 10: the outbox has as many events for each aggregate as the aggregate's `version` has counted."""
     result = Result(10, "deliveries")
     emitted = {
         "order": Counter({row.id: row.version for row in facts.orders.values()}),

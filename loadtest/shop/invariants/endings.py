@@ -13,9 +13,12 @@ from shop.invariants.rows import CLOCK_SKEW, Facts, Order
 REQUESTED = ("customer_request", "staff_request")
 REASONS = (*REQUESTED, "expired", "payment_declined", "provider_unavailable")
 MARGIN = timedelta(seconds=5)  # the time allowed for the provider's response to reach the order
-POLL_MARGIN = timedelta(seconds=30)  # the same for a confirmation whose webhook is lost: polls are up to 20 s apart
-FAILED_BEFORE = timedelta(minutes=5)  # other orders' failures can keep the circuit breaker open
-STAGED_EXPIRY = "demo-expiry"  # the customer whose order the demo lets expire, so that later runs recognise it
+# The time allowed for a confirmation whose webhook is lost. The payment service's polls are up to 20 s apart.
+POLL_MARGIN = timedelta(seconds=30)
+# How far back to look for provider failures, because failures of earlier orders can keep the circuit breaker open.
+FAILED_BEFORE = timedelta(minutes=5)
+# The demo lets this customer's order expire on purpose. The name lets `verify` recognise such orders.
+STAGED_EXPIRY = "demo-expiry"
 
 
 def check_terminal(facts: Facts) -> Result:
@@ -37,7 +40,7 @@ def _is_at_the_bank(facts: Facts, order: Order) -> bool:
 
 
 def check_endings(facts: Facts) -> Result:
-    """Invariant 12: an acknowledged cancellation holds, and each reason agrees with the clients and the provider."""
+    """Invariant 12: an acknowledged cancellation stays in force, and the clients or the provider confirm its reason."""
     cancelled = [order for order in facts.orders.values() if order.status == "cancelled"]
     cancels = facts.record.cancelled
     result = Result(12, "endings", {"cancelled": len(cancelled)})
@@ -70,7 +73,8 @@ def _order_violations(facts: Facts, requested: set[tuple[UUID, str]], order: Ord
     declined = any(row.declined for row in requests) or any(
         entry.kind == "decline" for entry in facts.entries(order.id)
     )
-    declined |= facts.whole.at_stripe and not facts.entries(order.id)  # Stripe keeps no intent for a wrong token
+    # Stripe stores no PaymentIntent for an invalid token, so a missing ledger entry counts as a decline.
+    declined |= facts.whole.at_stripe and not facts.entries(order.id)
     if order.reason == "payment_declined" and not (declined or (expired and ended)):
         yield "cancelled as payment_declined, but the provider did not decline"
     if order.reason == "provider_unavailable" and placed and ended:

@@ -1,4 +1,4 @@
-"""Copies the provider's and the mail server's records to a spool, and summarises their failures."""
+"""Copies the provider's and the mail server's records to a spool (a temporary store on disk), and tallies failures."""
 
 from collections import Counter
 from collections.abc import Callable
@@ -16,7 +16,7 @@ from shop.invariants.stripe_account import StripeAccount
 
 @dataclass
 class ExternalReader:
-    """The reader of external records. `advance` reports progress, and gets the number of rows of each page."""
+    """Reads the external records. `advance` is called with the number of rows of each page, to report progress."""
 
     client: aiohttp.ClientSession
     spool: Spool
@@ -42,7 +42,7 @@ class ExternalReader:
             self._add([Row(subject_of(row["key"]), "entry", to_json(row)) for row in page])
 
     async def read_mail_server(self, url: str) -> None:
-        """Spool the emails and the reply log by Message-ID. The order id in a text is under test, so it is no key."""
+        """Spool the emails and the SMTP reply log by Message-ID, because the order id in an email may be wrong."""
         complete = True
         async for page in outside.whole_mail_pages(self.client, url):
             self._add([_named(row["MessageID"], "mail", row) for row in page])
@@ -50,6 +50,7 @@ class ExternalReader:
         rejections: Counter[tuple[str, str]] = Counter()
         try:
             async for page in outside.reply_pages(self.client, url):
+                # `heard` is false if the sender may have missed the server's reply, and so may send the email again.
                 unread = (outside.normalized_id(row["message_id"], row["sender"]) for row in page if not row["heard"])
                 self._add([_named(id_, "unheard", id_) for id_ in unread])
                 final = (row for row in page if row["heard"] and row["reply"].startswith("5"))
@@ -64,4 +65,5 @@ class ExternalReader:
 
 
 def _named(message_id: str, kind: str, content: object) -> Row:
+    """Build a spool row that is filed under a Message-ID."""
     return Row(subject_of(message_id), kind, to_json(content), message_id)

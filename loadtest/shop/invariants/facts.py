@@ -1,6 +1,7 @@
 """Reads the data for the checks from a database snapshot, the provider and the mail server.
 
-Data that concerns all orders (`GlobalFacts`) is read first, then one slice at a time (`Facts`), to bound memory.
+To bound memory, the data that concerns all orders (`GlobalFacts`) is read first. The rest is read one slice, a range of
+order ids, at a time (`Facts`). External records wait in a spool, which is a temporary store on disk.
 """
 
 import asyncio
@@ -31,12 +32,13 @@ from shop.invariants.rows import Facts, GlobalFacts
 from shop.invariants.statements import RULES, read_statements
 from shop.invariants.stripe_account import account_of
 
-SLICE = 1_000  # orders
-ROWS_PER_ORDER = 10  # a slice also ends once a source has this many rows per order, as when the orders were deleted
+SLICE = 1_000  # orders per slice
+# A slice ends early once a source has `SLICE` times this many rows. This bounds memory even if orders were deleted.
+ROWS_PER_ORDER = 10
 ROWS_AT_A_TIME = 2_000
 
 NTH_ORDER = "SELECT id FROM orders WHERE id >= $1 ORDER BY id OFFSET $2 - 1 LIMIT 1"
-# `cancelled_by` is read from JSON, because a stack that is about to be upgraded lacks the column.
+# `cancelled_by` is read through `to_jsonb`, so that the query also works on an older schema without that column.
 ORDERS = """
     SELECT id, version, customer, status, reason, total_cents, currency, email, items, created_at, expires_at, action,
            action_required_at, CASE reason WHEN 'staff_request' THEN to_jsonb(orders) ->> 'cancelled_by' END
@@ -82,7 +84,7 @@ NOTIFICATIONS = """
 STORED = {"order": "SELECT id FROM orders WHERE id = ANY($1)", "payment": "SELECT id FROM payments WHERE id = ANY($1)"}
 MAILED = "SELECT id, order_id FROM notifications"
 KEYS = "SELECT caller AS customer, key, command_id, body FROM idempotency WHERE route = 'POST /orders'"
-HAS_ERASURES = "SELECT to_regclass('chassis_erasures') IS NOT NULL"  # not in a stack of version 1.1
+HAS_ERASURES = "SELECT to_regclass('chassis_erasures') IS NOT NULL"  # version 1.1 lacks this table
 ERASURES = "SELECT user_id, last_subject FROM chassis_erasures WHERE last_subject >= $1 ORDER BY last_subject"
 STOCK = """
     WITH ordered AS (
@@ -94,9 +96,10 @@ STOCK = """
     FROM stock FULL JOIN ordered USING (sku) GROUP BY sku
 """
 
-# Events that are in the inbox but had no effect. An expiry hides this: the order is cancelled, and all else looks fine.
-# A payment that began as a tombstone must not have handled order.placed before. An order that received its payment's
-# result in time must not have expired (with a margin for a handler that waited for the order's lock).
+# These queries find events that are in the inbox but had no effect. Nothing else would reveal them, because the order
+# expires and then looks consistent. A tombstone (currency XXX) is a payment created by an `order.cancelled` event, so
+# `order.placed` must not have been handled earlier. An order that received its payment's result in time must not have
+# expired. The margin of 5 s allows for a handler that waited for the order's lock.
 FORGOTTEN_PAYMENTS = """
     SELECT 'payment has handled order.placed, but has no payment for it', 'order ' || placed.subject
     FROM payments JOIN inbox AS placed ON placed.subject = payments.id AND placed.type = 'order.placed.v1'
@@ -151,6 +154,7 @@ class Reading:
             yield await read_facts(self.snapshot, self.whole, events, external, spooled["key"])
 
     async def _end(self, low: UUID) -> UUID:
+        """Return the last id of the slice that starts at `low`."""
         max_rows = SLICE * ROWS_PER_ORDER
         high: UUID = await self.snapshot.databases["order"].fetchval(NTH_ORDER, low, SLICE) or LAST
         return min(high, self.spool.end(low, max_rows), self.snapshot.history.spool.end(low, max_rows))
@@ -159,7 +163,7 @@ class Reading:
 async def read_facts(
     snapshot: Snapshot, whole: GlobalFacts, events: Events, external: Externals, keys: list[bytes]
 ) -> Facts:
-    """Read the facts of these events' slice, or of a live run's subjects. `keys` are spooled idempotency keys."""
+    """Read the facts of the orders that `events` covers. `keys` holds their spooled idempotency keys."""
     subjects = events.subjects
     order, payment, notification = (_scoped(snapshot, name) for name in ("order", "payment", "notification"))
     orders, payments, notifications = await asyncio.gather(
@@ -190,7 +194,7 @@ async def read_facts(
 
 
 async def read_whole(snapshot: Snapshot, record: Record, **given: Any) -> GlobalFacts:
-    """Read the data that concerns all orders. `given` has the fields that full and live runs read differently."""
+    """Read the data that concerns all orders. `given` holds the fields that the caller has read itself."""
     order, payment, since = _scoped(snapshot, "order"), _scoped(snapshot, "payment"), snapshot.since
     return GlobalFacts(
         record=record,
@@ -212,7 +216,10 @@ async def read_whole(snapshot: Snapshot, record: Record, **given: Any) -> Global
 
 
 def spool_keys(page: list[asyncpg.Record], spool: Spool, history: History) -> None:
-    """Spool idempotency keys by order, since their table has no such index, and assign their requests to it."""
+    """Spool the idempotency keys by order, because their table has no index by order.
+
+    Also file each key's requests in the client history under the key's order.
+    """
     spool.add(map(_key, page))
     history.spool.own((on_disk.key_name(customer, key), id_) for customer, key, id_, _ in page)
 
@@ -223,7 +230,7 @@ def _scoped(snapshot: Snapshot, service: str) -> Scoped:
 
 @asynccontextmanager
 async def reading(snapshot: Snapshot) -> AsyncIterator[Reading]:
-    """Read the external systems after the snapshot was taken, so that they have everything that the snapshot has."""
+    """Read the external systems. They are read after the snapshot, so their records are at least as new."""
     primary, history = snapshot.databases, snapshot.history
     order, payment, simulators = primary["order"], primary["payment"], snapshot.addresses.simulators
     async with session() as client, AsyncExitStack() as stack:
@@ -260,6 +267,7 @@ async def _erasures(order: Connection, first: UUID) -> dict[str, UUID]:
 
 
 async def _absent(primary: Node, explained: Collection[str]) -> set[str]:
+    """Return the ids given with `--explained` that belong to neither an order nor a payment."""
     ids = [UUID(id_) for id_ in explained if ORDER_ID.fullmatch(id_)]
     stored = {str(row[0]) for service, query in STORED.items() for row in await primary[service].fetch(query, ids)}
     return {*explained} - stored

@@ -6,15 +6,17 @@ from collections import deque
 from quicksand.verify.report import Result
 from shop.invariants.rows import ERASED, Facts, Notification
 
-RECENT = 100  # emails, so that a long history does not hide an outage
-MANY = 10  # fewer failures may all be misspelt addresses
+RECENT = 100  # only this many of the newest emails are judged, so that old successes do not hide an outage
+MANY = 10  # the minimum number of failures to report; fewer may all be misspelt addresses
+# Addresses and host names. They are removed from an SMTP reply, so that `OF_SENDER` cannot match inside them.
 NAMES = re.compile(r"<[^>]*>|\S*@\S*|[\w-]+(\.[a-z][\w-]*)+", re.IGNORECASE)
+# SMTP replies that reject the sender rather than the recipient.
 OF_SENDER = re.compile(r"sender|relay access|not verified|SubmissionQuota|^5\d\d 5\.4\.5\b", re.IGNORECASE)
 ADVICE = "repair the cause, then run quicksand resend"
 
 
 class FailedMails:
-    """Accumulates failed emails from the slices, which arrive oldest first."""
+    """Accumulates failed emails from the slices (batches of orders), which arrive oldest first."""
 
     def __init__(self) -> None:
         self._recent = deque[Notification](maxlen=RECENT)
@@ -29,7 +31,7 @@ class FailedMails:
         self._of_sender += (
             _name(row)
             for row in ended
-            # No attempts means that retention has deleted the email's content, so it cannot be resent.
+            # Skip emails without attempts: retention has deleted their content, so they cannot be resent.
             if row.status == "failed"
             and row.email != ERASED
             and row.attempts

@@ -24,6 +24,7 @@ from shop.invariants.outside import Document
 from shop.invariants.rows import Facts, Failures, GlobalFacts, Stock
 from shop.invariants.stripe_account import StripeAccount, account_of
 
+# What a live run cannot check. The report lists these notes.
 UNSEEN = (
     "the units sold were not compared with the confirmed orders",
     "emails that belong to no notification were not searched for",
@@ -32,8 +33,8 @@ KEY_MARGIN = timedelta(minutes=1)  # the margin by which an idempotency key may 
 KEYS = f"{facts.KEYS} AND created_at >= $1 AND created_at < $2"
 INTENTS = "SELECT id::text, provider_id FROM payments WHERE id = ANY($1) AND starts_with(provider_id, 'pi_')"
 NOTIFICATIONS = "SELECT id FROM notifications WHERE order_id = ANY($1)"
-# One statement, so one snapshot. Summing the confirmed orders would read the whole history, so `sold` replaces that
-# sum.
+# A single statement reads from a single snapshot. `sold` is selected twice: the second stands in for the units of the
+# confirmed orders, because summing those would read every order.
 STOCK = """
     SELECT sku, coalesce(stocked, 0), coalesce(available, 0), coalesce(reserved, 0), coalesce(sold, 0),
            coalesce(sold, 0), coalesce(pending, 0)
@@ -45,7 +46,10 @@ STOCK = """
 
 @dataclass
 class Reading:
-    """The state of a live run. `keys` has the window's idempotency keys, and `intents` its Stripe entries by order."""
+    """The state of a live run, which checks the orders of a recent time window.
+
+    `keys` holds the window's idempotency keys, and `intents` holds the window's Stripe ledger entries by order.
+    """
 
     window: Window
     client: aiohttp.ClientSession
@@ -60,7 +64,7 @@ class Reading:
         return self.window.addresses.simulators["provider"]
 
     async def facts(self, batch: Batch) -> Facts:
-        """Read a batch's facts. External systems are read after its snapshot, so they have all that it has."""
+        """Read a batch's facts. External systems are read after the database snapshot, so they are at least as new."""
         external = facts.Externals([], await self._at_stripe(batch), [], [], [])
         if self._simulator:
             wanted = {"keys": [*map(str, batch.subjects)]}
@@ -77,10 +81,11 @@ class Reading:
         return loaded
 
     async def with_stock(self, batch: Batch) -> GlobalFacts:
+        """Return the data that concerns all orders, including the current stock."""
         return replace(await self._whole(batch), stock=[*map(Stock._make, await batch.databases["order"].fetch(STOCK))])
 
     async def check_unknown_keys(self) -> tuple[Result, Result]:
-        """Invariants 3 and 15: each recent key at the provider has a payment and an order, since both commit first."""
+        """Invariants 3 and 15: each recent key at the provider has a payment and an order, which precede any call."""
         entries = await self._unknown_to("payment", [entry for entries in self.intents.values() for entry in entries])
         requests = []
         if self._simulator:
@@ -115,7 +120,7 @@ class Reading:
         )
 
     async def _at_stripe(self, batch: Batch) -> list[Document]:
-        """Return the batch's Stripe entries from the listing. Fetch an intent only for a recheck, or if unlisted."""
+        """Return the batch's Stripe entries from `intents`. Query Stripe only for missing ones, or on a second read."""
         stored = dict(map(tuple, await batch.databases["payment"].fetch(INTENTS, batch.subjects)))
         if self.stripe is None:
             if stored:
@@ -131,7 +136,7 @@ class Reading:
         return entries
 
     async def _read_failures(self, loaded: Facts) -> None:
-        """Read the provider's log if no known failure, of any order, justifies a `provider_unavailable` yet."""
+        """Read the provider's log if an order was cancelled as `provider_unavailable` without a known failure."""
         unjustified = [
             order.created_at - FAILED_BEFORE
             for order in loaded.orders.values()
@@ -148,14 +153,14 @@ class Reading:
 
 @asynccontextmanager
 async def reading(window: Window) -> AsyncIterator[Reading]:
-    """Preload the data that has no index by order. The window's subjects are fixed by now, so no key is missed."""
+    """Preload the data that has no index by order. The window's orders are already chosen, so no key is missed."""
     async with session() as client:
         with spooling() as keys:
             for period in periods(window.since - KEY_MARGIN, window.now):
                 facts.spool_keys(await window.databases["order"].fetch(KEYS, *period), keys, window.history)
             keys.sort()
             window.history.spool.sort()
-            # Without an account, `account_of` would search all payments for one at Stripe.
+            # Skip `account_of` if Stripe is not configured, because it would then scan all payments for Stripe ids.
             stripe = await account_of(window.databases["payment"], client) if StripeAccount.load() else None
             intents: dict[str, list[Document]] = {}
             if stripe:

@@ -1,6 +1,7 @@
 """Invariant 11: unexpected cancellations, and the longest time without an accepted or a confirmed order.
 
-It covers the orders in the client history. Without a history it covers all orders, and measures no gaps.
+The check covers the orders in the client history. Without a history it covers all orders, and measures no gaps.
+A wait is the time that a client waited for one request or order: its start, its end, and whether it succeeded.
 """
 
 from collections import Counter
@@ -16,12 +17,12 @@ from shop.invariants.endings import MARGIN, REQUESTED, STAGED_EXPIRY
 from shop.invariants.money import DECLINED_TOKENS
 from shop.invariants.rows import Ends, Facts, Order
 
-# After a failed wait, another one that begins within this time continues the same gap.
+# A wait that begins within this many seconds after a failed wait continues the same gap.
 GAP_TOLERANCE_SECONDS = {"accepted": RETRY_SECONDS, "confirmed": 0.0}
 
 
 class Liveness:
-    """Accumulates the slices' liveness data. Waits are sorted on disk, because those of different slices overlap."""
+    """Accumulates liveness data from slices (batches of orders). Their waits overlap, so they are sorted on disk."""
 
     def __init__(self, waits: Waits, bounds: Bounds, *, recorded: bool) -> None:
         self._waits = waits
@@ -45,11 +46,11 @@ class Liveness:
             self._waits.add("confirmed", (wait for order in judged for wait in _waits_around_bank(order, facts)))
 
     def add_requests(self, placed: Iterable[Placed]) -> None:
-        """Record each request's wait. It succeeds if the request is accepted, or rejected as invalid."""
+        """Record each request's wait. The wait succeeds if the request is accepted, or rejected as invalid."""
         self._waits.add("accepted", ((line.sent, line.at, served(line.status)) for line in placed))
 
     def add_orders(self, orders: Iterable[Order], ends: dict[UUID, Ends]) -> None:
-        """Record each order's wait. It succeeds if the order is confirmed."""
+        """Record each order's wait. The wait succeeds if the order is confirmed."""
         waits = []
         for order in orders:
             confirmed, cancelled = ends.get(order.id, Ends())
@@ -104,4 +105,5 @@ def _unexpected_reason(order: Order, facts: Facts) -> str:
 
 
 def _is_staged_expiry(order: Order) -> bool:
+    """Whether the demo let this order expire on purpose."""
     return (order.customer, order.reason) == (STAGED_EXPIRY, "expired")

@@ -1,7 +1,7 @@
-"""Excludes orders that a restore has lost, once an operator has explained them with `--explained`.
+"""Excludes orders that a database restore has lost, once an operator has listed them with `verify --explained`.
 
-Such an order is excluded only if no database has it, and the provider keeps none of its money. Otherwise its external
-records would violate several invariants for ever, and hide new violations.
+Without the exclusion, the provider's and the mail server's records of such an order would violate invariants for ever,
+and hide new violations. An order is excluded only if no database has it, and the provider keeps none of its money.
 """
 
 from dataclasses import replace
@@ -12,7 +12,7 @@ from shop.invariants.rows import Facts, Mail
 
 
 def set_aside(facts: Facts) -> tuple[Facts, dict[str, int]]:
-    """Return the slice without the explained losses, and their counts, if there are any."""
+    """Return the facts without the lost orders and their emails, and the counts of both ({} if there are none)."""
     explained, absent = facts.whole.explained, facts.whole.absent
     if not explained:
         return facts, {}

@@ -47,7 +47,9 @@ CLAIMS: dict[str, Collection[str]] = {  # each phrase, and the email kinds or re
 ORDER_ID = re.compile(r"\b[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}\b")
 NUMBER = r"\d+(?:[.,]\d+)*"
 AMOUNT = re.compile(rf"[-+]?{NUMBER} [A-Z]{{3}}\b")
-LATE = timedelta(seconds=1)  # shorter than any lease in use, because the first call may have been queued
+# Copies that arrive this far apart may be due to an expired lease on the sending job. The value is shorter than any
+# lease, because the first attempt may have waited in a queue.
+LATE = timedelta(seconds=1)
 
 Expected = dict[UUID, tuple[Order, str]]  # an order and a kind of email, by the notification's id
 
@@ -60,7 +62,7 @@ def message_id(notification_id: UUID) -> str:
 def check_mails(facts: Facts) -> Result:
     """Invariant 5: each expected email was sent once to the customer, or rejected by the mail server.
 
-    An excused order's emails may not have been requested or sent yet. An erased address gets none.
+    Emails may be outstanding for an excused order (one covered by `verify --explained`). An erased address gets none.
     """
     result = Result(5, "mails")
     expected, mails, notifications = _expected(facts), facts.mails, facts.notifications
@@ -130,8 +132,8 @@ def _published_unsent(facts: Facts) -> list[str]:
 def _unlogged(facts: Facts) -> set[UUID]:
     """Return the failed notifications for which the mail server logged no rejection with that code and recipient.
 
-    A rejection of the sender has no recipient, so it can match any email. Each rejection is consumed by its first
-    match. The result is empty if the server has not always kept a log.
+    A rejection of the sender has no recipient, so it can match any email. Each rejection matches at most one email.
+    The result is empty if the mail server has not always kept a log.
     """
     log = facts.whole.mail_log
     if log is None or not log.complete:
@@ -169,7 +171,8 @@ def _violations(facts: Facts, expected: Expected, unlogged: set[UUID], row: Noti
     )
     if row.attempts is not None and extra > row.attempts - 1:
         yield "more duplicates than its attempts explain"
-    elif placed and not explained:  # other clients' orders may have met faults before the history began
+    # Judge only the orders in the client history, because other orders may have met faults that it does not record.
+    elif placed and not explained:
         yield "an unexplained duplicate"
     if not facts.has_address(row.order_id, row.email, given):
         yield "requested for an address other than the customer's"
@@ -187,13 +190,13 @@ def _violations(facts: Facts, expected: Expected, unlogged: set[UUID], row: Noti
 
 
 def _amounts(units: int, currency: str | None, *, exact: bool) -> list[str]:
-    """Return the acceptable spellings of an amount in an email."""
+    """Return the acceptable spellings of an amount. Unless `exact`, two decimals are accepted for any currency."""
     legacy = [] if exact else [with_decimals(units, currency, DEFAULT_DECIMALS)]
     return [format_amount(units, currency), *legacy]
 
 
 def _late_copies(copies: list[Mail]) -> int:
-    """Count the copies that came so long after the previous one that its lease may have expired in between."""
+    """Count the copies that came so long after the previous copy that the sending job's lease may have expired."""
     return sum(later.arrived - mail.arrived >= LATE for mail, later in pairwise(copies))
 
 

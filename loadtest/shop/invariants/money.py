@@ -19,8 +19,8 @@ NO_ORDER = "a request to the provider for an order that does not exist"
 def check_money(facts: Facts) -> Result:
     """Invariant 3: a confirmed order is captured once and not refunded; a cancelled one has captures = refunds.
 
-    An excused order's payment may be missing or unfinished. Nothing excuses a second charge, or money that the provider
-    keeps for a cancelled order without a pending refund.
+    The payment of an excused order (one covered by `verify --explained`) may be missing or unfinished. Nothing excuses
+    a second charge, or money that the provider keeps for a cancelled order without a pending refund.
     """
     result = Result(3, "money")
     orders, payments, ledger = facts.orders, facts.payments, facts.ledger
@@ -58,7 +58,7 @@ def _payment_violations(facts: Facts, payment: Payment) -> Iterator[str]:
     entries = facts.entries(payment.id)
     if any((entry.amount_cents, entry.currency) != amount for entry in entries if entry.moves):
         yield "the provider has moved a different amount"
-    # A void that is retried finds the refund that its first attempt has started. That leaves no void in the ledger.
+    # A retried void finds the refund that its first attempt started, and adds no void to the ledger. Count one anyway.
     kinds = Counter(entry.kind for entry in entries)
     if kinds["refund"] and any(
         row.command == "void" and row.outcome == "refunded" for row in facts.requests(payment.id)

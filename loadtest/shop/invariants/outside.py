@@ -15,7 +15,7 @@ from shop.invariants.rows import Entry, Mail, ProviderRequest
 
 PAGE = 10_000
 SOURCES_AT_A_TIME = 500
-TO = ("To", "Cc", "Bcc")  # a recipient that no header names is shown as a blind copy
+TO = ("To", "Cc", "Bcc")  # the mail server lists a recipient that no header names under Bcc
 
 Document = dict[str, Any]
 Pages = AsyncIterator[list[Document]]
@@ -30,9 +30,9 @@ def request_pages(client: aiohttp.ClientSession, url: str, since: datetime | Non
 
 
 def reply_pages(client: aiohttp.ClientSession, url: str) -> Pages:
-    """Page through the mail server's reply log. Raises `NotThereError` if it has none, as with Mailpit.
+    """Page through the mail server's SMTP reply log. Raises `NotThereError` if there is no log, as with Mailpit.
 
-    The log has rejections, and (with `heard` false) acceptances that the sender may not have read.
+    The log has rejections, and also acceptances that the sender may not have received (`heard` is false for those).
     """
     return _pages(client, f"{url}/api/v1/log", "replies")
 
@@ -52,7 +52,7 @@ async def mail_pages(client: aiohttp.ClientSession, url: str) -> Pages:
 async def whole_mail_pages(client: aiohttp.ClientSession, url: str) -> Pages:
     """Like `mail_pages`, but with the full `Text` and `HTML` that `mails_of` needs.
 
-    An email that the first release's simulator has stored has no snippet, and its content is not checked.
+    Emails stored by the first release of the simulator have no snippet. They stay without text, and so go unchecked.
     """
     async for page in mail_pages(client, url):
         for start in range(0, len(page), SOURCES_AT_A_TIME):
@@ -83,6 +83,7 @@ def normalized_id(message_id: str, sender: str) -> str:
 
 
 def _essentials(mail: Document) -> Document:
+    """Reduce a listed email to the fields that the checks use."""
     recipients = [to["Address"] for kind in TO for to in mail[kind] or ()]
     message_id = normalized_id(mail["MessageID"], (mail["From"] or {}).get("Address", ""))
     own = {"MessageID": message_id, "To": recipients, "Text": mail.get("Snippet"), "HTML": None}

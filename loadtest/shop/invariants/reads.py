@@ -14,8 +14,9 @@ from shop.invariants.amounts import format_amount
 from shop.invariants.responses import had_status
 from shop.invariants.rows import Facts
 
-STAGES = {"pending": 0, "confirmed": 1, "cancelled": 2}  # an order's status only moves forward
-CACHED_SECONDS = 600  # the longest that a price from before the history may stay in a cache
+# The rank of each status; an order never returns to a lower rank.
+STAGES = {"pending": 0, "confirmed": 1, "cancelled": 2}
+CACHED_SECONDS = 600  # the longest time for which a cache may serve an old price
 
 PRICE = "shown at a price that was never set"
 STALE = "shown at an older price than the reader's token covers"
@@ -67,9 +68,9 @@ def _order_violations(facts: Facts, cancelled: dict[UUID, float], reads: list[Or
 
 
 def _is_non_monotonic(facts: Facts, reads: list[OrderSeen]) -> bool:
-    """Whether a read showed an earlier status than another read that had completed before it was sent.
+    """Whether a read showed an earlier status than a previous, already completed read had shown.
 
-    A token covers writes, not reads, so the replica may still show a status that the primary has already left.
+    A replica read after a primary read is exempt, because a token covers only the client's writes, not its reads.
     """
     return any(
         earlier.at <= later.sent

@@ -1,7 +1,7 @@
 """Part of invariant 14: every field of an order, a payment or a notification in a response is true.
 
-A response may be old, so any status on the way to the final one is valid. An order's action and expiry change when the
-bank asks for a confirmation. All other fields are written once.
+A response may predate the final state, so any status on the way to the final one is valid. An order's `action` and
+expiry change when the bank asks for a confirmation. All other fields are written once.
 """
 
 import json
@@ -25,15 +25,16 @@ BEFORE = {  # for each status of a payment or a notification, the statuses that 
     "sent": ("waiting",),
     "failed": ("waiting",),
 }
-UNDECIDED = ("pending", "requires_action", "waiting")  # statuses without a reason
-SHOWN = {"requires_action": ("pending", "customer"), "refund_pending": ("refunding", "refund")}  # status, waiting_for
+UNDECIDED = ("pending", "requires_action", "waiting")  # a row in one of these statuses has no `reason` yet
+# The stored statuses that the API shows differently, as a pair of `status` and `waiting_for`.
+SHOWN = {"requires_action": ("pending", "customer"), "refund_pending": ("refunding", "refund")}
 REFUND_STATUSES = ("refunding", "refund_pending", "refunded")
 
 Violations = Iterator[tuple[str, str]]  # each violation's message, and the order that it concerns
 
 
 def check_responses(facts: Facts) -> Result:
-    """Invariant 14: check each field. Excused orders are skipped, since a restore may have changed their outcome."""
+    """Invariant 14: check each field. Skip orders excused by `--explained`, whose outcome a restore may change."""
     record = facts.record
     result = Result(14, "reads")
     single: list[OrderSeen | Cancelled] = [*record.orders_seen, *record.cancelled]
@@ -80,7 +81,7 @@ def _order_violations(facts: Facts, order: Order, shown: OrderShown) -> Violatio
 
 
 def _expected_action(facts: Facts, order: Order, shown: OrderShown) -> dict[str, object]:
-    """Return the expected action and expiry: none with the first expiry, or the published one with the last."""
+    """Return the expected `action` and expiry. Until the action is shown, the order has its original expiry."""
     if shown.status != "pending" or not order.action_required_at:
         return {"action": None}
     if shown.action is None:
@@ -106,7 +107,7 @@ def _other_past_statuses(facts: Facts, payment: Payment) -> Iterator[str]:
     if payment.status not in REFUND_STATUSES:
         return
     yield "refund_pending"
-    if payment.id not in facts.captured:  # the void came after the capture
+    if payment.id not in facts.captured:  # the payment was being voided, and the void found the charge captured
         yield from ("voiding", "voided")
     if payment.id in facts.refunds:  # a refund may fail after it has succeeded
         yield "refunded"

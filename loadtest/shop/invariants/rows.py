@@ -21,7 +21,7 @@ CLOCK_SKEW = timedelta(seconds=1)  # the tolerated clock skew between hosts
 
 
 class Order(NamedTuple):
-    """An order; `version` counts the events it emitted, `items` and `action` are JSON text."""
+    """An order. `version` counts the events that it has emitted. `items` and `action` are JSON text."""
 
     id: UUID
     version: int
@@ -46,8 +46,8 @@ class Order(NamedTuple):
 class Payment(NamedTuple):
     """A payment, which has the id of its order.
 
-    The last two fields are set only while it waits for the provider. `polled` says whether a poll is scheduled or in
-    flight, and `checked_at` when its last finished check began.
+    `polled` and `checked_at` are set only while the payment waits for the provider. `polled` says whether a poll is
+    scheduled or in flight. `checked_at` is the time at which the last finished poll began.
     """
 
     id: UUID
@@ -66,9 +66,9 @@ class Payment(NamedTuple):
 
 
 class Notification(NamedTuple):
-    """A requested email. `attempts` is `None` once retention has deleted its effects.
+    """A requested email. `attempts` is `None` once retention has deleted the jobs (effects) that sent the email.
 
-    `exact` says whether its release used each currency's own number of decimals. Older ones always wrote two.
+    `exact` says whether amounts have the currency's own number of decimals. Older releases always wrote two.
     """
 
     id: UUID
@@ -111,7 +111,7 @@ class Ends(NamedTuple):
 
 
 class Challenge(NamedTuple):
-    """A published `payment.action_required.v1`. `secret`: whether it has a client secret."""
+    """A published `payment.action_required.v1`. `secret` says whether the event has a client secret."""
 
     url: str | None
     secret: bool
@@ -128,7 +128,7 @@ class Charge(NamedTuple):
     decided_at: datetime | None
 
     def changed_before(self, moment: datetime | None) -> bool:
-        """Whether it already had its status at `moment`, allowing for clock skew."""
+        """Whether the charge already had its current status at `moment`, allowing for clock skew."""
         return moment is not None and self.changed_at is not None and self.changed_at + CLOCK_SKEW < moment
 
 
@@ -145,6 +145,7 @@ class Entry(NamedTuple):
 
     @property
     def moves(self) -> bool:
+        """Whether the entry moves money."""
         return self.kind in ("capture", "refund")
 
 
@@ -180,7 +181,7 @@ SLOW_SECONDS = 0.5  # the shortest timeout that any stack uses for the provider
 
 
 class Mail(NamedTuple):
-    """An email at the mail server. `text` is `None` if the server has none; `html` is that part's visible text."""
+    """An email at the mail server. `text` is `None` if unavailable. `html` is the visible text of the HTML part."""
 
     recipients: frozenset[str]
     subject: str
@@ -211,7 +212,7 @@ def _minute(at: datetime) -> int:
 
 
 class MailLog(NamedTuple):
-    """The mail server's permanent rejections by recipient and code. `complete` is true if it has always logged them."""
+    """The mail server's permanent rejections, by recipient and code. `complete` is false if logging began late."""
 
     rejections: Counter[tuple[str, str]]
     complete: bool
@@ -223,11 +224,11 @@ class GlobalFacts:
 
     record: Record  # only the client history's faults and product updates
     recorded: bool  # whether a client history was given; otherwise `record` is empty
-    explained: Set[str]  # the ids of `--explained`, whose violations are expected
+    explained: Set[str]  # the ids given with `verify --explained`, whose violations are expected
     excused: Set[str]  # `explained`, plus the orders that have an explained parked event
     absent: Set[str]  # the explained ids that are neither an order nor a payment
     now: datetime
-    since: UUID  # retention has dropped no event from this id on
+    since: UUID  # the outbox still has every event from this id on
     orders: int
     stock: list[Stock]
     failures: Failures
@@ -237,12 +238,12 @@ class GlobalFacts:
     statements: list[asyncpg.Record]  # violations of invariant 16, in the same form
     erasures: dict[str, UUID] = field(default_factory=dict)  # by customer, the last order that an erasure covers
     at_stripe: bool = False  # Stripe has no request log, and a void may leave no ledger entry
-    keys_since: datetime | None = None  # in a live run, older idempotency keys are not read
+    keys_since: datetime | None = None  # `verify --live` reads no idempotency keys older than this
 
 
 @dataclass(frozen=True)
 class Facts:
-    """All data about one slice of orders."""
+    """All data about one slice of orders (a range of ids)."""
 
     whole: GlobalFacts
     record: Record  # the client history
@@ -263,14 +264,16 @@ class Facts:
     unread: Counter[str]  # by Message-ID, the acceptances that the sender may not have read
 
     def is_erasing(self, order_id: UUID) -> bool:
-        """Whether an erasure covers the order. Only then may a service have `ERASED` for its address."""
+        """Whether an erasure covers the order. Only then may a service store `ERASED` as the order's address."""
         order = self.orders.get(order_id)
         return order is not None and order_id <= self.whole.erasures.get(order.customer, UUID(int=0))
 
     def has_address(self, order_id: UUID, stored: str, given: str) -> bool:
+        """Whether the stored address is the one that the customer gave, or was validly erased."""
         return address(stored) == address(given) or (ERASED in (stored, given) and self.is_erasing(order_id))
 
     def excused(self, order_id: UUID) -> bool:
+        """Whether the order may be unfinished, because `--explained` names the order or one of its parked events."""
         return bool(self.whole.excused) and str(order_id) in self.whole.excused
 
     def ended(self, order_id: UUID) -> Ends:
@@ -302,7 +305,7 @@ class Facts:
         return {event.subject for event in self.published["payment"] if event.type == "payment.captured.v1"}
 
     def kept(self, order_id: UUID) -> bool:
-        """Whether the provider holds an order's money, and no refund of it is pending."""
+        """Whether the provider holds an order's money, and no refund is pending."""
         if not self.paid(order_id):
             return False
         payment, charge = self.payments.get(order_id), self.charge(order_id)

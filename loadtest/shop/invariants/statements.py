@@ -1,7 +1,7 @@
 """Invariant 16: each state change was published accurately, and each external call was requested and applied.
 
-Expiries and refunds hide a missing or wrong event, because the other services stay consistent with what they received.
-So each service's rows are compared with its own outbox and effects, by SQL that is generated from `RULES`.
+A missing or wrong event can go unnoticed: the order expires or is refunded, and the services end up consistent.
+So each service's rows are compared with its own outbox and effects (external calls), by SQL built from `RULES`.
 """
 
 from collections.abc import Mapping, Sequence
@@ -19,25 +19,26 @@ class Rules(NamedTuple):
 
     table: str
     order: str
-    published: Mapping[str, str]  # by event type: the rows for which it must have been published
-    payload: Mapping[str, Sequence[str]]  # by event type: the columns that its payload must match
-    requested: Mapping[str, str] = {}  # by kind of effect: the rows for which it must have been requested
-    applied: Mapping[str, str] = {}  # by kind of effect: what the row must satisfy once it has finished
-    same: str = "true"  # matches an event to one of its order's rows
-    outdated: str = "false"  # matches events about a state that the row has validly left
+    published: Mapping[str, str]  # by event type: a condition for the rows that must have published it
+    payload: Mapping[str, Sequence[str]]  # by event type: the columns that the event's payload must match
+    requested: Mapping[str, str] = {}  # by kind of effect: a condition for the rows that must have requested it
+    applied: Mapping[str, str] = {}  # by kind of effect: what the row must satisfy once the effect has finished
+    same: str = "true"  # a join condition that picks an event's row, if an order has several rows
+    outdated: str = "false"  # a condition for events that are not compared, because the row has changed since
 
 
-VOIDED = "status = 'voided' AND currency <> 'XXX'"  # excludes tombstones, which publish no event
-LATE = "status = 'declined' AND reason = 'expired'"
+# The currency XXX marks a tombstone: a payment that was cancelled before its charge, and publishes no event.
+VOIDED = "status = 'voided' AND currency <> 'XXX'"
+LATE = "status = 'declined' AND reason = 'expired'"  # the order had already expired, so no charge was requested
 GIVEN_UP = "reason = 'provider_unavailable'"
-# Both events were handled in one transaction, so the void replaced a charge effect that was never written.
+# `order.placed` and `order.cancelled` were handled in one transaction, so only a void was requested, and no charge.
 SAME_TRANSACTION = """EXISTS (
     SELECT FROM inbox AS placed JOIN inbox AS cancelled USING (subject, handled_at)
     WHERE subject = state.id AND placed.type = 'order.placed.v1' AND cancelled.type = 'order.cancelled.v1')"""
 # A void that finds the charge captured starts a refund, without a captured event or a refund effect.
 VOID = "EXISTS (SELECT FROM effects AS void WHERE void.subject = state.id AND void.kind = 'void')"
 REFUNDING = "status IN ('refunding', 'refund_pending', 'refunded')"
-# Each request of an email ends with one event. An operator may request a failed one again.
+# An operator has resent the email. Each request to send the email ends with its own event.
 RESENT = "state.id IN (SELECT aggregate_id FROM effects WHERE kind = 'mail' GROUP BY 1 HAVING count(*) > 1)"
 BUYER = ("customer", "total_cents", "currency", "email")
 
@@ -101,7 +102,7 @@ async def read_statements(connection: Scoped, service: str, since: object) -> li
     queries += [_contradicted(rules, *rule) for rule in rules.payload.items()]
     queries += [_unrequested(rules, *rule) for rule in rules.requested.items()]
     queries.append(_wrong_partition(rules))
-    # Run them one by one: in a UNION, the server would keep the hash tables of all parts until the end.
+    # Run the queries one by one, because in a UNION Postgres would keep the hash tables of all of them until the end.
     found = [row for query in queries for row in await connection.fetch(query, since)]
     return found + [row for rule in rules.applied.items() for row in await connection.fetch(_unapplied(rules, *rule))]
 
@@ -138,9 +139,9 @@ def _contradicted(rules: Rules, type_: str, columns: Sequence[str]) -> str:
 
 
 def _differs(column: str) -> str:
-    """Build the SQL that compares a column with the payload: as text, or as timestamps, whose spelling varies."""
+    """Build the SQL that compares a column with the payload. Timestamps are parsed, because their format varies."""
     published = f"outbox.data ->> '{column}'"
-    if column == "expires_at":  # `asynchronous` checks an expiry that a confirmation has extended
+    if column == "expires_at":  # an extended expiry is skipped here, and checked in `asynchronous.py`
         return f"CAST({published} AS timestamptz) IS DISTINCT FROM state.{column} AND state.action_required_at IS NULL"
     return f"{published} IS DISTINCT FROM CAST(state.{column} AS text)"
 
@@ -162,7 +163,7 @@ def _unapplied(rules: Rules, kind: str, condition: str) -> str:
 
 
 def _wrong_partition(rules: Rules) -> str:
-    """Build the query for events outside their order's partition, which could overtake its other events."""
+    """Build the query for events outside their order's partition, which could overtake the order's other events."""
     return f"""
         SELECT 'published in a partition other than that of its order', 'order ' || subject || ': ' || type
         FROM outbox JOIN {rules.table} AS state ON state.{rules.order} = subject AND {rules.same}

@@ -1,4 +1,4 @@
-"""Invariants 4 and 13: the stock agrees with the orders, and each order has the prices of its time."""
+"""Invariants 4 and 13: the stock agrees with the orders, and each order has the prices in effect when it was placed."""
 
 import json
 from collections import Counter
@@ -21,7 +21,7 @@ VIOLATIONS: dict[str, Callable[[Stock], bool]] = {
 
 
 def paid_for(facts: Facts) -> Counter[str]:
-    """Count the units by SKU of the client history's orders whose money the provider keeps."""
+    """Count the units by SKU that are paid for: the order is in the client history, and the provider has its money."""
     paid: Counter[str] = Counter()
     for id_, placed in facts.record.accepted.items():
         if facts.kept(id_):
@@ -32,7 +32,7 @@ def paid_for(facts: Facts) -> Counter[str]:
 def check_stock(whole: GlobalFacts, paid: Counter[str]) -> Result:
     """Invariant 4: stocked = available + reserved + sold, none is negative, and reserved and sold match the orders.
 
-    For a product in the client history, `stocked` must be the value that was set, and no more units may be paid for.
+    For a product in the client history, `stocked` must also be the value that was set, and at least the units paid for.
     """
     result = Result(4, "stock", {"products": len(whole.stock), "sold": sum(row.sold for row in whole.stock)})
     result.counts["oversold"] = sum(row.confirmed > row.stocked for row in whole.stock)

@@ -1,4 +1,4 @@
-"""Notes in the results what `verify` cannot check at Stripe. `payment_ops.stripe_account` reads its ledger."""
+"""Notes in the results what `verify` cannot check when the provider is Stripe, and re-exports Stripe's reader."""
 
 from dataclasses import replace
 
@@ -7,7 +7,7 @@ from quicksand.verify.report import Result
 
 __all__ = ["KEY", "StripeAccount", "account_of", "with_stripe_remark"]
 
-# By invariant, the checks that need the simulator's request log or its list of charges.
+# By invariant: what is skipped at Stripe, because it needs the simulator's request log or list of charges.
 UNCHECKED = {
     "money": "stored ids, and what a payment waits for",
     "endings": "whether it had failed, or responded in time",
@@ -17,7 +17,7 @@ UNCHECKED = {
 
 
 def with_stripe_remark(result: Result) -> Result:
-    """Add a remark to the result on what was not checked."""
+    """Return the result with a remark that says what was not checked."""
     if result.name not in UNCHECKED:
         return result
     return replace(result, asked=result.name != "charges", remark=f"not checked at Stripe: {UNCHECKED[result.name]}")

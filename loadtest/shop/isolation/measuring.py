@@ -1,4 +1,7 @@
-"""Measures the rows of the isolation table under one load: a fault-free phase, then each fault and its recovery."""
+"""Measures the fault-isolation table, whose rows each inject one fault and check that unaffected orders still complete.
+
+All rows share one load test: first a fault-free (calm) phase, then each fault and its recovery.
+"""
 
 import asyncio
 import re
@@ -35,7 +38,7 @@ from shop.isolation import table
 from shop.isolation.table import Result, Row
 
 RATE = 20.0
-# No slow cards, because they would dominate every p99. With the customers who cancel, one order in eight is cancelled.
+# Use no slow cards, because they would dominate every p99. Declines and cancel requests cancel one order in eight.
 MIX = {"mix": {"cards": {"tok_ok": 92, "tok_declined": 8}}}
 WARM_SECONDS, CALM_SECONDS = 10.0, 50.0
 RECOVERY_SECONDS = 90.0
@@ -45,7 +48,10 @@ IN_FLIGHT_SECONDS = 2.0  # an outage also hits the orders that were placed just 
 
 
 def first_line(report: Report, before: Report) -> str:
-    """Return `doctor`'s first line, without earlier rows' warnings: it reads two minutes of logs and metrics."""
+    """Return the first line of `doctor`'s report, ignoring the warnings that were already in `before`.
+
+    `doctor` reads two minutes of logs and metrics, so it would otherwise report the previous row's fault.
+    """
 
     def identity(finding: Finding) -> tuple[str, str]:
         return finding.where, re.sub(r"[\d.]+", "", finding.what)
@@ -57,14 +63,17 @@ def first_line(report: Report, before: Report) -> str:
 
 @dataclass
 class Injection:
-    """The timeline of one fault, in Unix times. Orders sent during `healthy` count as healthy, except for `victims`."""
+    """The timeline of one fault, in Unix times.
+
+    `victims` are the orders that the fault targets. Other orders sent in the period `healthy` should be unaffected.
+    """
 
     begun: float
     over: float = 0.0
     healthy: tuple[float, float] = (0.0, 0.0)
     victims: set[UUID] = field(default_factory=set)
-    pids: dict[str, int] = field(default_factory=dict)  # of the instances that ran once the fault was active
-    doctor: str = ""
+    pids: dict[str, int] = field(default_factory=dict)  # by instance: its process id once the fault was active
+    doctor: str = ""  # the first line of `quicksand doctor` during the fault
 
 
 class Measuring:
@@ -96,6 +105,7 @@ class Measuring:
             return [await self._check_row(row, calm) for row in self._rows]
 
     def conclude(self, verdict: Verdict) -> None:
+        """Store with each result whether the invariants held, unless the run was inconclusive."""
         if verdict.broken or not verdict.doubts:
             verified = {"verified": not verdict.broken}
             table.store({row: result.model_copy(update=verified) for row, result in self._results.items()})
@@ -111,7 +121,7 @@ class Measuring:
         return percentile(await self._latencies(placed), 99)
 
     async def _check_row(self, row: Row, calm: float) -> Check:
-        """Measure a row and compare it with its targets. If that raises, the row fails, and the others still run."""
+        """Measure a row and compare it with its targets. An exception fails this row, and the other rows still run."""
         print(f"{row.name}: {row.injected}", flush=True)
         try:
             result = self._results[row.name] = await self._measure(row, calm)
@@ -172,10 +182,11 @@ class Measuring:
             active = time.time()
             injection.victims = set() if victims is None else victims
             doctor = asyncio.create_task(self._doctor(row.doctor if row.afterwards else row.seconds, before))
-            pids = asyncio.create_task(asyncio.to_thread(self._pids))  # it must not prolong a short stall
+            # In a task, so that it does not prolong a short fault.
+            pids = asyncio.create_task(asyncio.to_thread(self._pids))
             await asyncio.sleep(active + row.seconds - time.time())
             injection.healthy = active, time.time()
-            if not row.afterwards:  # `doctor` runs after the measurement, which its CPU use would disturb
+            if not row.afterwards:  # keep the fault active for `doctor`, which starts late because it uses much CPU
                 await doctor
             injection.over = time.time()
         if row.afterwards:  # an outage lasts until the fault is fully removed
@@ -189,7 +200,10 @@ class Measuring:
         return first_line(await examine(self._patient), before)
 
     async def _recovery_seconds(self, over: float, orders: set[UUID]) -> float | None:
-        """Return the seconds until these orders settled, all components served, and new orders completed, or `None`."""
+        """Return the seconds from `over` until the shop has recovered, or `None` on a timeout.
+
+        The shop has recovered once these orders have settled, all components are ready, and new orders complete.
+        """
         with suppress(TimeoutError):
             async with asyncio.timeout(over + RECOVERY_SECONDS - time.time()):
                 if await self._wait_until_settled(orders):
@@ -233,6 +247,7 @@ class Measuring:
         """Wait for the alerts to end, except error-budget alerts, which last for minutes."""
         deadline = time.time() + QUIET_SECONDS
         while time.time() < deadline:
+            # Only the error-budget alerts have the label `set`.
             if all("set" in dict(labels) for labels, _ in await asyncio.to_thread(self._firing)):
                 return
             await asyncio.sleep(POLL_SECONDS)

@@ -1,4 +1,7 @@
-"""The isolation table: its rows (table.yml), their targets, and the stored results (table.json)."""
+"""The fault-isolation table: its rows (table.yml), their targets, and the stored results (table.json).
+
+Each row injects one fault. The orders that the fault targets are victims. All others are healthy, and must complete.
+"""
 
 from collections.abc import Collection, Mapping
 from pathlib import Path
@@ -12,16 +15,16 @@ from quicksand.drill.declared import AnyFault
 from quicksand.drill.faults import Declared, Fault
 
 ROWS, RESULTS = Path(__file__).with_suffix(".yml"), Path(__file__).with_suffix(".json")
-COMPLETED_SHARE = 0.99
-LATENCY_FACTOR = 2.0
+COMPLETED_SHARE = 0.99  # the share of the healthy orders that must complete
+LATENCY_FACTOR = 2.0  # their p99 latency may be this many times the p99 without a fault (`calm_p99`)
 
 
 class Row(Declared):
     """One row of the table: a fault, or the name of a drill, and its duration.
 
-    The victims are the orders that the fault names, and those for the product `sku`. A row with `afterwards` is an
-    outage: every order during it is a victim, and those in the following `afterwards` seconds count as healthy.
-    `doctor` is the second of an outage at which `quicksand doctor` runs. `reason` explains a known miss of a target.
+    The victims are the orders that the fault reports, and those for the product `sku`. A row with `afterwards` is an
+    outage: all orders during the outage are victims, and those in the next `afterwards` seconds count as healthy.
+    `quicksand doctor` runs `doctor` seconds into an outage. `reason` explains why the row is known to miss a target.
     """
 
     name: str
@@ -35,16 +38,16 @@ class Row(Declared):
 
     @property
     def injected(self) -> Fault:
-        """The row's fault. Raises `StackError` if it names an unknown drill."""
+        """The row's fault. Raises `StackError` if the row names an unknown drill."""
         return declared.chosen([self.fault])[0].fault if isinstance(self.fault, str) else self.fault
 
 
 class Result(Declared):
     """The measurements of a row. Times are in seconds.
 
-    `p99` is `None` if no healthy order completed, `recovery` if the shop did not recover, and `verified` if `verify`
-    did not run. `errors` counts the 500 responses, `exits` lists the instances that exited, and `run` describes the
-    run.
+    `p99` is `None` if no healthy order completed. `recovery` is `None` if the shop did not recover. `verified` is
+    `None` if `verify` did not run. `errors` counts the 500 responses, `exits` lists the instances that exited, and
+    `run` describes the load test.
     """
 
     victims: int

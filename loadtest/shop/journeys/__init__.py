@@ -15,7 +15,7 @@ CANCEL_AFTER_SECONDS = 0.3
 
 
 def set_up(admin: Session) -> list[str]:
-    """Create and stock the products. Return their SKUs, the hot ones first."""
+    """Create and stock the products. Return their SKUs, starting with the hot (most ordered) products."""
     mix = admin.options.mix
     if (mix.confirmations or mix.cards.get(bank.CARD)) and "provider" not in admin.plan.simulators:
         raise StackError("customers cannot confirm payments without the provider's simulator: set PROVIDER_URL")

@@ -38,19 +38,19 @@ def visit(user: Session, order: str, reaction: Reaction) -> None:
             break
         user.wait(RETRY_SECONDS)
     if reaction.endswith("cancels"):
-        user.wait(0)  # so that the bank's time does not count as the next request's latency
+        user.wait(0)  # restarts the clock, so that the time at the bank is not added to the next request's latency
         user.post("/orders/{id}/cancel", id=order)
 
 
 def page(url: str, provider: str) -> str:
-    """Rebase the bank's URL on our address of the provider, since its public one is unreachable from a container."""
+    """Return the bank page's URL at `provider`, because the page's public URL is unreachable from a container."""
     return provider.rstrip("/") + urlsplit(url).path
 
 
 def decide(url: str, *, confirmed: bool) -> bool:
-    """Send the decision, blocking. Return False if it should be retried; a 409 for a voided charge is final.
+    """Send the customer's decision to the bank, and wait for the response. Return False if it should be retried.
 
-    The bank is not under test, so this request is left out of the statistics.
+    A 4xx is final, such as the 409 for a voided charge. The bank is not under test, so its latency is not recorded.
     """
     address = urlsplit(url)
     connect = HTTPSConnection if address.scheme == "https" else HTTPConnection

@@ -42,7 +42,7 @@ def draw_choices(plan: Plan, number: int) -> Choices:
         reads_timeline=random.random() < mix.timelines,
         reaction=random.choices(list(bank.REACTIONS), list(bank.REACTIONS.values()))[0],
     )
-    # Drawn last, so that the share changes none of a seed's other choices.
+    # Draw this last, so that changing `mix.confirmations` does not change a seed's other choices.
     return replace(choices, card=bank.CARD) if orders and random.random() < mix.confirmations else choices
 
 

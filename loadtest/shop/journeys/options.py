@@ -17,9 +17,9 @@ TOKENS = {"tok_ok": 86, "tok_declined": 6, "tok_down_once": 6, "tok_slow": 2}
 class Mix:
     """The behaviour of the virtual users.
 
-    `cards` gives the weight of each payment token. The last four fields are shares of the orders, from 0 to 1: those
-    that are polled until they end, those that are cancelled, those whose timeline is read, and those that use a 3-D
-    Secure card instead of one of `cards`.
+    `cards` gives the weight of each payment token. The fields of type `Share` are fractions of all orders: `watched`
+    orders are polled until they end, `cancelled` ones are cancelled, `timelines` have their timeline read, and
+    `confirmations` use a 3-D Secure card instead of one of `cards`.
     """
 
     browses_per_order: NonNegativeFloat = 1.0
@@ -31,13 +31,13 @@ class Mix:
 
     @property
     def looks_per_order(self) -> float:
-        """The approximate number of other requests per order, with three per browse and three polls per watch."""
+        """The approximate number of other requests per order. A browse and a watched order each take about three."""
         return 3 * self.browses_per_order + 3 * self.watched + self.cancelled + self.timelines + 2 * self.confirmations
 
 
 @dataclass(frozen=True, config=STRICT)
 class Shelf:
-    """The products on offer. `hot` of them get `hot_share` of the orders.
+    """The products on offer. The first `hot` products together get `hot_share` of the orders.
 
     With `on_sale` there is only one new product, with stock for half of the expected orders.
     """
@@ -52,7 +52,7 @@ class Shelf:
             raise ValueError(f"hot is {self.hot}, and there are only {self.products} products")
 
     def stock(self, run: str, expected_orders: float) -> dict[str, int]:
-        """Return the units by SKU, the hot products first. The product of `on_sale` is new in each run."""
+        """Return the units by SKU, the hot products first. With `on_sale`, each run gets a new SKU."""
         if self.on_sale:
             return {tool_sku(f"onsale-{run}"): max(1, int(expected_orders / 2))}
         return {tool_sku(f"load-{number}"): PLENTY for number in range(self.products)}
@@ -65,5 +65,5 @@ class Options:
 
 
 def product(sku: str, units: int) -> dict[str, Any]:
-    """Build the body of PUT /products/{sku}. It is deterministic, so a retry sends the same."""
+    """Build the body of PUT /products/{sku}. The body is deterministic, so a retry sends the same request."""
     return {"name": f"Load test {sku}"[:200], "price_cents": 1000, "stocked": units}

@@ -36,7 +36,10 @@ DONE = {"refund": "paid back now", "cancel": "cancelled now"}
 
 
 async def reconcile(stack: str | None, spool: Spool, *, apply: bool, wait_seconds: float) -> int:
-    """Print the cases, repair them if `apply`, and return how many repairs remain. `spool` has the client history."""
+    """Print the disagreements, repair them if `apply`, and return how many repairs remain.
+
+    `spool` is a temporary store on disk that already holds the client history.
+    """
     addresses, tokens, slots = Addresses.load(stack), Tokens.load(stack), asyncio.Semaphore(CONCURRENCY)
 
     async def settle(client: aiohttp.ClientSession, case: Case) -> str:
@@ -67,7 +70,8 @@ async def reconcile(stack: str | None, spool: Spool, *, apply: bool, wait_second
     summary = "".join(f", {count:,} {label}" for label, count in sorted(counts.items()))
     advice = "; --apply does that" if left and not apply else "; repeat the command" if left else ""
     if failure := next((outcome for outcome in outcomes if ":" in outcome), None):
-        print(f"the first repair that has failed is still {failure}", file=sys.stderr)  # stdout is usually a file
+        # Print to stderr, because stdout is usually redirected to a file.
+        print(f"the first repair that has failed is still {failure}", file=sys.stderr)
     print(f"{len(cases):,} of {compared:,} orders differ{summary}{advice}", file=sys.stderr)
     return left
 

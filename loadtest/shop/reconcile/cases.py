@@ -18,7 +18,7 @@ Remedy = Literal["refund", "cancel", "wait", ""]
 
 @dataclass(frozen=True)
 class Case:
-    """One disagreement. The remedy `wait` means compare again, and "" that an operator must inform the customer."""
+    """One disagreement. If `remedy` is "wait", compare again later. If it is "", an operator must tell the customer."""
 
     order_id: UUID
     description: str
@@ -27,7 +27,10 @@ class Case:
 
 
 def compare(observed: Mapping[UUID, Observed], stored: Mapping[UUID, Stored]) -> list[Case]:
-    """Return the cases, oldest order first. Raises `StackError` if orders were deleted, not lost by a restore."""
+    """Return the cases, oldest order first.
+
+    Raises `StackError` if a payment has no order. A restore cannot cause that, so the order must have been deleted.
+    """
     if deleted := sorted(id_ for id_, order in stored.items() if not order.status):
         raise StackError(
             f"payment knows orders that order has not, such as {deleted[0]}: they were deleted, so"
@@ -52,6 +55,7 @@ def _case(id_: UUID, observed: Observed, order: Stored | None) -> Case | None:
 
 
 def _mailed(id_: UUID, observed: Observed, order: Stored) -> Case | None:
+    """Return a case if the customer got an email that the databases do not know, or got an email twice."""
     if observed.mails.keys() - order.mails:
         return Case(id_, f"{order.status}, but {observed.email} has received an email that says otherwise", "")
     if any(len(copies) > 1 for copies in observed.mails.values()):

@@ -1,4 +1,7 @@
-"""Compares all orders slice by slice, also under load. Only the orders that differ stay in memory."""
+"""Compares the databases with the provider's and the mail server's records, one slice (batch) of orders at a time.
+
+This is safe under load. Only the orders that differ stay in memory.
+"""
 
 import asyncio
 import time
@@ -22,9 +25,9 @@ IsKept = Callable[[UUID], Awaitable[bool]]
 async def search(
     node: Node, slices: Iterable[dict[UUID, Observed]], is_kept: IsKept, wait_seconds: float
 ) -> tuple[list[Case], int]:
-    """Return the cases, oldest order first, and the number of orders compared. Raises `StackError`.
+    """Return the disagreements, oldest order first, and the number of orders compared. Raises `StackError`.
 
-    A pending order with a charge is waited for, up to `wait_seconds`, because its outcome decides about the refund.
+    Waits up to `wait_seconds` for pending orders that have a charge, because their outcome decides whether to refund.
     `is_kept` asks the provider whether it holds an order's money now.
     """
     cases: list[Case] = []

@@ -1,4 +1,7 @@
-"""Reads the records of each order from the provider, the mail server, the client history and the databases."""
+"""Reads the records of each order from the provider, the mail server, the client history and the databases.
+
+All but the databases' records are first copied to a spool, a temporary store on disk that is sorted by order.
+"""
 
 import json
 from collections import defaultdict
@@ -20,6 +23,7 @@ from shop.invariants.mails import ORDER_ID
 SLICE_ROWS = 5_000
 KINDS = ("order_confirmed", "order_cancelled", "payment_refunded")
 ORDERS = "SELECT id, customer, status FROM orders WHERE id = ANY($1)"
+# `aware` is true if the payment may have been charged. The currency XXX marks one that was cancelled before its charge.
 PAYMENTS = "SELECT id, customer, status <> 'declined' AND currency <> 'XXX' AS aware FROM payments WHERE id = ANY($1)"
 NOTIFICATIONS = "SELECT id, order_id FROM notifications WHERE order_id = ANY($1)"
 
@@ -34,7 +38,8 @@ class Observed:
     voided: bool = False  # voided or refunded, so the provider would reject a charge
     cancelled: bool = False  # a cancellation was acknowledged to the customer
     email: str = ""
-    mails: dict[str, set[str]] = field(default_factory=lambda: defaultdict(set))  # by Message-ID, its copies
+    # By Message-ID: the mail server's ids of the email's copies.
+    mails: dict[str, set[str]] = field(default_factory=lambda: defaultdict(set))
 
     def add_entry(self, kind: str, cents: int, currency: str | None) -> None:
         """Apply a ledger entry."""
@@ -49,7 +54,7 @@ class Stored(NamedTuple):
 
     status: str
     customer: str
-    mails: frozenset[str]  # their Message-IDs, without the domain
+    mails: frozenset[str]  # the Message-IDs of the order's emails, without the domain
     may_be_charged: bool = True  # whether the payment service has a payment that may have been charged
 
 
@@ -60,7 +65,7 @@ async def collect(spool: Spool, client: aiohttp.ClientSession, ledger: outside.P
             ours = (entry for entry in page if ORDER_ID.fullmatch(entry["key"]))  # skip other merchants' keys
             spool.add(_row("entry", row["key"], row["kind"], row["amount_cents"], row["currency"]) for row in ours)
             advance(len(page))
-        if mailsink:  # a real mail server cannot be read
+        if mailsink:  # empty if the emails go to a real mail server, which cannot be read
             async for page in outside.mail_pages(client, mailsink):
                 spool.add(_mails(page))
                 advance(len(page))
@@ -76,6 +81,7 @@ def history_rows(lines: Iterable[Line]) -> Iterator[Row]:
 
 
 def _mails(page: list[outside.Document]) -> Iterator[Row]:
+    """Yield a spool row for each email that the notification service sent about an order."""
     for mail in page:
         name, about = mail["MessageID"].partition("@")[0], ORDER_ID.search(mail["Subject"])
         if about and any(name == str(uuid5(UUID(about[0]), kind)) for kind in KINDS):
@@ -111,7 +117,7 @@ def _group_by_order(rows: dict[str, list[list[Any]]]) -> dict[UUID, Observed]:
 
 
 async def read_stored(node: Node, ids: list[UUID]) -> dict[UUID, Stored]:
-    """Read these orders from the databases. The order's own row is written first, so it is read last."""
+    """Read these orders from the databases. The order database is written first, so reading it last misses no order."""
     paid = await node["payment"].fetch(PAYMENTS, ids)
     aware, mails = {row["id"] for row in paid if row["aware"]}, defaultdict(set)
     for row in await node["notification"].fetch(NOTIFICATIONS, ids):

@@ -1,6 +1,6 @@
 """The library that all services share. It imports no service and knows no domain.
 
-`chassis.service` puts a service together from parts. A service imports names from these packages, never from the
+`chassis.service` assembles a service from components ("parts"). Services import from these packages, never from the
 modules inside them (`python -m quicksand.dev.structure` shows the packages and what each imports):
 
 data         transactions, aggregates, state tables, failover of the database
@@ -30,5 +30,5 @@ one_off      `python -m chassis`: run-script, run-job
 cron_times   the due times of a cron expression
 durations    `5m` in the options of command lines
 testing      functions for a service's own tests
-fixtures     the pytest plugin with their fixtures
+fixtures     the pytest plugin with the fixtures for those tests
 """

@@ -2,7 +2,7 @@
 
 import gc
 
-gc.disable()  # importing creates little garbage, so this saves a fifth of the CPU time of a start
+gc.disable()  # imports create little garbage, so pausing the collector saves a fifth of the startup's CPU time
 
 import argparse
 import importlib.util

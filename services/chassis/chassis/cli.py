@@ -1,4 +1,4 @@
-"""Commands for operators: list, replay and drop parked events, list, drop and republish events of the outbox."""
+"""Commands for operators, on parked (dead-lettered) events and on the events in a service's outbox."""
 
 import argparse
 import asyncio
@@ -113,7 +113,7 @@ async def _parked(arguments: argparse.Namespace, database: Database) -> None:
         rows = await (replaying.to_replay if arguments.action == "replay" else replaying.find)(query, arguments.id)
     if arguments.action == "list" or arguments.dry_run:
         for row in rows:
-            reason = row.reason.partition("\n")[0]  # `show` has all of it
+            reason = row.reason.partition("\n")[0]  # only the first line; `parked show` prints the whole reason
             print(f"{row.parked_at:%Y-%m-%dT%H:%M:%SZ} {row.id} of {row.subject} {row.source} {row.type}: {reason}")
         print(f"{len(rows)} parked" + (f"; {arguments.action} would apply to all" if arguments.dry_run else ""))
     elif arguments.action == "show":

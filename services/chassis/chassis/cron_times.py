@@ -19,7 +19,7 @@ NICKNAMES = {  # defined by crontab(5); `cronsim` lacks them
 class Schedule:
     """A cron expression in a time zone. Raises `ValueError` if either is invalid.
 
-    All results are in UTC, because Python compares two times of one zone by their wall clock.
+    All results are in UTC, because Python ignores a daylight saving change when it compares two times of one zone.
     """
 
     def __init__(self, expression: str, timezone: str) -> None:
@@ -42,11 +42,11 @@ class Schedule:
     def after(self, time: datetime) -> datetime:
         """Return the first due time after `time`."""
         times = (each.astimezone(UTC) for each in CronSim(self._expression, time.astimezone(self.zone)))
-        return next(each for each in times if each > time)  # in a repeated hour, the first may be in the past
+        return next(each for each in times if each > time)  # when clocks go back, `CronSim` may yield a past time first
 
     def latest(self, due: datetime, now: datetime) -> datetime:
         """Return the last due time from `due` up to `now`."""
-        # The backward search only saves steps: it can miss a time when the clock has just changed.
+        # The backward search can miss a time just after a clock change, so it only finds a start for the loop below.
         near = next(CronSim(self._expression, now.astimezone(self.zone), reverse=True), due).astimezone(UTC)
         if due < near <= now:
             due = near

@@ -1,6 +1,7 @@
-"""Types for command-line options that take a duration: `500ms`, `90s`, `5m`, `1h30m`, `2d`, or a bare number.
+"""`argparse` types for options that take a duration: `500ms`, `90s`, `5m`, `1h30m`, `2d`, or a bare number.
 
-Each raises `argparse.ArgumentTypeError` for other text. The jobs' image has this module, and no libraries.
+Each function raises `argparse.ArgumentTypeError` for other text. This module uses only the standard library, because it
+also runs in a container image that has no other packages.
 """
 
 import math

@@ -1,7 +1,7 @@
 """The pytest fixtures for a service's unit tests. They need only Postgres.
 
-Use them with `chassis.testing`. The plugin needs pytest-asyncio in the mode `auto`, with `session` as the scope of its
-loops. A project of `quicksand init` is configured like that.
+Use the fixtures with the helpers in `chassis.testing`. This plugin needs pytest-asyncio in the mode `auto`, with
+`session` as the scope of the event loops. A project that `quicksand init` has created is configured like that.
 """
 
 import os
@@ -27,9 +27,9 @@ def pytest_configure() -> None:
 def database_address() -> str:
     """The URL of the Postgres server in which the tests create their databases.
 
-    It is `TEST_DATABASE_URL`, as in `postgresql://user:password@host:port`, whose user must be allowed to create
-    databases, and roles for `test_with_roles`. Without that variable, `quicksand.dev.fixtures` starts a temporary
-    server. Without either, the test fails.
+    The URL comes from `TEST_DATABASE_URL`, as in `postgresql://user:password@host:port`. That user must be allowed to
+    create databases, and also roles if `service.toml` sets `test_with_roles`. Without the variable, the plugin
+    `quicksand.dev.fixtures` starts a temporary server. With neither, the test fails.
     """
     address = os.environ.get("TEST_DATABASE_URL")
     if address is None:
@@ -43,9 +43,10 @@ def database_address() -> str:
 
 @pytest.fixture(scope="session")
 def database_of(database_address: str) -> "Callable[[str], Awaitable[Database]]":
-    """An async function that creates a `Database` with the migrations of the named service. The caller closes it.
+    """An async function that creates a `Database` with the named service's migrations. The caller must close it.
 
-    The database is named `test_NAME`. An earlier one of that name is dropped, including that of the fixture `database`.
+    The database is named `test_<service>`. An existing database of that name is dropped, even if the fixture `database`
+    is using it.
 
     ```python
     async def test_there_are_no_bookings_at_first(database_of) -> None:
@@ -56,7 +57,7 @@ def database_of(database_address: str) -> "Callable[[str], Awaitable[Database]]"
             await database.close()
     ```
     """
-    from chassis.testing.databases import create  # noqa: PLC0415  pytest also loads it without a service
+    from chassis.testing.databases import create  # noqa: PLC0415  pytest loads this plugin without a service too
 
     return partial(create, database_address)
 
@@ -65,11 +66,11 @@ def database_of(database_address: str) -> "Callable[[str], Awaitable[Database]]"
 async def database(
     request: pytest.FixtureRequest, database_of: "Callable[[str], Awaitable[Database]]"
 ) -> "AsyncIterator[Database]":
-    """A newly migrated `Database` of the service in whose folder `tests` the test file is.
+    """A newly migrated `Database` for the service whose `tests` folder contains the test file.
 
-    The tests of one file share it, so they see each other's commits. Use it for code that opens its own transactions,
-    such as an `Every` job. With `test_with_roles = true` in `service.toml`, it has the privileges of the deployed
-    service, and row-level security applies.
+    The tests of one file share the database, so they see each other's commits. Use this fixture for code that opens its
+    own transactions, such as a periodic `Every` job. With `test_with_roles = true` in `service.toml`, the connections
+    have the privileges of the deployed service, and row-level security applies.
 
     ```python
     async def test_purge_leaves_no_expired_booking(database: Database) -> None:
@@ -86,10 +87,11 @@ async def database(
 
 @pytest.fixture(scope="module")
 async def owner_database(database: "Database") -> "AsyncIterator[Database]":
-    """The fixture `database` as the role that owns the tables, for setup that the service may not do.
+    """The same database as the fixture `database`, but connected as the tables' owner, for privileged setup.
 
-    It can truncate and alter tables, and is exempt from row-level security unless a table forces it. It has separate
-    connections: it does not see the rows of the fixture `transaction`, waits for its locks, and is not rolled back.
+    The owner can truncate and alter tables, and is exempt from row-level security unless a table forces it. This
+    fixture has separate connections, so it does not see the uncommitted rows of the fixture `transaction`, and waits
+    for that transaction's locks. The owner's changes are not rolled back.
 
     ```python
     @pytest.fixture(autouse=True)
@@ -109,7 +111,8 @@ async def owner_database(database: "Database") -> "AsyncIterator[Database]":
 async def _rolled_back(database: "Database") -> "AsyncIterator[Transaction]":
     from chassis.testing.transactions import UndoCommits, without_commits  # noqa: PLC0415  as above
 
-    # Without `test_with_roles`, a test may commit so that the fixture `database` sees its rows.
+    # With `test_with_roles`, even a test's commits are undone. Without that setting, commits are real, so that the
+    # fixture `database` can see the test's rows.
     async with (
         without_commits(database) if UndoCommits in database.shared else nullcontext(database) as inner,
         inner.transaction("test") as transaction,
@@ -122,8 +125,8 @@ async def _rolled_back(database: "Database") -> "AsyncIterator[Transaction]":
 async def transaction(database: "Database") -> "AsyncIterator[Transaction]":
     """A `Transaction` on the fixture `database`. It is rolled back after the test.
 
-    With `test_with_roles = true`, that includes what the test or a factory has committed: other connections never
-    see it.
+    With `test_with_roles = true` in `service.toml`, even the commits of the test or of a factory are rolled back, and
+    other connections never see those rows.
 
     ```python
     async def test_a_booking_needs_a_token(transaction: Transaction) -> None:

@@ -35,7 +35,7 @@ from chassis.telemetry import configure
 Work = Callable[[Database], Awaitable[object]]
 
 INTERRUPTED = "interrupted: what was committed stays, and an open transaction was rolled back"
-KILL_SECONDS = 10.0  # for code that ignores its cancellation
+KILL_SECONDS = 10.0  # after an interrupt, the process exits within this time, even if the code ignores cancellation
 
 
 def packed_files(arguments: argparse.Namespace) -> bytes:
@@ -51,10 +51,10 @@ def packed_files(arguments: argparse.Namespace) -> bytes:
 def run(arguments: argparse.Namespace) -> None:
     """Run the command. Raises `SystemExit` if it fails.
 
-    With `--attached`, the caller sends `packed_files` on standard input, and closes that to interrupt the command:
-    `docker exec` and `kubectl exec` forward no signals.
+    With `--attached`, the caller sends the result of `packed_files` on standard input, and closes standard input to
+    interrupt the command, because `docker exec` and `kubectl exec` forward no signals.
     """
-    with suppress(OSError):  # if the container runs out of memory, Linux kills this process before the instance
+    with suppress(OSError):  # when memory runs out, make Linux kill this process rather than the running service
         Path("/proc/self/oom_score_adj").write_text("1000")
     try:
         packed = _attach() if arguments.attached else packed_files(arguments)
@@ -71,23 +71,26 @@ def run(arguments: argparse.Namespace) -> None:
         raise SystemExit(f"the database of {arguments.service} cannot be used: {error}") from None
     except KeyboardInterrupt:
         raise SystemExit(INTERRUPTED) from None
-    except Exception:  # noqa: BLE001  the interpreter's own traceback would look for the script on this host's disk
+    except Exception:  # noqa: BLE001  Python's default traceback would look for the script's source on disk
         raise SystemExit(traceback.format_exc().rstrip()) from None
 
 
 def _attach() -> bytes:
+    """Read the packed files from standard input, and interrupt this process when standard input is closed."""
+
     def interrupt_at_end() -> None:
         os.read(0, 1)
         os.kill(os.getpid(), signal.SIGINT)
         threading.Timer(KILL_SECONDS, os._exit, [1]).start()
 
-    signal.signal(signal.SIGINT, signal.default_int_handler)  # a shell's background job inherits "ignore"
+    signal.signal(signal.SIGINT, signal.default_int_handler)  # a shell's background job starts with SIGINT ignored
     packed = sys.stdin.buffer.readline()
     threading.Thread(target=interrupt_at_end, daemon=True).start()
     return packed
 
 
 def _script(name: str, content: bytes, argv: list[str]) -> Work:
+    """Load the script as a module, and return its `main`."""
     source = decode_source(content)
     linecache.cache[name] = (len(source), None, source.splitlines(keepends=True), name)
     module = sys.modules["__script__"] = ModuleType("__script__")  # dataclasses and pydantic look a class' module up
@@ -99,6 +102,7 @@ def _script(name: str, content: bytes, argv: list[str]) -> Work:
 
 
 def _job(service: Service, name: str | None, due: datetime | None) -> Work:
+    """Return a function that runs the scheduled job `name`. Without a name, list the jobs and exit."""
     jobs = {job.name: job for part in service.parts if isinstance(part, Cron) for job in part.firing.jobs.values()}
     if not jobs:
         raise SystemExit("the service has no scheduled job: pass a `Cron` to `Service` in app.py, and deploy that")
@@ -115,12 +119,12 @@ def _job(service: Service, name: str | None, due: datetime | None) -> Work:
 
 
 async def _with_database(service: Service, work: Work) -> None:
-    # This process publishes and performs nothing, so it leaves all events and effects to the running instances.
+    # Leave all events and effects (durable jobs) to the running instances, because this process has no relay or runner.
     database = service.shared.get(Database)
     database.listeners.clear()
     if isinstance(runner := database.shared.get(HandOver), HandOver):
         database.shared[HandOver] = HandOver(give_up_seconds=runner.give_up_seconds)
-    for engine in database.engines.values():  # their messages about closing would bury the script's output
+    for engine in database.engines.values():  # the pools' log lines about closing would bury the script's output
         logging.getLogger(type(engine.pool).__module__).setLevel(logging.WARNING)
     context = copy_of(copy_context())
     context.run(current_job.set, "run-script")

@@ -1,4 +1,4 @@
-"""The subset of Mailpit's HTTP API (v1) that `verify` needs, with its paths, field names and plain-text errors."""
+"""The subset of Mailpit's HTTP API (v1) that `quicksand verify` needs, with Mailpit's paths, fields and errors."""
 
 import json
 from typing import Any
@@ -26,7 +26,7 @@ MAX_SOURCES = 1000
 VIEW_POLICY = "sandbox; default-src 'none'; style-src 'unsafe-inline'; img-src data:"
 
 
-class BadRequest(Exception):  # noqa: N818  the status's own name
+class BadRequest(Exception):  # noqa: N818  named after the HTTP status
     """An invalid request. The message becomes the body of the 400 response."""
 
 
@@ -89,7 +89,7 @@ class Api:
         return JSONResponse({f"{number:022d}": raw.decode("latin-1") for number, raw in sources.items()})
 
     async def look_up(self, request: Request) -> Response:
-        """Return the emails, with sources, whose Message-ID has one of `IDs` before its `@`. Not in Mailpit."""
+        """Return the emails, with raw text, whose Message-ID before the `@` is in `IDs`. Mailpit lacks this route."""
         if len(wanted := _parse_ids(await request.body())) > MAX_SOURCES:
             raise BadRequest(f"IDs must have at most {MAX_SOURCES} entries")
         rows = self._mailbox.with_local_parts([*map(str, wanted)])
@@ -105,7 +105,7 @@ class Api:
         return PlainTextResponse("ok")
 
     async def read_log(self, request: Request) -> Response:
-        """Return a page of the SMTP reply log; `next` is the `after` of the following page. Not in Mailpit."""
+        """Return a page of the SMTP reply log; pass `next` as `after` for the next page. Mailpit lacks this route."""
         after = _int_parameter(request, "after", 0, MAX_NUMBER)
         limit = _int_parameter(request, "limit", DEFAULT_PAGE, MAX_PAGE)
         replies = self._mailbox.replies(after, limit + 1)
@@ -133,7 +133,7 @@ class Api:
         return PlainTextResponse("ok")
 
     async def ready(self, _: Request) -> Response:
-        """Respond with 200 if the mailbox can be read. SMTP starts before HTTP, so it is ready too."""
+        """Respond with 200 if the mailbox can be read. The SMTP server starts before HTTP, so needs no check."""
         self._mailbox.count(Filter("false"))
         return PlainTextResponse("ok")
 
@@ -163,7 +163,7 @@ class Api:
 
 
 def create_app(mailbox: Mailbox, chaos: Chaos) -> Starlette:
-    """Mailpit's API over a mailbox and its chaos, and a page in place of Mailpit's."""
+    """Build the app: Mailpit's API for this mailbox and its fault injection (`chaos`), and a simple web page."""
     return Starlette(
         routes=[*Api(mailbox, chaos).routes(), *page("mailsink")],
         exception_handlers={BadRequest: _handle_bad_request},

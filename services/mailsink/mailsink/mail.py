@@ -19,7 +19,7 @@ Address = dict[str, str]
 
 @dataclass(frozen=True, slots=True)
 class Summary:
-    """The fields of an email that a listing shows. `addresses` has the API's names as keys, and at most one `From`."""
+    """The fields of an email that a listing shows. `addresses` is keyed by the values of `ADDRESS_HEADERS`."""
 
     message_id: str
     subject: str
@@ -73,7 +73,7 @@ def _addresses(message: Message, name: str) -> list[Address]:
     return [{"Name": _decode_words(name), "Address": safe_text(address)} for name, address in found if address]
 
 
-@lru_cache(maxsize=8)  # emails mostly have the same sender, and lack the same headers
+@lru_cache(maxsize=8)  # most emails have the same From header, and no Cc, Bcc or Reply-To
 def _parsed_addresses(*values: str) -> tuple[tuple[str, str], ...]:
     return tuple(getaddresses(list(values)))
 

@@ -1,7 +1,7 @@
-"""The SQLite store of emails. A stored email survives a kill -9. Duplicates of a Message-ID are all stored.
+"""The SQLite store of emails. A stored email survives a kill -9. Emails with the same Message-ID are all kept.
 
-It also logs the SMTP replies after which a sender cannot assume delivery: rejections, and acceptances that the sender
-may not have read. `verify` uses that log to confirm a reported rejection, and to explain a duplicate email.
+The store also logs the SMTP replies after which a sender cannot assume delivery: rejections, and acceptances that the
+sender may not have read. `quicksand verify` uses that log to confirm rejections, and to explain duplicate emails.
 """
 
 import asyncio
@@ -31,7 +31,7 @@ CREATE TABLE IF NOT EXISTS log (
 INSERT_MAIL = """
     INSERT INTO mails (message_id, subject, addresses, sender, size, received_at, snippet) VALUES (?, ?, ?, ?, ?, ?, ?)
 """
-# "A" follows "@", so this range has the Message-IDs of one local part at any domain.
+# "A" follows "@" in ASCII, so the range selects all Message-IDs that begin with `<value>@`, and can use the index.
 OF_LOCAL_PARTS = """
     SELECT mails.*, raw FROM json_each(?) AS wanted
     CROSS JOIN mails ON message_id >= wanted.value || '@' AND message_id < wanted.value || 'A'
@@ -44,7 +44,7 @@ Row = dict[str, Any]
 
 @dataclass(frozen=True, slots=True)
 class Reply:
-    """A reply to MAIL, RCPT or DATA. Fields unknown at that stage are empty. `heard` is false if it may be unread."""
+    """A reply to MAIL, RCPT or DATA. `heard` is false if the sender may not have read the reply."""
 
     command: str
     text: str
@@ -79,7 +79,7 @@ class Mailbox(Store):
         return await self.write(write)
 
     def log(self, reply: Reply) -> asyncio.Future[int]:
-        """Log a reply, even if the caller does not wait. The returned future completes once it is durable."""
+        """Log a reply, even if the caller does not wait. The returned future completes once the entry is durable."""
         return self.write(reply.write)
 
     def replies(self, after: int, limit: int) -> list[Row]:
@@ -113,7 +113,7 @@ class Mailbox(Store):
         return {number: bytes(raw) for number, raw in self.reader.execute(query, (first, last, limit))}
 
     def with_local_parts(self, local_parts: Sequence[str]) -> list[Row]:
-        """Return the emails whose Message-ID has one of these before its `@`, newest first, with `raw` sources."""
+        """Return the emails whose Message-ID before the `@` is in `local_parts`, newest first, with `raw` text."""
         return [dict(row) for row in self.reader.execute(OF_LOCAL_PARTS, (json.dumps(sorted({*local_parts})),))]
 
     def source(self, number: int) -> bytes:

@@ -4,12 +4,13 @@ import re
 from email import message_from_bytes
 from email.message import Message
 
-HEAD = re.compile(r"(?:[A-Za-z-]+: [!-~][ -~]*\r\n)+\r\n")  # printable ASCII, and no folded line
+# Matches a header block in printable ASCII without folded lines.
+HEAD = re.compile(r"(?:[A-Za-z-]+: [!-~][ -~]*\r\n)+\r\n")
 ALTERNATIVES = re.compile(r'multipart/alternative; boundary="([\w=]+)"')
 
 
 def headers_and_text(raw: bytes) -> tuple[Message, Message]:
-    """Return a message with the email's headers, and a message with all of its `text/plain` content."""
+    """Return two messages: one to read the email's headers from, and one to read its `text/plain` content from."""
     if raw.isascii() and (mail := _parse_entity(raw.decode())) is not None:
         if _has_type(mail, "text/plain"):
             return mail, mail

@@ -34,7 +34,8 @@ class Receiver:
     def __init__(self, mailbox: Mailbox, chaos: Chaos) -> None:
         self._mailbox = mailbox
         self._chaos = chaos
-        self._last_mail: dict[SMTP, tuple[Envelope, bytes]] = {}  # each connection's last email, until its next command
+        # Each connection's last accepted email, kept until a further command shows that the sender has read our 250.
+        self._last_mail: dict[SMTP, tuple[Envelope, bytes]] = {}
         self.storing = 0
         self.idle = asyncio.Event()
         self.idle.set()
@@ -85,7 +86,7 @@ class Receiver:
         except asyncio.CancelledError:  # the sender disconnected, but the write still completes
             self._log_unread_reply(envelope, raw)
             raise
-        except Exception as error:  # noqa: BLE001  any failure here is ours, so the client must retry
+        except Exception as error:  # noqa: BLE001  not the client's fault, so ask it to retry
             get_logger().error("a mail could not be kept", error=f"{type(error).__name__}: {error}")
             return "451 4.3.0 Not kept, try again later"
         if server.transport is None or server.transport.is_closing():
@@ -95,7 +96,7 @@ class Receiver:
         return f"250 2.0.0 Ok: kept as {number}"
 
     def on_disconnect(self, server: SMTP) -> None:
-        """Handle a disconnect. A sender that sent nothing after our 250 may have timed out before reading it."""
+        """Log the last 250 as possibly unread if the sender disconnects without another command, as on a timeout."""
         if accepted := self._last_mail.pop(server, None):
             self._log_unread_reply(*accepted)
 
@@ -128,7 +129,8 @@ class Connection(SMTP):
     def _getaddr(self, arg: str) -> tuple[str | None, str | None]:
         """Split the argument of MAIL or RCPT into the address and its parameters.
 
-        aiosmtpd's parser takes a quarter of the time per email, and drops quotation marks that belong to the address.
+        This replaces aiosmtpd's parser, which costs a quarter of the time per email, and drops quotation marks that
+        belong to the address.
         """
         if address := ADDRESS.fullmatch(arg):
             return address[1], address[2] or ""
@@ -155,7 +157,7 @@ class SmtpServer:
         """Stop listening, acknowledge the emails that are being stored, then close all connections."""
         assert self._server is not None
         self._server.close()
-        while self._receiver.storing:  # another mail may have come in before we were woken
+        while self._receiver.storing:  # another email may have arrived between the idle signal and this task's wake-up
             await self._receiver.idle.wait()
         for connection in self._connections:
             if connection.transport is not None:

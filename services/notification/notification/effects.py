@@ -1,4 +1,4 @@
-"""The effect that sends an email, and its performer."""
+"""The effect (a durable job) that sends an email, and its performer, which makes the SMTP call."""
 
 import asyncio
 from collections.abc import Awaitable, Sequence
@@ -21,14 +21,14 @@ from notification.outcomes import MailAccepted, MailRefused
 from notification.published import NotificationFailed, NotificationSent
 from notification.templates import BrokenTemplateError, Templates, compose
 
-ATTACH_SHARE = 0.2  # of the call's timeout; the mailer needs the rest
+ATTACH_SHARE = 0.2  # the share of the call's timeout for producing attachments; sending needs the rest
 
-# For an email that the server keeps rejecting, such as one to a misspelt domain (RFC 5321, 4.5.4.1).
-PAUSE_SHARE = 0.1  # of the email's age
-MIN_PAUSE_SECONDS = 10  # below it, the runner's usual backoff applies
+# The backoff for an email that the server keeps deferring, such as one to a misspelt domain (RFC 5321, 4.5.4.1).
+PAUSE_SHARE = 0.1  # the backoff is this share of the email's age
+MIN_PAUSE_SECONDS = 10  # a shorter backoff is not used; the usual backoff of effects applies instead
 MAX_PAUSE_SECONDS = 1800
 GIVE_UP_SECONDS = 5 * 86_400
-GIVE_UP_TRIES = 200  # an email that is old because the service was down has not been tried for days
+GIVE_UP_TRIES = 200  # required besides the age, because an email may be old only because this service was down
 
 Outcome = MailAccepted | MailRefused
 
@@ -49,10 +49,10 @@ class SendMail(Effect, MailContent, kind="mail"):
 
 
 class MailSender(Performer[SendMail, Outcome]):
-    """Sends emails. An outage or a rejected account only delays them. A deferred email is given up after days."""
+    """Sends emails. An outage or a rejected login only delays them. An email deferred for days is given up."""
 
     effect = SendMail
-    outcome_window_seconds = 0.2  # the customer has the email by then
+    outcome_window_seconds = 0.2  # outcomes may wait this long to share a commit; that does not delay the email itself
 
     def __init__(
         self, mailer: Mailer, guard: Guard, templates: Templates | None = None, sender: Sender = DEFAULT_SENDER
@@ -63,7 +63,7 @@ class MailSender(Performer[SendMail, Outcome]):
         self._sender = sender
 
     async def perform(self, effect: SendMail, attempt: Attempt) -> Outcome | Unanswered[Outcome]:
-        """Render and send the email. An invalid address fails it. A broken template delays it until the correction."""
+        """Render and send the email. An invalid address fails the email; a broken template delays it until fixed."""
         fields = effect.model_dump()
         try:
             if attach := ATTACHMENTS.get(effect.template):
@@ -82,14 +82,14 @@ class MailSender(Performer[SendMail, Outcome]):
         return _outcome(reply)
 
     async def apply_outcome(self, attempt: Attempt, outcome: Outcome, changes: Changes) -> None:
-        """Mark the email as sent or failed, and publish that."""
+        """Mark the email as sent or failed, and publish the matching event."""
         notification = await changes.locked_or_draft(Notification, attempt.aggregate_id)
         if notification.apply(outcome, changes):
             event = NotificationSent if notification.status == "sent" else NotificationFailed
             emit(changes, notification, event.of(notification))
 
     async def _produce_attachments(self, attach: Attach, variables: dict[str, Any]) -> Sequence[Attachment]:
-        """Raises `DeferredError`, which the mail server's circuit breaker does not count."""
+        """Call `attach` with a timeout. A failure raises a `DeferredError` that the circuit breaker does not count."""
         seconds = ATTACH_SHARE * self.guard.policy.timeout_seconds
         try:
             async with asyncio.timeout(seconds):
@@ -116,7 +116,8 @@ async def _late_outcome(answer: Awaitable[str | None], effect: SendMail, attempt
 def _deferred(error: RejectedError, effect: SendMail, attempt: Attempt) -> MailRefused:
     """Give the email up, or raise the error with a pause that grows with the email's age."""
     age = age_of(attempt.id)
-    if effect.mail_from and error.after_content:  # one tenant's unverified address must not open the breaker for all
+    # The server may reject only this email's custom From address, so do not count it in the shared circuit breaker.
+    if effect.mail_from and error.after_content:
         error = DeferredError(str(error), alive=True)
     if isinstance(error, DeferredError) and age > GIVE_UP_SECONDS and attempt.tries > GIVE_UP_TRIES:
         return MailRefused(f"after {attempt.tries} attempts, {error}")

@@ -1,11 +1,11 @@
-"""The mail server of `quicksand explore` and of the fixture `system`."""
+"""A fake SMTP client, for `quicksand explore` and for the pytest fixture `system`."""
 
 from notification.mail import Mailer
 from notification.message import Mail
 
 
 class FakeMailer(Mailer):
-    """Keeps every email, also a duplicate. It permanently rejects the addresses that begin with `nobody@`."""
+    """Records every email in `sent`, even a duplicate. Permanently rejects addresses that begin with `nobody@`."""
 
     def __init__(self) -> None:
         self.sent: list[Mail] = []

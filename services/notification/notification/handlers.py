@@ -15,7 +15,7 @@ from notification.models import Notification, notification_id
 
 
 def _id_without_key(envelope: Envelope) -> UUID:
-    """The row to lock with the whole batch. An email with a key has another one, which its handler locks."""
+    """Return the id of the row to lock before the handler runs. For an email with a `key`, `notify` locks another."""
     return notification_id(envelope.subject, KINDS.get(envelope.type, envelope.type))
 
 
@@ -26,7 +26,7 @@ if ErasureRequested.type in CONTRACT.homes:
 
 @consumer.on(*EVENTS, skip_history=SKIP_HISTORY)
 async def notify(event: Event, changes: Changes) -> None:
-    """Request the email, unless its subject has one of this kind and key, or the address is erased."""
+    """Request the email, unless the address was erased, or an email with this subject id, kind and key exists."""
     wanted, kind = to_request(event), KINDS[event.type]
     if wanted is None or wanted.email == ERASED:
         return

@@ -1,4 +1,4 @@
-"""The requests to the service. `mapping.py` turns each consumed event into one."""
+"""The inputs of the notification service. `mapping.py` turns each consumed event into a `MailRequested`."""
 
 from pydantic import ConfigDict, ValidationInfo, field_validator
 
@@ -8,20 +8,24 @@ from notification.message import Mailbox
 
 
 class MailRequested(MailContent):
-    """Send an email about the event's subject. A further request of the same kind and `key` is ignored."""
+    """Send an email about the event's aggregate, such as an order. A repeat of the same kind and `key` is ignored."""
 
-    model_config = ConfigDict(extra="forbid", hide_input_in_errors=True)  # errors are logged, and these have addresses
+    # Errors are logged, and the inputs contain email addresses.
+    model_config = ConfigDict(extra="forbid", hide_input_in_errors=True)
 
-    customer: str  # the caller who may read its status
+    customer: str  # the user who may read the email's status
     email: str
-    key: str = ""  # distinguishes several emails of one kind, such as by the reminder's number
+    key: str = ""  # distinguishes several emails of one kind, such as the first and the second reminder
     sender: str = ""  # as `Name <address>`; default: QS_MAIL_FROM
-    reply_to: str = ""  # likewise; default: QS_MAIL_REPLY_TO
+    reply_to: str = ""  # as `Name <address>`; default: QS_MAIL_REPLY_TO
 
     @field_validator("sender", "reply_to")
     @classmethod
     def _check_mailbox(cls, value: str, info: ValidationInfo) -> str:
-        """Raises `ParkError`, so that a replay can take the corrected mapping. `resend` would repeat the mistake."""
+        """Raise `ParkError` for an invalid address, which dead-letters the event.
+
+        A replay of the event then uses the corrected `mapping.py`. Resending a failed email would repeat the mistake.
+        """
         try:
             if value:
                 Mailbox.parse(value)

@@ -1,4 +1,4 @@
-"""An SMTP client with a pool of connections: opening one costs more than sending an email.
+"""An SMTP client with a connection pool, because opening a connection costs more than sending an email.
 
 A server that has received a whole email may take minutes to reply, because it scans for spam first. A retry meanwhile
 would deliver a duplicate. So this reply has a longer timeout, and a longer backoff follows if it never comes (RFC 5321,
@@ -26,31 +26,32 @@ from notification.settings import SmtpSettings
 OK = 250
 FORWARDED = 251
 START_MAIL_INPUT = 354
-MIN_ERROR_CODE = 400  # a lower code is the reply to another command, or an unreadable one
-OVER_LIMIT = 452  # also for too many recipients or emails in one session
-NOT_LOGGED_IN = 530  # also for missing STARTTLS (RFC 4954, RFC 3207): the settings are wrong, not the email
-PROMPT_SHARE = 0.75  # of the timeout, within which most replies come; a later one is awaited in the background
-QUEUE_SHARE = 0.25  # of the timeout, to wait for a connection if all are in use
-COMMAND_SHARE = 0.1  # of `answer_seconds`, for each of the replies to RCPT and DATA
-ABOUT_GREETING = re.compile(r"\b(helo|ehlo)\b", re.IGNORECASE)  # Postfix rejects it only in its reply to RCPT
+MIN_ERROR_CODE = 400  # a lower code where we expect an error is the reply to another command, or is unreadable
+OVER_LIMIT = 452  # "insufficient storage"; also sent for too many recipients or emails in one session
+NOT_LOGGED_IN = 530  # also sent for missing STARTTLS (RFC 4954, RFC 3207); our settings are wrong, not the email
+PROMPT_SHARE = 0.75  # `send` waits this share of the timeout; a later reply is awaited in the background
+QUEUE_SHARE = 0.25  # the share of the timeout to wait for a connection if all are in use
+COMMAND_SHARE = 0.1  # the replies to RCPT and DATA may each take this share of `answer_seconds`
+# Matches the text, because Postfix rejects a greeting only in its reply to RCPT.
+ABOUT_GREETING = re.compile(r"\b(helo|ehlo)\b", re.IGNORECASE)
 EHLO_ADVICE = "set QS_SMTP_EHLO_NAME to a host name that it accepts"
-UNREACHABLE = (aiosmtplib.SMTPException, OSError, ValueError)  # the last for a malformed host name
+UNREACHABLE = (aiosmtplib.SMTPException, OSError, ValueError)  # a malformed host name raises ValueError
 
 
 class RejectedError(RetryableError):
     """The server has rejected the email, and may accept it later."""
 
-    after_content = False  # it has read the headers by then
+    after_content = False  # whether the server rejected at DATA or later, and so may have read the headers
 
 
 class DeferredError(RejectedError):
-    """The cause may be this recipient or message, so the retries must end some day."""
+    """A temporary rejection that may concern only this recipient or message, so retries must eventually stop."""
 
 
 class Mailer:
     """Sends emails, one at a time on each connection. Raises `RetryableError` if an email may not have arrived.
 
-    `security` has the settings of TLS, the login and the limit of connections. Without it there are none.
+    `security` configures TLS, the login and the connection limit. Without `security`, none of the three is used.
     """
 
     def __init__(
@@ -69,8 +70,9 @@ class Mailer:
         self._command_seconds = max(timeout_seconds, COMMAND_SHARE * answer_seconds)
         self._retry_seconds = retry_seconds
         self._idle: list[aiosmtplib.SMTP] = []
-        self._ehlo_name: str | None = None  # the last accepted one: servers ban clients that they reject often
-        # A connection is only opened if none is idle, so this limits the idle ones, too.
+        # The last greeting name that was accepted; tried first, because servers ban clients that they reject often.
+        self._ehlo_name: str | None = None
+        # This also limits the idle connections, because a connection is only opened if none is idle.
         self._slots = asyncio.Semaphore(self._server.max_connections or sys.maxsize)
 
     async def __aenter__(self) -> Self:
@@ -82,7 +84,7 @@ class Mailer:
         await asyncio.gather(*(client.quit() for client in self._idle), return_exceptions=True)
 
     async def send(self, mail: Mail) -> str | Unanswered[str | None] | None:
-        """Send one email. Returns the server's reply if it permanently rejects the recipient or the message."""
+        """Send one email. Returns `None` if accepted, the reply if permanently rejected, or `Unanswered` if late."""
         prompt = asyncio.get_running_loop().time() + PROMPT_SHARE * self._timeout_seconds
         recipient = f"RCPT TO:<{mail.recipient}>".encode("ascii")
         await self._take_slot()
@@ -97,13 +99,13 @@ class Mailer:
             try:
                 await asyncio.wait([answer], timeout=left)
             except asyncio.CancelledError:
-                answer.cancel()  # or the text could still be sent, while another instance retries the email
+                answer.cancel()  # otherwise the content could still be sent while another instance retries the email
                 return await answer
         longest = 2 * self._command_seconds + self._answer_seconds
         return answer.result() if answer.done() else Unanswered(answer, longest)
 
     async def _take_slot(self) -> None:
-        """The bulkhead does not limit connections, because a call that waits for a late reply has left it."""
+        """Wait for a connection slot. The caller's bulkhead is no such limit: it releases calls with late replies."""
         try:
             async with asyncio.timeout(QUEUE_SHARE * self._timeout_seconds if self._slots.locked() else None):
                 await self._slots.acquire()
@@ -111,7 +113,7 @@ class Mailer:
             raise RetryableError("all connections that QS_SMTP_MAX_CONNECTIONS allows are in use", alive=True) from None
 
     async def _begin(self, sender: str) -> aiosmtplib.SMTP:
-        """A connection on which the server has accepted this envelope sender."""
+        """Send MAIL FROM on an idle or new connection, and return the connection if the server accepts."""
         command = f"MAIL FROM:<{sender}>".encode("ascii")
         try:
             reused = self._take_idle()
@@ -122,7 +124,7 @@ class Mailer:
         code, text = await self._execute(client, command, self._timeout_seconds)
         if code == OK:
             return client
-        client.close()  # it may have reached the server's limit of emails for one session
+        client.close()  # the connection may have reached the server's limit of emails per session
         cause = classify("sender", code, text)
         if reused and cause is not Cause.RATE:  # only a new connection shows whether the reply is about the sender
             raise RetryableError(f"the mail server replied {code} {_redacted(text)} on a reused connection", alive=True)
@@ -137,7 +139,7 @@ class Mailer:
         )
 
     async def _command(self, client: aiosmtplib.SMTP, step: Step, line: bytes, expected: Collection[int]) -> str | None:
-        """Send a command between the sender and the text. Returns the reply if it is a permanent rejection."""
+        """Send RCPT or DATA. Returns the reply if it is a permanent rejection."""
         code, message = await self._execute(client, line, self._command_seconds)
         if code in expected:
             return None
@@ -148,7 +150,7 @@ class Mailer:
     async def _execute(self, client: aiosmtplib.SMTP, line: bytes, seconds: float) -> tuple[int, str]:
         """Send a command, and return the reply's code and text.
 
-        `client.mail` and `client.rcpt` would parse each address twice.
+        aiosmtplib's own `mail` and `rcpt` methods are not used, because they would parse each address twice.
         """
         try:
             async with asyncio.timeout(seconds):
@@ -164,7 +166,7 @@ class Mailer:
         return reply.code, reply.message
 
     async def _deliver(self, client: aiosmtplib.SMTP, message: bytes) -> str | None:
-        """Send the content, and wait for the reply. If there is none, the email may have arrived."""
+        """Send the content, and wait for the reply. Without a reply the email may have arrived, so retry late."""
         assert client.protocol is not None
         try:
             async with asyncio.timeout(self._answer_seconds):
@@ -185,7 +187,7 @@ class Mailer:
         return None
 
     def _take_idle(self) -> aiosmtplib.SMTP | None:
-        """The connection that was used last, so that the others can time out."""
+        """Take the most recently used connection, so that surplus connections can time out."""
         while self._idle:
             client = self._idle.pop()
             if client.is_connected:
@@ -193,14 +195,14 @@ class Mailer:
         return None
 
     def _close_idle(self) -> None:
-        """If one connection is dead, the others probably are, and each would cost an email its timeout."""
+        """Close all idle connections after one has died: they are probably dead too, and each would cost a timeout."""
         while self._idle:
             self._idle.pop().close()
 
     def _handle_rejection(self, client: aiosmtplib.SMTP, step: Step, code: int, message: str) -> str:
-        """The reply, if it permanently rejects the recipient or the message. Raises `RetryableError` otherwise."""
+        """Return the reply if it permanently rejects the recipient or message. Otherwise raise `RetryableError`."""
         cause = classify(step, code, message)
-        # The connection is out of step, may be used up, or may not notice a repair of the server's settings.
+        # Close a connection that is out of sync, has hit a session limit, or might keep the server's old settings.
         if code < MIN_ERROR_CODE or code == OVER_LIMIT or cause is not Cause.EMAIL:
             client.close()
         else:
@@ -214,7 +216,7 @@ class Mailer:
 
 
 def _redacted(reply: str) -> str:
-    """A reply as it may be stored, published and traced. Servers repeat the recipient's address in it."""
+    """Return the reply in a form that is safe to store and publish: without the addresses that servers echo."""
     return printable(mask_addresses(reply))
 
 
@@ -235,7 +237,7 @@ def _error(cause: Cause, code: int, message: str) -> RetryableError:
 async def connect(
     server: SmtpSettings, timeout_seconds: float, sender: str = "", *, accepted_name: str | None = None
 ) -> aiosmtplib.SMTP:
-    """A connection that is ready for an email from this address. Raises one of `UNREACHABLE`.
+    """Open a connection that is ready for an email from `sender`. Raises one of `UNREACHABLE`.
 
     Without `server.ehlo_name`, the greeting tries `accepted_name`, the sender's domain, and this host's name. No name
     suits all servers: relays reject a container's host name, and Exim on shared hosts rejects its own domains.

@@ -1,7 +1,7 @@
 """An email as it goes over the wire: RFC 5322 and MIME, in ASCII.
 
-Headers and text are written directly: the `email` package needs about 1 ms more CPU time for each message, which is
-half of what this service needs in all. It writes the attachments, whose file names are hard to encode.
+Headers and text are written by hand, because the `email` package needs about 1 ms more CPU time per message, half of
+this service's total. That package writes only the attachments, whose file names are hard to encode.
 """
 
 import re
@@ -17,13 +17,14 @@ from uuid import UUID
 ATOM_CHARACTER = r"[\w!#$%&'*+/=?^`{|}~-]"
 ATOM = f"{ATOM_CHARACTER}+"
 ADDRESS = re.compile(rf"(?=.{{3,254}}$){ATOM}(\.{ATOM})*@[a-z0-9-]+(\.[a-z0-9-]+)*", re.ASCII | re.IGNORECASE)
-# Also what RFC 5321 wants quoted: mobile networks have issued addresses with two dots in a row.
+# Laxer than ADDRESS: it allows quotes and stray dots, because mobile carriers have issued such addresses.
 RECIPIENT = re.compile(rf'(?=.{{3,254}}$)(({ATOM_CHARACTER}|\.)+|"([ !#-\[\]-~]|\\[ -~])+")@[\w.-]+', re.ASCII)
 MEDIA_TYPE = re.compile(r"(?!multipart/|message/)[\w.+-]+/[\w.+-]+", re.ASCII | re.IGNORECASE)
 NAMED = re.compile(r'(?:"(?P<quoted>[^"\\]*)"|(?P<name>[^"<>@]*?)) *<(?P<address>.*)>')
 LONGEST_NAME = 100
-MAX_ATTACHED_BYTES = 10_000_000  # in sum; mail servers have limits, and sending needs several copies in memory
-PLAIN = re.compile(r"(?=.{1,66}$)[!->@-~]+( [!->@-~]+)*")  # a subject that fits a line and has no encoded word
+# For all attachments together; mail servers have limits, and sending needs several copies in memory.
+MAX_ATTACHED_BYTES = 10_000_000
+PLAIN = re.compile(r"(?=.{1,66}$)[!->@-~]+( [!->@-~]+)*")  # a subject line that needs no encoding or folding
 BOUNDARY = "=_part"  # base64 has no underscore, so no content contains it
 OUTER_BOUNDARY = "=_mixed"
 
@@ -56,10 +57,11 @@ class Sender:
 
     author: Mailbox
     reply_to: Mailbox | None = None
-    shown_author: Mailbox | None = None  # replaces `author` in the header alone, so that bounces reach the operator
+    # Replaces `author` only in the From header, so that bounces still reach `author`.
+    shown_author: Mailbox | None = None
 
     def showing(self, author: str, reply_to: str) -> Self:
-        """This sender with other headers; an empty text changes nothing. Raises `ValueError`."""
+        """Return a copy with these From and Reply-To headers; "" keeps a header as it is. Raises `ValueError`."""
         headers = {"shown_author": author, "reply_to": reply_to}
         return replace(self, **{name: Mailbox.parse(text) for name, text in headers.items() if text})
 
@@ -125,7 +127,7 @@ def write(
         f"Subject: {shown}",
         f"Date: {formatdate(usegmt=True)}",
         f"Message-ID: <{id_}@{sender.author.address.rpartition('@')[2]}>",
-        "X-PM-KeepID: true",  # else Postmark replaces the Message-ID, by which a duplicate is recognized
+        "X-PM-KeepID: true",  # or Postmark replaces the Message-ID, by which a duplicate is recognized
         "MIME-Version: 1.0",
         _multipart("mixed", OUTER_BOUNDARY, content, *map(_attached, attachments)) if attachments else content,
     )
@@ -133,7 +135,7 @@ def write(
 
 
 def _alternatives(body: str, html: str) -> str:
-    """The preferred part comes last (RFC 2046, 5.1.4)."""
+    """Build a multipart/alternative. The HTML comes last, because clients prefer the last part (RFC 2046, 5.1.4)."""
     return _multipart("alternative", BOUNDARY, _part("plain", body), _part("html", html))
 
 

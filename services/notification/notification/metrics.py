@@ -1,4 +1,4 @@
-"""Metrics of the notification service. They count what was committed."""
+"""Metrics of the notification service. They are updated after a commit, because a handler may run more than once."""
 
 from prometheus_client import Counter
 
@@ -19,7 +19,7 @@ metrics.preset(EMAILS_TOTAL, RESULTS.values())
 
 
 class Duplicates:
-    """The number of requests that a transaction has ignored."""
+    """The number of duplicate email requests that a transaction has ignored."""
 
     count = 0
 

@@ -1,4 +1,4 @@
-"""A notification is one email. Its id, and so its Message-ID, is derived from its subject, kind and key."""
+"""A notification is one email about an aggregate, such as an order. That aggregate's id is called the subject."""
 
 from typing import Literal
 from uuid import UUID, uuid5
@@ -29,7 +29,7 @@ TRANSITIONS = table(
 
 
 class Notification(StateMachine):
-    """An email waits until the mail server accepts it or permanently rejects it. Then `reason` has the reply."""
+    """An email, which waits until the mail server accepts or permanently rejects it. `reason` explains a failure."""
 
     __tablename__ = "notifications"
     __table_args__ = (Index("notifications_subject", "order_id"),)
@@ -59,5 +59,5 @@ class Notification(StateMachine):
 
 
 def notification_id(order_id: UUID, kind: str, key: str = "") -> UUID:
-    """The same id for the same email, also after a restore, so that a recipient's client recognizes a duplicate."""
+    """Derive the email's id and so its Message-ID. Even after a restore, mail clients then recognize a duplicate."""
     return uuid5(order_id, f"{kind}/{key}" if key else kind)

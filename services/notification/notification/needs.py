@@ -50,10 +50,10 @@ async def _server(smtp: SmtpSettings, sender: str, timeout_seconds: float) -> Fi
 
 
 async def _try_sender(client: aiosmtplib.SMTP, sender: str) -> str | None:
-    """Begin an email to the sender itself, because Postfix rejects a sender only at RCPT. Returns the rejection."""
+    """Return the server's rejection of `sender`, if any. Go as far as RCPT: only there does Postfix reject a sender."""
     reply = await client.execute_command(f"MAIL FROM:<{sender}>".encode())
     if reply.code == OK:
         reply = await client.execute_command(f"RCPT TO:<{sender}>".encode())
         if reply.code < MIN_ERROR_CODE or classify("recipient", reply.code, reply.message) is Cause.EMAIL:
-            return None  # a sender needs no mailbox
+            return None  # a rejected recipient is fine here, because the sender's address need not have a mailbox
     return f"{reply.code} {printable(reply.message)}"

@@ -9,6 +9,6 @@ class MailAccepted:
 
 @dataclass(frozen=True)
 class MailRefused:
-    """The mail server has permanently rejected the email, or it has an invalid address."""
+    """The email has failed for good: the mail server has permanently rejected it, or its address is invalid."""
 
     reason: str

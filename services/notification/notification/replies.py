@@ -1,8 +1,9 @@
-"""Classifies an SMTP server's negative replies: does one concern this email, or all of them?
+"""Classifies an SMTP server's negative reply: does the reply concern only this email, or all emails?
 
-Neither the code nor the command tells. Gmail reports a daily quota with 550, Postfix rejects the sender in its reply to
-RCPT, and Amazon SES and Microsoft 365 do so after the content. So a reply counts against the email only if it is known
-to be about the recipient or the message, by its enhanced status code (RFC 3463) or else by its basic one (RFC 5321).
+Neither the code nor the command alone decides that. Gmail reports a daily quota with 550, Postfix rejects the sender in
+its reply to RCPT, and Amazon SES and Microsoft 365 reject it after the content. So a reply counts against the email
+only if it is known to be about the recipient or the message, by its enhanced status code (RFC 3463) or else by its
+basic code (RFC 5321).
 """
 
 import re
@@ -12,26 +13,29 @@ from typing import Literal
 Step = Literal["sender", "recipient", "message"]
 
 PERMANENT = 500
-BAD_ARGUMENT = 501  # the only argument of RCPT is the recipient
+BAD_ARGUMENT = 501  # in reply to RCPT, this code can only mean the recipient
 SESSION_CODES = {421, 432, 454, 530, 534, 535, 538}  # shutdown, TLS and login (RFC 5321, 3207, 4954)
 EMAIL_CODES = {"recipient": {550, 551, 552, 553, 556}, "message": {552}}
 
-STATUS = re.compile(r"#?[45]\.(\d{1,3}\.\d{1,3})\b")  # the patterns below are for its subject and detail
+# Captures the `X.Y` of an enhanced status code `5.X.Y`; the patterns below match that part.
+STATUS = re.compile(r"#?[45]\.(\d{1,3}\.\d{1,3})\b")
 SENDER_STATUS = re.compile(r"1\.[78]|4\.5")
 EMAIL_STATUS = {
     "recipient": re.compile(r"1\.([0-46]|10)|2\.[0-4]|6\.7"),
-    "message": re.compile(r"1\.([1-46]|10)|2\.3|3\.4|6\.\d+"),  # not 2.2: here the full mailbox is the sender's
+    # Omits 2.2 (mailbox full), which at this step means the sender's mailbox.
+    "message": re.compile(r"1\.([1-46]|10)|2\.3|3\.4|6\.\d+"),
 }
 CERTAIN = {("recipient", "1.1"), ("message", "3.4")}  # no such mailbox, and too large
 
-NAMES = re.compile(r"<[^>]*>|\S*@\S*|[\w-]+(\.[\w-]+)+")  # addresses and domains, which may contain any word
+# Addresses and domains are removed before the search for keywords, because they may contain any word.
+NAMES = re.compile(r"<[^>]*>|\S*@\S*|[\w-]+(\.[\w-]+)+")
 THROTTLING = re.compile(r"concurrent|(sending|submission) rate|rate.?limit|too much mail|too many connections")
 SENDER_WORDS = re.compile(
     r"sender|from address|sendas|not verified|authenticat|client host|helo|rcpthosts|daily|sending|submissionquota"
     r"|relay(?! recipient table)|\bauth\b|starttls"
 )
 ADDRESS_WORDS = re.compile(r"need fully-qualified address|local address contains|illegal address")
-# Without a status code, these may be about the account or the sending host.
+# In a reply without an enhanced status code, these words may be about our account or host instead of the email.
 LIMITS = re.compile(
     r"quota|limit|exceeded|too many|denied|block|suspended|black ?list|listed|spam|policy|prohibit|reputation"
 )
@@ -42,8 +46,8 @@ class Cause(Enum):
 
     EMAIL = auto()  # this recipient or this message
     RATE = auto()  # too many emails or connections at the moment
-    SENDER = auto()  # its address, account or quota, or the server itself
-    UNKNOWN = auto()  # such as "access denied", which may mean either address
+    SENDER = auto()  # the sender's address, account or quota, or the server itself
+    UNKNOWN = auto()  # such as "access denied", which may mean the sender or the recipient
 
 
 def classify(step: Step, code: int, text: str) -> Cause:

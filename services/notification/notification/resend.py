@@ -30,7 +30,7 @@ OUTDATED = "skipped: a later email has superseded it"
 EXPIRED = "skipped: its content was erased, or deleted after 30 days"
 CHANGED = "skipped: resent meanwhile"
 
-# Only the effect has an email's content. The emails of a subject keep their sequence.
+# Selects the failed emails in their original sequence, each with its latest job in `effects`, which has the content.
 FAILED = text("""
     SELECT * FROM (
         SELECT DISTINCT ON (failed.id) failed.id, order_id, failed.kind, failed.key, failed.reason, seq, done_at,

@@ -19,7 +19,7 @@ IMPLICIT_TLS_PORT = 465  # RFC 8314
 
 
 class SmtpSettings(TlsSettings):
-    """The mail server. With `tls`, nothing is sent to a server that does not offer it."""
+    """The mail server. With `tls` set, nothing is sent to a server that does not offer TLS."""
 
     variables: ClassVar[Variables] = Variables.of("smtp")
 
@@ -58,7 +58,7 @@ class SmtpSettings(TlsSettings):
 
     @model_validator(mode="after")
     def check_login(self) -> Self:
-        """A password is never sent in the clear."""
+        """Require TLS for a login, so that the password is never sent in the clear."""
         if self.user and not self.tls:
             raise ValueError("has a user while TLS is off, which would expose the password: set QS_SMTP_TLS=true")
         if bool(self.user) != bool(self.password.get_secret_value()):
@@ -67,7 +67,7 @@ class SmtpSettings(TlsSettings):
 
 
 class Settings(ServiceSettings):
-    """The service's accounts on the servers, the mail server, and the emails' sender and templates."""
+    """The accounts at Postgres, RabbitMQ and Redis, the mail server, and the emails' sender and templates."""
 
     database: DatabaseSettings = DatabaseSettings.of(name="notifications", user="notification_app")
     broker: BrokerSettings = BrokerSettings.of(user="notification")
@@ -76,7 +76,7 @@ class Settings(ServiceSettings):
     shedding: SheddingSettings = SheddingSettings()
     effect: EffectSettings = EffectSettings()
 
-    # Empty if no variable is set, so that the error names each one that is missing.
+    # The default is an empty dict, so that validation names each missing QS_SMTP_ variable.
     smtp: SmtpSettings = Field(default_factory=dict, validate_default=True)
     mail_from: str = Field(default=DEFAULT_FROM, description="the emails' sender: an address, with or without a name")
     mail_reply_to: str = Field(default="", description="where replies go, in the same form; empty: to the sender")
@@ -99,7 +99,7 @@ class Settings(ServiceSettings):
 
     @property
     def smtp_effect(self) -> EffectSettings:
-        """`effect`, with no more concurrent calls than connections: emails then wait before their timeout begins."""
+        """The `effect` settings with concurrency capped at the connection limit, so queueing uses up no timeout."""
         concurrency = min(self.effect.concurrency, self.smtp.max_connections or self.effect.concurrency)
         return self.effect.model_copy(update={"concurrency": concurrency})
 
@@ -109,7 +109,7 @@ class Settings(ServiceSettings):
 
     @property
     def custom_templates(self) -> Path | None:
-        """The working directory differs between runtimes, so a relative path begins at the package."""
+        """The directory of custom templates. A relative path starts at this package, not at the working directory."""
         return Path(__file__).parent / self.mail_templates_dir if self.mail_templates_dir else None
 
     @property

@@ -36,14 +36,14 @@ class Content(NamedTuple):
 
 
 def money(cents: int, currency: str, decimals: int | None = None) -> str:
-    """12345, EUR -> `123.45 EUR`; 12345, JPY -> `12345 JPY`."""
+    """Format an amount: 12345 is `123.45 EUR` or `12345 JPY`."""
     return amount(cents, currency, decimals)
 
 
 class Templates:
-    """The built-in templates, each replaced by the file of the same name in `directory`. Files are read only once.
+    """The email templates. A file in `directory` replaces the built-in one of the same name. Files are read once.
 
-    Every email is rendered with sample values, so that a mistake raises `BrokenTemplateError` here, at the start.
+    The constructor renders every kind of email with sample values, so that `BrokenTemplateError` is raised at startup.
     """
 
     def __init__(self, directory: Path | None = None) -> None:
@@ -54,7 +54,8 @@ class Templates:
             if name not in known and not name.startswith("_"):
                 advice = f"name it after one of {', '.join(kinds)}, or begin its name with _"
                 raise BrokenTemplateError(f"the email template {file} would never be used: {advice}")
-            if name.removesuffix(".txt") in kinds:  # mail clients would show the built-in HTML instead of this text
+            # Drop the built-in HTML, which mail clients would show instead of the custom text.
+            if name.removesuffix(".txt") in kinds:
                 files.pop(f"{file.stem}.html", None)
         self._sources = {name: (_read(file), str(file), None) for name, file in (files | custom).items()}
         self._environment = Environment(
@@ -78,7 +79,7 @@ class Templates:
                 self.render(kind, {**sample, **SAMPLE, "money": money})
 
     def render(self, kind: str, variables: dict[str, object]) -> Content:
-        """Values are escaped in the HTML part. Raises `BrokenTemplateError`."""
+        """Render one kind of email. Values are escaped in the HTML part. Raises `BrokenTemplateError`."""
         text_name, html_name = f"{kind}.txt", f"{kind}.html"
         first, _, rest = self._render(text_name, variables).partition("\n")
         gap, _, text = rest.partition("\n")
@@ -95,7 +96,7 @@ class Templates:
             raise self._explained(name, error) from error
 
     def _explained(self, name: str, error: Exception) -> BrokenTemplateError:
-        """Jinja puts the templates' files and lines into the traceback. The last of them is where the mistake is."""
+        """Build an error that names the mistake's file and line: the last template frame in Jinja's traceback."""
         if name not in self._sources:
             return BrokenTemplateError(f"the email template {BUILT_IN / name} is missing: write it")
         if isinstance(error, TemplateSyntaxError):
@@ -111,7 +112,7 @@ def _broken(file: object, line: int, reason: object) -> BrokenTemplateError:
 
 
 def _files(directory: Path) -> dict[str, Path]:
-    """Return the template files by name. Hidden files belong to an editor or the operating system."""
+    """Return the template files by name. Skip hidden files, which belong to an editor or the operating system."""
     try:
         visible = (file for file in sorted(directory.iterdir()) if not file.name.startswith("."))
         return {file.name: file for file in visible if file.suffix.lower() in (".txt", ".html", ".htm")}
@@ -154,10 +155,10 @@ def compose(
     attachments: Sequence[Attachment] = (),
     **fields: object,
 ) -> Mail:
-    """The email for a notification; the same notification gives the same Message-ID.
+    """Render and encode an email. `id_` determines the Message-ID, so a retry has the same one.
 
-    The templates get `variables` and `fields`. Amounts have `decimals` digits, or else those of their currency. Raises
-    `BrokenTemplateError`, and `ValueError` for an invalid address.
+    The templates get `variables` and `fields`. `decimals` overrides the currency's number of decimals in amounts.
+    Raises `BrokenTemplateError`, and `ValueError` for an invalid address.
     """
     values = {**(variables or {}), **fields, "email": email, "money": partial(money, decimals=decimals)}
     content = (templates or _built_in()).render(template, values)

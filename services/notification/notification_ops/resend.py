@@ -1,4 +1,4 @@
-"""`quicksand resend`: the notification service's command, with the settings that it has in the running stack."""
+"""`quicksand resend`: runs `python -m notification.resend` with the settings of the running notification service."""
 
 from notification import resend
 from quicksand.clients.command import Parser
@@ -8,7 +8,7 @@ from quicksand.ops.as_service import run_as
 def main() -> None:
     parser = Parser(prog="quicksand resend", description=resend.__doc__)
     resend.add_arguments(parser)
-    parser.parse_args()  # the help and a mistake need no stack
+    parser.parse_args()  # handle --help and usage errors here, so that they work without a running stack
     run_as("notification", resend.__name__, "resend")
 
 

@@ -86,7 +86,8 @@ class ExpectedTotal(BaseModel, extra="forbid"):
     """The total that the customer has agreed to pay."""
 
     total_cents: int = Field(ge=1, le=MAX_TOTAL_CENTS, strict=True, description=MINOR_UNIT)
-    currency: str = Field(pattern="^[A-Z]{3}$")  # an old product may have one that ISO 4217 no longer lists
+    # Not checked against ISO 4217, because an old product may have a withdrawn currency.
+    currency: str = Field(pattern="^[A-Z]{3}$")
 
 
 class PlaceOrder(BaseModel, extra="forbid", json_schema_extra={"examples": [EXAMPLE]}):

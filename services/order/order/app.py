@@ -1,4 +1,4 @@
-"""The order service, composed of its parts. Nothing imports this."""
+"""The composition root of the order service: it assembles the service from its components."""
 
 from chassis.cache import Cache, Redis
 from chassis.data import Every, OnCommit

@@ -1,8 +1,8 @@
-"""Validates email addresses by RFC 5321, and normalizes them to a form that every mail server accepts.
+"""Validates email addresses according to RFC 5321, and normalizes them to a form that every mail server accepts.
 
 A domain may be in any script (`müller.example`), and is stored in ASCII (IDNA 2008: `xn--mller-kva`). The local part,
-before the `@`, must be ASCII. Any other needs SMTPUTF8 (RFC 6531) on every server on the way, which the shop cannot
-check before it charges the customer.
+before the `@`, must be ASCII. A non-ASCII local part needs SMTPUTF8 (RFC 6531) on every server on the way, which the
+shop cannot check before it charges the customer.
 
 A quoted local part is accepted, because mobile carriers have issued addresses that are valid only in quotation marks:
 `"a..b"@docomo.ne.jp`.
@@ -16,15 +16,15 @@ from pydantic import Field
 
 from chassis.values import misfit, plain, typed
 
-MAX_LENGTH = 254  # RFC 5321, with the angle brackets
-MAX_LABEL = 63  # of each part of a domain, in ASCII
+MAX_LENGTH = 254  # RFC 5321 allows 256, including the angle brackets
+MAX_LABEL = 63  # the longest dot-separated part of a domain, in its ASCII form
 
 _ATOM_CHAR = r"[A-Za-z0-9!#$%&'*+/=?^_`{|}~-]"
 _LABEL = r"[A-Za-z0-9]([A-Za-z0-9-]{0,61}[A-Za-z0-9])?"
 _DOT_ATOM = re.compile(rf"{_ATOM_CHAR}+(\.{_ATOM_CHAR}+)*")
 _QUOTED = re.compile(r'"([ !#-\[\]-~]|\\[ -~])+"')
 _DOMAIN = re.compile(rf"{_LABEL}(\.{_LABEL})*")
-# Mail clients decode an encoded word (RFC 2047) even in an address, although they should not.
+# Such encoded words (RFC 2047) are rejected, because mail clients wrongly decode them even in an address.
 _ENCODED_WORD = re.compile(r"=\?[^?]+\?[bq]\?[^?]*\?=", re.IGNORECASE)
 JSON_SCHEMA = {
     "pattern": f"^{_DOT_ATOM.pattern}@{_DOMAIN.pattern}$",

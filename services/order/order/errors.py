@@ -40,7 +40,7 @@ class WithdrawnError(OrderRejectedError):
 
 
 class PriceChangedError(OrderRejectedError):
-    """The total is not the one that the customer expects. The response has the current one."""
+    """The total differs from what the customer expects. The response has the current total."""
 
     status = 409
 

@@ -1,4 +1,4 @@
-"""The events that the order service publishes, its own declarations of those that it consumes, and its contract.
+"""The order service's events: those that it publishes, its own declarations of those that it consumes, and `CONTRACT`.
 
 `DeadlinePassed` and `CancelRequested` are inputs of the order's state machine, and are never published.
 """

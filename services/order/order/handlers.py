@@ -1,4 +1,4 @@
-"""The order service's part in the choreographed saga: the handlers of the events of payment and notification."""
+"""The order service's steps of the choreographed saga: handlers for the payment and notification services' events."""
 
 from chassis.data import Changes
 from chassis.messaging import Consumer, Event, emit

@@ -1,6 +1,6 @@
 """The condition that hides the products of load tests, drills and the demo from the catalogue.
 
-Today's tools mark their products by the prefix of the SKU. A new shop needs nothing else from this file.
+The tools mark their products with the SKU prefix `qs-test-`. A new shop can delete the legacy condition.
 """
 
 from sqlalchemy import func, or_

@@ -1,4 +1,4 @@
-"""The order service's metrics. They count commits, because a handler may run more than once."""
+"""The order service's metrics. They are updated after a commit, because a handler may run more than once."""
 
 from prometheus_client import Counter, Gauge, Histogram
 from sqlalchemy import text
@@ -11,7 +11,7 @@ from order.events import OrderCancelled, OrderConfirmed, OrderPlaced
 from order.models import EndedAfterAction
 
 OUTCOMES = ("confirmed", "payment_declined", "provider_unavailable", "expired", "customer_request", "staff_request")
-FIRST_OUTCOME = 2  # the sequence number of the event after `OrderPlaced`; a later one cancels a paid order
+FIRST_OUTCOME = 2  # an order's second event is its first outcome; a third event can only cancel a paid order
 INTERVAL_SECONDS = 2.0
 
 ACCEPTED_TOTAL = Counter("orders_accepted_total", "Orders accepted.")

@@ -47,12 +47,12 @@ TRANSITIONS = table(
         NotificationFailed: IGNORED,
     },
 )
-# By an order's status, the column of `Stock` in which its units are counted.
+# Maps an order's status to the column of `Stock` in which the order's units are counted.
 BUCKETS: dict[str, stock.Bucket] = {"pending": "reserved", "confirmed": "sold", "cancelled": "available"}
 
 
 class Product(Base):
-    """A product on sale. A new order copies its price. It can be withdrawn, and is never deleted."""
+    """A product on sale. A new order copies the product's price. A product can be withdrawn, but is never deleted."""
 
     __tablename__ = "products"
 
@@ -64,10 +64,10 @@ class Product(Base):
     withdrawn: Mapped[bool] = mapped_column(default=False)
 
 
-# The backlog of each partition. An order that waits for its customer is not backlog, here or in the next query.
+# Counts the pending orders of each queue partition. Both queries omit orders that wait for their customer (`action`).
 PENDING = text("SELECT partition, count(*) FROM orders WHERE status = 'pending' AND action IS NULL GROUP BY partition")
-# For load shedding: how many are pending, of the `last` newest orders that are at least `seconds` old. The limit keeps
-# the query from reading the whole history.
+# For load shedding: takes the `last` newest orders that are at least `seconds` old, and counts the pending ones among
+# them. The limit keeps the query from reading the whole history.
 UNFINISHED = text("""
     SELECT count(*) FILTER (WHERE status = 'pending' AND action IS NULL), array_agg(customer) FROM (
         SELECT status, action, customer FROM orders
@@ -101,7 +101,7 @@ class Order(StateMachine):
     expires_at: Mapped[datetime]
     action: Mapped[dict[str, str | None] | None] = mapped_column(JSONB(none_as_null=True))
     action_required_at: Mapped[datetime | None]
-    cancelled_by: Mapped[str | None]  # a member of staff
+    cancelled_by: Mapped[str | None]  # the member of staff who cancelled the order, if any
 
     @classmethod
     async def place(
@@ -120,7 +120,8 @@ class Order(StateMachine):
         """Create an order at the current prices, and reserve its stock.
 
         `expected` is the total and currency that the customer has agreed to. `max_unpaid_units` is the customer's
-        quota, or 0 for none. Raises `OrderRejectedError`; for stock and quota, the commit raises it.
+        quota, or 0 for none. Raises `OrderRejectedError`. Stock and quota are checked later, so the commit may raise it
+        too.
         """
         products = await changes.find(Product, quantities)
         if unknown := sorted(quantities.keys() - products.keys()):

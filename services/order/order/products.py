@@ -28,7 +28,8 @@ MAX_PAGE = 100
 MAX_STOCK = 1_000_000_000
 MAX_PRICE_CENTS = 100_000_000
 EXAMPLE: Any = {"name": "Concert", "price_cents": 4500, "stocked": 100}
-EDGE_TTL_SECONDS = 5  # the TTL in the edge's cache; a client that has just changed a product still reads its change
+# How long the reverse proxy caches a response; a client that has just changed a product still sees its change.
+EDGE_TTL_SECONDS = 5
 
 SKU = Annotated[str, Code("._-")]
 SKUInPath = Annotated[SKU, Path(examples=["concert"])]

@@ -1,8 +1,8 @@
 """A quota on the units in a customer's pending orders, so that nobody can reserve the stock without paying.
 
-Two transactions that each count a customer's orders and then add one would both pass (write skew). A customer has no
-row to lock, so an advisory lock takes its place. The transaction does not wait for that lock, because other customers'
-orders share it. Instead, only that customer's order fails with `ContentionError`, which the route retries.
+Two transactions that each count a customer's orders and then add an order would both pass (write skew). A customer has
+no row to lock, so an advisory lock is used. A transaction never waits for that lock, because it may also carry other
+customers' orders. Instead, only the affected order fails with `ContentionError`, which the route retries.
 """
 
 from collections import Counter
@@ -32,7 +32,7 @@ class Claim(NamedTuple):
 
 
 class Claims(list[Claim]):
-    """The claims of one command that are not granted yet. They are decided together with its stock."""
+    """The claims of one command (an HTTP request) that are not granted yet. `stock.py` grants them with the stock."""
 
 
 class Quotas:
@@ -44,20 +44,20 @@ class Quotas:
 
     @classmethod
     async def lock(cls, transaction: Transaction, commands: Sequence[Changes]) -> "Quotas":
-        """Lock these commands' customers until the commit. It takes two statements, and none without claims."""
+        """Lock these commands' customers until the commit, and count their unpaid units."""
         new = {claim.order_id: claim.customer for command in commands for claim in command.state(Claims)}
         if not new:
             return cls()
         locked = list(await transaction.scalars(TRY_LOCK, {"customers": sorted({*new.values()})}))
         quotas = cls(locked)
-        # A second statement, because only a snapshot from after the lock has the orders of its last holder.
+        # Count in a second statement: only a snapshot taken after locking sees the orders of the lock's last holder.
         for id_, customer, items in await transaction.execute(UNPAID, {"customers": locked}):
-            if id_ not in new:  # a flush may have written it already
+            if id_ not in new:  # skip this transaction's new orders, which a flush may have written already
                 quotas._unpaid[customer] += sum(item["quantity"] for item in items)
         return quotas
 
     def grant(self, command: Changes) -> Exception | None:
-        """Count all claims of a command. If one does not fit, count none, and return its error."""
+        """Add a command's claims to the unpaid units. If any claim cannot be granted, add none and return the error."""
         if not (claims := command.state(Claims)):
             return None
         unpaid = self._unpaid.copy()

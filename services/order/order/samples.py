@@ -9,7 +9,7 @@ from chassis.telemetry import log_failure
 from order.models import Product
 from order.products import PRODUCTS, PUT_STOCK
 
-SAMPLES = {  # by SKU: the name, and the price in cents
+SAMPLES = {  # maps each SKU to its name and its price in cents
     "concert-floor": ("Concert, on the floor", 4_500),
     "concert-balcony": ("Concert, on the balcony", 6_000),
     "festival-day": ("Festival, one day", 12_900),
@@ -35,7 +35,7 @@ class SampleProducts(Part):
             return
         try:
             await self._database.retrying()(self._add_missing)
-        except Exception as error:  # noqa: BLE001  the service works without them, and the next start tries again
+        except Exception as error:  # noqa: BLE001  the service works without samples, and the next start tries again
             log_failure("the sample products could not be added", error)
 
     async def _add_missing(self) -> None:
@@ -44,7 +44,7 @@ class SampleProducts(Part):
         if not missing:
             return
         async with self._database.transaction("samples") as transaction:
-            for sku in sorted(missing):  # instances that start together take their locks in the same order
+            for sku in sorted(missing):  # sorted, so that instances that start together cannot deadlock
                 name, price_cents = SAMPLES[sku]
                 version = await transaction.scalar(ADD_PRODUCT, {"sku": sku, "name": name, "price_cents": price_cents})
                 if version is not None:

@@ -10,7 +10,7 @@ from chassis.service import ServiceSettings
 
 
 class Settings(ServiceSettings):
-    """The service's accounts on the servers, the URLs of the other services, and the limits of pending orders."""
+    """The accounts at Postgres, RabbitMQ and Redis, the other services' URLs, and the limits of pending orders."""
 
     database: DatabaseSettings = DatabaseSettings.of(name="orders", user="order_app")
     broker: BrokerSettings = BrokerSettings.of(user="order")

@@ -1,7 +1,7 @@
 """Routes for the shop's staff: find, read and cancel the orders of any customer.
 
-They have their own router, which requires the scope `admin`, so that no customer's route needs an exception.
-A cancellation stores who made it. Reads may run on the replica, so they are only logged.
+These routes have a separate router that requires the scope `admin`, so the customers' routes need no special cases.
+A cancellation stores who made it. Who read an order is only logged, because reads may run on the read-only replica.
 """
 
 from uuid import UUID
@@ -50,7 +50,7 @@ async def search_orders(staff: AdminId, body: OrderSearch, query: CurrentQuery) 
     statement = select(Order).where(func.lower(Order.email) == body.email.lower())
     if body.cursor is not None:
         statement = statement.where(Order.id < body.cursor)
-    # It scans the table: an index would slow every order down for a rare query.
+    # This query scans the table on purpose: an index would slow down every order for the sake of a rare search.
     statement = statement.order_by(Order.id.desc()).limit(body.limit + 1).execution_options(report=True)
     orders = (await query.scalars(statement)).all()
     page = [StaffOrder.model_validate(order) for order in orders[: body.limit]]

@@ -1,8 +1,9 @@
 """Stock reservation: reserved when an order is placed, sold when it is paid, available again when it is cancelled.
 
-Many orders change the same stock row, so it is locked as late as possible. `move` only defers an UPDATE to the commit,
-which merges the UPDATEs of all orders in the transaction. Just before that, `_allot` locks the rows and rejects the
-orders that cannot get their stock. Rows are locked after the order's own and sorted by SKU, which prevents deadlocks.
+Many orders change the same stock row, so that row is locked as late as possible. `move` only defers an UPDATE to the
+commit, which merges the UPDATEs of all orders in the transaction. Just before the commit, `_allot` locks the stock rows
+and rejects the orders that cannot get their stock. To prevent deadlocks, stock rows are locked after the order's row,
+and sorted by SKU.
 """
 
 from collections import Counter
@@ -10,7 +11,7 @@ from collections.abc import Sequence
 from typing import Literal, get_args
 
 from sqlalchemy.orm import Mapped, mapped_column
-from typing_extensions import TypedDict  # pydantic needs this one before Python 3.12
+from typing_extensions import TypedDict  # before Python 3.12, pydantic rejects `typing.TypedDict`
 
 from chassis.data import Base, Changes, HotRows, Transaction, Write
 from order.errors import OutOfStockError
@@ -54,11 +55,11 @@ class Stock(Base):
     sold: Mapped[int] = mapped_column(default=0)
 
 
-ROWS = HotRows(Stock)
+ROWS = HotRows(Stock)  # locks stock rows, and remembers which are stuck (held for long by another transaction)
 
 
 class Demand(Counter[str]):
-    """The units that a command takes from `available`, by SKU, until `_allot` grants them. Returns are negative."""
+    """The units that an order takes from `available`, by SKU, until `_allot` grants them. Negative if given back."""
 
 
 def reserve(changes: Changes, items: Sequence[Item]) -> None:
@@ -68,7 +69,7 @@ def reserve(changes: Changes, items: Sequence[Item]) -> None:
 
 
 def move(changes: Changes, items: Sequence[Item], source: Bucket, target: Bucket) -> None:
-    """Move the items' units from one bucket to another, with the commit."""
+    """Move the items' units from one column of `Stock` to another, when the transaction commits."""
     skus = [item["sku"] for item in items]
     deltas = {bucket: [0] * len(items) for bucket in get_args(Bucket)}
     deltas[source] = [-item["quantity"] for item in items]
@@ -78,8 +79,8 @@ def move(changes: Changes, items: Sequence[Item], source: Bucket, target: Bucket
     demand = changes.state(Demand)
     for sku, delta in zip(skus, deltas["available"], strict=True):
         demand[sku] -= delta
-    # With `_allot`, a stuck row fails only the orders that need it, at the cost of a round trip. A batch of events
-    # saves that cost until a row has been stuck, because the consumer bisects a batch that meets a lock.
+    # With `_allot`, a stuck row fails only the orders that need it, at the cost of a round trip. Event handlers skip
+    # `_allot` unless a row was stuck recently, because the consumer splits and retries a batch that hits a lock.
     if changes.cause.event_id is None or ROWS.suspects_any(demand):
         changes.check(_allot)
 
@@ -104,5 +105,5 @@ async def _allot(transaction: Transaction, orders: Sequence[Changes]) -> dict[Ch
             rejected[order] = quota_error
         else:
             available.subtract(demand)
-            demand.clear()  # a transaction can write more than once
+            demand.clear()  # `_allot` may run again in this transaction, and must not grant the units twice
     return rejected

@@ -16,8 +16,8 @@ BATCH = 50
 INTERVAL_SECONDS = 1.0
 BACKOFF_SECONDS = 3.0
 
-# Sorted like the index of pending orders, so that the rest of a backlog is not read. Postgres can use that partial
-# index only if the status is a literal.
+# The sort order matches the index of pending orders, so that only one batch of a backlog is read. Postgres can use that
+# partial index only if the status is a literal.
 OVERDUE = (
     select(Order.id)
     .where(Order.status == literal_column("'pending'"), Order.expires_at <= func.now())
@@ -29,9 +29,10 @@ ANY_PENDING = text("SELECT true FROM orders WHERE status = 'pending' LIMIT 1")
 
 
 class Sweeper:
-    """Cancels overdue orders in batches. Every instance runs one, and skips the orders that another has locked.
+    """Cancels overdue orders in batches. Every instance runs a sweeper, and skips orders that are already locked.
 
-    An order that cannot be cancelled, for example because its stock is locked, is postponed and blocks no other.
+    An order that cannot be cancelled, for example because its stock is locked, is postponed so that the rest can
+    expire.
     """
 
     def __init__(self) -> None:
@@ -51,13 +52,13 @@ class Sweeper:
         self._postponed |= dict.fromkeys(set(overdue) - handled, now + BACKOFF_SECONDS)
         if len(overdue) == BATCH:
             return True
-        # Postponed orders become due only after the backlog, so that they never delay the others.
+        # Retry postponed orders only now that the backlog is drained, so that they never delay other orders.
         self._postponed = {id_: due for id_, due in self._postponed.items() if due > now}
         return False
 
 
 async def _expire_each(database: Database, ids: Sequence[UUID]) -> set[UUID]:
-    """Cancel each order in its own transaction, and log the first failure. Returns the ids of those it has handled."""
+    """Cancel each order in its own transaction, and log the first failure. Returns the ids of the handled orders."""
     handled: set[UUID] = set()
     failures = []
     for id_ in ids:
@@ -75,7 +76,7 @@ async def _expire_each(database: Database, ids: Sequence[UUID]) -> set[UUID]:
 
 
 async def _expire(database: Database, ids: Sequence[UUID]) -> set[UUID]:
-    """Cancel the orders in one transaction, except those that others have locked. Returns the ids that it locked."""
+    """Cancel the orders in one transaction, skipping any that are locked. Returns the ids of the handled orders."""
     if not ids:
         return set()
     overdue = Order.expires_at <= func.now()  # checked again, because a wait for 3-D Secure extends the deadline

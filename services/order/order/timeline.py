@@ -33,7 +33,7 @@ class Timeline(BaseModel):
 
 
 class Peers(AsyncExitStack):
-    """The HTTP clients of payment and notification, by the part of a timeline that each provides."""
+    """The HTTP clients for the payment and notification services, keyed by the `Timeline` field that each fills."""
 
     def __init__(self, payment_url: str, notification_url: str) -> None:
         super().__init__()

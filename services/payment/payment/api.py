@@ -12,7 +12,7 @@ from payment.models import Payment, WaitingFor
 
 router = APIRouter(prefix="/payments", route_class=ServiceRoute)
 
-# Clients know these statuses only. `waiting_for` tells the others apart.
+# The API shows only these statuses. `SHOWN` maps two internal ones onto them, and `waiting_for` tells those apart.
 Status = Literal["pending", "captured", "declined", "voiding", "voided", "refunding", "refunded"]
 SHOWN = {"requires_action": "pending", "refund_pending": "refunding"}
 

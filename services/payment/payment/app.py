@@ -1,4 +1,4 @@
-"""The payment service, composed of its parts. Nothing imports this."""
+"""The composition root of the payment service: it assembles the service from its components."""
 
 from functools import partial
 
@@ -23,6 +23,7 @@ from payment.settlement.daily import PACE_SECONDS, settle_next
 
 settings = Settings.load()
 provider = chosen_gateway(settings, settings.effect.concurrency)
+# A separate client, with which the daily settlement reads the provider's ledger.
 ledger = chosen_gateway(settings, connections=1)
 guard = effect_guard("provider", settings.effect)
 waiting = Waiting(

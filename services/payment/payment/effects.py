@@ -1,6 +1,7 @@
 """The payment service's calls to the provider: a charge, a check of its status, and voids and refunds to compensate.
 
-Each outcome is one transaction. The calls of one payment run one after the other, so no outcome is out of date.
+Each call is an effect (a durable job). Its performer makes the call, and applies the outcome in one transaction. The
+calls of one payment run one after the other, so no outcome is out of date.
 """
 
 from contextlib import suppress
@@ -41,7 +42,7 @@ from payment.published import (
     PaymentVoided,
 )
 
-MAX_FAILED_REFUNDS = 3  # then the card is probably closed, and a person must find another way to pay the customer
+MAX_FAILED_REFUNDS = 3  # after this many, the card is probably closed, and a person must repay the customer another way
 GIVEN_BACK = ("refunded", "voided")
 
 
@@ -67,7 +68,7 @@ class ChargeCard(Effect, kind="charge"):
         )
 
     def body(self) -> dict[str, Any]:
-        """The argument of `Gateway.charge`."""
+        """Return the `body` argument for `Gateway.charge`."""
         return self.model_dump(exclude={"provider_id"}, exclude_defaults=True)
 
 
@@ -111,7 +112,7 @@ OutcomeT = TypeVar("OutcomeT")
 
 
 class ProviderCall(Performer[EffectT, OutcomeT]):
-    """The base of the performers. An outcome moves the payment, whose new status decides on events and next calls."""
+    """The base of the performers. An outcome changes the payment's status, which decides the events and next calls."""
 
     def __init__(self, provider: Gateway, guard: Guard, waiting: Waiting | None = None) -> None:
         super().__init__(guard)
@@ -125,7 +126,8 @@ class ProviderCall(Performer[EffectT, OutcomeT]):
         timed_out = payment.status == "voiding" and payment.given_up
         if not payment.apply(event, changes):
             return
-        if timed_out:  # only the void makes the decline final, even if its refund is still pending
+        # Publish the decline of a given-up charge only now that it is voided, even if a refund is still pending.
+        if timed_out:
             emit(changes, payment, PaymentDeclined.of(payment))
         else:
             self._publish(payment, event, changes)
@@ -151,7 +153,8 @@ class ProviderCall(Performer[EffectT, OutcomeT]):
         match payment.status, event:
             case "pending", ChargeCreated(payment_token=token, save_card=save_card):
                 charge = ChargeCard.of(payment, token, save_card=save_card)
-                # Creating a charge succeeds with any card, and must not hide that this step keeps failing.
+                # Failures are tracked per `tenant`. Give this second call a separate one, because the first call
+                # succeeds with any card, and would hide that the customer's confirmations keep failing.
                 request(changes, payment, charge, tenant=f"{payment.customer}/confirmation")
             case "voiding", _:
                 request(changes, payment, VoidCharge(provider_id=payment.provider_id), supersedes=CheckCharge)
@@ -180,7 +183,7 @@ class ProviderCall(Performer[EffectT, OutcomeT]):
 
 
 class Charger(ProviderCall[ChargeCard, Charged]):
-    """Charges a card. After its deadline the charge is voided, because the outcome of a timeout is unknown."""
+    """Charges a card. After the deadline the charge is voided, because a call that timed out may have taken money."""
 
     effect = ChargeCard
 
@@ -207,7 +210,8 @@ class Charger(ProviderCall[ChargeCard, Charged]):
             return CallRejected(str(error))
         except RejectedError as error:
             get_logger().warning("the provider rejected a charge", attempt=attempt.tries, reason=str(error))
-            # An earlier attempt may have taken the money, and lost its response.
+            # After a retry, void instead of declining: an earlier attempt may have taken the money and lost its
+            # response.
             return ChargeDeclined("rejected") if attempt.tries == 1 else ChargeGivenUp()
         return _charged(charge, effect)
 
@@ -217,7 +221,7 @@ class Charger(ProviderCall[ChargeCard, Charged]):
 
 
 class Voider(ProviderCall[VoidCharge, Voided]):
-    """Voids a charge. It has no deadline."""
+    """Voids a charge. It is retried without a deadline."""
 
     effect = VoidCharge
 
@@ -230,7 +234,7 @@ class Voider(ProviderCall[VoidCharge, Voided]):
 
 
 class Refunder(ProviderCall[RefundCharge, Refunded]):
-    """Refunds what is left of a charge. It has no deadline."""
+    """Refunds what is left of a charge. It is retried without a deadline."""
 
     effect = RefundCharge
 
@@ -242,7 +246,7 @@ class Refunder(ProviderCall[RefundCharge, Refunded]):
 
 
 class PartRefunder(ProviderCall[RefundPart, Charge | CallRejected]):
-    """Makes a partial refund. It has no deadline."""
+    """Makes a partial refund. It is retried without a deadline."""
 
     effect = RefundPart
 
@@ -271,7 +275,7 @@ class Checker(ProviderCall[CheckCharge, Charge | None]):
     effect = CheckCharge
 
     async def perform(self, effect: CheckCharge, attempt: Attempt) -> Charge | None:
-        """A rejected check is not retried, because that would block the payment's void or refund."""
+        """Look the charge up. A rejected check is not retried, because retries would block a void or refund."""
         try:
             return await self._provider.look_up(attempt.subject, effect.provider_id)
         except RejectedError as error:
@@ -299,7 +303,7 @@ class Checker(ProviderCall[CheckCharge, Charge | None]):
 
 
 def _charged(charge: Charge, effect: ChargeCard) -> Charged:
-    """The outcome of a charge. Raises `RetryableError` if it has none yet."""
+    """Translate the provider's charge into an outcome. Raises `RetryableError` if the charge is unfinished."""
     match charge.status:
         case "captured":
             return ChargeCaptured(charge.id, charge.saved_card)
@@ -316,13 +320,17 @@ def _charged(charge: Charge, effect: ChargeCard) -> Charged:
 
 
 def _change(status: str, charge: Charge) -> object | None:
-    """The input that the charge means for a payment in this status. In the others, a pending call will report it."""
+    """Return the state machine input that `charge` implies for a payment in `status`.
+
+    Returns `None` if nothing has changed, or if another pending call will report the change.
+    """
     match status, charge.status:
         case "requires_action", "captured":
             return ChargeCaptured(charge.id, charge.saved_card)
         case "requires_action", "declined" | "voided":
             return _declined(charge)
-        case "requires_action", "refund_pending" | "refund_failed" | "refunded":  # by hand, or before a restore
+        # Someone refunded the charge by hand, or a restore has lost our record of the refund.
+        case "requires_action", "refund_pending" | "refund_failed" | "refunded":
             return ChargeGivenUp()
         case ("refund_pending", "refunded" | "voided") | ("refund_pending" | "refunded" | "voided", "refund_failed"):
             return _refunded(charge)
@@ -332,7 +340,7 @@ def _change(status: str, charge: Charge) -> object | None:
 
 
 def _set_status(refund: Refund, status: str, payment: Payment, changes: Changes) -> None:
-    """Keep the payment's sums in step, and publish the refund when its money is back."""
+    """Set a partial refund's status, update the payment's sums, and publish an event once the money is back."""
     if status == refund.status:
         return
     if "pending" in (status, refund.status):

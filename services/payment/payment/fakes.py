@@ -1,4 +1,4 @@
-"""The payment provider of `quicksand explore` and of the fixture `system`."""
+"""An in-memory payment provider, for `quicksand explore` and for the pytest fixture `system`."""
 
 from collections.abc import AsyncIterator
 from datetime import UTC, date, datetime
@@ -14,7 +14,7 @@ DECLINES = {"tok_insufficient_funds": "insufficient_funds", "tok_expired_card": 
 
 
 class FakeProvider(Provider):
-    """Has the simulator's tokens: those in `PAYING` pay, `tok_3ds` waits for `confirm`, and any other is declined."""
+    """Accepts test tokens: those in `PAYING` pay, `tok_3ds` waits for `confirm()`, and any other is declined."""
 
     def __init__(self) -> None:
         self.charges: dict[UUID, Charge] = {}
@@ -37,14 +37,14 @@ class FakeProvider(Provider):
         return self._snapshot(key) if self.charges[key].status == "voided" else same_charge(self._snapshot(key), body)
 
     def confirm(self, key: UUID) -> None:
-        """The customer confirms the charge at the bank. That has no effect after a void."""
+        """Simulate that the customer confirms the charge at the bank. A voided charge does not change."""
         charge = self.charges[key]
         if charge.status == "requires_action":
             charge.status, charge.action, charge.saved_card = "captured", None, self._cards_to_save.get(key)
             self._book(key, "capture", charge.amount_cents)
 
     def reject(self, key: UUID) -> None:
-        """The customer rejects the charge at the bank."""
+        """Simulate that the customer rejects the charge at the bank."""
         charge = self.charges[key]
         if charge.status == "requires_action":
             charge.status, charge.action, charge.decline_reason = "declined", None, "authentication_failed"

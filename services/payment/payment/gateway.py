@@ -1,8 +1,8 @@
 """The interface of a payment provider. `provider.py` implements it for the simulator, `stripe_gateway.py` for Stripe.
 
-Every call may be repeated, and two instances may make it at the same time. It converges: the customer is charged at
-most once for a key, and each refund is made at most once. The key is the payment's subject. `id_` is the provider's own
-id of the charge, once the payment has stored it.
+Every call may be repeated, and two instances may make the same call at the same time. Even so, the customer must be
+charged at most once for a `key`, and each refund made at most once. `key` is the payment's subject: the id of what is
+paid for, such as an order. `id_` is the provider's id of the charge, once the payment has stored that id.
 """
 
 from abc import ABC, abstractmethod
@@ -17,11 +17,11 @@ from chassis.values import amount
 from chassis.webhooks import Sender
 
 ChargeStatus = Literal[
-    "created",  # it has an id, and cannot take money before `charge` is called with that id
+    "created",  # the charge has an id, but takes no money until `Gateway.charge` is called with that id
     "processing",
     "requires_action",
     "captured",
-    "declined",  # final: it can never take money, and is reported as declined from then on
+    "declined",  # final: the charge can never take money, and its status never changes again
     "voided",
     "refund_pending",
     "refund_failed",  # the latest refund has failed, so the provider has the money
@@ -37,7 +37,7 @@ class Action(BaseModel, frozen=True):
 
 
 class Part(BaseModel):
-    """A partial refund as it is now at the provider. `failures` counts its attempts that the bank has returned."""
+    """A partial refund as it is now at the provider. `failures` counts the attempts that the bank has sent back."""
 
     status: Literal["pending", "succeeded", "failed"]
     amount_cents: int
@@ -45,7 +45,7 @@ class Part(BaseModel):
 
 
 class Charge(BaseModel):
-    """A charge as it is now at the provider. It stays `captured` while partial refunds leave a rest."""
+    """A charge as it is now at the provider. It stays `captured` until partial refunds add up to its amount."""
 
     status: ChargeStatus
     id: str | None = None
@@ -53,9 +53,10 @@ class Charge(BaseModel):
     amount_cents: int = 0
     currency: str | None = None
     action: Action | None = None
-    failed_refunds: int = 0  # without the partial ones
-    saved_card: str | None = Field(default=None, repr=False)  # the token for off-session charges, once it is captured
-    parts: dict[UUID, Part] = Field(default_factory=dict)  # by the refund's id
+    failed_refunds: int = 0  # counts only full refunds
+    # The token for later charges without the customer present; set once the charge is captured.
+    saved_card: str | None = Field(default=None, repr=False)
+    parts: dict[UUID, Part] = Field(default_factory=dict)  # the partial refunds, keyed by their ids
 
 
 class LedgerEntry(BaseModel):
@@ -78,7 +79,7 @@ class RejectedError(Exception):
 
 
 class ConflictError(RejectedError):
-    """An earlier request with this key may have moved money. So the effect is parked, and a charge is not declined."""
+    """An earlier request with this key may have moved money, so the call is dead-lettered instead of declined."""
 
 
 def same_charge(earlier: Charge, body: dict[str, Any]) -> Charge:
@@ -108,10 +109,11 @@ class Gateway(ABC):
     async def charge(self, key: UUID, body: dict[str, Any], id_: str | None = None) -> Charge:
         """Charge `amount_cents` in `currency` to `payment_token`, which are the members of `body`.
 
-        `body` has `save_card` or `off_session` only if it is true: see `ChargeRequested`.
+        `body` has the keys `save_card` and `off_session` only when they are true. `inputs.ChargeRequested` explains
+        them.
 
-        A provider that can void only by its own id returns `created` first. The payment then commits the id, and calls
-        again with it.
+        A provider that can void only by its own id first returns the status `created`, with that id. The payment
+        service commits the id, and calls again with it as `id_`.
         """
 
     @abstractmethod
@@ -120,7 +122,7 @@ class Gateway(ABC):
 
     @abstractmethod
     async def refund(self, key: UUID, id_: str | None = None) -> Charge:
-        """Start the refund of what is left of a captured charge, unless that is pending or has succeeded."""
+        """Start refunding what is left of a captured charge, unless such a refund is pending or has succeeded."""
 
     async def refund_part(self, key: UUID, id_: str | None, refund_id: UUID, amount_cents: int) -> Charge:
         """Start a partial refund, unless the one with this id is pending or has succeeded. A gateway may omit this.
@@ -131,8 +133,8 @@ class Gateway(ABC):
 
     @abstractmethod
     async def look_up(self, key: UUID, id_: str | None = None) -> Charge | None:
-        """The charge, or `None` if the provider does not know it. It has a timeout."""
+        """Return the charge, or `None` if the provider does not know it. An implementation must set a timeout."""
 
     @abstractmethod
     def pages(self, day: date) -> AsyncIterator[list[LedgerEntry]]:
-        """The ledger's entries of a UTC day, oldest first. Each page has a timeout."""
+        """Yield the ledger's entries of a UTC day, oldest first. An implementation must set a timeout for each page."""

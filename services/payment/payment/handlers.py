@@ -1,4 +1,4 @@
-"""The payment service's part in the saga: one function for each request, webhook and timer."""
+"""The payment service's steps of the saga: one function for each request, webhook and timer."""
 
 from chassis.data import Changes, ParkError, Transaction
 from chassis.effects import request
@@ -47,7 +47,8 @@ async def charge_card(wanted: ChargeRequested, changes: Changes) -> None:
         off_session=wanted.off_session,
     )
     if not payment.apply(wanted, changes):
-        if payment.currency != NO_CURRENCY:  # else its cancellation came first
+        # A payment without a currency is no duplicate: it only records a cancellation that came before this request.
+        if payment.currency != NO_CURRENCY:
             changes.state(metrics.Duplicates).append(("charge", payment.id, None))
     elif wanted.expires_at is None or changes.now < wanted.expires_at:
         charge = ChargeCard.of(payment, wanted.payment_token, save_card=wanted.save_card)
@@ -57,7 +58,7 @@ async def charge_card(wanted: ChargeRequested, changes: Changes) -> None:
 
 
 async def refund_part(wanted: RefundRequested, transaction: Transaction) -> None:
-    """A payment rejects a refund by an event, because a parked request would block its cancellation."""
+    """Start a partial refund, or reject it with an event. A dead-lettered request would block a later cancellation."""
     payment = await transaction.locked(Payment, wanted.subject)
     if payment is None:
         advice = "let mapping.py give the charge's subject and replay, or drop this if it was never charged here"
@@ -76,7 +77,7 @@ async def refund_part(wanted: RefundRequested, transaction: Transaction) -> None
 
 
 async def cancel_payment(wanted: CancelRequested, changes: Changes) -> None:
-    """The void or refund supersedes the unfinished call, so that it does not wait behind one that keeps failing."""
+    """Void or refund the payment. The new call supersedes any unfinished call, which might keep failing."""
     payment = await changes.locked_or_draft(Payment, wanted.subject)
     unfinished = ChargeCard if payment.status == "pending" else CheckCharge
     if not payment.apply(wanted, changes):
@@ -84,7 +85,8 @@ async def cancel_payment(wanted: CancelRequested, changes: Changes) -> None:
     match payment.status:
         case "voiding":
             request(changes, payment, VoidCharge(provider_id=payment.provider_id), supersedes=unfinished)
-        case "refunding" if payment.refunding_cents:  # the check finds out what became of the partial refunds
+        # Partial refunds are pending, so also request a check that finds out how they ended.
+        case "refunding" if payment.refunding_cents:
             request(changes, payment, RefundCharge(provider_id=payment.provider_id), supersedes=RefundPart)
             request(changes, payment, CheckCharge(provider_id=payment.provider_id), supersedes=CheckCharge)
         case "refunding":
@@ -92,11 +94,12 @@ async def cancel_payment(wanted: CancelRequested, changes: Changes) -> None:
 
 
 async def check_charge(delivery: Delivery, changes: Changes) -> None:
-    """A webhook only triggers a check at the provider, so it may be late, duplicated or reordered."""
+    """Handle a webhook by requesting a check at the provider. So late, duplicate or reordered webhooks do no harm."""
     payment = await changes.locked(Payment, delivery.subject)
     if payment and (payment.has_parts or payment.status not in ("pending", "captured", "declined")):
         check = CheckCharge(provider_id=payment.provider_id, trigger="webhook")
-        request(changes, payment, check, supersedes=CheckCharge)  # a poll before it could wait for a rate limit
+        # Replace a queued poll, which could be waiting for a rate limit.
+        request(changes, payment, check, supersedes=CheckCharge)
 
 
 @timers.on(Poll)

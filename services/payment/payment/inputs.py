@@ -1,4 +1,8 @@
-"""The inputs of a payment's state machine: the requests of `mapping.py`, and the outcomes of calls to the provider."""
+"""The inputs of a payment's state machine: requests, and the outcomes of calls to the provider.
+
+`mapping.py` creates the requests from consumed events. A `subject` is the id of what is paid for, such as an order.
+`ParkError` dead-letters the event, for an operator.
+"""
 
 import re
 from dataclasses import dataclass, field
@@ -19,13 +23,13 @@ class ChargeRequested:
     amount_cents: int  # in the currency's minor unit
     currency: str  # ISO 4217, in capitals
     payment_token: str = field(repr=False)
-    email: str = ""  # for the subscribers of a refund
-    expires_at: datetime | None = None  # a request that is handled later is declined
+    email: str = ""  # copied into refund events, so that their consumers can notify the customer
+    expires_at: datetime | None = None  # a request that is handled after this time is declined
     save_card: bool = False  # publish a token for off-session charges
-    off_session: bool = False  # the customer is not present, and `payment_token` is that of a saved card
+    off_session: bool = False  # the customer is not present, and `payment_token` stands for a saved card
 
     def __post_init__(self) -> None:
-        """Raises `ParkError`: a mistake in the mapping must not charge a wrong amount, or look like a declined card."""
+        """Raise `ParkError` for a mistake in `mapping.py`, instead of charging a wrong amount or declining the card."""
         if not (_is_amount(self.amount_cents) and CURRENCY.fullmatch(self.currency)):
             advice = "let mapping.py give a positive integer and a currency in capitals, or no request; then replay"
             raise ParkError(f"{self.amount_cents!r} {self.currency} cannot be charged: {advice}")
@@ -69,7 +73,7 @@ class DeadlinePassed:
 
 @dataclass(frozen=True)
 class ChargeCreated:
-    """The provider has assigned an id to the charge, and waits for its confirmation. It needs the card again."""
+    """The provider has assigned an id to the charge. A second call, with the same card, must now confirm it."""
 
     provider_id: str
     payment_token: str
@@ -105,7 +109,7 @@ class ChargeDeclined:
 class ChargeGivenUp:
     """The charge has timed out, and its outcome is unknown."""
 
-    unconfirmed: bool = False  # the customer has not responded, rather than the provider
+    unconfirmed: bool = False  # true if the customer did not respond in time; false if the provider did not
 
 
 class ChargeVoided:
@@ -130,6 +134,6 @@ class RefundFailed:
 
 @dataclass(frozen=True)
 class CallRejected:
-    """The provider has rejected a call, and a retry cannot help. No status allows this, so the effect is parked."""
+    """The provider has rejected a call for good. No status accepts this input, so the call is dead-lettered."""
 
     reason: str

@@ -1,4 +1,4 @@
-"""The payment service's metrics. They count commits, because a handler may run more than once."""
+"""The payment service's metrics. They are updated after a commit, because a handler may run more than once."""
 
 from uuid import UUID
 
@@ -27,11 +27,11 @@ metrics.preset(DUPLICATES_TOTAL, ("charge", "refund"))
 
 
 class Updates(list[str]):
-    """The triggers of a transaction's checks that have moved a payment."""
+    """For each status check that changed a payment in this transaction, what triggered it: `webhook` or `poll`."""
 
 
 class Duplicates(list[tuple[str, UUID, str | None]]):
-    """The requests that a transaction has ignored: the kind of each, its subject, and a refund's key."""
+    """The duplicate requests that a transaction has ignored, as (`charge` or `refund`, payment id, refund key)."""
 
 
 def count(changes: Changes) -> None:
@@ -46,7 +46,7 @@ def count(changes: Changes) -> None:
             case PaymentVoided():
                 saga.COMPENSATIONS_TOTAL.labels("void_charge").inc()
             case PaymentDeclined(reason=reason) if reason in GIVEN_UP:
-                saga.COMPENSATIONS_TOTAL.labels("void_charge").inc()  # given up, then voided
+                saga.COMPENSATIONS_TOTAL.labels("void_charge").inc()  # the service gave up on the charge, and voided it
             case PaymentRefunded():
                 saga.COMPENSATIONS_TOTAL.labels("refund_payment").inc()
             case PaymentRefundRejected(subject=subject, key=key, reason=reason):

@@ -1,4 +1,7 @@
-"""A payment's state machine, and its partial refunds. Its id is its subject, so a subject is charged at most once."""
+"""A payment's state machine, and its partial refunds.
+
+A payment's id is its subject: the id of what is paid for, such as an order. So a subject is charged at most once.
+"""
 
 from datetime import datetime
 from typing import Literal, Self, get_args
@@ -40,7 +43,8 @@ NOT_CONFIRMED = "not_confirmed"
 GIVEN_UP = (PROVIDER_UNAVAILABLE, NOT_CONFIRMED)
 
 IGNORED = dict.fromkeys(get_args(Status), IGNORE)
-SUPERSEDED: dict[str | None, Verdict] = {"voiding": IGNORE, "voided": IGNORE}  # the charge, by a void
+# Once a void is requested, the late outcome of the charge is ignored.
+SUPERSEDED: dict[str | None, Verdict] = {"voiding": IGNORE, "voided": IGNORE}
 
 TRANSITIONS = table(
     Status,
@@ -72,7 +76,7 @@ TRANSITIONS = table(
 
 
 class Payment(StateMachine):
-    """The charge of one subject. `reason` says why it was declined, or why it is being voided."""
+    """The charge of one subject. `reason` says why the charge was declined, or why it is being voided."""
 
     __tablename__ = "payments"
     transitions = TRANSITIONS
@@ -84,7 +88,7 @@ class Payment(StateMachine):
     currency: Mapped[str] = mapped_column(default=NO_CURRENCY)
     email: Mapped[str] = mapped_column(default="")
     off_session: Mapped[bool] = mapped_column(default=False)
-    # The sums of its partial refunds: those that are done, and those that are pending.
+    # The sums of the payment's succeeded partial refunds, and of its pending ones.
     refunded_cents: Mapped[int] = mapped_column(BigInteger, default=0)
     refunding_cents: Mapped[int] = mapped_column(BigInteger, default=0)
 
@@ -111,7 +115,7 @@ class Payment(StateMachine):
 
     @property
     def has_parts(self) -> bool:
-        """Whether it has partial refunds."""
+        """Whether the payment has partial refunds."""
         return bool(self.refunded_cents or self.refunding_cents)
 
     @property
@@ -142,7 +146,7 @@ class Refund(Base):
 
     @classmethod
     def of(cls, wanted: RefundRequested) -> Self:
-        """The id is derived from the request, so that the provider recognises it even after a restore."""
+        """Create a pending refund. Its id derives from the request, so the provider recognises it after a restore."""
         id_ = uuid5(wanted.subject, wanted.key)
         return cls(
             id=id_, payment_id=wanted.subject, key=wanted.key, amount_cents=wanted.amount_cents, status="pending"

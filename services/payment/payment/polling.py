@@ -7,9 +7,11 @@ from chassis.data import Changes, ParkError
 from chassis.timers import Timer, schedule
 from payment.models import Payment
 
-# How often the poll interval doubles. A present customer takes minutes; an absent one, or a refund, may take days.
+# The limits on doubling the poll interval: few for a customer who is present and takes minutes, and many for an absent
+# customer or a refund, which may take days.
 FEW_DOUBLINGS, MANY_DOUBLINGS = 2, 10
-MAX_WAIT = timedelta(days=14)  # a refund can be pending for ever, as while the merchant's balance is too low
+# The limit on polling, because a refund can stay pending for ever if the merchant's balance is too low.
+MAX_WAIT = timedelta(days=14)
 
 
 class Poll(Timer, kind="poll"):
@@ -39,9 +41,10 @@ class Waiting:
         return waited.total_seconds() >= self.ttl_seconds(payment)
 
     def poll_later(self, changes: Changes, payment: Payment, polls: int = 0) -> None:
-        """Schedule the next poll of a waiting payment, with exponential backoff. It replaces the scheduled one.
+        """Schedule the next poll of a waiting payment, with exponential backoff. Any earlier poll timer is replaced.
 
-        Raises `ParkError` once the polls have lasted for `MAX_WAIT`, so that an alert fires.
+        Raises `ParkError` once the polls have lasted for `MAX_WAIT`. That dead-letters the work, so that an alert
+        fires.
         """
         waited, interval = self._backoff(payment, polls)
         if waited >= MAX_WAIT:
@@ -51,7 +54,7 @@ class Waiting:
         schedule(changes, payment, Poll(number=polls + 1), after=interval)
 
     def _backoff(self, payment: Payment, polls: int) -> tuple[timedelta, timedelta]:
-        """The sum of the intervals before these polls, and the next interval."""
+        """Return the time that this number of polls has taken, and the interval until the next poll."""
         is_present = payment.waiting_for == "customer" and not payment.off_session
         first, doublings = timedelta(seconds=self.poll_seconds), FEW_DOUBLINGS if is_present else MANY_DOUBLINGS
         interval = first * 2 ** min(polls, doublings)

@@ -1,6 +1,6 @@
-"""The gateway for the simulator, over keep-alive HTTP connections.
+"""The gateway (client) for the simulated payment provider, over keep-alive HTTP connections.
 
-The subject is the idempotency key of every call. The simulator responds to a retry with the charge as it is now.
+`key`, the id of what is paid for, makes every call idempotent. A retry gets the charge's current state as its response.
 """
 
 import asyncio
@@ -47,7 +47,7 @@ class Notices(StandardSender):
         try:
             key = UUID(str(notice.data.get("key")))
         except ValueError:
-            return None  # another program has made this charge
+            return None  # our keys are UUIDs, so another program has made this charge
         return Delivery(headers["webhook-id"], notice.timestamp, notice.type, key, notice.data)
 
 
@@ -56,7 +56,7 @@ class Provider(Gateway):
 
     sender = Notices()
     saves_cards = True
-    read_seconds = 5.0  # the settlement reads without a guard
+    read_seconds = 5.0  # reads need their own timeout, because the daily settlement sets none
     # The keep-alive timeout. It is short, because after an outage each stale connection costs a call its timeout.
     kept_seconds = 10.0
     _http: aiohttp.ClientSession
@@ -79,7 +79,7 @@ class Provider(Gateway):
         try:
             return await self._request(Charge, "POST", "/v1/charges", body, {"Idempotency-Key": str(key)})
         except RejectedError as error:
-            # After a restore, the same subject can come with another card.
+            # 422 means that the key was used with another request: after a database restore, the card may differ.
             if error.status == 422 and (earlier := await self.look_up(key)):
                 return same_charge(earlier, body)
             raise
@@ -125,7 +125,7 @@ class Provider(Gateway):
         body: object = None,
         headers: Mapping[str, str] | None = None,
     ) -> ResponseT:
-        """Raises `RejectedError` for a client error, and `RetryableError` without a valid response."""
+        """Send a request. Raises `RejectedError` for a client error, and `RetryableError` without a valid response."""
         carried = {**(headers or {}), **tracing.headers()}
         try:
             async with self._http.request(method, path, json=body, headers=carried) as response:
@@ -147,6 +147,6 @@ class Provider(Gateway):
 
 
 def _reject_foreign(id_: str | None) -> None:
-    """The simulator declines or voids any key, which would end a payment whose money another provider may keep."""
+    """Reject a charge made at another provider. The simulator would void it, while that provider keeps the money."""
     if id_ and not id_.startswith("ch_"):
         raise RejectedError(f"{id_} was not made at the simulator: set QS_PROVIDER to its provider, then replay")

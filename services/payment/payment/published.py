@@ -1,4 +1,4 @@
-"""The events that the payment service publishes. Their subject is that of the charge."""
+"""The events that the payment service publishes. Their `subject` is the id of what is paid for, such as an order."""
 
 from chassis.messaging import Event
 

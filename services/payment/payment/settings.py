@@ -15,7 +15,8 @@ from chassis.service import ServiceSettings
 from chassis.webhooks import WebhookSettings
 from payment.polling import Waiting
 
-STRIPE_TIMEOUT_SECONDS = 5  # the minimum: a confirmation waits for the card's bank, which can take seconds
+# The least timeout allowed with Stripe, whose confirmation can wait seconds for the card's bank.
+STRIPE_TIMEOUT_SECONDS = 5
 
 
 class StripeSettings(SettingsGroup):
@@ -48,7 +49,7 @@ class StripeSettings(SettingsGroup):
 
 
 class Settings(ServiceSettings):
-    """The service's accounts on the servers, the provider's address, and the timeouts."""
+    """The accounts at Postgres, RabbitMQ and Redis, the payment provider's address, and the timeouts."""
 
     database: DatabaseSettings = DatabaseSettings.of(name="payments", user="payment_app")
     broker: BrokerSettings = BrokerSettings.of(user="payment")
@@ -107,7 +108,7 @@ class Settings(ServiceSettings):
 
     @model_validator(mode="after")
     def check_stripe(self) -> Self:
-        """A timeout that normal calls exceed would keep the circuit breaker open."""
+        """Require an API key, and a timeout that normal calls meet; a shorter one would keep the circuit open."""
         if self.provider == "stripe" and not self.stripe.api_key.get_secret_value():
             raise ValueError("Stripe needs an API key: set the secret 'stripe_api_key', or QS_STRIPE_API_KEY")
         if self.provider == "stripe" and self.effect.timeout_seconds < STRIPE_TIMEOUT_SECONDS:
@@ -118,7 +119,7 @@ class Settings(ServiceSettings):
 
     @model_validator(mode="after")
     def give_up_after_a_lease(self) -> Self:
-        """A charge whose runner died must be tried once more before it is given up."""
+        """Require the deadline to outlast a job's lease, so that a charge is retried if its instance dies."""
         limit = "charge_retry_for_seconds" if self.charge_retry_for_seconds else "charge_give_up_seconds"
         if self.effect.lease_seconds >= getattr(self, limit):
             raise ValueError(f"effect_lease_seconds must be less than {limit}")

@@ -1,6 +1,7 @@
 """Payments at Stripe, through PaymentIntents and the official library. Copy this file for another provider.
 
-Four rules make every call safe to retry, and to run twice at the same time:
+A subject (the parameter `key`) is the id of what is paid for, such as an order. Four rules make every call safe to
+retry, and to run twice at the same time:
 
 1. An intent is created first, and confirmed only after the saga has committed its id. An intent whose id was lost takes
    no money, because its client secret was never handed out.
@@ -46,21 +47,25 @@ from payment.settings import StripeSettings
 
 T = TypeVar("T")
 
-SUBJECT = "quicksand_order_id"  # in the metadata of our intents and refunds; Stripe copies it to an intent's charges
-PART = "quicksand_refund_id"  # in the metadata of a partial refund
-PAID_BACK = "quicksand_paid_back"  # a person adds it to an intent's metadata if the money went back by another way
+# The metadata key for the subject, on our intents and refunds; Stripe copies it to an intent's charges.
+SUBJECT = "quicksand_order_id"
+PART = "quicksand_refund_id"  # the metadata key for a partial refund's id
+# A person adds this metadata key to an intent if the customer was repaid outside Stripe.
+PAID_BACK = "quicksand_paid_back"
 SAVED_CARD = re.compile(r"(cus_\w+)/(\w+)")
 PAGE = 100  # the most that Stripe allows
 HOUR_SECONDS = 3600
-RECENT_SECONDS = 12 * HOUR_SECONDS  # half the life of an idempotency key
+# A subject younger than this needs no search: it is half the life of an idempotency key.
+RECENT_SECONDS = 12 * HOUR_SECONDS
 NEW_SECONDS = 600  # a subject this young is voided without a search, and so even while Stripe is down
 ENDED = ("succeeded", "canceled")
-FAILED = ("failed", "canceled")  # of a refund
-# Card testers must not learn which cards are flagged: https://docs.stripe.com/declines/codes
+FAILED = ("failed", "canceled")  # the statuses of a refund that has returned no money
+# These reasons are shown as a generic decline, so that fraudsters cannot learn which cards are flagged:
+# https://docs.stripe.com/declines/codes
 CONCEALED_DECLINES = ("fraudulent", "lost_card", "merchant_blacklist", "stolen_card")
-# Where Stripe's minor unit is not that of ISO 4217: https://docs.stripe.com/currencies
+# The number of decimals at Stripe, where it differs from ISO 4217: https://docs.stripe.com/currencies
 STRIPE_DIGITS = {"ISK": 2, "UGX": 2, "MGA": 0}
-# Stripe documents no unit for these, and its default of two decimals would charge another amount.
+# These currencies are rejected: Stripe documents no unit for them, and assuming two decimals would charge wrongly.
 UNKNOWN_UNIT = ("CLF", "IQD", "LYD", "UYI", "UYW")
 
 
@@ -74,7 +79,7 @@ class StripeEvent(BaseModel):
 
 
 class StripeSender(Sender):
-    """Stripe's webhooks. One only names a subject, whose payment is then looked up."""
+    """Verifies and parses Stripe's webhooks. Only the subject is taken from a webhook; its charge is then looked up."""
 
     name = "stripe"
 
@@ -82,8 +87,8 @@ class StripeSender(Sender):
         header = headers.get("stripe-signature", "")
         try:
             stripe.WebhookSignature.verify_header(body, header, secret, tolerance_seconds)
-        except (stripe.SignatureVerificationError, UnicodeError, TypeError):  # the last for a header beyond ASCII
-            # The library's message can quote the end of the secret.
+        except (stripe.SignatureVerificationError, UnicodeError, TypeError):  # a non-ASCII header raises TypeError
+            # Hide the library's message, which can quote the end of the secret.
             raise SignatureError("the header Stripe-Signature is missing, wrong or too old") from None
         signed_at = next(int(item.split("=")[1]) for item in header.split(",") if item.startswith("t="))
         if signed_at > datetime.now(UTC).timestamp() + tolerance_seconds:  # the library checks only the past
@@ -98,14 +103,14 @@ class StripeSender(Sender):
 
 
 class StripeGateway(Gateway):
-    """A charge's id is that of its PaymentIntent.
+    """The Stripe client. A charge's id is the id of its PaymentIntent.
 
-    A payment token is the id of a PaymentMethod. That of a saved card also names its Customer: `cus_../pm_..`.
+    A payment token is the id of a PaymentMethod. A saved card's token also names the Customer: `cus_../pm_..`.
     """
 
     sender = StripeSender()
     saves_cards = True
-    request_seconds = 30.0  # for the settlement; an effect's own timeout is shorter
+    request_seconds = 30.0  # this timeout matters only for the daily settlement; other callers set a shorter one
     idle_seconds = 10.0
 
     def __init__(self, settings: StripeSettings) -> None:
@@ -113,8 +118,9 @@ class StripeGateway(Gateway):
 
     async def __aenter__(self) -> Self:
         stripe.enable_telemetry = False
-        logging.getLogger("stripe").setLevel(logging.WARNING)  # below that it logs client secrets and parts of keys
-        # The effects' bulkhead limits the connections.
+        # At lower levels the library logs client secrets and parts of keys.
+        logging.getLogger("stripe").setLevel(logging.WARNING)
+        # No connection limit is set here, because the callers' bulkhead limits concurrency.
         trusted = ssl.create_default_context(cafile=stripe.ca_bundle_path)
         connector = aiohttp.TCPConnector(ssl=trusted, limit=0, keepalive_timeout=self.idle_seconds)
         self._session = aiohttp.ClientSession(connector=connector)
@@ -126,7 +132,7 @@ class StripeGateway(Gateway):
 
     @property
     def _client(self) -> stripe.StripeClient:
-        """A client with the current key, whose file may be replaced at any time. The effect runner does the retries."""
+        """A new client, because the API key's file may change at any time. Retries are left to the caller."""
         key, base = self._settings.api_key.get_secret_value(), self._settings.api_base.rstrip("/")
         return stripe.StripeClient(key, base_addresses={"api": base}, max_network_retries=0, http_client=self._http)
 
@@ -144,7 +150,7 @@ class StripeGateway(Gateway):
             intent = await _post(f"{id_}/confirm", partial(self._client.v1.payment_intents.confirm_async, id_, params))
         except RejectedError:  # a decline, or another call has confirmed or cancelled the intent
             intent = await self._retrieve(id_)
-            if intent.status == "requires_confirmation":  # neither: the request itself is wrong
+            if intent.status == "requires_confirmation":  # neither happened, so our request itself was invalid
                 intent = await self._cancel(intent)
                 if intent.status == "canceled":
                     raise
@@ -162,7 +168,7 @@ class StripeGateway(Gateway):
         return await self._refund(key, await self._refundable(id_))
 
     async def refund_part(self, key: UUID, id_: str | None, refund_id: UUID, amount_cents: int) -> Charge:
-        """Unlike a full refund, Stripe would make this one twice. So only a 4xx lets it take a new idempotency key."""
+        """Make a partial refund. Stripe could make it twice, so switch to a new idempotency key only after a 4xx."""
         intent = await self._refundable(id_)
         params: RefundCreateParams = {
             "payment_intent": intent.id,
@@ -193,7 +199,7 @@ class StripeGateway(Gateway):
         return await self._outcome(intent)
 
     async def pages(self, day: date) -> AsyncIterator[list[LedgerEntry]]:
-        """A page for each hour, because Stripe lists the newest first. A capture is dated by its intent's creation."""
+        """Yield a sorted page per hour, as Stripe lists the newest first. A capture has its intent's creation time."""
         api, midnight = self._client.v1, int(datetime.combine(day, time.min, UTC).timestamp())
         for start in range(midnight, midnight + 24 * HOUR_SECONDS, HOUR_SECONDS):
             hour: Any = {"created": {"gte": start, "lt": start + HOUR_SECONDS}, "limit": PAGE}
@@ -228,7 +234,8 @@ class StripeGateway(Gateway):
         create, attempt = partial(self._client.v1.payment_intents.create_async, params), f"{key}/create"
         try:
             while (intent := await _post_once(attempt, create)) is None:
-                attempt = str(uuid5(key, attempt))  # not a random one, which a restore would lose
+                # Derive the next key, so that the same key is used again after a database restore.
+                attempt = str(uuid5(key, attempt))
         except ConflictError:  # the key was used with other parameters, such as another card
             if not self._settings.search:
                 raise
@@ -237,7 +244,7 @@ class StripeGateway(Gateway):
         return intent
 
     async def _search(self, key: UUID) -> PaymentIntent | None:
-        """The subject's intent that has come furthest. Raises `ConflictError` if the account has no search."""
+        """Search for the subject's most advanced intent. Raises `ConflictError` if the account has no search."""
         if not self._settings.search:
             return None
         query = f'metadata["{SUBJECT}"]:"{key}"'
@@ -247,7 +254,8 @@ class StripeGateway(Gateway):
         except RejectedError as error:
             advice = "if the account has no search, set QS_STRIPE_SEARCH=false; then replay"
             raise ConflictError(f"the search for an earlier charge has failed ({error}): {advice}") from None
-        progress = {"requires_confirmation": 0, "canceled": 1, "succeeded": 3}  # the others are in flight
+        # Any other status is in flight, and ranks 2.
+        progress = {"requires_confirmation": 0, "canceled": 1, "succeeded": 3}
         return max(found.data, key=lambda intent: progress.get(intent.status, 2), default=None)
 
     async def _refundable(self, id_: str | None) -> PaymentIntent:
@@ -263,10 +271,11 @@ class StripeGateway(Gateway):
             return await self._client.v1.payment_intents.retrieve_async(id_)
 
     async def _outcome(self, intent: PaymentIntent) -> Charge:
-        """A failed intent is cancelled before it counts as declined, because its client secret could still pay it."""
-        error = intent.last_payment_error  # a cancellation may clear it
+        """Convert an intent to a `Charge`. Cancel a failed intent first, or its client secret could still pay it."""
+        error = intent.last_payment_error  # read the error first, because cancelling may clear it
         if intent.status == "requires_payment_method":
-            # Off session, the bank's request for 3-D Secure is a card error. The customer confirms the intent again.
+            # Off session, Stripe reports the bank's request for 3-D Secure as an error, but the customer can still
+            # confirm.
             if _is_off_session(intent) and "authentication_required" in _codes(error):
                 return _charge(intent, "requires_action", action=Action(client_secret=intent.client_secret))
             intent = await self._cancel(intent)
@@ -285,10 +294,10 @@ class StripeGateway(Gateway):
         return _charge(intent, "processing")
 
     async def _cancel(self, intent: PaymentIntent) -> PaymentIntent:
-        """The intent once it has ended: cancelled, or succeeded if a confirmation was faster."""
+        """Cancel the intent, and return it: cancelled, or succeeded if a confirmation was faster."""
         if intent.status in ENDED:
             return intent
-        # Without a key of ours: a rejection must not be replayed after the status has changed.
+        # Send no idempotency key of ours, or Stripe would replay a rejection even after the status has changed.
         with suppress(RejectedError), _translated():
             return await self._client.v1.payment_intents.cancel_async(intent.id)
         intent = await self._retrieve(intent.id)
@@ -297,7 +306,7 @@ class StripeGateway(Gateway):
         return intent
 
     async def _refund(self, key: UUID, intent: PaymentIntent) -> Charge:
-        """Refund what is left, unless that is pending or done."""
+        """Refund what is left of the intent, unless such a refund is pending or done."""
         refunds = await self._refunds(intent)
         if not _is_kept(charge := _paid(intent, refunds)):
             return charge
@@ -317,16 +326,16 @@ class StripeGateway(Gateway):
         return [await self._labelled(refund, _subject(_metadata(intent))) for refund in refunds]
 
     async def _labelled(self, refund: Refund, subject: UUID | None) -> Refund:
-        """Add the subject to a refund that a person has made. The webhook of its failure is ignored without it."""
+        """Add the subject to the metadata of a manual refund, or we would ignore the webhook about its failure."""
         if subject is None or refund.status in FAILED or _subject(_metadata(refund)):
             return refund
-        with suppress(RejectedError), _translated():  # that must not block the payment
+        with suppress(RejectedError), _translated():  # a rejected update must not block the payment
             return await self._client.v1.refunds.update_async(refund.id, {"metadata": {SUBJECT: str(subject)}})
         return refund
 
 
 async def _post(key: str, send: Callable[[RequestOptions], Awaitable[T]]) -> T:
-    """Send a request that may safely run twice: under an idempotency key, or under a random one if that is spent."""
+    """Send a request that may safely run twice. If Stripe only replays an error for `key`, use a random key."""
     with suppress(ConflictError):
         if (result := await _post_once(key, send)) is not None:
             return result
@@ -339,8 +348,8 @@ async def _post_once(
 ) -> T | None:
     """Send a request under an idempotency key. Raises `ConflictError` if the key was used with other parameters.
 
-    Returns `None` if the key is spent: Stripe replays its first response for 24 hours, even a 500. A request that
-    got a 500 may still take effect, so it raises `RetryableError` again unless it `may_run_twice`.
+    Returns `None` if the key is spent, which means that Stripe replays an error for it, as it does for 24 hours. A
+    request that got a 500 may still take effect, so a replayed 500 raises `RetryableError` unless `may_run_twice`.
     """
     with _translated():
         try:
@@ -391,7 +400,7 @@ def _translated() -> Iterator[None]:
 
 
 def _paid(intent: PaymentIntent, refunds: list[Refund]) -> Charge:
-    """The charge of a succeeded intent. Refunds are summed, because a person can refund a part in the Dashboard."""
+    """Convert a succeeded intent to a `Charge`. Refunds are summed, because a person can refund a part by hand."""
     failed = sum(refund.status in FAILED and not _part_id(refund) for refund in refunds)
     sums: Counter[str | None] = Counter()
     for refund in refunds:
@@ -405,7 +414,7 @@ def _paid(intent: PaymentIntent, refunds: list[Refund]) -> Charge:
 
 
 def _parts(refunds: list[Refund]) -> dict[UUID, Part]:
-    """The partial refunds. Each attempt of one is a refund at Stripe."""
+    """Group Stripe's refunds into our partial refunds. Each attempt at a partial refund is a refund at Stripe."""
     parts: dict[UUID, Part] = {}
     for refund in refunds:
         if id_ := _part_id(refund):
@@ -418,6 +427,7 @@ def _parts(refunds: list[Refund]) -> dict[UUID, Part]:
 
 
 def _is_kept(charge: Charge) -> bool:
+    """Whether the provider holds money of this charge that is not being refunded."""
     return charge.status in ("captured", "refund_failed")
 
 
@@ -458,12 +468,12 @@ def _uuid(value: object) -> UUID | None:
 
 
 def _scale(currency: str) -> Fraction:
-    """Stripe's minor units in one of ours."""
+    """Return the factor that converts our minor units to Stripe's."""
     return Fraction(10) ** (STRIPE_DIGITS.get(currency, digits(currency)) - digits(currency))
 
 
 def _stripe_amount(units: int, currency: str) -> int:
-    """Raises `RejectedError` instead of rounding."""
+    """Convert our minor units to Stripe's. Raises `RejectedError` instead of rounding."""
     converted = units * _scale(currency)
     if currency in UNKNOWN_UNIT or converted.denominator != 1:
         raise RejectedError(f"Stripe cannot charge {amount(units, currency)}: change the price or its currency")

@@ -1,4 +1,4 @@
-"""Compares the money that the provider keeps with the payments. Both are held in memory."""
+"""Compares the money that the provider keeps with the payment service's table `payments`. Both are read into memory."""
 
 from collections import Counter
 from collections.abc import Iterable
@@ -23,7 +23,7 @@ UNPAID = (MISSING, "declined", "voided", "refunded")
 class Difference(NamedTuple):
     key: str
     currency: str
-    status: str  # of the payment
+    status: str  # the payment's status in our database
     due_cents: int
     kept_cents: int
 
@@ -52,7 +52,7 @@ class Ledger:
                 self.kept[entry["key"], entry["currency"].upper()] += sign * entry["amount_cents"]
 
     async def differences(self, database: Connection, subjects: list[UUID] | None = None) -> list[Difference]:
-        """Compare with the payments. While a charge or refund is in flight, the amounts before and after it match."""
+        """Return the mismatches. While a charge or refund is in flight, both the old and the new amount are valid."""
         payments = {(key, currency): rest for key, currency, *rest in await database.fetch(PAYMENTS, subjects)}
         found = []
         for key, currency in payments.keys() | self.kept.keys():

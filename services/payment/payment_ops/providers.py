@@ -1,4 +1,7 @@
-"""One client for the ledgers of the simulator and of Stripe. A stack that has switched has payments at both."""
+"""One client for the ledgers of the simulated provider and of Stripe. A stack that has switched has payments at both.
+
+A subject is the id of what was paid for, such as an order. It is the `key` of a ledger entry.
+"""
 
 from collections import defaultdict
 from collections.abc import AsyncIterator, Mapping
@@ -17,7 +20,8 @@ PAGE = 10_000
 class Providers:
     """Reads and refunds charges at either provider. The methods raise `StackError`.
 
-    Call `ledger_pages` before `is_kept` and `refund`: it finds out which subjects were paid at Stripe.
+    Call `ledger_pages` before `is_kept` and `refund`, because `ledger_pages` records which subjects were paid at
+    Stripe.
     """
 
     def __init__(self, client: aiohttp.ClientSession, simulator_url: str, stripe: StripeAccount | None) -> None:
@@ -26,7 +30,8 @@ class Providers:
         self._client = client
         self._url = simulator_url
         self._stripe = stripe
-        self._intents: defaultdict[str, list[str]] = defaultdict(list)  # those that were paid, by subject
+        # Maps each subject to the ids of its paid PaymentIntents at Stripe.
+        self._intents: defaultdict[str, list[str]] = defaultdict(list)
 
     async def ledger_pages(self, since: datetime | None = None) -> AsyncIterator[list[Document]]:
         window = {"since": since.isoformat()} if since else {}
@@ -43,7 +48,7 @@ class Providers:
                 yield page
 
     async def entries(self, provider_ids: Mapping[UUID, str | None]) -> list[Document]:
-        """The ledger's entries of up to 1,000 subjects. Stripe is asked for the intents that their payments name."""
+        """Return the ledger entries of up to 1,000 subjects. `provider_ids` maps each to its charge's id, if any."""
         found: list[Document] = []
         if self._url:
             keys = {"keys": [str(subject) for subject in provider_ids]}

@@ -33,7 +33,8 @@ async def reconcile(stack: str | None, *, apply: bool) -> int:
         stripe = await account_of(payments, client, to_refund=apply)
         providers = Providers(client, addresses.simulators["provider"], stripe)
         differences = await (await Ledger.read(providers)).differences(payments)
-        if differences:  # under load, a payment can end between the two reads
+        # Compare again, because under load a payment can change between reading the ledger and reading the database.
+        if differences:
             again = await (await Ledger.read(providers)).differences(payments)
             differences = sorted({*differences} & {*again})
         left = 0
@@ -73,7 +74,7 @@ def _advice(difference: Difference) -> str:
 
 
 async def _is_requested(key: UUID, databases: Node) -> bool:
-    """Whether the charge's request still exists. Its event may be in flight or parked, or its payment deleted."""
+    """Whether this charge was requested: an outbox has the requesting event, or the payment exists by now."""
     types = [event.type for event in CHARGED_ON]
     published = [await database.fetchval(REQUESTED, key, types) for database in databases.values()]
     return any(published) or bool(await databases["payment"].fetchval(STORED, key))

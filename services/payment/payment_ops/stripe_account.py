@@ -1,7 +1,7 @@
 """A Stripe account's PaymentIntents, read as a ledger like the simulator's. No code is shared with the payment service.
 
-`STRIPE_LEDGER_KEY`, or the file `STRIPE_LEDGER_KEY_FILE`, has the API key. The name is not the usual one, so that a
-key which a shell has for other programs is never used.
+`STRIPE_LEDGER_KEY`, or the file named by `STRIPE_LEDGER_KEY_FILE`, holds the API key. The variable's name is unusual on
+purpose, so that a Stripe key exported for other programs is never used by accident.
 """
 
 import os
@@ -21,11 +21,11 @@ from quicksand.clients.http import NotThereError
 from quicksand.clients.retries import RetryShed
 
 KEY = "STRIPE_LEDGER_KEY"
-SUBJECT = "quicksand_order_id"
-PART = "quicksand_refund_id"  # in the metadata of a partial refund that the service has made
-PAID_BACK = "quicksand_paid_back"  # in the metadata of an intent whose money went back by another way
+SUBJECT = "quicksand_order_id"  # the metadata key for an intent's subject: the id of what was paid for
+PART = "quicksand_refund_id"  # the metadata key that marks a partial refund made by the payment service
+PAID_BACK = "quicksand_paid_back"  # the metadata key that marks an intent whose customer was repaid outside Stripe
 PAGE = 100
-# ISO 4217's minor units for 100 of Stripe's, where they differ: https://docs.stripe.com/currencies
+# How many ISO 4217 minor units equal 100 of Stripe's units, where they differ: https://docs.stripe.com/currencies
 PER_HUNDRED = {"ISK": 1, "UGX": 1, "MGA": 10_000}
 LATEST_INTENT = "SELECT provider_id FROM payments WHERE starts_with(provider_id, 'pi_') ORDER BY id DESC LIMIT 1"
 
@@ -58,7 +58,7 @@ class StripeAccount:
     async def ledger_pages(
         self, client: aiohttp.ClientSession, since: datetime | None = None
     ) -> AsyncIterator[list[Document]]:
-        """The entries of the intents that name a subject, and were created since then. Each has its intent's `id`."""
+        """Yield pages of entries for our intents created since `since`. Each entry has its intent's `id`."""
         query = {"limit": str(PAGE), "expand[]": "data.latest_charge.refunds"}
         if since:
             query["created[gte]"] = str(int(since.timestamp()))
@@ -81,7 +81,7 @@ class StripeAccount:
         return intent["status"] == "succeeded" and not _refund_status(intent)
 
     async def refund(self, client: aiohttp.ClientSession, intent_id: str) -> None:
-        """Refund what the intent keeps. Stripe rejects a second refund of the same money."""
+        """Refund what is left of the intent. Stripe rejects a second refund of the same money."""
         if await self.keeps(client, intent_id):
             await self._request(client, "POST", "refunds", data={"payment_intent": intent_id})
 
@@ -92,7 +92,7 @@ class StripeAccount:
         return intent
 
     async def _complete(self, client: aiohttp.ClientSession, intent: Document) -> None:
-        """Add the intent's further refunds: an expanded list has only the first ten."""
+        """Fetch the intent's remaining refunds, because Stripe embeds only the first ten."""
         page = refunds = intent["latest_charge"]["refunds"] if intent["status"] == "succeeded" else {}
         while page.get("has_more"):
             query = {"payment_intent": intent["id"], "limit": str(PAGE), "starting_after": page["data"][-1]["id"]}
@@ -105,7 +105,7 @@ class StripeAccount:
             async with client.request(
                 method, url, headers=headers, allow_redirects=False, middlewares=[self.retry], **options
             ) as response:
-                if response.status in (401, 403):  # the body quotes a part of the key
+                if response.status in (401, 403):  # omit the response body, which quotes a part of the API key
                     raise StackError(f"{url} responded {response.status}: correct {KEY}, or that key's permissions")
                 if response.status != 200:
                     kind = NotThereError if response.status == 404 else StackError
@@ -118,9 +118,9 @@ class StripeAccount:
 async def account_of(
     payments: Connection, client: aiohttp.ClientSession, *, to_refund: bool = False
 ) -> StripeAccount | None:
-    """The configured account, if any. Raises `StackError` unless it has this database's latest payment at Stripe.
+    """Return the configured account, if any. Raises `StackError` unless it has our latest Stripe payment.
 
-    All payments in another stack's account would look lost, and `reconcile` would refund them.
+    That check guards against another stack's account: `quicksand reconcile` would refund all payments in it as lost.
     """
     account, latest = StripeAccount.load(), await payments.fetchval(LATEST_INTENT)
     if account and latest:
@@ -145,7 +145,7 @@ def _entries(intent: Document) -> Iterator[Document]:
         return
     cents = _our_amount(intent)
     entry = {"key": subject, "id": intent["id"], "amount_cents": cents, "currency": currency}
-    # Not `void`: Stripe does not say why an intent was cancelled.
+    # A cancelled intent counts as a `decline`, never as a `void`, because Stripe does not say why it was cancelled.
     yield entry | {"kind": {"succeeded": "capture", "canceled": "decline"}.get(intent["status"], "open")}
     if intent["status"] != "succeeded":
         return
@@ -162,7 +162,7 @@ def _our_amount(move: Document) -> int:
 
 
 def _refund_status(intent: Document) -> str:
-    """`done` or `pending` once the refunds add up to the whole amount."""
+    """Return `done` or `pending` if the refunds add up to the whole amount, and "" otherwise."""
     if intent["metadata"].get(PAID_BACK):
         return "done"
     refunds = intent["latest_charge"]["refunds"]["data"]

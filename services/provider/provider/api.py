@@ -1,4 +1,4 @@
-"""The provider's HTTP API. A command is parsed, exposed to the injected faults, and recorded in the ledger."""
+"""The simulated card provider's API. A command is parsed, exposed to injected faults, and recorded in the ledger."""
 
 from dataclasses import replace
 from functools import partial
@@ -82,7 +82,7 @@ class Api:
         return await self._record(request, logged, charges.charge(wanted))
 
     async def void(self, request: Request) -> Response:
-        """Void a charge. After the 200 it holds no money and never will, unless its refund is still pending."""
+        """Void a charge. After the 200 the charge keeps no money and never will, though a refund may be pending."""
         return await self._void_or_refund(request, "void", partial(charges.void, slow=self._injector.slow_refund()))
 
     async def refund(self, request: Request) -> Response:
@@ -105,7 +105,7 @@ class Api:
         return self._show(charge)
 
     async def read_ledger(self, request: Request) -> Response:
-        """A page of the ledger; `next` is the `after` of the following page, null at the end."""
+        """Return a page of the ledger. Pass `next` as `after` to get the following page; at the end `next` is null."""
         query = read_query(request, LedgerQuery)
         after = query.after or (self._ledger.last_before("ledger", query.since) if query.since else 0)
         return _page("entries", self._ledger.page(after, query.limit + 1, query.day), query.limit)
@@ -115,7 +115,7 @@ class Api:
         return JSONResponse(self._ledger.search((await read_json(request, Keys)).keys))
 
     async def read_charges(self, request: Request) -> Response:
-        """Return a page of charges. Unlike the ledger, this shows pending and failed steps too."""
+        """Return a page of charges. Unlike the ledger, this also shows pending confirmations and unfinished refunds."""
         query = read_query(request, ChargesQuery)
         return _page("charges", self._ledger.charges(query.after, query.limit + 1), query.limit, "key")
 
@@ -155,7 +155,7 @@ class Api:
         return await self._record(request, logged, step)
 
     async def _inject_faults(self, logged: LoggedRequest) -> None:
-        """Apply the faults that precede any movement of money. If one fails the request, log it and raise it."""
+        """Apply the faults that strike before any money moves. Log and raise the fault that fails the request."""
         try:
             await self._injector.apply_general_faults()
             if logged.command == "refund":
@@ -167,6 +167,7 @@ class Api:
             raise
 
     async def _record(self, request: Request, logged: LoggedRequest, step: Step) -> Response:
+        """Apply the step to the charge and respond, unless an injected fault drops the response."""
         lose_response = self._injector.should_lose_response(logged.payment_token, logged.key)
         if lose_response:
             logged = replace(logged, fault="lost_answer_rate")

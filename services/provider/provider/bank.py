@@ -46,7 +46,7 @@ TEXTS: Mapping[Status, tuple[str, str]] = {
 
 
 class Bank:
-    """The endpoints at a charge's `action.url`."""
+    """The endpoints of the bank's page. A charge that needs confirmation links to them in its `action.url`."""
 
     def __init__(self, ledger: Ledger, processor: Processor) -> None:
         self._ledger = ledger

@@ -31,21 +31,22 @@ DECLINE_REASONS: Mapping[str, str | None] = {
     TOK_DECLINED_LATER: None,
     TOK_3DS_LATER: None,
 }
-# The test token that applies once a card is saved. Charges to other saved cards succeed.
+# Maps a test token to the token whose behaviour its card has once saved. Other saved cards can be charged.
 ONCE_SAVED = {TOK_DECLINED_LATER: "tok_insufficient_funds", TOK_3DS_LATER: TOK_3DS}
 SAVED_CARD = re.compile(r"card_\w+\.(tok_\w+)")
 
 
 @dataclass(frozen=True, slots=True)
 class SlowRefund:
-    """A refund that is pending for a time. `fails` applies only to the first refund of a charge."""
+    """A refund that stays pending for `seconds`. With `fails`, the first refund of a charge then fails."""
 
     seconds: float = REFUND_SECONDS
     fails: bool = False
 
 
 SLOW_REFUNDS: Mapping[str, SlowRefund] = {TOK_SLOW_REFUND: SlowRefund(), TOK_REFUND_FAILS_ONCE: SlowRefund(fails=True)}
-STORED_WITH_CHARGE = frozenset({TOK_3DS, *SLOW_REFUNDS})  # stored with the charge, because they affect its later steps
+# A charge stores these tokens, because they affect its later steps.
+STORED_WITH_CHARGE = frozenset({TOK_3DS, *SLOW_REFUNDS})
 
 
 def decline_reason(payment_token: str) -> str | None:

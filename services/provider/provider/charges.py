@@ -1,8 +1,9 @@
 """The state machine of a charge, as a transition table that covers every status and command.
 
-A key is captured at most once, and refunds never exceed the capture. A void is final: it refunds the rest of a captured
-charge, and a charge or confirmation that arrives later takes no money. A command that changes nothing returns the
-charge as it is, so every command can be retried. Partial refunds change the status only once they add up to the charge.
+A charge is identified by the merchant's idempotency key. It is captured at most once, and refunds never exceed the
+capture. A void is final: it refunds the rest of a captured charge, and a charge or confirmation that arrives later
+takes no money. A command that changes nothing returns the charge as it is, so every command can be retried. Partial
+refunds change the status only once they add up to the charge.
 """
 
 import time
@@ -28,7 +29,7 @@ class Status(StrEnum):
 
 
 class Command(StrEnum):
-    """An input of the state machine, from the merchant, the customer or the bank. The card selects a charge's kind."""
+    """An input of the state machine. A request to charge is one of the first three, depending on the card."""
 
     CAPTURE = "charge with a card that pays"
     DECLINE = "charge with a card that does not"
@@ -70,7 +71,7 @@ class Rejection:
 API_FIELDS = ("key", "id", "status", "decline_reason", "amount_cents", "currency", "failed_refunds")
 PART_FIELDS = ("status", "amount_cents", "failures")
 
-STAY = None
+STAY = None  # the command is accepted, and changes nothing
 UNKNOWN = Rejection(404, "no charge has this key")
 ALREADY_CONFIRMED = Rejection(409, "the charge was already confirmed")
 ALREADY_VOIDED = Rejection(409, "the charge was voided: the merchant no longer wants this payment")
@@ -161,19 +162,19 @@ TRANSITIONS: Mapping[tuple[Status, Command], Change | Rejection | None] = {
 
 @dataclass(frozen=True, slots=True)
 class Part:
-    """A partial refund under its merchant's key. `status` is `pending`, `succeeded` or `failed`."""
+    """A partial refund, identified by the merchant's `key`. `status` is `pending`, `succeeded` or `failed`."""
 
     key: str
     amount_cents: int
     status: str = "succeeded"
     failures: int = 0
-    due: float | None = None  # Unix time at which it ends, while it is pending
+    due: float | None = None  # the Unix time at which a pending refund succeeds or fails
     fails: bool = False  # whether it will fail at `due`
 
 
 @dataclass(frozen=True, slots=True)
 class Charge:
-    """A charge under its merchant's key. `fingerprint` is a hash of the request that created it."""
+    """A charge, identified by the merchant's `key`. `fingerprint` is a hash of the request that created the charge."""
 
     key: str
     status: Status = Status.UNSEEN
@@ -185,7 +186,7 @@ class Charge:
     card: str | None = None  # the test token, if it still matters after the charge was made
     failed_refunds: int = 0
     refund_due: float | None = None  # Unix time at which the pending refund ends
-    refund_fails: bool = False  # whether it will fail at `refund_due`
+    refund_fails: bool = False  # whether the pending refund will fail at `refund_due`
     card_to_save: str | None = None  # the saved card's token, for off-session charges
     parts: tuple[Part, ...] = ()
 
@@ -265,7 +266,7 @@ def void(before: Charge, slow: SlowRefund | None = None) -> Outcome:
 
 
 def refund(before: Charge, slow: SlowRefund | None = None) -> Outcome:
-    """Refund what is left of a captured charge, unless that is pending or done."""
+    """Refund what is left of a captured charge, unless such a refund is pending or done."""
     return _void_or_refund(before, Command.REFUND, slow)
 
 
@@ -316,7 +317,7 @@ def end_refund(before: Charge) -> Outcome:
 
 
 def _void_or_refund(before: Charge, command: Command, slow: SlowRefund | None) -> Outcome:
-    """Void or refund immediately, unless the card or a fault delays it. Only a charge's first refund can fail."""
+    """Void or refund at once, unless the card or a fault delays the refund. Only a charge's first refund can fail."""
     immediate = _transition(before, command)
     slow = SLOW_REFUNDS.get(before.card or "", slow)
     if slow is None or Entry.REFUND not in immediate.entries:

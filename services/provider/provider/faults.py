@@ -90,7 +90,7 @@ class FaultInjector:
             )
 
     async def apply_test_token(self, payment_token: str, key: str) -> None:
-        """Apply the test tokens: `tok_hangs` to every attempt, `tok_slow` and `tok_down_once` to a key's first."""
+        """Apply a test token: `tok_hangs` affects every attempt, `tok_slow` and `tok_down_once` only a key's first."""
         if payment_token == TOK_HANGS:
             await self._delay(HANG_SECONDS)
             raise InjectedFault(TOK_HANGS, 504, f"the card's bank does not respond for {TOK_HANGS}")
@@ -106,7 +106,7 @@ class FaultInjector:
         return _roll(self.faults.decline_rate)
 
     def should_lose_response(self, payment_token: str | None, key: str) -> bool:
-        """Decide whether to drop this response. `tok_answer_lost` drops the first one for each key."""
+        """Decide whether to drop this response. `tok_answer_lost` drops the first response for each key."""
         if payment_token == TOK_ANSWER_LOST and (TOK_ANSWER_LOST, key) not in self._triggered:
             self._triggered.add((TOK_ANSWER_LOST, key))
             return True

@@ -1,8 +1,8 @@
 """The provider's SQLite store. A change is atomic, and survives a kill -9 once `record` has returned.
 
-Besides the ledger, it logs each charge, void and refund request with its response. From that log, `verify` can tell
-whether the provider failed, declined, or never got the request. Webhooks are stored in the transaction of the change
-that they report, until they are delivered.
+Besides the ledger, the store logs each charge, void and refund request with its response. From that log, `quicksand
+verify` can tell whether the provider failed, declined, or never got the request. A webhook is stored in the same
+transaction as the change that it reports, and is kept until it is delivered.
 """
 
 import json
@@ -70,7 +70,7 @@ T = TypeVar("T")
 
 @dataclass(frozen=True, slots=True)
 class LoggedRequest:
-    """A merchant's request, for the log. `fault` names the injected fault or test token that affected it."""
+    """A merchant's request, for the log. `fault` names the injected fault or test token that affected the request."""
 
     key: str
     command: Literal["charge", "void", "refund"]
@@ -103,7 +103,7 @@ class Ledger(Store):
     schema = SCHEMA
 
     async def record(self, key: str, step: Step, logged: LoggedRequest | None = None) -> Outcome:
-        """Apply a step to a charge and log its request. Return once both are durable.
+        """Apply a step (a state transition) to a charge, and log the request. Return once both are durable.
 
         Raises `Problem` if the step is rejected or cannot be written.
         """
@@ -125,7 +125,7 @@ class Ledger(Store):
         await self.write(lambda db: db.execute("DELETE FROM webhooks WHERE n = ?", (webhook.n,)).rowcount)
 
     async def log_rejection(self, logged: LoggedRequest, rejection: Problem) -> None:
-        """Log a request that was rejected before it reached the state machine. Return once that is durable."""
+        """Log a request that was rejected before it reached the state machine. Return once the entry is durable."""
 
         def reject(_: Charge) -> Outcome:
             raise rejection
@@ -141,7 +141,7 @@ class Ledger(Store):
         return _find(self.reader, key)
 
     def find_challenged(self, charge_id: str) -> Charge | None:
-        """The charge with this id, if its card needs confirmation."""
+        """Return the charge with this id, if its card needs the customer's confirmation (3-D Secure)."""
         row = self.reader.execute(CHALLENGED, (charge_id,)).fetchone()
         return None if row is None else _charge(row)
 
@@ -185,7 +185,7 @@ class Ledger(Store):
         return self.numbered("requests", start, limit)
 
     async def _commit(self, change: Callable[[sqlite3.Connection], T | Problem]) -> T:
-        """Commit a change. It must return its `Problem`, because raising would roll back the whole group commit."""
+        """Commit `change`, which must return a `Problem` instead of raising it, or the whole batch would roll back."""
         try:
             result = await self.write(change)
         except StoreError as error:

@@ -1,6 +1,6 @@
-"""Applies steps to charges, and runs the delayed work that follows: pending refunds and webhook deliveries.
+"""Applies steps (state transitions) to charges, and runs the delayed work: pending refunds and webhook deliveries.
 
-The ledger stores that work, so a restart resumes it. Each item is one sleeping task; an idle process never polls.
+The ledger stores the delayed work, so a restart resumes it. Each item is one sleeping task, so nothing polls.
 """
 
 import asyncio
@@ -21,7 +21,7 @@ RETRY_SECONDS = 1.0
 
 
 class Processor:
-    """Runs the delayed work while it is entered. Without an `endpoint`, it neither creates nor delivers webhooks."""
+    """Runs the delayed work inside `async with`. Without an `endpoint`, it neither creates nor delivers webhooks."""
 
     def __init__(self, ledger: Ledger, injector: FaultInjector, endpoint: Endpoint | None) -> None:
         self._ledger = ledger
@@ -42,7 +42,7 @@ class Processor:
         await asyncio.gather(*self._tasks, return_exceptions=True)
 
     async def request(self, logged: LoggedRequest, step: Step) -> Outcome:
-        """Apply a step that the merchant requested. It sends no webhook: the response reports it. Raises `Problem`."""
+        """Apply a merchant's step. No webhook is sent, because the response has the result. Raises `Problem`."""
         outcome = await self._ledger.record(logged.key, step, logged)
         if outcome.charge.status is not outcome.previous_status:
             self._end_refund_later(outcome.charge)

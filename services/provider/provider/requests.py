@@ -33,7 +33,7 @@ class ChargeRequest(BaseModel):
     off_session: bool = False
 
     def of(self, key: str) -> Charge:
-        """Build the requested charge. Its fingerprint distinguishes a replay from a different request."""
+        """Build the requested charge. Its fingerprint tells a retry from a different request with the same key."""
         content = f"{self.amount_cents} {self.currency} {self.payment_token}"
         content += " save_card" * self.save_card + " off_session" * self.off_session
         id_ = f"ch_{token_hex(12)}"
@@ -72,7 +72,7 @@ class LogQuery(BaseModel):
     model_config = ConfigDict(frozen=True, extra="forbid")
 
     after: Annotated[int, Field(gt=-(2**63), lt=2**63)] = 0
-    since: Timestamp | None = None  # the time at which the first page begins
+    since: Timestamp | None = None  # the first page begins at this time
     limit: Annotated[int, Field(ge=1, le=10_000)] = 1000
 
 
@@ -110,7 +110,7 @@ def validate_key(text: str | None, field: str) -> str:
 
 
 async def read_json(request: Request, model: type[Model], *, optional: bool = False) -> Model:
-    """Parse the JSON body. If it is `optional`, an empty one gives the model's defaults."""
+    """Parse the JSON body. With `optional`, an empty body gives the model's defaults."""
     body = await _body(request)
     if optional and body.strip() in (b"", b"null", b"{}"):
         return model()
@@ -122,7 +122,7 @@ async def read_json(request: Request, model: type[Model], *, optional: bool = Fa
 
 
 def read_query(request: Request, model: type[Model]) -> Model:
-    """Parse the query parameters. An empty one counts as absent."""
+    """Parse the query parameters. An empty parameter counts as absent."""
     return _from_pairs(model, request.query_params.multi_items())
 
 
@@ -131,7 +131,7 @@ def is_form(request: Request) -> bool:
 
 
 async def read_form(request: Request, model: type[Model]) -> Model:
-    """Parse the form's fields. An empty one counts as absent."""
+    """Parse the form's fields. An empty field counts as absent."""
     return _from_pairs(model, parse_qsl((await _body(request)).decode(errors="replace")))
 
 

@@ -20,5 +20,6 @@ class Settings(BaseProcessSettings):
     @classmethod
     def can_sign(cls, secret: SecretStr) -> SecretStr:
         if secret.get_secret_value():
+            # A trial signature, which raises `ValueError` for a malformed secret.
             sign(secret.get_secret_value(), "", 0, b"")
         return secret

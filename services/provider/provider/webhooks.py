@@ -30,7 +30,7 @@ class Endpoint:
         self._failure: str | None = None
 
     async def __aenter__(self) -> Self:
-        # A new connection for each attempt: a retry can reach another instance, and no keep-alive timer runs when idle.
+        # Use a new connection for each attempt, so that a retry can reach another instance and no idle timer runs.
         connector = aiohttp.TCPConnector(force_close=True, use_dns_cache=False)
         self._session = aiohttp.ClientSession(connector=connector, timeout=aiohttp.ClientTimeout(TIMEOUT_SECONDS))
         return self

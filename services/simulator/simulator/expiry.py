@@ -8,7 +8,7 @@ MAX_SECONDS = 86_400
 
 
 class Expiry:
-    """Calls `end` when the latest deadline passes."""
+    """Calls `end` when the deadline passes. Only the most recently set deadline counts."""
 
     def __init__(self, end: Callable[[], None]) -> None:
         self._end = end

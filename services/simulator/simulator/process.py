@@ -19,7 +19,8 @@ async def serve(
     on_stop: Callable[[], None] = lambda: None,
 ) -> None:
     """Serve the ASGI application until SIGTERM or SIGINT. `on_stop` runs before requests in flight are drained."""
-    if isinstance(app, Starlette) and app.middleware_stack is None:  # not possible after the first request
+    # Middleware cannot be added after the first request.
+    if isinstance(app, Starlette) and app.middleware_stack is None:
         app.add_middleware(HeadAsGet)
     server = Server(app, settings.http_host, settings.http_port, http)
 

@@ -1,7 +1,7 @@
 """A durable SQLite store with group commit. Writes are atomic, and survive a kill -9 once acknowledged.
 
-Writes that arrive during a commit share the next one. They run in turn on the event loop, because each takes only
-microseconds and there is no other writer. Only COMMIT waits for the disk, so only COMMIT runs in a thread.
+Writes that arrive during a commit share the next commit. The writes run in turn on the event loop, because each takes
+only microseconds and there is no other writer. Only COMMIT waits for the disk, so only COMMIT runs in a thread.
 """
 
 import asyncio
@@ -27,7 +27,7 @@ class StoreError(Exception):
 
 
 class Store:
-    """The file `<name>.sqlite3`, with one connection for writes, and `reader`, which sees only committed data."""
+    """A database in `<name>.sqlite3`. One connection writes; the other, `reader`, sees only committed data."""
 
     name: ClassVar[str]
     schema: ClassVar[str]
@@ -47,7 +47,7 @@ class Store:
         self._committing: asyncio.Task[None] | None = None
 
     def write(self, change: Callable[[sqlite3.Connection], T]) -> "asyncio.Future[T]":
-        """Enqueue a change. The future gives its result once it is durable, or raises `StoreError`.
+        """Enqueue a change. The future gives the change's result after the commit, or raises `StoreError`.
 
         Cancelling the future does not cancel the change.
         """
@@ -58,7 +58,7 @@ class Store:
         return waiter
 
     def numbered(self, table: str, after: int, limit: int) -> list[dict[str, Any]]:
-        """At most `limit` rows with numbers above `after`, oldest first."""
+        """Return at most `limit` rows of `table` whose row number `n` is above `after`, oldest first."""
         query = f"SELECT * FROM {table} WHERE n > ? ORDER BY n LIMIT ?"  # noqa: S608  our own names
         return [dict(row) for row in self.reader.execute(query, (after, limit))]
 
@@ -102,9 +102,9 @@ def _connect(file: Path, schema: str) -> sqlite3.Connection:
     db = sqlite3.connect(file, timeout=LOCK_WAIT_SECONDS, isolation_level=None, check_same_thread=False)
     db.row_factory = sqlite3.Row
     db.execute("PRAGMA journal_mode = WAL")
-    db.execute("PRAGMA synchronous = FULL")  # in WAL mode the default would lose commits with the power
+    db.execute("PRAGMA synchronous = FULL")  # in WAL mode, a lower setting can lose commits in a power failure
     db.execute("PRAGMA foreign_keys = ON")
-    _add_columns(db, schema)  # first, because a new index may use them
+    _add_columns(db, schema)  # this comes before the schema script, whose new indexes may use the new columns
     db.executescript(schema)
     return db
 

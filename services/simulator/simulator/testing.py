@@ -1,4 +1,4 @@
-"""Runs a simulator in tests, as a subprocess on free loopback ports that can be killed and restarted."""
+"""Runs a simulator in tests: a subprocess on free loopback ports, which a test can kill and restart."""
 
 import os
 import signal

@@ -1,6 +1,7 @@
 """Reads and validates the service manifests, `services/<name>/service.toml`. All tools get the services from here.
 
-A manifest is TOML instead of Python, because the tools that read it do not have the service's libraries.
+A manifest is TOML instead of Python, because the tools that read it do not have the service's libraries. A *sidecar* is
+a service that runs on an existing application's database.
 """
 
 import os
@@ -19,12 +20,14 @@ from quicksand.base.services.schema import EDGE_FIELDS, EXTERNAL_FIELDS, FIELDS,
 from quicksand.base.simulators import SIMULATORS
 
 DECLARATION = "service.toml"
-# The value of `{host}` in a manifest, by runtime: the host on which the stack was started. On Kubernetes, only Docker
-# Desktop's cluster and kind on Docker Desktop resolve this name.
+# By runtime, what `{host}` in a manifest expands to: the address of the computer on which the stack was started. On
+# Kubernetes, host.docker.internal resolves only in clusters that run on Docker Desktop.
 HOSTS = {"native": "127.0.0.1"} | dict.fromkeys(("compose", "swarm", "kubernetes"), "host.docker.internal")
-IN_CONTAINER = "SIDECARS_RUNTIME"  # set for the tools' containers, which reach a sidecar's server as the sidecar does
-# What may differ between a sidecar's environments: LIBRARY_QS_DATABASE_NAME overrides QS_DATABASE_NAME of `library`.
+# This variable is set in the tools' containers, which reach a sidecar's database at the sidecar's own address for it.
+IN_CONTAINER = "SIDECARS_RUNTIME"
 TLS_FILES = ("QS_DATABASE_CA_FILE", "QS_DATABASE_CERTIFICATE_FILE", "QS_DATABASE_KEY_FILE")
+# A sidecar's settings that may differ between environments. A variable with the sidecar's name as a prefix overrides
+# each: LIBRARY_QS_DATABASE_NAME overrides QS_DATABASE_NAME of the sidecar `library`.
 PER_ENVIRONMENT = (
     *("QS_DATABASE_HOSTS", "QS_DATABASE_NAME", "QS_DATABASE_OWNER", "QS_DATABASE_USER", "QS_APPLICATION_ROLE"),
     *("QS_DATABASE_TLS", *TLS_FILES),
@@ -57,9 +60,9 @@ class Service:
     vhost: str
     external: bool = False  # runs outside the stack, and has only a vhost, a broker user and queues here
     database: str = ""
-    sidecar: bool = False  # its database is an existing application's, on a server outside of the stack
-    extensions: list[str] = field(default_factory=list)  # of Postgres, created by the superuser before the migrations
-    test_with_roles: bool = False  # its tests migrate and run with production's privileges
+    sidecar: bool = False  # uses an existing application's database, on a server outside of the stack
+    extensions: list[str] = field(default_factory=list)  # Postgres extensions; created before the migrations run
+    test_with_roles: bool = False  # whether the service's tests use database roles with production's privileges
     paths: list[str] = field(default_factory=list)
     port_offset: int = 0
     depends_on: list[str] = field(default_factory=list)
@@ -67,11 +70,12 @@ class Service:
     memory: str = ""
     cpus: float = 0
     environment: dict[str, str] = field(default_factory=dict)
-    overrides: dict[str, dict[str, str]] = field(default_factory=dict)  # by runtime: [environment.native]
-    pass_env: list[str] = field(default_factory=list)  # variables that it takes from the shell or from .env
-    shield: bool = False  # [edge]: the edge throttles its requests while it sheds load
-    cache: list[str] = field(default_factory=list)  # [edge]: public paths that the edge may cache
-    publishes: list[str] = field(default_factory=list)  # event types of an external service; others have events.py
+    # Variables by runtime, e.g. [environment.native].
+    overrides: dict[str, dict[str, str]] = field(default_factory=dict)
+    pass_env: list[str] = field(default_factory=list)  # variables to take from the shell or from .env
+    shield: bool = False  # from [edge]: whether the edge throttles requests while the service sheds load
+    cache: list[str] = field(default_factory=list)  # from [edge]: public paths that the edge may cache
+    publishes: list[str] = field(default_factory=list)  # event types; only external services list them here
     consumes: list[str] = field(default_factory=list)
 
     def variables(self, runtime: str = "compose", /, **addresses: Address) -> dict[str, str]:
@@ -87,17 +91,20 @@ class Service:
         return {name: value for name, value in variables.items() if name.startswith("QS_DATABASE_")}
 
     def passed(self, runtime: str) -> dict[str, str]:
-        """Return the values from the shell or .env: those of `pass_env` that are not declared, and `overridden()`."""
+        """Read from the shell or .env: the `pass_env` variables that the manifest leaves unset, and `overridden()`."""
         declared = self.environment | self.overrides.get(runtime, {})
         return login.given(*(name for name in self.pass_env if name not in declared)) | self.overridden()
 
     @property
     def overriding(self) -> dict[str, str]:
-        """The variable that overrides each of a sidecar's per-environment settings, by the setting's name."""
+        """The names of a sidecar's overriding variables, as in QS_DATABASE_NAME -> LIBRARY_QS_DATABASE_NAME."""
         return {name: f"{self.name.upper()}_{name}" for name in PER_ENVIRONMENT if self.sidecar}
 
     def overridden(self, given: Mapping[str, str] = os.environ) -> dict[str, str]:
-        """Return the sidecar settings that `given` overrides. For `os.environ`, .env is read too."""
+        """Return the values that the variables of `overriding` have in `given`, keyed by the overridden setting.
+
+        If `given` is `os.environ`, .env is read too.
+        """
         if self.sidecar and given is os.environ and (file := CHECKOUT / ".env").exists():
             given = {**env_file.read(file), **given}
         return {name: given[variable] for name, variable in self.overriding.items() if variable in given}
@@ -109,7 +116,7 @@ class Service:
         """
         folder = CHECKOUT / "services" / self.name
         files = {name: folder / variables[name] for name in TLS_FILES if variables.get(name)}
-        return {**variables, **{name: str(file) for name, file in files.items() if os.path.isfile(file)}}  # noqa: PTH113  `Path` may raise
+        return {**variables, **{name: str(file) for name, file in files.items() if os.path.isfile(file)}}  # noqa: PTH113  `Path.is_file` raises without permission
 
     @property
     def calls_host(self) -> bool:
@@ -188,9 +195,12 @@ def _require_unique(what: str, values: Iterable[object]) -> None:
 
 
 DECLARED: Mapping[str, Service] = read(CHECKOUT / "services")
-SERVICES: Mapping[str, Service] = {name: one for name, one in DECLARED.items() if not one.external}  # the stack's own
+# The services that run in the stack.
+SERVICES: Mapping[str, Service] = {name: one for name, one in DECLARED.items() if not one.external}
 EXTERNAL: Mapping[str, Service] = {name: one for name, one in DECLARED.items() if one.external}
 SIDECARS: Mapping[str, Service] = {name: one for name, one in SERVICES.items() if one.sidecar}
-HOSTED: Mapping[str, Service] = {name: one for name, one in SERVICES.items() if not one.sidecar}  # on our Postgres
+# The services whose database is on the stack's Postgres.
+HOSTED: Mapping[str, Service] = {name: one for name, one in SERVICES.items() if not one.sidecar}
 ROOM_NAMES = frozenset({"room", "control-room"})
-ROOM = "control-room" if "room" in {*DECLARED, *SIMULATORS, *ADDRESSES} else "room"  # the control room's name
+# The name of the control room's component: `room`, unless the project uses that name.
+ROOM = "control-room" if "room" in {*DECLARED, *SIMULATORS, *ADDRESSES} else "room"

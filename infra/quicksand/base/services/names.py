@@ -7,7 +7,7 @@ STACK_ROLES = ("verifier", "replicator", "rewinder", "exporter")
 STACK_BROKER_USERS = ("topology", "monitor")
 # Postgres' own databases, and the keywords of pg_hba.conf.
 RESERVED_DATABASES = ("postgres", "template0", "template1", "all", "replication", "sameuser", "samerole", "samegroup")
-EDGE_PATHS = ("/docs", "/openapi.json", "/front", "/room")  # infra/edge/haproxy.cfg
+EDGE_PATHS = ("/docs", "/openapi.json", "/front", "/room")  # reserved in infra/edge/haproxy.cfg
 
 
 def postgres_roles(services: Collection[str]) -> tuple[str, ...]:
@@ -19,7 +19,10 @@ def broker_users(services: Collection[str]) -> tuple[str, ...]:
 
 
 def redis_user(service: str) -> str:
-    """Return the key of a service's Redis password. The Redis user itself is named like the service."""
+    """Return the name under which a service's Redis password is listed.
+
+    The Redis user itself has the service's name.
+    """
     return f"{service}_redis"
 
 

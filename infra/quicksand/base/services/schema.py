@@ -4,6 +4,7 @@ from quicksand.base.port_offsets import PORT_OFFSETS
 from quicksand.base.services.names import EDGE_PATHS, RESERVED_DATABASES, is_edge_path
 from quicksand.base.toml_file import FLAG, Rule, all_match, matches
 
+# Regular expressions for whole values.
 NAME = r"\w[\w.-]*"
 PATH = r"(/[\w.~-]+)+"
 SIZE = r"(?i)\d+(\.\d+)? ?[kmg]i?b?|\d{7,}b?"

@@ -27,7 +27,8 @@ KINDS = {
     "make": make.breaks,
     "subcommands": commands.subcommands,
 }
-# These checks mostly wait for subprocesses. The others parse Python source, which is not thread-safe.
+# These checks run in threads, because they mostly wait for subprocesses. The other checks run in the main thread,
+# because parsing Python source is not thread-safe.
 IN_THREADS = ("configuration", "subcommands")
 
 
@@ -37,7 +38,7 @@ def breaks(old: Path, new: Path) -> list[str]:
 
 
 def compare(releases: Sequence[Release], new: Path = CHECKOUT) -> dict[str, list[str]]:
-    """Return the breaking changes against each release, by its name. Raises `StackError` if one cannot be read."""
+    """Return the breaking changes, keyed by release name. Raises `StackError` if a release cannot be read."""
     with tempfile.TemporaryDirectory(prefix="quicksand-release-") as directory, ThreadPoolExecutor() as pool:
         trees = {release: Path(directory, str(number)) for number, release in enumerate(releases)}
         for release, tree in trees.items():
@@ -57,7 +58,7 @@ def unexpected_results(
 ) -> Iterator[str]:
     """Yield an error for each break that corrections.yml does not list, and for each stale entry in that file.
 
-    A correction is listed under the last release that had the old behaviour, and counts for the earlier ones too.
+    A correction is listed under the last release that had the old behaviour, and also applies to earlier releases.
     """
     names = [release.name for release in RELEASES]
     yield from (f"corrections.yml names {name}, which is not in releases.toml" for name in corrections.keys() - names)

@@ -12,7 +12,8 @@ COLOUR = re.compile(r"\x1b\[\d+m")
 def breaks(old: Path, new: Path) -> Iterator[str]:
     """Yield each name that a service can no longer import, call or extend as before."""
     for found in griffe.find_breaking_changes(_public(old), _public(new)):
-        _, _, explanation = COLOUR.sub("", found.explain(griffe.ExplanationStyle.ONE_LINE)).partition(": ")  # the file
+        # Drop the file name with which griffe's explanation begins.
+        _, _, explanation = COLOUR.sub("", found.explain(griffe.ExplanationStyle.ONE_LINE)).partition(": ")
         yield f"{'.'.join(found.obj.path.split('.')[:2])}: {explanation}"
 
 

@@ -18,9 +18,9 @@ from quicksand.dev.compatibility import scripts
 
 SOURCES = ("infra", "grafana", "loadtest", "services/*")
 TABLES = ("infra/quicksand/cli/commands.toml", "loadtest/commands.toml")
-TOOLS = Path("loadtest/quicksand/tools/__main__.py")  # its help lists the container's commands in older releases
-NOT_OFFERED = {"tests", "templates"}
-OPTIONAL = ("?", "*")
+TOOLS = Path("loadtest/quicksand/tools/__main__.py")  # in older releases, this module's help lists the `tools` commands
+NOT_OFFERED = {"tests", "templates"}  # modules in these folders are not commands for users
+OPTIONAL = ("?", "*")  # the values of `nargs` that make a positional argument optional
 SUBPARSER = re.compile(r'(\w+) = \w+\.add_parser\("([\w-]+)"')
 
 
@@ -40,7 +40,11 @@ def breaks(old: Path, new: Path) -> Iterator[str]:
 
 
 def subcommands(old: Path, new: Path) -> Iterator[str]:
-    """Yield the breaks of `quicksand`'s subcommands. Their parsers are run: the source does not map options to them."""
+    """Yield the breaking changes of `quicksand`'s subcommands.
+
+    Their parsers are run to list the options, because the source does not show which option belongs to which
+    subcommand.
+    """
     known = _table(new)
     for name, previous in _table(old).items():
         if name not in known:
@@ -59,7 +63,7 @@ def _options(tree: Path) -> dict[str, list[str]]:
 
 
 def _table(tree: Path) -> dict[str, dict[str, Any]]:
-    """Read the fields of each command from commands.toml, unvalidated, because they differ between releases."""
+    """Read each command's fields from commands.toml. They are not validated, because they differ between releases."""
     tables = (tomllib.loads((tree / name).read_text(encoding="utf-8")) for name in TABLES if (tree / name).exists())
     return {name: fields for table in tables for group in table.values() for name, fields in group.items()}
 

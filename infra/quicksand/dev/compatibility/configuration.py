@@ -9,7 +9,7 @@ from typing import Any
 from quicksand.base.compose_files import below, merged
 from quicksand.dev.compatibility import scripts
 
-PORT = re.compile(r"([^:]+):(\d+)(?:/\w+)?$")  # ignores the listen address
+PORT = re.compile(r"([^:]+):(\d+)(?:/\w+)?$")  # matches a Compose port mapping: the host port and the container port
 METRIC = re.compile(r"^\| `(\w+)` \| (\w+) \| ([^|]*) \|", re.MULTILINE)
 
 
@@ -29,7 +29,7 @@ def breaks(old: Path, new: Path) -> Iterator[str]:
 
 
 def _metrics(tree: Path) -> str:
-    """Return the manual's metric tables, whose page differs between releases."""
+    """Return the manual's metric tables. Their location differs between releases."""
     for page in (tree / "docs" / "reference" / "metrics.md", tree / "docs" / "metrics.md"):
         if page.exists():
             return page.read_text()

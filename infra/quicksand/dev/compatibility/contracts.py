@@ -41,7 +41,7 @@ def _api_breaks(old: Document, new: Document) -> Iterator[str]:
 
 
 def _request_breaks(name: str, old: tuple[Document, Document], new: tuple[Document, Document]) -> Iterator[str]:
-    """Yield the breaking changes of an operation's parameters and request body."""
+    """Yield the breaking changes of an operation's parameters and body. `old` and `new` are (document, operation)."""
     before, now = ({(each["in"], each["name"]): each for each in one.get("parameters", ())} for _, one in (old, new))
     for (place, parameter), each in before.items():
         where = f"{name}: {place} parameter {parameter}"
@@ -96,6 +96,7 @@ def _event_breaks(old: Document, new: Document) -> Iterator[str]:
         if (current := new["components"]["messages"].get(name)) is None:
             yield f"event {name} is gone"
         else:
+            # Check that an old consumer can read what the new schema writes.
             reading = read(Schema(new, current["payload"]), Schema(old, message["payload"]))
             yield from (f"event {name}: {problem}" for problem in sorted(reading.problems))
             yield from (f"event {name}: {field} is not written" for field in sorted(reading.defaulted))

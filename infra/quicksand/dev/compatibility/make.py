@@ -4,8 +4,9 @@ import re
 from collections.abc import Iterator
 from pathlib import Path
 
-TARGET = re.compile(r"^([a-z][a-z0-9 -]*):(?! \|)", re.MULTILINE)  # a line of prerequisites alone makes no target
-VARIABLE = re.compile(r"\b([A-Z][A-Z0-9_]*)(?=[)=]|,\S)")  # read in a recipe, or named in a target's help
+TARGET = re.compile(r"^([a-z][a-z0-9 -]*):(?! \|)", re.MULTILINE)  # skips `name: | ..`, which only adds prerequisites
+# A variable that a recipe reads, or that a target's help names.
+VARIABLE = re.compile(r"\b([A-Z][A-Z0-9_]*)(?=[)=]|,\S)")
 SET = re.compile(r"^([A-Z]+)\s*:?=", re.MULTILINE)  # variables that the Makefile itself assigns
 INCLUDE = re.compile(r"^include (.+)$", re.MULTILINE)
 

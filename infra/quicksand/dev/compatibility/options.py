@@ -1,4 +1,7 @@
-"""A script that prints each command's options as JSON. Its argument maps command names to modules on PYTHONPATH."""
+"""A script that prints each command's options as JSON, by running the command with `--help`.
+
+The script's argument is a JSON object: command name -> module, importable from PYTHONPATH.
+"""
 
 import argparse
 import json
@@ -21,7 +24,7 @@ def options(runs: str) -> list[str]:
     try:
         runpy.run_module(sys.argv[0], run_name="__main__", alter_sys=True)
     except _HelpError as error:
-        return sorted(error.args[0]._option_string_actions)  # noqa: SLF001  argparse has no public list of them
+        return sorted(error.args[0]._option_string_actions)  # noqa: SLF001  argparse has no public list of options
     sys.exit(f"{runs} has no --help")
 
 

@@ -10,12 +10,13 @@ from quicksand.base.checkout import CHECKOUT
 from quicksand.base.errors import StackError
 from quicksand.base.project import FILE
 
-SHORT = 7  # digits of a commit's id in a release's name
+SHORT = 7  # a release is named by this many digits of its commit id
+# The paths of a release that the comparison reads.
 OFFERED = ("Makefile", ".env", "docker-compose.yml", FILE, "docs", "grafana", "infra", "loadtest", "services")
 
 
 class Release(NamedTuple):
-    """A release. `without` names the checks to skip, because the release did not offer those things yet."""
+    """A release. `without` names the checks to skip, because the release predates the interface that they compare."""
 
     name: str
     commit: str
@@ -29,15 +30,15 @@ RELEASES = tuple(  # oldest first
 
 
 def find(name: str) -> Release:
-    """Return the release with this tag or commit. All checks apply to one that is not listed."""
+    """Return the release with this tag or commit. If releases.toml does not list it, no check is skipped."""
     commit = _git("rev-parse", "--verify", "--quiet", f"{name}^{{commit}}").stdout.decode().strip()
     return next((release for release in RELEASES if release.commit == commit), Release(name, name))
 
 
 def unpack(release: str, directory: Path, paths: Sequence[str] = ()) -> None:
-    """Write these files of a release into a directory; by default, those of `OFFERED` that it has.
+    """Extract `paths` of a release into a directory; by default, all paths in `OFFERED` that the release has.
 
-    Raises `StackError` if the clone does not have them.
+    Raises `StackError` if the clone lacks the release.
     """
     paths = paths or _git("ls-tree", "--name-only", release, *OFFERED).stdout.decode().split()
     packed = _git("archive", release, *paths)

@@ -1,6 +1,6 @@
 """Compares two versions of a JSON schema: old requests must stay valid, and responses must keep their fields.
 
-`jsoncompat` (0.3.1) reports whether a schema breaks, but not where, and it misses a narrowed pattern.
+We do not use the library `jsoncompat` (0.3.1): it does not say where a schema breaks, and it misses narrowed patterns.
 """
 
 import re
@@ -15,7 +15,7 @@ from quicksand.contracts.schema import Schema
 
 LOWER_LIMITS = ("minimum", "exclusiveMinimum", "minLength", "minItems", "minProperties")
 UPPER_LIMITS = ("maximum", "exclusiveMaximum", "maxLength", "maxItems", "maxProperties")
-SAMPLING = settings(  # for `counterexample`; deterministic
+SAMPLING = settings(  # Hypothesis settings that make `counterexample` deterministic
     max_examples=200,
     derandomize=True,
     database=None,
@@ -75,6 +75,7 @@ def _value_breaks(where: str, old: Schema, new: Schema) -> Iterator[str]:
 
 
 def _trivial(limit: str, value: float) -> bool:
+    """Whether the limit excludes nothing, like `minLength: 0`."""
     return limit.startswith("min") and limit != "minimum" and value == 0
 
 

@@ -1,4 +1,4 @@
-"""Runs a script with one tree's packages: two versions of a package cannot be imported into one process."""
+"""Runs a script with one source tree's packages, in a subprocess: a process cannot import two versions of them."""
 
 import json
 import os
@@ -22,4 +22,4 @@ def read(what: str, tree: Path, *arguments: str) -> Any:
     )
     if done.returncode:
         raise StackError(f"the {what} of {tree} cannot be read: {done.stderr.strip().splitlines()[-1]}")
-    return json.loads(done.stdout.splitlines()[-1])  # a module may print when it is loaded
+    return json.loads(done.stdout.splitlines()[-1])  # take the last line, because a module may print when imported

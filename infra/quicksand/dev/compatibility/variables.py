@@ -1,4 +1,7 @@
-"""A script that prints, as JSON, the environment variables of each named service. It imports them from PYTHONPATH."""
+"""A script that prints, as JSON, the environment variables of each service named in its arguments.
+
+The services' settings are imported from PYTHONPATH.
+"""
 
 import importlib
 import json

@@ -41,9 +41,10 @@ GENERATORS = (
 
 
 def main() -> None:
-    """Write the files, or with `--check` exit with status 1 if one is out of date.
+    """Write the files, or with `--check` exit with status 1 if a file is out of date.
 
-    Modules that read the manifests are imported late, because they reject two services with the same ports.
+    Modules that read the services' manifests are imported late. Importing them fails while two services have the same
+    ports, which this command must first correct after a merge.
     """
     parser = Parser(prog="quicksand generate", description=__doc__)
     mode = parser.add_mutually_exclusive_group()
@@ -67,23 +68,23 @@ def main() -> None:
         _renew_topology()
         files, stale = generated()
     except Exception:
-        _reject_conflicts()  # the likely cause
+        _reject_conflicts()  # if merge conflicts remain, report those as the likely cause
         raise
     for path, content in files.items():
         _update(path, content)
     for path in stale:
         path.unlink()
-        with suppress(OSError):  # the directory has other files
+        with suppress(OSError):  # keep a directory that has other files
             os.removedirs(path.parent)
     _reject_conflicts()
-    from quicksand.dev.generate import limits  # noqa: PLC0415  see above
+    from quicksand.dev.generate import limits  # noqa: PLC0415  see the docstring
 
     for warning in (*limits.of_checkout(), *dependencies.warnings()):
         print(f"warning: {warning}")
 
 
 def _check() -> None:
-    if outdated := dependencies.drift():  # first, because a service may import what is not locked
+    if outdated := dependencies.drift():  # check first, because the imports below may need a library that is not locked
         raise SystemExit(f"{outdated} is out of date: {COMMAND}")
     _check_contracts(accept=[])
     if lines := list(drift()):
@@ -102,7 +103,10 @@ def _check_contracts(accept: list[str]) -> None:
 
 
 def _renew_topology() -> None:
-    """Write the topology first, because the page on drills is generated from it. A project has no such page."""
+    """Write the broker's topology first, because the manual's page on drills is generated from those files.
+
+    Only Quicksand's own repository has that page.
+    """
     if KIT == CHECKOUT:
         for path, text in import_module("quicksand.topology.generated").files().items():
             _update(CHECKOUT / path, text.encode())
@@ -111,8 +115,8 @@ def _renew_topology() -> None:
 def _update(path: Path, content: bytes) -> None:
     if not path.is_file():
         write(path, content)
-    elif path.read_bytes() != content:  # `up` restarts what has newer files
-        path.write_bytes(content)  # in place: its mode stays, and a container that mounts it sees the change
+    elif path.read_bytes() != content:  # leave an unchanged file alone: `up` restarts components with newer files
+        path.write_bytes(content)  # write in place, to keep the mode and so that containers' mounts see the change
 
 
 def _reject_conflicts() -> None:
@@ -144,7 +148,7 @@ def generated() -> tuple[dict[Path, bytes], set[Path]]:
 
 
 def _chart_sources() -> dict[str, bytes]:
-    """The project's own files that the chart is derived from."""
+    """Return the project's hand-written files from which the Helm chart is derived."""
     from quicksand.base.frontends import FRONTENDS  # noqa: PLC0415  see `main`
 
     patterns = (".env", "services/*/compose.yml", *(f"{one.place}/**/*" for one in FRONTENDS.values()))

@@ -19,8 +19,9 @@ from quicksand.dev.generate import openapi, uploads
 from quicksand.ops import sidecar_sql
 
 SERVERS, TOOLS = "infra/compose/servers.yml", "infra/compose/tools.yml"
-NETWORKS = ("edge", "broker", "data", "tracing")  # of every service
+NETWORKS = ("edge", "broker", "data", "tracing")  # every service joins these networks
 HOST_GATEWAY = '    extra_hosts: ["host.docker.internal:host-gateway"]\n'
+# The text of a comment in the generated docker-compose.yml.
 ROUTES = "a change recreates the edge, which loads the new routes"
 GENERATED = """\
 # Generated from services/*/service.toml by `quicksand generate`: the migrations, and each container's secrets.
@@ -46,12 +47,15 @@ x-watched: &watched
 
 """
 
+# The containers that the overlay for external servers disables: the bundled servers, and whatever needs them.
 OUR_SERVERS = (
     *("postgres-1", "postgres-2", "etcd", "rabbitmq", "redis"),
     *("topology", "postgres-exporter-1", "postgres-exporter-2", "redis-exporter", ROOM),
 )
+# The variables that point at the bundled servers. That overlay removes them.
 OUR_ADDRESSES = ("QS_DATABASE_HOSTS", "QS_BROKER_HOST", "QS_REDIS_HOST")
 OUR_TOOLS_ADDRESSES = (*OUR_ADDRESSES, "MANAGEMENT_URL", "AMQP_ADDRESS", "POSTGRES_PRIMARY", "POSTGRES_REPLICA")
+# The beginning of own-servers.yml, the overlay for external servers (those that the user provides).
 OWN_SERVERS = """\
 # Generated from services/*/service.toml by `quicksand generate`. The stack on external servers:
 #   OWN_SERVERS=~/servers docker compose -f docker-compose.yml -f infra/compose/own-servers.yml up --wait
@@ -74,10 +78,13 @@ services:
 
 
 def regions() -> dict[str, dict[str, str]]:
-    """Return the text of the generated regions in the hand-written Compose files, by path and region name."""
+    """Return the text of each generated region (between marker comments) of the hand-written Compose files.
+
+    The result is keyed by path, and then by region name.
+    """
     own = sorted(file.relative_to(CHECKOUT).as_posix() for file in CHECKOUT.glob(compose_files.OWN))
     image = f"    image: ${{COMPOSE_PROJECT_NAME}}-{ROOM}\n"
-    owners = [f"{name}_owner" for name in HOSTED][:1]  # the control room's drills lock a table of the first service
+    owners = [f"{name}_owner" for name in HOSTED][:1]  # drills need this role to lock a table of the first service
     secrets = {_secret_name(user): f"${{SECRETS}}/{file}" for user, file in FILES.items()}
     secrets |= {shared.source: shared.in_compose for shared in SHARED_SECRETS}
     return {
@@ -101,7 +108,7 @@ def regions() -> dict[str, dict[str, str]]:
 
 
 def check_dependencies(read: compose_files.Read) -> None:
-    """Raise `DeclarationError` for a `depends_on` that names no container with a network of the same name."""
+    """Raise `DeclarationError` unless each name in a service's `depends_on` is both a container and a network."""
     document = compose_files.merged(read)
     known = sorted(document["services"].keys() & document["networks"].keys() - {*NETWORKS, "hands"})
     for one in SERVICES.values():
@@ -171,12 +178,16 @@ def _tools_on_own_servers(tools: str) -> str:
 
 
 def _on_own_servers(one: Service) -> str:
-    """Return a service's overlay. It replaces `environment`, which would win over `env_file` and cannot be trimmed."""
+    """Return a service's part of the overlay for external servers.
+
+    The overlay replaces the whole `environment`, because `environment` wins over `env_file`, and an overlay cannot
+    remove single variables.
+    """
     name = one.name
     bases = yaml.safe_load((KIT / compose_files.COMMON).read_text())["services"]
     common = bases["service"]["environment"] | (bases["spooling"]["environment"] if _spools(one) else {})
     kept = {key: value for key, value in (common | _variables(one)).items() if key not in OUR_ADDRESSES}
-    # A variable without a value would unset that of an `env_file`.
+    # Leave out variables without a value, except those in `pass_env`: they would unset the value from an `env_file`.
     variables = "".join(f"      {key}: {json.dumps(str(value))}\n" for key, value in kept.items() if value is not None)
     variables += "".join(f"      {key}:\n" for key in one.pass_env if kept.get(key, "") is None)
     needed = [f"migrate-{name}: *done", *map(_started_condition, one.depends_on)]
@@ -223,7 +234,8 @@ def _secret_mounts() -> str:
             "  postgres-2: {secrets: *postgres}\n",
             "  redis:\n    secrets:\n",
             _passwords(redis | {redis_user(service): f"user-{service}" for service in SERVICES}),
-            f"  secrets:\n{_frontends('../..', '/sources')}    secrets:\n",  # it checks that they are readable
+            # This job checks that the files are readable.
+            f"  secrets:\n{_frontends('../..', '/sources')}    secrets:\n",
             "      - {source: grafana-admin, target: grafana_admin}\n",
             _passwords({user: user for user in FILES} | broker),
             f"  {ROOM}:\n{to_sidecars}" if SIDECARS else "",
@@ -280,6 +292,7 @@ def _service(one: Service) -> str:
 
 
 def _spools(one: Service) -> bool:
+    """Whether the service accepts uploads, and so needs space for temporary files."""
     return uploads.spools(openapi.routes_of(one.name))
 
 
@@ -289,7 +302,7 @@ def _variables(one: Service) -> dict[str, str | None]:
 
 
 def _per_environment(one: Service) -> dict[str, str]:
-    """A sidecar's settings that the shell or .env may override."""
+    """Return a sidecar's overridable settings, as Compose expressions that prefer the shell's or .env's value."""
     declared = sidecar_sql.declared(one.name, "compose") if one.sidecar else {}
     for setting in declared.keys() & {*one.pass_env} - one.variables(**ADDRESSES).keys():
         declared[setting] = f"${{{setting}:-{declared[setting]}}}"
@@ -301,7 +314,7 @@ def _shared_with(one: Service) -> list[SharedSecret]:
 
 
 def _secret_path_variables(shared: Iterable[SharedSecret]) -> dict[str, str]:
-    """Return variables that no process reads. They make Compose replace a container when a secret's path changes."""
+    """Return variables that exist only to make Compose replace a container when a secret's path changes."""
     return {each.variable: f"${{{each.variable}:-}}" for each in shared}
 
 

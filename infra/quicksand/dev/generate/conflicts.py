@@ -1,4 +1,4 @@
-"""Resolves merge conflicts in generated regions, as when two branches have each generated for another service."""
+"""Resolves merge conflicts in generated text, as when two branches have each added a service."""
 
 import re
 import tempfile
@@ -23,7 +23,10 @@ def unresolved(checkout: Path) -> list[Path]:
 
 
 def resolve(checkout: Path) -> None:
-    """Merge each conflicted file again with its generated regions emptied. A file that still conflicts is unchanged."""
+    """Merge each conflicted file again with its generated regions emptied.
+
+    If conflicts remain, leave the file as is.
+    """
     for file in unresolved(checkout):
         name = file.relative_to(checkout).as_posix()
         sides = [git(checkout, "show", f":{stage}:./{name}") or "" for stage in (OURS, BASE, THEIRS)]

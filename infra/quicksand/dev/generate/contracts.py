@@ -1,4 +1,4 @@
-"""Generates docs/contracts.json: the schemas of all events, effects and timers, if compatible with committed ones."""
+"""Generates docs/contracts.json: the schemas of all events, effects and timers. Rejects incompatible changes."""
 
 from collections.abc import Collection
 from dataclasses import replace
@@ -8,7 +8,7 @@ from quicksand.contracts.snapshot import Snapshot
 from quicksand.dev.generate import erasures
 from quicksand.topology.contracts import check_contracts, load
 
-PATTERNS: list[str] = []
+PATTERNS: list[str] = []  # no generated file of this module can become stale
 
 
 def files() -> dict[str, str]:
@@ -21,6 +21,7 @@ def checked(accept: Collection[str] = ()) -> tuple[Snapshot, list[str]]:
     contracts = load()
     check_contracts(contracts)
     snapshot, warnings = committed.check(describing.of_services(contracts), accept)
-    earlier = [*filter(None, [committed.generated(), *committed.baselines()])]  # `up` also deploys uncommitted marks
+    # Include the working tree's file: `up` may have deployed personal-data fields that are not in git yet.
+    earlier = [*filter(None, [committed.generated(), *committed.baselines()])]
     personal, missed = erasures.check(contracts, erasures.declared(), earlier)
     return replace(snapshot, personal=personal), [*warnings, *missed]

@@ -1,4 +1,4 @@
-"""The generated regions of HAProxy's configuration, from the services' and the front ends' declarations."""
+"""Generates the regions (text between marker comments) of HAProxy's configuration that depend on the project."""
 
 import re
 from collections.abc import Collection, Iterator, Sequence
@@ -21,7 +21,7 @@ LINKED = {
     "grafana": "GRAFANA_PORT",
     "loadtest": "LOADTEST_PORT",
 }
-# Services ignore trailing slashes, so strip them: they must not let a request bypass a rule.
+# Strips trailing slashes. Services ignore them, so a trailing slash would otherwise let a request bypass a rule.
 FINAL_SLASHES = r"http-request replace-path ^(.*[^/])/+$ \1"
 SECTION = re.compile(
     r"^\s*(global|defaults|frontend|backend|listen|cache|resolvers|peers|userlist|program|ring)(\s|$)", re.MULTILINE
@@ -44,7 +44,7 @@ def regions(
     openapi_bytes: int = 0,
     upload_rules: Collection[str] = (),
 ) -> dict[str, dict[str, str]]:
-    """The text of each region, by file and name. Raises `StackError` for a file that cannot be used."""
+    """Return the text of each region, keyed by file and region name. Raises `StackError` for an unusable input file."""
     names = [service.name for service in services]
     shielded = [service.name for service in services if service.shield]
     routed = [service for service in services if service.paths]
@@ -84,7 +84,7 @@ def regions(
 
 
 def own_rules(file: Path) -> str:
-    """Return the frontend rules of a service's `edge.cfg`, if it has one. Raises `StackError` if it opens a section."""
+    """Return the frontend rules in a service's optional `edge.cfg`. Raises `StackError` if the file opens a section."""
     if not file.is_file():
         return ""
     rules = text.read(file)
@@ -132,7 +132,7 @@ def _cached(paths: list[str]) -> Iterator[str]:
 
 
 def _shield(service: str) -> Iterator[str]:
-    """Yield the rules that track a service's queue and request rate, for throttling while it sheds load."""
+    """Yield the rules that track a service's queue and request rate, so the edge can throttle an overloaded service."""
     chosen = f"{{ var(txn.service) -m str {service} }} !{{ var(txn.page) -m bool }}"
     yield f"http-request set-var(txn.queued) queue({service}) if {chosen}"
     yield f"http-request track-sc1 int(1) table {service}_load if {chosen}"

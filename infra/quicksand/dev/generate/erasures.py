@@ -1,4 +1,4 @@
-"""Checks that an erasure would reach all personal data that the services declare, or have declared before."""
+"""Checks that erasing a user's data would reach all personal data that the services declare, or declared earlier."""
 
 from collections import Counter
 from collections.abc import Collection, Iterator, Mapping, Sequence
@@ -18,7 +18,7 @@ from quicksand.topology.contracts import members
 PAGE = "docs/how-to/personal-data.md"
 
 Member = ErasureCoordinator | ErasureParticipant
-Code = Mapping[str, Collection[object]]  # all that each service's modules define
+Code = Mapping[str, Collection[object]]  # service name -> all objects that the service's modules define
 
 
 def declared() -> Code:
@@ -33,15 +33,15 @@ def check(
     fields: dict[str, Any] = {}
     remembered = {name: {field for each in earlier for field in each.personal.get(name, ())} for name in code}
     known = None
-    while known != fields:  # iterate to a fixed point, as an erasure's rounds do
+    while known != fields:  # repeat until no service learns of a new personal field from another
         known = fields
         for name, member in participants.items():
             with _errors_of_service(name):
                 fields = member.inventory.reported(fields) | fields
     for name, member in participants.items():
         with _errors_of_service(name):
-            member.inventory.replacements(fields)
-    for name, member in participants.items():  # last, because the errors above name the cause
+            member.inventory.replacements(fields)  # called only for its validation
+    for name, member in participants.items():  # check this last, because the errors above are more specific
         with _errors_of_service(name):
             remembered[name] = _still_erased(member.inventory, fields, remembered[name])
     warnings = [*_warnings(contracts, code, participants, fields)]
@@ -57,7 +57,10 @@ def _errors_of_service(service: str) -> Iterator[None]:
 
 
 def _still_erased(inventory: Inventory, fields: Mapping[str, Any], before: set[str]) -> set[str]:
-    """Return the service's personal fields. Raises `ValueError` if one was removed: stored data may still have it."""
+    """Return the service's personal fields.
+
+    Raises `ValueError` if a field in `before` is no longer erased, because stored data may still contain that field.
+    """
     published = {name for each in fields_of(*inventory.consumer.contract.publishes) for name in each.names}
     now = {*inventory.fields(fields), *published.intersection(inventory.in_events(fields))}
     if lost := sorted(before - now - inventory.kept_paths):
@@ -103,7 +106,7 @@ def _warnings(
 
 
 def _unlisted_entities(inventory: Inventory, fields: Mapping[str, Any]) -> set[str]:
-    """The entities whose events have personal data, and whose subjects a sidecar cannot find by their user."""
+    """Return the entities of a sidecar whose events have personal data, but whose rows cannot be looked up by user."""
     if not inventory.is_sidecar:
         return set()
     personal = inventory.in_events(fields).keys() - inventory.kept_paths
@@ -114,5 +117,6 @@ def _unlisted_entities(inventory: Inventory, fields: Mapping[str, Any]) -> set[s
 
 
 def _marked(defined: Collection[object]) -> set[str]:
+    """Return the names of the columns that are marked as personal in these models."""
     models = (each for each in defined if isinstance(each, type) and hasattr(each, "__table__"))
     return {column.name for model in models for column in model.__table__.columns if MARK in column.info}

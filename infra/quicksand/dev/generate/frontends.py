@@ -8,7 +8,7 @@ from quicksand.base import login
 from quicksand.base.errors import DeclarationError
 from quicksand.base.frontends import Frontend
 
-LARGEST_BYTES = 120_000  # HAProxy sends a file from one buffer, with its headers: tune.bufsize
+LARGEST_BYTES = 120_000  # HAProxy must fit a file and its headers into one buffer (tune.bufsize)
 INDEX, NOT_FOUND, SETTINGS = "index.html", "404.html", "settings.json"
 TYPES = {
     ".html": "text/html;charset=utf-8",
@@ -26,13 +26,13 @@ TYPES = {
 }
 POLICY = {
     "default-src": "'self'",
-    "connect-src": f"'self' %[env({login.ISSUER}),field(1,/,3)]",  # and the issuer's origin, if there is one
+    "connect-src": f"'self' %[env({login.ISSUER}),field(1,/,3)]",  # also allows the OpenID Connect issuer's origin
     "object-src": "'none'",
     "base-uri": "'none'",
     "form-action": "'self'",
     "frame-ancestors": "'none'",
 }
-# The members of settings.json, and the edge's variables that fill them. None is a secret.
+# The keys of settings.json, and the edge's variables that provide the values. None of these is a secret.
 VARIABLES = {"environment": "ENVIRONMENT", **login.FOR_BROWSERS}
 
 
@@ -61,7 +61,7 @@ def _rules(frontend: Frontend) -> Iterator[str]:
     yield f'http-after-response set-header Content-Security-Policy "{_policy(frontend)}"'
     yield "http-after-response set-header Cache-Control no-cache"
     yield "http-after-response set-header X-Content-Type-Options nosniff"
-    yield "http-after-response set-header Referrer-Policy no-referrer"  # after a login the address has a code
+    yield "http-after-response set-header Referrer-Policy no-referrer"  # after a login, the URL has a secret code
     yield f'{error(405, "Method not allowed")} hdr Allow "GET, HEAD" if !METH_GET'
     members = ",".join(f'"{name}":"%[env({variable}),json(utf8s)]"' for name, variable in VARIABLES.items())
     settings = f"content-type application/json lf-string '{{{members}}}'"
@@ -74,7 +74,10 @@ def _rules(frontend: Frontend) -> Iterator[str]:
 
 
 def _policy(frontend: Frontend) -> str:
-    """Build the Content-Security-Policy. Declared sources extend the defaults, but replace the exclusive `'none'`."""
+    """Build the Content-Security-Policy. Declared sources extend the defaults, unless either side is `'none'`.
+
+    `'none'` cannot be combined with other sources, so the declared value then replaces the default.
+    """
     policy = dict(POLICY)
     for directive, sources in frontend.policy.items():
         before = policy.get(directive, "'self'" if directive.endswith("-src") else "")

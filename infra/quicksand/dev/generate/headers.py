@@ -29,7 +29,7 @@ TOKEN_HEADER = {
     "schema": TEXT,
 }
 CORRELATION = {"X-Correlation-Id": {"description": "The request's ID in logs and traces.", "schema": UUID}}
-BUILT_IN = ("fastapi.", "chassis.http.dependencies")  # modules whose dependencies check no token
+BUILT_IN = ("fastapi.", "chassis.http.dependencies")  # dependencies from these modules never check a token
 BODY = "JSON in UTF-8, not compressed, at most {limit} bytes. No duplicate keys, no integer beyond 2^53 - 1."
 
 
@@ -44,7 +44,7 @@ def complete(operation: dict[str, Any], route: RouteContext) -> None:
         operation["security"] = _security(route, operation.get("security", []))
     for parameter in operation.get("parameters", []):
         if parameter["in"] == "query" and not parameter["required"]:
-            parameter["allowEmptyValue"] = True  # it counts as absent
+            parameter["allowEmptyValue"] = True  # the chassis treats an empty value as absent
     added = [*([KEY_HEADER] if getattr(route.endpoint, KEYED, None) else []), *([TOKEN_HEADER] if is_read else [])]
     if added:
         operation["parameters"] = [*operation.get("parameters", []), *added]
@@ -53,12 +53,15 @@ def complete(operation: dict[str, Any], route: RouteContext) -> None:
         headers[SERVED_BY_HEADER] = {"description": "The database node or cache that served it.", "schema": TEXT}
     else:
         headers[consistency.HEADER] = {"description": "Send it with reads that need this write.", "schema": TEXT}
-    success = next(iter(operation["responses"].values()))  # FastAPI lists it first
+    success = next(iter(operation["responses"].values()))  # FastAPI lists the success response first
     success["headers"] = {**success.get("headers", {}), **headers}
 
 
 def _security(route: RouteContext, declared: list[dict[str, list[str]]]) -> list[dict[str, list[str]]]:
-    """Return the alternative security requirements. Custom authentication that takes the `Request` may use tokens."""
+    """Return the operation's security requirements, of which a request must meet one.
+
+    If a custom authentication function takes the whole `Request`, we assume that it also accepts bearer tokens.
+    """
     scopes = sorted({scope for each in walk(route.dependant) for scope in scopes_of(each)})
     if (authenticate := authentication_of(route.dependant)) is None:
         return [own | {"bearer": scopes} for own in declared or [{}]]

@@ -1,4 +1,7 @@
-"""Warns of exceeded limits that only some deployments have, so `generate` does not fail: docs/reference/limits.md."""
+"""Warns if the project exceeds a limit of Postgres, Docker or Kubernetes: docs/reference/limits.md.
+
+These are warnings instead of errors, because each limit affects only some deployments.
+"""
 
 import zlib
 from base64 import b64encode
@@ -12,9 +15,9 @@ from quicksand.base.services import SERVICES, Service
 from quicksand.dev.generate import sizing
 from quicksand.runtimes.kubernetes.chart_files import CHART
 
-OBJECT_BYTES = 2**20  # the data of a ConfigMap, and of the Secret in which Helm stores a release
-NETWORKS = 30  # Docker's default address pools have 31, and its own bridge takes one
-MANIFEST_BYTES, SERVICE_BYTES = 20_000, 1000  # compressed size of the rendered objects: the base, and per service
+OBJECT_BYTES = 2**20  # the maximum size of a ConfigMap, and of the Secret in which Helm stores a release
+NETWORKS = 30  # Docker's default address pools allow 31 networks, and its default bridge takes one
+MANIFEST_BYTES, SERVICE_BYTES = 20_000, 1000  # compressed Kubernetes manifests: a fixed part, and per service
 
 
 def warnings(chart: Mapping[str, bytes], networks: int, services: Collection[Service]) -> Iterator[str]:
@@ -54,7 +57,7 @@ def read_chart(directory: Path) -> dict[str, bytes]:
 
 
 def release_bytes(chart: Mapping[str, bytes], services: int) -> int:
-    """Estimate a Helm release's size: the files in Base64 plus the rendered objects, compressed and Base64 again."""
+    """Estimate a Helm release's size. Helm compresses the Base64 files and the manifests, and Base64-encodes that."""
     rendered = (
         b64encode(content) if path.startswith(("files/edge/", "files/frontend-")) else content
         for path, content in chart.items()
@@ -68,6 +71,7 @@ def _config_maps(chart: Mapping[str, bytes]) -> Counter[str]:
     """Return the size in bytes of each ConfigMap: one per dashboard, and one per other directory in `files`."""
     sizes = Counter[str]()
     for path, content in chart.items():
-        if path.startswith("files/") and not path.startswith("files/prometheus-operator/"):  # no ConfigMap
+        # Those are not in a ConfigMap.
+        if path.startswith("files/") and not path.startswith("files/prometheus-operator/"):
             sizes[path if path.startswith("files/grafana/") else "/".join(path.split("/")[:2])] += len(content)
     return sizes

@@ -1,7 +1,8 @@
 """After a merge, reassigns the ports of services that two branches have given the same `port_offset`.
 
-The service that reached the default branch first may be deployed, so it keeps its ports, whichever way the branches are
-merged or rebased. If neither is on that branch, the current branch's service keeps them.
+The service that reached the default branch first keeps its ports, because that service may already be deployed. The
+direction of the merge or rebase does not matter. If neither service is on the default branch, the service of the
+current branch keeps its ports.
 """
 
 import math
@@ -12,13 +13,13 @@ from quicksand.base import text
 from quicksand.base.port_offsets import first_free
 from quicksand.dev.git import git
 
-BRANCHES = ("origin/HEAD", "origin/main", "origin/master", "main", "master", "HEAD")  # by precedence
+BRANCHES = ("origin/HEAD", "origin/main", "origin/master", "main", "master", "HEAD")  # in order of precedence
 OFFSET = re.compile(r"^([ \t]*port_offset[ \t]*[=:][ \t]*)(\d+)", re.MULTILINE)  # in TOML and YAML
-ANSWERS = ".copier-answers.yml"
+ANSWERS = ".copier-answers.yml"  # the template's answers for a service, which repeat its offset
 
 
 def separate(checkout: Path) -> dict[str, int]:
-    """Rewrite the manifests of the later services, and return their new offsets by name. Raises `StackError`.
+    """Give new offsets to the services that came later, and return those offsets by name. Raises `StackError`.
 
     A collision that comes from an edit instead of a merge is left for the manifest validation to report.
     """
@@ -37,13 +38,17 @@ def separate(checkout: Path) -> dict[str, int]:
 
 
 def _later(files: list[Path], offset: int) -> list[Path]:
+    """Of the manifests that share this offset, return those that must give it up."""
     arrivals = {file: [_arrival(file, offset, branch) for branch in BRANCHES] for file in files}
     first = min(arrivals.values())
     return [file for file in files if arrivals[file] > first and _is_new(file, offset)]
 
 
 def _is_new(file: Path, offset: int) -> bool:
-    """Whether git tracks the manifest with this offset, and the default branch does not have another offset for it."""
+    """Whether the offset came with a new service, as opposed to an edit of an existing service's manifest.
+
+    That is so if git's index has this offset, and the default branch has no other offset for the service.
+    """
     deployed = next(filter(None, (_committed(file, branch) for branch in BRANCHES[:-1])), offset)
     return _committed(file, "") == deployed == offset
 

@@ -1,6 +1,6 @@
 """Generates the configuration of Prometheus and Alertmanager: scrape targets and alert receivers.
 
-Run as a program, it writes all monitoring files into a directory, for a project that does not commit them.
+Run as a program, it writes all monitoring files into a directory, for projects that do not keep those files in git.
 """
 
 import json
@@ -31,9 +31,9 @@ def files() -> dict[str, str]:
 
 
 def render(root: Path) -> None:
-    """Write the static, the generated and the project's own files below `root`, and delete others there.
+    """Write all monitoring files below `root`: static, generated and the project's own. Raises `StackError`.
 
-    Raises `StackError`.
+    Any other file in the monitoring folders below `root` is deleted.
     """
     static = {name: content for name, content in _read_files(KIT).items() if not name.startswith("grafana/dashboards/")}
     rendered = {name: text.encode() for name, text in (files() | generated.rendered()).items()}
@@ -51,7 +51,10 @@ def _read_files(root: Path) -> dict[str, bytes]:
 
 
 def regions() -> dict[str, dict[str, str]]:
-    """The text of each region, by file and name. Raises `StackError` for a wrong table `[receiver]`."""
+    """Return the text to insert at each marker comment, keyed by file and marker name.
+
+    Raises `StackError` if `[receiver]` in quicksand.toml is invalid.
+    """
     by_dns = f"dns_sd_configs: [{{names: [{', '.join(SERVICES)}], type: A, port: 8081, refresh_interval: 5s}}]"
     static = 'static_configs: [{{targets: ["{0.http.address}"], labels: {{instance: {0.name}}}}}]'
     return {
@@ -66,7 +69,8 @@ def regions() -> dict[str, dict[str, str]]:
             "backends": "        expr: >-\n"
             f'          haproxy_backend_active_servers{{proxy=~"{"|".join(SERVICES)}"}} == 0'
             " unless haproxy_backend_backup_servers > 0\n"
-            # Ready in one scrape at most: HAProxy counts a new instance until its first check fails.
+            # While the stack starts, ignore a service that was ready in at most one scrape: HAProxy counts a new
+            # instance as ready until its first health check fails.
             "          unless (sum_over_time(haproxy_backend_active_servers[5m])\n"
             "          == max_over_time(haproxy_backend_active_servers[5m]) and on () stack:starting)\n",
             "subjects": "          summary: "
@@ -87,7 +91,7 @@ def _smtp() -> str:
 
 
 def _receiver() -> str:
-    """Return the alert receiver: the project's own, else email to an SMTP simulator, else one that sends nothing."""
+    """Return the alert receiver: the project's own, or else email to the SMTP simulator, or else an empty one."""
     receiver = PROJECT.tables["receiver"] or (EMAIL if SMTP else {})
     for key, value in receiver.items():
         if not (key.endswith("_configs") and isinstance(value, list) and all(isinstance(one, dict) for one in value)):

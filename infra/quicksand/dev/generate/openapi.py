@@ -51,7 +51,7 @@ ERROR_RESPONSE = {
 Document = dict[str, Any]
 
 
-@cache  # the edge's configuration depends on the merged document's size
+@cache  # the edge's generator calls this too, for the merged document's size
 def files() -> dict[str, str]:
     documents = {name: document(name) for name in SERVICES}
     return {
@@ -92,7 +92,7 @@ def document(service: str) -> Document:
     described = [each for _, _, each in operations]
     found = get_openapi(title=service, version="1", description=package.__doc__, routes=described)
     schemas = found.setdefault("components", {}).setdefault("schemas", {})  # a service may have no routes
-    for unused in ("HTTPValidationError", "ValidationError"):  # FastAPI's own; ours are problem documents
+    for unused in ("HTTPValidationError", "ValidationError"):  # FastAPI's error schemas; we use `Problem`
         schemas.pop(unused, None)
     schemas["Problem"] = PROBLEM
     found["components"].setdefault("securitySchemes", {})["bearer"] = BEARER
@@ -117,7 +117,7 @@ def _methods(route: RouteContext) -> list[str]:
 
 
 def _for_method(route: RouteContext, method: str) -> APIRoute:
-    """Copy the route with only this method. Otherwise FastAPI names schemas after an arbitrary one of its methods."""
+    """Copy the route with only this method, because FastAPI names a route's schemas after an arbitrary method."""
     options = {name: getattr(route, name) for name in inspect.signature(APIRoute).parameters if hasattr(route, name)}
     if route.stream_item_type is not None:
         del options["response_model"]  # FastAPI then finds the items' type in the return annotation
@@ -133,14 +133,15 @@ def routes_of(service: str) -> Iterator[RouteContext]:
     """The routes of every router that a module of the service defines, except those for webhooks."""
     found = {id(member): member for member in members(service) if isinstance(member, APIRouter)}
     listed = [route for router in found.values() for route in iter_route_contexts(router.routes)]
-    # A router included without a prefix lists a route twice: keep the one with the outer router's dependencies.
+    # A router that is included without a prefix lists its routes twice. Sort, so that the dict below keeps the copy
+    # that also has the outer router's dependencies.
     listed.sort(key=lambda route: len(getattr(route, "dependencies", ())))
     routes = {(id(route.original_route), route.path): route for route in listed}.values()
     for route in routes:
         own = route.original_route
         if not isinstance(own, APIRoute) or getattr(own.endpoint, OWN_BODY_LIMIT, False):
             continue
-        # An included router's route is found once without the prefix, and once with it.
+        # A router that is included with a prefix also lists its routes twice. Keep only the copy with the prefix.
         if not any(each.original_route is own and _is_below(each, route) for each in routes):
             yield route
 

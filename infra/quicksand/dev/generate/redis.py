@@ -1,7 +1,7 @@
 """Generates an RDB file that holds the services' Lua scripts as Redis functions. Redis loads it at every start.
 
-Services may call these functions, but may run no other script. Redis persists functions with its data, and a cache
-persists nothing. So they ship in an otherwise empty RDB file, as Redis' manual advises ("Redis functions").
+Services may call these functions, but may run no other script. Redis saves functions with its data, but our Redis is a
+cache and saves nothing. So the functions ship in an otherwise empty RDB file, as Redis' manual advises.
 """
 
 from chassis.cache.redis import Script
@@ -10,8 +10,8 @@ from quicksand.topology.contracts import members
 
 PATTERNS = ["infra/redis/*.rdb"]
 
-VERSION = b"REDIS0010"  # the file's format in Redis 7.0, which later versions read, too
-FUNCTIONS, LENGTH, END = b"\xf5", b"\x80", b"\xff"
+VERSION = b"REDIS0010"  # the RDB format of Redis 7.0, which later versions also read
+FUNCTIONS, LENGTH, END = b"\xf5", b"\x80", b"\xff"  # RDB opcodes: a function library, a 32-bit length, end of file
 NO_CHECKSUM = bytes(8)
 
 

@@ -1,4 +1,4 @@
-"""Fills the generated regions of files that are otherwise written by hand."""
+"""Fills the generated regions of hand-written files: the lines between `generated: NAME` and `end of generated`."""
 
 from collections.abc import Mapping
 
@@ -8,7 +8,7 @@ from quicksand.dev.generate.conflicts import REGION
 
 
 def own_settings(name: str) -> str:
-    """Return the project's `config/NAME`, if any. It is appended to a server's configuration, and so overrides it."""
+    """Return the text of the project's `config/NAME`, if any: lines to append to a server's configuration file."""
     file = CHECKOUT / "config" / name
     return "".join(f"{line}\n" for line in text.read(file).splitlines()) if file.exists() else ""
 

@@ -1,4 +1,4 @@
-"""Generates the edge's rules that recognize requests to `@idempotent` routes, the only writes that it may retry."""
+"""Generates HAProxy rules that recognize requests to `@idempotent` routes, the only writes that HAProxy may retry."""
 
 import re
 from collections.abc import Iterable, Iterator
@@ -11,8 +11,8 @@ PARAMETER = re.compile(r"(\{[^}]*\})")
 
 
 def rules(routes: Iterable[RouteContext]) -> Iterator[str]:
-    """Yield rules that set `txn.idempotent`, unless a route that is not idempotent may match the request too."""
-    keyed: set[tuple[str, str]] = set()
+    """Yield rules that set `txn.idempotent`, then rules that unset it for overlapping, non-idempotent routes."""
+    keyed: set[tuple[str, str]] = set()  # the method and path of each `@idempotent` route
     others: set[tuple[str, str]] = set()
     for route in routes:
         writes = {(method, str(route.path).rstrip("/")) for method in (route.methods or set()) - {"GET", "HEAD"}}
@@ -25,7 +25,7 @@ def rules(routes: Iterable[RouteContext]) -> Iterator[str]:
 
 
 def condition(method: str, path: str) -> str:
-    """Return an HAProxy condition for a route. Like the services, it decodes the path and ignores a trailing slash."""
+    """Return an HAProxy condition that matches a route as the services do: URL-decoded, trailing slash optional."""
     pattern = "".join(map(_pattern, PARAMETER.split(path)))
     return f"{{ method {method} }} {{ path,url_dec -m reg '^{pattern}/?$' }}"
 
@@ -37,7 +37,7 @@ def _pattern(part: str) -> str:
 
 
 def _overlap(one: str, other: str) -> bool:
-    """Whether a path may match both templates."""
+    """Whether some URL path may match both of these route templates."""
     for first, second in zip(one.split("/"), other.split("/"), strict=False):
         if ":path}" in first + second:
             return True

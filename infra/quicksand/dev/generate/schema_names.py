@@ -15,7 +15,8 @@ REFERENCE = re.compile(r'(?<="#/components/schemas/)[^"/]+')
 def qualified(documents: Mapping[str, Document]) -> dict[str, Document]:
     """Copy the documents, renaming a colliding schema to `SERVICE.Name` and a colliding operation to `SERVICE_name`."""
     found = deepcopy(dict(documents))
-    while names := _ambiguous(found.values()):  # equal schemas differ once their references are renamed
+    # Repeat, because renaming can make two equal schemas differ in their `$ref`s.
+    while names := _ambiguous(found.values()):
         found = {service: _renamed(document, service, names) for service, document in found.items()}
     uses = Counter(name for one in found.values() for name in {each["operationId"] for each in _operations(one)})
     for service, document in found.items():
@@ -30,6 +31,7 @@ def _operations(document: Document) -> list[Document]:
 
 
 def _ambiguous(documents: Collection[Document]) -> set[str]:
+    """Return the schema names that have different definitions in different documents."""
     first: Document = {}
     schemas = (pair for document in documents for pair in document["components"]["schemas"].items())
     return {name for name, schema in schemas if first.setdefault(name, schema) != schema}

@@ -14,12 +14,16 @@ from quicksand.dev.generate.regions import fill, own_settings
 
 SECRETS = "infra/compose/secrets"  # the development passwords
 DATABASES = "-- Generated from services/*/service.toml by `quicksand generate`: each service's database and roles.\n"
+# The files to which a project can append settings, from its folder `config`.
 CONFIGURABLE = ("infra/postgres/postgresql.conf", "infra/rabbitmq/rabbitmq.conf", "infra/redis/redis.conf")
+# A matching file that `files` does not return is deleted as stale.
 PATTERNS = [f"{SECRETS}/{server}/*" for server in ("postgres", "rabbitmq", "redis")]
 
 
 def files() -> dict[str, str]:
+    """Return the text of each generated file, by path."""
     routes = [route for name in SERVICES for route in openapi.routes_of(name)]
+    # The text of each generated region (a marked part of a hand-written file), by file and region name.
     parts = {
         **compose.regions(),
         **edge.regions(
@@ -32,7 +36,7 @@ def files() -> dict[str, str]:
     }
     for path, regions in sizing.regions(sizing.size()).items():
         parts.setdefault(path, {}).update(regions)
-    if KIT == CHECKOUT:  # a project's pyproject.toml belongs to its user
+    if KIT == CHECKOUT:  # only in Quicksand's own repository: a project's pyproject.toml belongs to its user
         parts["pyproject.toml"] = {"paths": _mypy_path(), "pins": _pins(), "editable": _editable_paths()}
     filled = {path: fill((KIT / path).read_text(), regions) for path, regions in parts.items()}
     found = {

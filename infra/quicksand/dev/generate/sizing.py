@@ -10,12 +10,12 @@ from quicksand.base.services import SERVICES, Service
 
 
 class Size(NamedTuple):
-    instances: int  # the maximum, over all services
-    connections: int  # infra/postgres/renew_settings.py lists these values, too
+    instances: int  # the most service instances that this size supports, summed over all services
+    connections: int  # `max_connections`; infra/postgres/renew_settings.py must list the same values
 
 
-# An instance opens up to 24 connections to the primary, and 10 more while there is no standby. The larger sizes are for
-# 15 and 32 services with two instances each, as in a rollout or on Kubernetes.
+# An instance opens up to 24 connections to the primary, and 10 more while there is no standby. The two larger sizes
+# have enough connections for 15 and for 32 services that run two instances each, as in a rollout or on Kubernetes.
 SIZES = (Size(7, 260), Size(15, 1040), Size(66, 2080))
 
 
@@ -29,7 +29,7 @@ def size(services: Collection[Service] = SERVICES.values()) -> Size:
 
 
 def regions(chosen: Size) -> dict[str, dict[str, str]]:
-    """The text of each region, by file and name."""
+    """Return the limits for this size as configuration lines, by file and by the generated region that they fill."""
     factor = chosen.connections // SIZES[0].connections
     return {
         "infra/compose/servers.yml": {"postgres": f"  mem_limit: {640 * factor}m\n  pids_limit: {512 * factor}\n"},

@@ -17,8 +17,8 @@ Row = dict[str, Any]
 
 STACK = "infra/swarm/stack.yml"
 PROMETHEUS = "infra/swarm/prometheus.yml"
-OPENAPI = "edge-pages-openapi.json"
-PATTERNS = [STACK, PROMETHEUS]
+OPENAPI = "edge-pages-openapi.json"  # the name of the Swarm config that holds the OpenAPI document
+PATTERNS = [STACK, PROMETHEUS]  # the files that this generator manages
 HEAD = "# Generated from {} by `quicksand generate`: see docs/how-to/docker-swarm.md.\n"
 # Secrets that only Swarm needs. quicksand.runtimes.swarm.broker_secrets creates the first two at deployment.
 SWARM_SECRETS = {
@@ -36,9 +36,11 @@ def files() -> dict[str, str]:
     """Return each file's text by its path. Empty in a project, which has no Swarm runtime."""
     if KIT != CHECKOUT:
         return {}
-    own = generated.files()  # the new content, which may not be on disk yet
+    own = generated.files()  # the freshly generated files, which may not be on disk yet
     described = stack(merged(lambda path: own.get(path) or HERE(path)))
-    if OPENAPI_FILE not in own["infra/edge/front.cfg"]:  # too large for the edge, and maybe for a config
+    # The edge does not serve an OpenAPI document that is too large. Drop its Swarm config, which may exceed Swarm's
+    # size limit, too.
+    if OPENAPI_FILE not in own["infra/edge/front.cfg"]:
         del described["configs"][OPENAPI]
         edge = described["services"]["edge"]
         edge["configs"] = [each for each in edge["configs"] if each["source"] != OPENAPI]
@@ -51,17 +53,18 @@ def files() -> dict[str, str]:
 
 
 def stack(compose: Row) -> Row:
-    """Translate the Compose document into a Swarm stack, without `localhost` and the containers that have a profile."""
+    """Translate the Compose document into a Swarm stack. Omits the container `localhost`, and those in a profile."""
     sources: Row = {TOKEN_KEYS["source"]: {"file": "${SECRETS}/token-keys/token_keys.json"}}
     wanted = {name: one for name, one in compose["services"].items() if "profiles" not in one and name != "localhost"}
-    del wanted["edge"]["environment"]["EDGE_ROOM"]  # the control room has a profile
+    del wanted["edge"]["environment"]["EDGE_ROOM"]  # the control room is in a profile, so Swarm omits it
     wanted["prometheus"]["volumes"] = [
         volume.replace("infra/prometheus/compose.yml", PROMETHEUS) if isinstance(volume, str) else volume
         for volume in wanted["prometheus"]["volumes"]
     ]
     wanted["volumes"] = _volume_owner_job(wanted.pop("secrets"), wanted)
-    del wanted["edge"]["environment"]["EDGE_SERVICES"]  # Swarm replaces it when its files change
-    del wanted["edge"]["environment"]["EDGE_PROBE"]  # it has another health check here
+    # Only there to make Compose recreate the edge; Swarm does that whenever the edge's files change.
+    del wanted["edge"]["environment"]["EDGE_SERVICES"]
+    del wanted["edge"]["environment"]["EDGE_PROBE"]  # only Compose's health check of the edge reads this
     for name, declared in SERVICES.items():
         own = declared.variables("compose", **ADDRESSES)
         shared = {key: value for key, value in wanted[name]["environment"].items() if key not in own}
@@ -74,7 +77,7 @@ def stack(compose: Row) -> Row:
         "networks": {
             name: {"driver": "overlay", **(options or {})}
             for name, options in compose["networks"].items()
-            if name != "hands"
+            if name != "hands"  # the network of the fault-injection agent, which is in a profile
         },
         "volumes": {name: {} for name in _used(services, "volumes")},
         "configs": dict(sorted(sources.items())),
@@ -86,7 +89,10 @@ def stack(compose: Row) -> Row:
 
 
 def _volume_owner_job(job: Row, others: Row) -> Row:
-    """Reduce the job `secrets` to setting the owner of simulators' volumes. On Swarm, deploying checks passwords."""
+    """Reduce Compose's job `secrets` to setting the owner of the simulators' volumes.
+
+    The job's other task, checking the passwords, is done by the deploy command on Swarm.
+    """
     assert is_job(job)
     kept = {key: value for key, value in job.items() if key not in {"network_mode", "secrets", "environment"}}
     owned = {name: volume for name in others for volume in job["volumes"] if str(volume).startswith(f"{name}-data:")}

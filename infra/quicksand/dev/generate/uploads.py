@@ -1,4 +1,4 @@
-"""Applies a route's `max_body_size`: the edge lets its large bodies through, and its service gets a spool disk."""
+"""Applies a route's `max_body_size`: the edge lets large bodies through, and the service gets disk space for them."""
 
 from collections.abc import Iterable
 
@@ -10,7 +10,7 @@ from quicksand.dev.generate.retries import condition
 
 
 def rules(routes: Iterable[RouteContext]) -> list[str]:
-    """Return HAProxy rules that exempt these routes from the edge's body limit. The service enforces their own."""
+    """Return HAProxy rules that exempt routes with a larger limit from the edge's limit. Services check the size."""
     return sorted(
         f"http-request set-var(txn.large_body) bool(true) if {condition(method, str(route.path).rstrip('/'))}"
         for route in routes

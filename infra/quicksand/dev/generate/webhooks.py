@@ -1,6 +1,7 @@
 """The OpenAPI operations of a service's webhook routes.
 
-Such a route needs the service's settings, so it exists only at run time. Its path is read from the source.
+A webhook route is built from the service's settings, so it exists only at run time, and FastAPI cannot describe it
+here. Instead, this module finds the calls of `webhook_router` in the source code, and reads their path argument.
 """
 
 import ast
@@ -29,7 +30,7 @@ REJECTIONS = {
 
 
 def operations(package: Path, problem: dict[str, Any]) -> Iterator[tuple[str, dict[str, Any]]]:
-    """The path and the POST operation of each webhook route in a package. `problem` is the response for an error.
+    """Yield the path and POST operation of each webhook route in a package. `problem` is OpenAPI's error response.
 
     Raises `StackError` for a path that is neither a string literal nor a constant of its module.
     """

@@ -22,15 +22,15 @@ from quicksand.dev.project import pin
 
 NAME = re.compile(r"[a-z][a-z0-9-]{0,29}")
 TEMPLATES = KIT / "infra" / "templates"
-REFRESH = "infra/quicksand/dev/project/refresh.py"  # every version that a project can pin has it
+REFRESH = "infra/quicksand/dev/project/refresh.py"  # a version of Quicksand without this file does not support projects
 FIRST_COMMIT = ("commit", "--quiet", "--no-verify", "--no-gpg-sign", "--message", "Start the project")
 
 
 def main() -> None:
     arguments = _parser().parse_args()
     for number in (signal.SIGTERM, signal.SIGHUP):
-        if signal.getsignal(number) != signal.SIG_IGN:  # as under `nohup`
-            signal.signal(number, signal.default_int_handler)  # so that these clean up, too
+        if signal.getsignal(number) != signal.SIG_IGN:  # keep ignoring a signal that is ignored, as under `nohup`
+            signal.signal(number, signal.default_int_handler)  # treat it like Ctrl-C, so that the cleanup runs
     try:
         arguments.do(arguments)
     except (PinError, StackError, OSError) as error:
@@ -54,7 +54,7 @@ def _init(arguments: argparse.Namespace) -> None:
     existed = project.exists()
     _require_empty(project)
     pinned = pin.of(None, wheel=arguments.wheel)
-    _require_empty(project)  # again: building the wheel takes a while
+    _require_empty(project)  # check again, because building the wheel takes a while
     print(f"writing {project} with Quicksand {pinned}", flush=True)
     try:
         for path, content in own_files(name, empty=arguments.empty):
@@ -82,7 +82,7 @@ def _require_empty(project: Path) -> None:
 
 
 def own_files(name: str, *, empty: bool) -> Iterator[tuple[Path, bytes]]:
-    """Yield a new project's user-owned files: the project template, overlaid with the starter unless `empty`."""
+    """Yield a new project's user-owned files: the project template and, unless `empty`, the example services."""
     files = dict(_template("project", name))
     if not empty:
         files = {path: content for path, content in files.items() if path.name != ".gitkeep"}
@@ -91,7 +91,7 @@ def own_files(name: str, *, empty: bool) -> Iterator[tuple[Path, bytes]]:
 
 
 def _template(folder: str, name: str) -> Iterator[tuple[Path, bytes]]:
-    """Yield a template folder's files. Those with placeholders end in .in, so that no tool reads them as settings."""
+    """Yield a template's files. A file with placeholders ends in .in, so that no tool reads it as configuration."""
     for file in sorted((TEMPLATES / folder).rglob("*")):
         path = file.relative_to(TEMPLATES / folder)
         if file.suffix == ".in":
@@ -133,14 +133,14 @@ def _upgrade(arguments: argparse.Namespace) -> None:
     new = pin.of(arguments.source, wheel=arguments.wheel or stays_a_wheel)
     if old and new.version < old.version and arguments.source is None:
         raise StackError(f"this command is {new}, and the project has {old} already: install a later one first")
-    before = pin.wheels(project)  # the new one may be among them
+    before = pin.wheels(project)  # the wheels to keep if the upgrade fails; may include the new version's
     try:
         move_to(project, new)
     except BaseException:
         if old and old != new:
             print(f"the upgrade has failed: going back to {old}", file=sys.stderr, flush=True)
             old.save(project)
-            for added in pin.wheels(project) - before:  # first, because the rest may fail for the same reason
+            for added in pin.wheels(project) - before:  # delete these before `move_to`, which may fail again
                 added.unlink()
             move_to(project, old)
         raise
@@ -154,7 +154,7 @@ def _upgrade(arguments: argparse.Namespace) -> None:
 
 
 def move_to(project: Path, pinned: pin.Pin) -> None:
-    """Pin this version, install it, and let it generate the project's files."""
+    """Pin and install this version of Quicksand, and run that version's generator for the project's files."""
     pinned.save(project)
     launcher.install_pinned(project)
     if not (project / INSTALLED / REFRESH).exists():

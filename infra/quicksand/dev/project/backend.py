@@ -1,7 +1,7 @@
 """The build backend (PEP 517, PEP 660) of a project's `quicksand-chassis`, in `infra/packages/chassis`.
 
-A fresh clone has no code of Quicksand. When uv builds this member, the version that `quicksand.lock` pins is installed
-into `.quicksand`, and the editable wheel puts it on the path.
+A fresh clone of a project contains no code of Quicksand. When uv builds this workspace member, the backend installs
+the version that `quicksand.lock` pins into `.quicksand`. The editable wheel puts that directory on `sys.path`.
 """
 
 import base64
@@ -16,7 +16,8 @@ PROJECT = MEMBER.parents[2]
 LAUNCHER = PROJECT / "infra" / "launcher.py"
 KIT = PROJECT / ".quicksand"
 PATHS = (KIT / "services/chassis", KIT / "services/simulator", KIT / "infra", PROJECT / "loadtest", PROJECT / "tests")
-# After `git clean -x`, uv takes the wheel from its cache and does not call this backend.
+# A line for the .pth file: at Python's start, it reinstalls `.quicksand` if that is missing. This is needed after `git
+# clean -x`, because uv then takes the wheel from its cache and does not call this backend.
 RESTORE = (
     f"import os; os.path.isfile({__file__!a}) and not os.path.isdir({str(KIT)!a})"
     f" and __import__('runpy').run_path({__file__!a})['install']()"
@@ -29,17 +30,17 @@ def install() -> None:
 
 
 def build_editable(wheel_directory: str, config_settings: object = None, metadata_directory: object = None) -> str:
-    """A wheel that makes the chassis, the tools and the command `quicksand` available."""
+    """Build a wheel that makes the chassis, the tools and the command `quicksand` available."""
     install()
     simulators = sorted(file.parent for file in KIT.glob("services/*/simulator.toml"))
     paths = "".join(f"{line}\n" for line in (RESTORE, *PATHS, *simulators))
     command = "[console_scripts]\nquicksand = quicksand.__main__:main\n"
-    # Python reads .pth files alphabetically. Ours is last, so a project's service shadows a simulator of its name.
+    # Python reads .pth files alphabetically. Ours is last, so a project's service shadows a simulator of the same name.
     return _wheel(wheel_directory, {"zz_quicksand.pth": paths.encode()}, command)
 
 
 def build_wheel(wheel_directory: str, config_settings: object = None, metadata_directory: object = None) -> str:
-    """A wheel with the code of the chassis and without the tools, for `uv sync --no-editable`."""
+    """Build a wheel with the code of the chassis and without the tools, for `uv sync --no-editable`."""
     install()
     files = {
         file.relative_to(KIT / "services" / name).as_posix(): file.read_bytes()

@@ -19,9 +19,9 @@ IMPORT = re.compile(r"^\s*(?:from|import) (\w+)", re.MULTILINE)
 def update() -> None:
     """Lock and install what has changed, as after a new service or a merge. Raises `StackError`.
 
-    After an installation the program starts again, because it may have imported what was replaced.
+    After an installation, this process re-executes itself, because it may have imported modules that were replaced.
     """
-    if KIT == CHECKOUT:
+    if KIT == CHECKOUT:  # this is Quicksand's own repository, not a project
         return
     with restoring_locks():
         _write_members()
@@ -35,7 +35,7 @@ def update() -> None:
 
 
 def lock(options: Sequence[str] = (), *, at_least_tested: bool = False) -> None:
-    """Lock with these options of uv. `at_least_tested` raises older libraries to Quicksand's tested versions."""
+    """Lock with these uv options. `at_least_tested` makes Quicksand's tested library versions the minimum."""
     environment.provide_uv()
     _write_members()
     if workspace.exists():
@@ -68,14 +68,14 @@ def files() -> dict[str, str]:
 
 
 def drift() -> str | None:
-    """Return the lock's name if it is out of date, else None."""
+    """Return the name of the lock file if that file is out of date, else None."""
     if KIT == CHECKOUT or _is_locked():
         return None
     return "uv.lock" if workspace.exists() else "a requirements.txt"
 
 
 def warnings() -> Iterator[str]:
-    """Yield a warning for each undeclared import of a shared package: it works in `.venv`, but fails in an image."""
+    """Yield a warning for each undeclared import of a shared package. Such imports work in `.venv`, not in images."""
     shared = [package for package in workspace.packages() if package.is_shared]
     for member in workspace.packages() if shared else ():
         sources = (file for module in member.modules() if member.path != "." for file in module.rglob("*.py"))
@@ -92,6 +92,7 @@ def _is_locked() -> bool:
 
 
 def _write_members() -> None:
+    """Write the generated members of the uv workspace, and update the root `pyproject.toml`."""
     if workspace.exists():
         _update(workspace.ROOT, members.root())
         for name, text in members.files().items():
@@ -99,5 +100,5 @@ def _write_members() -> None:
 
 
 def _update(file: Path, text: str) -> None:
-    if workspace.content(file) != text:  # uv rebuilds a member whose files are newer
+    if workspace.content(file) != text:  # avoid a needless write: uv rebuilds a member whose files are newer
         write(file, text.encode())

@@ -1,6 +1,7 @@
 """The files that a project gets from Quicksand: server configuration, Compose files, Dockerfiles and locks.
 
-In Quicksand's repository they are sources, some with generated regions. In a project each is generated as a whole.
+In Quicksand's repository these files are hand-written, some with generated regions between marker comments. A project
+gets a copy of each, which counts as generated as a whole.
 """
 
 import re
@@ -36,7 +37,7 @@ COMMENTS = {".sql": "-- {}", ".js": "// {}", ".css": "/* {} */", ".html": "<!-- 
 COMMENTS |= dict.fromkeys(
     (".cfg", ".conf", ".env", ".py", ".sh", ".txt", ".yaml", ".yml", "Dockerfile", ".dockerignore"), "# {}"
 )
-FIRST_LINE = re.compile(r"(#!|<!doctype).*\n|", re.IGNORECASE)
+FIRST_LINE = re.compile(r"(#!|<!doctype).*\n|", re.IGNORECASE)  # a shebang or doctype, which must stay above the notice
 REGION_MARK = re.compile(r"^ *(?:#|--) (?:generated: [a-z]+\b.*|end of generated)\n", re.MULTILINE)
 USERS_OWN = (".env", "pyproject.toml")  # generators may fill regions in these, and the rest is the user's
 
@@ -50,10 +51,10 @@ def static(generated: Iterable[str]) -> dict[str, bytes]:
 
 
 def complete(files: Mapping[str, bytes]) -> dict[str, bytes]:
-    """Adapt the files to the project, and add its locks and the manifest that lists them all. Raises `StackError`."""
+    """Adapt the files to the project, and add its lock files and a manifest of all files. Raises `StackError`."""
     pinned = pin.read(CHECKOUT)
     assert pinned, "the launcher has installed it"
-    if extras.are_listed():  # a project of an earlier release may use any file
+    if extras.are_listed():  # extras are optional groups of files. An older project lists none, and keeps all files
         files = selection.committed(files, extras.chosen())
     found = {name: _adapted(name, content, pinned) for name, content in files.items()}
     found |= {name: lock.encode() for name, lock in dependencies.files().items()}
@@ -63,6 +64,7 @@ def complete(files: Mapping[str, bytes]) -> dict[str, bytes]:
 
 
 def _reject_overwriting(files: Mapping[Path, bytes]) -> None:
+    """Raise `StackError` if a generated file would overwrite a file that the user has written."""
     known = {*listed()}
     for file, content in files.items() if known else ():
         is_lock = file.match("requirements*.txt")
@@ -71,7 +73,7 @@ def _reject_overwriting(files: Mapping[Path, bytes]) -> None:
 
 
 def listed() -> Iterator[Path]:
-    """Yield the files of the previous manifest, except the services' locks, which the user may have taken over."""
+    """Yield the files of the previous manifest, except the services' locks, which the user may now maintain."""
     manifest = CHECKOUT / MANIFEST
     for name in manifest.read_text().splitlines() if manifest.exists() else ():
         file = (CHECKOUT / name).resolve()

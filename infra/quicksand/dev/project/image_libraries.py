@@ -1,7 +1,7 @@
 """Installs an image's libraries from `uv.lock` during `docker build`. Usage: `export|install [SERVICE]`.
 
-`export` prints those from PyPI, which pip installs in a layer that stays cached. `install` adds the others: shared
-packages, and those of another index. Without a service, the libraries are the tools'.
+`export` prints the libraries from PyPI, which pip installs in a layer that stays cached. `install` adds the rest: the
+project's shared packages, and libraries from another index. Without SERVICE, both steps select the tools' libraries.
 """
 
 import py_compile
@@ -19,7 +19,7 @@ TARGET = Path("/opt/venv")
 def main(step: str, service: str = "") -> None:
     local = {package.path: package.name for package in workspace.packages() if package.path}
     folder = f"services/{service}"
-    # The Dockerfiles copy the code of Quicksand and of the services.
+    # Do not install Quicksand or the services as packages, because the Dockerfiles copy their code.
     without = [name for path, name in local.items() if path == "." or path.startswith(f"{workspace.PINNED}/")]
     if not service:
         selection = []
@@ -42,7 +42,7 @@ def main(step: str, service: str = "") -> None:
 
 
 def _compile_added() -> None:
-    """Compile new modules without timestamps: equal code then gives an equal layer, and Compose keeps the container."""
+    """Compile new modules without timestamps, so that equal code gives an identical image layer."""
     for file in map(str, TARGET.glob("lib/**/*.py")):
         if not Path(cache_from_source(file)).exists():
             py_compile.compile(file, quiet=2, invalidation_mode=py_compile.PycInvalidationMode.UNCHECKED_HASH)

@@ -1,4 +1,8 @@
-"""Rewrites Quicksand's Dockerfiles and Compose files for a project, so that Docker alone fetches the pinned version."""
+"""Rewrites Quicksand's Dockerfiles and Compose files for a project, so that Docker alone fetches the pinned version.
+
+In Quicksand's repository, images copy or mount Quicksand's code from the checkout. A project's checkout lacks that
+code, so its Dockerfiles get a build stage `quicksand` that fetches the version in `quicksand.lock`.
+"""
 
 import json
 import re
@@ -9,7 +13,7 @@ from quicksand.base.checkout import KIT
 from quicksand.base.errors import StackError
 from quicksand.dev.project.pin import Pin
 
-OURS = r"infra/quicksand|services/chassis|services/simulator"
+OURS = r"infra/quicksand|services/chassis|services/simulator"  # the folders with Quicksand's code
 COPY = re.compile(rf"^COPY ((?:--chmod=\d+ )?)(?=(?:{OURS})[/ ])", re.MULTILINE)
 DOCS = re.compile(r"^COPY (--chmod=\d+ )doc\[s\] (\S+)$", re.MULTILINE)
 FIRST_STAGE = re.compile(r"^FROM (\S+) AS (\w+)\n(?:.*\n)*?(?=(?:#.*\n)*FROM )", re.MULTILINE)
@@ -19,11 +23,13 @@ WATCH = re.compile(r"^ *- \{action: .* path: (\.quicksand/)?services/chassis/.*\
 JOBS = "infra/compose/jobs.yml"
 WATCHED_SERVICE = re.compile(r"^( *)- \{action: sync\+restart, path: (services/\w+)/.*\n", re.MULTILINE)
 REQUIREMENTS = re.compile(r"^COPY (?:services/\$\{SERVICE\}/)?requirements\.txt ", re.MULTILINE)
+# The start of a RUN instruction that gives pip the user's CA certificate and index configuration, if any.
 WITH_INDEX = r"""--mount=type=secret,id=ca --mount=type=secret,id=pip \
     if [ -s /run/secrets/ca ]; then export PIP_CERT=/run/secrets/ca; fi \
     && if [ -s /run/secrets/pip ]; then export PIP_CONFIG_FILE=/run/secrets/pip; fi \
     &&"""
 LIBRARIES = "PYTHONPATH=/project/.quicksand/infra python3 -m quicksand.dev.project.image_libraries"
+# Build stages that export an image's requirements from uv.lock.
 WORKSPACE = r"""FROM ${{IMAGE_PYTHON}} AS members
 COPY services /sources/services
 RUN mkdir /members && cd /sources \
@@ -44,6 +50,7 @@ COPY package[s] /project/packages
 RUN {with_index} {libraries} export $SERVICE > /requirements.txt
 
 """
+# The instruction that installs the libraries that do not come from PyPI.
 SHARED = f"""
 # The shared packages that it depends on, and libraries from another index.
 RUN --mount=from=workspace,source=/project,target=/project,rw {WITH_INDEX} UV_NO_INSTALLER_METADATA=1 \\
@@ -63,7 +70,8 @@ def adapted(path: PurePosixPath, text: str, pinned: Pin) -> str:
     if path.name != "Dockerfile" or not COPY.search(text):
         return text
     text = COPY.sub(r"COPY --from=quicksand \1/quicksand/", JOBS_STAGE.sub(lambda stage: stage[0] + _jobs(), text))
-    text = DOCS.sub(r"COPY --from=quicksand \1/quicksand/docs \2\n\g<0>", text)  # the manual, then the project's pages
+    # Copy Quicksand's manual first, so that the project's pages overlay it.
+    text = DOCS.sub(r"COPY --from=quicksand \1/quicksand/docs \2\n\g<0>", text)
     if path.parent.name == "services":
         text = _with_pinned_target(text)
     first = FIRST_STAGE.search(text)
@@ -72,12 +80,14 @@ def adapted(path: PurePosixPath, text: str, pinned: Pin) -> str:
         head, blank, comment = text[: first.start()].rpartition("\n\n")
         installing = REQUIREMENTS.sub("COPY --from=workspace /requirements.txt ", first[0]).rstrip("\n") + SHARED
         return f"{head}{blank}{_stage(first[1], pinned)}\n{_workspace()}{comment}{installing}{text[first.end() :]}"
-    with_python = first[1] if first[1] == "${IMAGE_PYTHON}" else first[2]  # Postgres' image gets it in its first stage
+    # Unpacking the wheel needs an image with Python. Postgres' base image has none, so use the Dockerfile's first
+    # stage, which installs Python.
+    with_python = first[1] if first[1] == "${IMAGE_PYTHON}" else first[2]
     return f"{text[: first.end()]}{_stage(with_python, pinned)}\n{text[first.end() :]}"
 
 
 def _with_pinned_target(text: str) -> str:
-    """Adds the target `pinned`: the image of a simulator whose code and lock are those of the pinned version."""
+    """Add the build target `pinned`: a simulator's image, with the code and lock file of the pinned version."""
     first, last = FIRST_STAGE.search(text), text.rindex("\nFROM ") + 1
     assert first
     stages = first[0] + text[last:].replace("\n", " AS pinned\n", 1)
@@ -103,12 +113,13 @@ def _shared_elsewhere() -> list[str]:
 
 
 def _with_rebuilds(rule: re.Match[str]) -> str:
+    """Extend a service's Compose watch rule, so that a change in one of its shared packages rebuilds the image."""
     shared = (package.path for package in workspace.dependencies(rule[2]) if package.is_shared)
     return rule[0] + "".join(f"{rule[1]}- {{action: rebuild, path: {json.dumps(path)}}}\n" for path in shared)
 
 
 def _jobs() -> str:
-    """Return COPY lines for the code that the jobs mount in Quicksand's own repository."""
+    """Return COPY lines for the code of Compose's one-off jobs. In Quicksand's repository that code is mounted."""
     mounts = dict.fromkeys(MOUNT.findall((KIT / JOBS).read_text()))
     code = ((source, target) for source, target in mounts if not target.startswith("/sources/"))
     return "".join(f"COPY --chmod=755 infra/quicksand/{source} {target}\n" for source, target in code)

@@ -26,7 +26,7 @@ def main() -> None:
     options = (
         ["--upgrade"] if arguments.upgrade else [f"--upgrade-package={each}" for each in arguments.upgrade_package]
     )
-    if KIT == CHECKOUT:
+    if KIT == CHECKOUT:  # Quicksand's own repository has a script for this
         if arguments.workspace:
             raise StackError("--workspace is for a project of quicksand init: leave it out in a clone of Quicksand")
         environment.make("dev")
@@ -37,7 +37,7 @@ def main() -> None:
         dependencies.lock(options)
         for file in requirements.paths() if converting else ():
             file.unlink(missing_ok=True)
-    # The command installs the new libraries first: generating imports the services.
+    # Generate through the `quicksand` command, which first installs the new libraries: generators import the services.
     sys.exit(subprocess.run([PYTHON, "-P", "-m", "quicksand", "generate"], check=False).returncode)  # noqa: S603  our own command
 
 
@@ -54,7 +54,7 @@ def _declare_workspace() -> None:
         if folder.parent not in (CHECKOUT / "services", CHECKOUT / "packages"):
             tables = tables.replace("members = [", f'members = ["{folder.relative_to(CHECKOUT).as_posix()}", ')
     write(workspace.ROOT, f"{tables}\n{workspace.content(workspace.ROOT)}".encode())
-    workspace.LOCK.unlink(missing_ok=True)  # an empty one, if `uv sync` has ever run here
+    workspace.LOCK.unlink(missing_ok=True)  # an earlier `uv sync` may have left an empty uv.lock
 
 
 if __name__ == "__main__":

@@ -1,4 +1,4 @@
-"""Reads the requirements of the project's packages and of Quicksand, and generates the members of its uv workspace.
+"""Reads the requirements of the project's packages and of Quicksand, and generates members of the uv workspace.
 
 Each of Quicksand's package names is a workspace member, so uv never looks it up in an index.
 """
@@ -30,7 +30,7 @@ cache-keys = [{ file = "pyproject.toml" }, { file = "backend.py" }, { file = "..
 
 
 def declared(folder: Path) -> dict[str, Any]:
-    """The table `project` of the package in this folder. Raises `StackError` or `DeclarationError`."""
+    """Return the `[project]` table of this folder's pyproject.toml. Raises `StackError` or `DeclarationError`."""
     file = folder / "pyproject.toml"
     table = toml_file.load(file).get("project")
     if not isinstance(table, dict) or not toml_file.all_match(".+", table.get("dependencies", [])):
@@ -44,7 +44,7 @@ def name_of(requirement: str) -> str:
 
 
 def libraries(folder: Path) -> list[str]:
-    """A package's requirements, without those on Quicksand."""
+    """Return a package's requirements, except for Quicksand's own packages."""
     return [line for line in declared(folder)["dependencies"] if name_of(line) not in OURS]
 
 
@@ -54,15 +54,15 @@ def services(checkout: Path = CHECKOUT) -> list[Path]:
 
 
 def folders() -> list[Path]:
-    """The project's packages down to the second level, whether they are members or not."""
+    """Return the folders of the project's packages, up to two levels deep, workspace members or not."""
     files = (file for depth in ("", "[!.]*/", "[!.]*/*/") for file in CHECKOUT.glob(f"{depth}pyproject.toml"))
     return sorted(file.parent for file in files if "[project]" in workspace.content(file))
 
 
 def shared() -> dict[str, Path]:
-    """The folder of each package of the project that another one requires, by its name."""
+    """Return the folders of the project's packages that another of its packages requires, by package name."""
     required = {name_of(line) for folder in folders() for line in libraries(folder) if "@" not in line}
-    # A simulator may be named like the client library of what it simulates.
+    # Skip simulators: one may have the same name as a PyPI library, the client of the system that it simulates.
     named = {name_of(declared(each)["name"]): each for each in folders() if not (each / "simulator.toml").exists()}
     return {name: folder for name, folder in named.items() if name in required and folder != CHECKOUT}
 
@@ -79,6 +79,7 @@ def tools() -> list[str]:
 
 
 def group(name: str) -> list[str]:
+    """Return a dependency group of Quicksand's own pyproject.toml."""
     return list(toml_file.load(KIT / "pyproject.toml")["dependency-groups"][name])
 
 
@@ -87,7 +88,7 @@ def files() -> dict[str, str]:
     extras = declared(CHASSIS)["optional-dependencies"]
     patterns = toml_file.load(workspace.ROOT)["tool"]["uv"]["workspace"].get("exclude", [])
     included = (each for each in services() if not any(fnmatch(f"services/{each.name}", one) for one in patterns))
-    # The tools import the services. So `uv sync` installs them all, although the root lists none.
+    # The tools import the services, so make the tools depend on them. `uv sync` then installs every service.
     names = [name_of(declared(folder)["name"]) for folder in included]
     needed = [f"quicksand-chassis[{','.join(extras)}]", "quicksand-simulator", *names, "pip", "uv", *tools()]
     sources = "".join(["\n[tool.uv.sources]\n", *(f"{name} = {{ workspace = true }}\n" for name in names)])
@@ -101,7 +102,7 @@ def files() -> dict[str, str]:
 
 
 def root() -> str:
-    """Return the root `pyproject.toml`, excluding the `services` folders that are not packages: uv rejects those."""
+    """Return the root `pyproject.toml`, with non-package folders of `services` in `exclude`: uv would reject them."""
     used = {file.parent for file in CHECKOUT.glob("services/*/[!.]*") if file.is_file()}
     lines = "".join(f"  {json.dumps(f'services/{each.name}')},\n" for each in sorted(used - {*services()}))
     return EXCLUDED.sub(lambda region: region[1] + lines + region[2], workspace.content(workspace.ROOT))

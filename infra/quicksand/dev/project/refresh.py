@@ -1,4 +1,7 @@
-"""Updates a project's environment and generated files to this version. `init` and `upgrade` of any version run it."""
+"""Updates a project's environment and generated files to this version of Quicksand.
+
+`quicksand init` and `quicksand upgrade` run this module from the version that they have just pinned.
+"""
 
 import subprocess
 import sys
@@ -18,12 +21,12 @@ def main() -> None:
         command = [str(PYTHON), "-E", "-P", "-m", "quicksand", "generate"]
         if status := subprocess.run(command, cwd=CHECKOUT, check=False).returncode:  # noqa: S603  our own command
             sys.exit(status)
-    for line in origins.missing_corrections(CHECKOUT):
+    for line in origins.missing_corrections(CHECKOUT):  # warn about fixes that copied services lack
         print(line, file=sys.stderr)
 
 
 if __name__ == "__main__":
-    assert KIT != CHECKOUT
+    assert KIT != CHECKOUT  # this runs in a project, never in Quicksand's own repository
     try:
         main()
     except StackError as error:

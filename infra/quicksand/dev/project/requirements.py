@@ -30,7 +30,7 @@ def paths() -> list[Path]:
 def is_current() -> bool:
     """Whether every lock file exists without a merge conflict, and each service's lock satisfies its requirements."""
     for service in members.services():
-        # A marker may rule a library out everywhere.
+        # Skip requirements with an environment marker (`;`): the marker may keep the library out of the lock.
         if not all(
             _satisfies(content(service / TOOLS), line) for line in members.libraries(service) if ";" not in line
         ):
@@ -44,14 +44,14 @@ def _satisfies(locked: str, requirement: str) -> bool:
     try:
         wanted = Requirement(requirement)
     except InvalidRequirement:
-        return False  # uv explains it
+        return False  # the caller then locks again, and uv reports the invalid requirement
     versions = [version for name, version, _ in PIN.findall(locked) if name == members.name_of(requirement)]
     is_locked = wanted.url in locked if wanted.url else bool(versions)
     return is_locked and all(wanted.specifier.contains(version, prereleases=True) for version in versions)
 
 
 def copy_to_new_services() -> None:
-    """Give a service without a lock the lock of a service with the same libraries. This needs no package index."""
+    """For each service without a lock file, copy that of a service with the same libraries. This works offline."""
     files = [(service / TOOLS, frozenset(members.libraries(service))) for service in members.services()]
     existing = {libraries: file for file, libraries in files if file.exists()}
     for file, libraries in files:
@@ -62,7 +62,8 @@ def copy_to_new_services() -> None:
 def lock(options: Sequence[str] = ()) -> None:
     """Resolve all services together, because they share one environment. Raises `StackError`.
 
-    Each library keeps the higher of its locked and its tested version, unless a requirement or an option moves it.
+    Each library gets the higher of its locked version and the version that Quicksand was tested with, unless a
+    requirement or one of uv's `options` demands another.
     """
     own = {service: tuple(members.libraries(service)) for service in members.services()}
     if private := members.shared().keys() & {members.name_of(line) for lines in own.values() for line in lines}:
@@ -72,7 +73,7 @@ def lock(options: Sequence[str] = ()) -> None:
     requested = [*options, *(line for lines in own.values() for line in lines)]
     if not any(re.search(r"\bcryptography *[<>=~]", line) for line in requested):  # a bound set by the project wins
         chassis += [f"cryptography<49; {INTEL_MAC}", f"cryptography>=49; {NOT_INTEL_MAC}"]
-    # Such a project's scripts and tests may import any library of Quicksand's services.
+    # Include the libraries of Quicksand's own services: scripts and tests of a project from before 1.3 may import them.
     folders = [*own, *(folder for folder in members.services(KIT) if folder != CHASSIS)]
     tools = [*chassis, *members.tools(), *(line for folder in folders for line in members.libraries(folder))]
     with tempfile.TemporaryDirectory() as directory:
@@ -80,7 +81,7 @@ def lock(options: Sequence[str] = ()) -> None:
         pins = {pin[0].rstrip(" \\") for file in (KIT / DEV, *paths()) for pin in PIN.finditer(content(file))}
         together.write_text("\n".join(sorted(pins)))
         locks = {CHECKOUT / DEV: _compile([*tools, *members.group("dev")], *options, "-o", str(together))}
-        within = ("-c", together.as_uri())  # uv splits this option's value at blanks
+        within = ("-c", together.as_uri())  # pass a URI, because uv would split a path at its spaces
         locks[CHECKOUT / TOOLS] = _compile(tools, *within)
         distinct = {lines: _compile([*chassis, *lines], *within) for lines in set(own.values())}
     for file, text in (locks | {service / TOOLS: distinct[lines] for service, lines in own.items()}).items():

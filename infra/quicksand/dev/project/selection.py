@@ -1,7 +1,8 @@
-"""Selects the generated files that a project commits, and makes its images get the others at build time.
+"""Selects the generated files that a project keeps in git. The project's images get the other files at build time.
 
-Postgres' scripts come from the pinned version. Without the extra `monitoring`, a build stage renders the dashboards,
-rules and settings, and each monitoring server gets an image with its files in place of their mounts.
+Postgres' scripts come from the pinned version of Quicksand. An *extra* is an optional group of files that a project
+chooses to keep. Without the extra `monitoring`, a build stage renders the dashboards, rules and settings, and each
+monitoring server's files are copied into its image instead of being mounted.
 """
 
 import posixpath
@@ -14,7 +15,7 @@ POSTGRES, TOOLS = "infra/postgres/Dockerfile", "loadtest/Dockerfile"
 MONITORING, JOBS = "infra/compose/monitoring.yml", "infra/compose/jobs.yml"
 POSTGRES_OWN = [f"infra/postgres/{name}" for name in ("postgresql.conf", "pg_hba.conf", "services.sql")]
 ALWAYS = (POSTGRES, "infra/postgres/patroni.yml", *POSTGRES_OWN)
-NEVER = ("infra/postgres/", "infra/compose/secrets/etcd/")  # the second is for Swarm
+NEVER = ("infra/postgres/", "infra/compose/secrets/etcd/")  # omitted unless in ALWAYS; only Swarm needs etcd's secrets
 SHARED_SECRET = "infra/compose/shared-secret."  # noqa: S105  a path
 
 POSTGRES_COPY = re.compile(r"^COPY (infra/postgres/(?!patroni\.yml)(?:.*\\\n)*.*\n)", re.MULTILINE)
@@ -55,6 +56,7 @@ def committed(files: Mapping[str, bytes], chosen: Collection[str]) -> dict[str, 
 
 
 def _from_pinned(copy: re.Match[str]) -> str:
+    """Rewrite a COPY instruction to take Postgres' scripts from the pinned version, plus the project's settings."""
     pinned = f"COPY --from=quicksand --chmod=755 {copy[1].replace('infra/', '/quicksand/infra/')}"
     return pinned + (f"COPY {' '.join(POSTGRES_OWN)} {copy[1].split()[-1]}\n" if POSTGRES_OWN[0] in copy[1] else "")
 
@@ -80,6 +82,7 @@ def _with_monitoring_images(files: Mapping[str, bytes]) -> dict[str, str]:
 
 
 def _unmounted(compose: str) -> str:
+    """Remove from a Compose file the mounts of files that are rendered at build time."""
     return MOUNT.sub(lambda mount: "" if _is_rendered(mount) else mount[0], compose)
 
 

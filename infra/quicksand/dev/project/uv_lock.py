@@ -1,7 +1,7 @@
 """Writes a project's `uv.lock`, starting from the versions that Quicksand was tested with.
 
-uv prefers the versions in an existing lock, the highest first, and departs from them only if a requirement demands it.
-So it gets the starting versions as a lock with only names and versions. Constraints would forbid newer ones.
+uv prefers the versions in an existing lock, the highest first, unless a requirement demands another. So this module
+seeds `uv.lock` with the tested versions before it runs uv. Passing them as constraints would forbid newer versions.
 """
 
 import json
@@ -33,7 +33,10 @@ def is_current() -> bool:
 
 
 def lock(options: Sequence[str] = (), *, at_least_tested: bool = False) -> None:
-    """Run `uv lock`. Of the two sides of a merge conflict, the higher version is kept. Raises `StackError`."""
+    """Run `uv lock`. If the lock has a merge conflict, the higher version wins. Raises `StackError`.
+
+    With `at_least_tested`, a library that is locked below its tested version is upgraded.
+    """
     _reject_undeclared_packages()
     before, variables = workspace.content(workspace.LOCK), uv.lock_settings()
     sides = (workspace.CONFLICT.sub(side, before) for side in (r"\1", r"\2"))
@@ -42,10 +45,11 @@ def lock(options: Sequence[str] = (), *, at_least_tested: bool = False) -> None:
     if not locked:  # an older project that becomes a workspace keeps its versions
         locked = _entries(workspace.content(CHECKOUT / requirements.DEV))
     names = {name for name, _ in locked} | {package.name for package in workspace.packages()}
+    # Tested libraries that the lock does not have yet.
     unused = {key: entry for key, entry in tested.items() if key[0] not in names}
     raised = tested.keys() - locked.keys() - unused.keys() if at_least_tested else set()
     if workspace.packages() and not raised:
-        # Without a change to resolve, uv would leave the added entries in the file.
+        # Do not seed a current lock: uv would have nothing to resolve, and would leave the unused entries in the file.
         start = before if is_current() else "\n".join([before, *unused.values()])
     else:
         start = _minimal_lock(((tested if at_least_tested else unused) | locked).values())
@@ -66,6 +70,7 @@ def _reject_undeclared_packages() -> None:
 
 
 def _entries(requirements_file: str) -> Entries:
+    """Convert the pins of a requirements file to minimal entries of a `uv.lock`."""
     pins = requirements.PIN.findall(requirements_file)
     counts = Counter(name for name, _, _ in pins)
     return {

@@ -21,7 +21,8 @@ HEAD = """\
 #   docker compose run --rm tools demo    sends requests, and verifies the invariants
 """
 GENERATED = ("compose.yaml", ".env")
-ALWAYS = ("LICENSE", "infra/compose")  # includes the passwords and the containers' common environment
+# Bundled even if no container mounts them; infra/compose has the passwords and the common environment.
+ALWAYS = ("LICENSE", "infra/compose")
 EXCLUDED = (":(exclude)*/tests/*", ":(exclude)infra/compose/*.yml")  # compose.yaml replaces these Compose files
 
 
@@ -42,7 +43,7 @@ def write(image: Callable[[str], str]) -> Path:
 
 
 def released(document: Document, image: Callable[[str], str]) -> Document:
-    """Rewrite the Compose document so that its images are pulled instead of built."""
+    """Rewrite the Compose document so that its images are pulled instead of built, and drop unused secrets."""
     images = {named: image(named) for named in {one["image"] for one in document["services"].values()}}
     services = {
         name: {key: value for key, value in one.items() if key not in {"build", "pull_policy"}}
@@ -55,7 +56,7 @@ def released(document: Document, image: Callable[[str], str]) -> Document:
 
 
 def settings() -> str:
-    """Return the bundle's .env: our own without the paragraphs on images and builds."""
+    """Return the bundle's .env: the repository's .env without the paragraphs on images and builds."""
     _, *paragraphs = text.read(OFFICIAL).split("\n\n")
     kept = [each for each in paragraphs if "\nIMAGE_" not in each and "\nBUILD_" not in each]
     return "\n\n".join(["# Every line can be overruled from the shell: EDGE_PORT=9080 docker compose up", *kept])

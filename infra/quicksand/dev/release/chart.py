@@ -37,7 +37,7 @@ def write(registry: str) -> list[Path]:
 
 
 def _with_images(values: str, **fields: str) -> str:
-    """Set fields of `image` in values.yaml. It is edited as text to keep the comments that `helm show values` shows."""
+    """Set fields of `image` in values.yaml. Edit the text, to keep the comments that `helm show values` prints."""
     for field, value in fields.items():
         pattern = rf"^(image:\n(?:  .*\n)*?  {field}: )\S+"
         values, count = re.subn(pattern, rf"\g<1>{json.dumps(value)}", values, flags=re.MULTILINE)

@@ -1,4 +1,4 @@
-"""Publishes a release's images: each architecture is pushed from its own host, then all are joined under one tag."""
+"""Publishes a release's images: one host per CPU architecture pushes its builds, then a common tag joins them."""
 
 import json
 import os
@@ -14,7 +14,7 @@ from quicksand.stack import StackError
 
 BUILT_PREFIX = "${COMPOSE_PROJECT_NAME}-"  # the prefix of the images that docker-compose.yml builds
 PUSH_SECONDS = 1200.0
-CONCURRENT_PUSHES = 4  # the engine compresses each layer on one core
+CONCURRENT_PUSHES = 4  # push in parallel, because Docker compresses each layer on one core
 
 
 def push(stack: str, registry: str) -> None:

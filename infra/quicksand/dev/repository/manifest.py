@@ -9,39 +9,39 @@ from pydantic import BaseModel, ValidationError, model_validator
 from quicksand.base.checkout import CHECKOUT
 
 PATH = "tests/suites.toml"
-Tier = Literal["core", "ci", "release", "all"]  # each includes those before it
+Tier = Literal["core", "ci", "release", "all"]  # each tier also runs the suites of the tiers before it
 TIERS: tuple[Tier, ...] = get_args(Tier)
 
 
 class Need(BaseModel, extra="forbid", frozen=True):
-    """A suite's prerequisite: a make target, a command that runs first, or (neither) something the host must have."""
+    """A suite's prerequisite: a make `target`, or a `command` to run first. With neither, it is a host feature."""
 
     target: str = ""
     command: str = ""
 
 
 class Suite(BaseModel, extra="forbid", frozen=True):
-    """A make target. It has a `command` or `lanes`; with neither, the Makefile defines it."""
+    """A test suite, and its make target. Without a `command` or `lanes`, the target is written in the Makefile."""
 
     about: str
-    tier: Tier | None = None  # none for a part of another suite
-    budget_minutes: float = 0  # as measured on two idle cores: reported, never asserted
+    tier: Tier | None = None  # `None` for a suite that only runs as part of another one
+    budget_minutes: float = 0  # the duration on two idle cores; it is reported, never enforced
     replaces: str = ""  # a suite of a lower tier whose tests this one runs, too
-    on_tag: bool = False  # whether the workflow `release` runs it, besides the tier `ci`
-    as_user: bool = False  # whether .ci/run runs it through .ci/as-user
+    on_tag: bool = False  # whether the release workflow runs this suite in addition to the tier `ci`
+    as_user: bool = False  # whether CI runs this suite through the wrapper .ci/as-user
     needs: tuple[str, ...] = ()
     defaults: dict[str, str] = {}  # environment variables that the caller may override
-    command: str = ""  # for the shell; `pytest` stands for that of .venv
+    command: str = ""  # a shell command, in which `pytest` means the pytest of .venv
 
-    # Lanes run side by side, and at most two may run a stack. Each is a sequence of pytest processes, which are written
-    # as `[NAME=value ..] [.ci/as-user] [-m MARKERS] [argument ..]`.
+    # A lane is a sequence of pytest processes. Lanes run in parallel, and at most two may start a stack. A process is
+    # written as `[NAME=value ..] [.ci/as-user] [-m MARKERS] [argument ..]`.
     lanes: tuple[tuple[str, ...], ...] = ()
     # Processes that every lane runs after its own. Each test file goes to the lane that reaches it first, so the lanes
     # end together. These tests start no stack.
     shared: tuple[str, ...] = ()
-    markers: str = ""  # narrows the selection of every process
+    markers: str = ""  # a pytest marker expression that applies to every process
     timed: str = ""  # a process for the tests marked `timed`, which runs alone after the lanes
-    coverage: bool = False  # whether the lanes are measured when TEST_COVERAGE=1
+    coverage: bool = False  # whether TEST_COVERAGE=1 measures the lanes' code coverage
 
 
 class Manifest(BaseModel, extra="forbid", frozen=True):

@@ -1,6 +1,6 @@
 """Generates the make targets, CI jobs and tables of docs/testing.md from tests/suites.toml.
 
-The results are committed, because make and CI start without Python.
+The generated files are kept in git, because make and CI need them before Python is installed.
 """
 
 import re
@@ -10,8 +10,9 @@ from collections.abc import Iterable, Iterator
 from quicksand.dev.repository.manifest import TIERS, Manifest, short_name
 from quicksand.dev.repository.regions import fill
 
+# The command that runs each tier (a cumulative group of suites).
 COMMANDS = {"core": "make test", "ci": ".ci/run", "release": "make test-release", "all": "make test-all"}
-SHORT_MINUTES = 1  # suites up to this budget share a job, because a runner takes longer to set up
+SHORT_MINUTES = 1  # suites this short share one CI job, because setting up a runner takes longer than they do
 
 
 def files(manifest: Manifest) -> dict[str, str]:

@@ -1,4 +1,7 @@
-"""Generates two tables of the manual: the index of the patterns, and the default policies of the guards."""
+"""Generates two tables of the manual: the index of the patterns, and the default policies of the guards.
+
+A guard wraps an outgoing call in timeouts, retries, a bulkhead and a circuit breaker.
+"""
 
 import re
 from collections.abc import Iterator
@@ -46,7 +49,7 @@ def _guard_table() -> Iterator[str]:
     redis_timeout = RedisSettings.model_fields["timeout_seconds"].default
     yield f"| {' | '.join(GUARD_COLUMNS)} |"
     yield "|---" * len(GUARD_COLUMNS) + "|"
-    # An effect's attempts are counted in the database, not by its guard.
+    # An effect (a durable job for an external call) counts its attempts in the database, not in its guard.
     yield _guard_row("an effect: cards, email", effect_guard("unused", EffectSettings()).policy, attempts="durable")
     yield _guard_row("another service: the timeline", peers.POLICY)
     yield _guard_row("Redis: cache, token buckets", redis.policy(redis_timeout))

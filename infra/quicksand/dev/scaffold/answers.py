@@ -27,10 +27,14 @@ RESERVED_NAMES = {
     *("adapter", "attempt", "consumer", "contract", "database", "effect", "event", "model", "performer", "service"),
     *("session", "settings", "status", "table", "verdict", "outcome", "operation", "revision"),
 }
-CLASSES = {"field", "query", "response", "transaction"}  # imported by the template beside the model
+# A model with one of these names would shadow a class that the template imports.
+CLASSES = {"field", "query", "response", "transaction"}
+# The chassis' own tables.
 TABLES = {"effects", "heartbeat", "idempotency", "inbox", "outbox", "parked", "partitions", "quarantine", "suspects"}
 TABLES |= {"members", "timers"}
-GROUPS = {"broker", "rate", "redis", "shedding", "token"}  # settings groups: QS_<effect>_URL would collide with them
+# The chassis' settings groups. An effect (a call to an external system) of such a name would collide with them, through
+# its setting QS_<effect>_URL.
+GROUPS = {"broker", "rate", "redis", "shedding", "token"}
 NAMES_ADVICE = "say what one and several of its rows are called, as in --names grant,grants"
 
 
@@ -81,15 +85,17 @@ def check_service_name(name: str) -> None:
 
 
 def _components() -> set[str]:
-    """Return the names used by Compose, Swarm, the native runtime and the edge. The control room can be renamed."""
-    on_swarm = INFRA / "swarm" / "stack.yml"  # a project has none
+    """Return the component names that Compose, Swarm, the native runtime and the edge already use."""
+    on_swarm = INFRA / "swarm" / "stack.yml"  # only Quicksand's own repository has this file
     swarm = parsed(on_swarm.read_text())["services"] if on_swarm.exists() else {}
     edge = (name for file in (INFRA / "edge").glob("*.cfg") for name in PROXY.findall(file.read_text()))
-    return {*merged()["services"], *swarm, *OFFSETS, *edge, "servers"} - {ROOM}  # servers.env is beside SERVICE.env
+    # "servers" is taken because servers.env lies beside each SERVICE.env. The control room's name is free, because the
+    # control room takes another name if a service needs that one.
+    return {*merged()["services"], *swarm, *OFFSETS, *edge, "servers"} - {ROOM}
 
 
 def new_event(text: str) -> str:
-    """Return a new event's type with its version. Raises `StackError` if it is malformed, or has a publisher."""
+    """Return a new event's type with its version. Raises `StackError` for a malformed or existing type."""
     found = TYPE.fullmatch(text)
     if found is None or found["done"] == "waiting":
         raise StackError(f"'{text}' is no type of event: say what happened to what, as in shipment.dispatched")

@@ -1,4 +1,7 @@
-"""Compares a column's type with its model's. A plain `int`, `str` or `Decimal` leaves the size to the migrations."""
+"""Compares a column's type in the database (`stored`) with its type in the SQLAlchemy model (`declared`).
+
+A model's plain `int`, `str` or `Decimal` matches a column of any size, so that migrations can choose the size.
+"""
 
 import math
 from typing import Any
@@ -8,7 +11,7 @@ from sqlalchemy.dialects.postgresql import JSONB
 
 from quicksand.dev.scaffold import enums
 
-# Postgres does not change the type of a column that a view, trigger, policy or generated column uses.
+# Whether a view, trigger, policy or generated column uses a column. If so, Postgres cannot change the column's type.
 PINNED = sa.text("""
     SELECT count(*) > 0 FROM pg_depend JOIN pg_attribute ON (attrelid, attnum) = (refobjid, refobjsubid)
     WHERE attrelid = to_regclass(quote_ident(:table)) AND attname = :column
@@ -40,9 +43,9 @@ def holds(stored: Any, declared: Any) -> bool:
 
 
 def same_kind(stored: Any, declared: Any) -> bool:
-    """Whether both column types map to the same Python type. An unknown one matches anything."""
+    """Whether both column types map to the same Python type. An unknown type matches anything."""
     if any(isinstance(stored, each) and isinstance(stored_as(declared), each) for each in (sa.Numeric, sa.Float)):
-        return True  # `asdecimal` only converts what is read
+        return True  # ignore `asdecimal`: it changes the Python type, but not the column
     try:
         kinds = {str if isinstance(each, sa.Enum) else each.python_type for each in (stored, stored_as(declared))}
     except NotImplementedError:

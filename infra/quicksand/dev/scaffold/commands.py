@@ -1,4 +1,7 @@
-"""Adds, copies, removes and exports services. Each command prints what it does, and what to do next."""
+"""Adds, copies, removes and exports services. Each command prints what it does, and what to do next.
+
+Each change is first made in a `Trial`, a temporary copy of the checkout, and is applied only if it succeeds there.
+"""
 
 import re
 import shutil
@@ -19,7 +22,7 @@ from quicksand.dev.scaffold.trial import Changes, Trial, apply, files
 from quicksand.topology.contracts import load
 
 _print = partial(print, flush=True)
-IN_PROJECT = KIT != CHECKOUT
+IN_PROJECT = KIT != CHECKOUT  # false in Quicksand's own repository
 NEXT = """next:
   {test:<44} # its own tests
   quicksand up                                 # starts it with the others
@@ -35,14 +38,14 @@ def new(answers: Answers, *, dry_run: bool) -> None:
 
 
 def copy(plan: Plan, *, dry_run: bool) -> None:
-    """Create a service by copying one of the pinned version. Raises `StackError`."""
+    """Create a service by copying one of Quicksand's own services. Raises `StackError`."""
     _print(f"making services/{plan.name} from Quicksand's {plan.recipe.name}, in a copy of the repository")
     try:
         add(plan.name, lambda trial: writing.make(trial.root, trial.python, plan), dry_run=dry_run, page="templates")
     except StackError as error:
         if f"{plan.name} cannot read what" not in str(error):
             raise
-        # The check's own advice is about code that does not exist yet.
+        # Replace the contract check's message, which advises changing code that has not been written yet.
         raise StackError(
             f"{plan.name} would need fields that the committed events lack: run quicksand generate and commit first"
         ) from None
@@ -53,7 +56,10 @@ def copy(plan: Plan, *, dry_run: bool) -> None:
 
 
 def add(name: str, write: Callable[[Trial], None], *, dry_run: bool, page: str = "services") -> None:
-    """Add the service that `write` puts into a trial, and generate. `page` is its how-to guide. Raises `StackError`."""
+    """Add the service that `write` creates in a trial, and regenerate the files. Raises `StackError`.
+
+    `page` names the how-to guide that the final message refers to.
+    """
     with Trial.begin() as trial:
         write(trial)
         _print("generating what comes of it")
@@ -63,7 +69,7 @@ def add(name: str, write: Callable[[Trial], None], *, dry_run: bool, page: str =
     if dry_run:
         _print("nothing was written")
         return
-    # In a project, generated files hold no text of the user's.
+    # Skip this check in a project: there, generated files contain nothing that the user has written.
     if not IN_PROJECT and (uncommitted := _uncommitted(path for path in changes if path.exists())):
         raise StackError(
             f"{uncommitted[0].relative_to(CHECKOUT)} has changes that are not committed, and would get those of the new"
@@ -108,7 +114,10 @@ def remove(names: Sequence[str], *, dry_run: bool) -> None:
 
 
 def _reject_if_consumed(names: Sequence[str]) -> None:
-    """Reject the removal if another service consumes their events. Their own code may be broken, so is not imported."""
+    """Raise `StackError` if another service consumes events of the services to remove.
+
+    Only the remaining services are imported, because the code of those to remove may be broken.
+    """
     vhosts = {DECLARED[name].vhost: name for name in names}
     for contract in load({name: service for name, service in DECLARED.items() if name not in names}):
         for type_, vhost in contract.homes.items():
@@ -145,7 +154,8 @@ def export(name: str, destination: Path, repository: str | None = None) -> None:
         trial.python("-m", "quicksand.dev.scaffold.repository", name, str(made), chassis)
         wheel = ("--wheel", "--no-config", "--no-create-gitignore", "--out-dir", str(made / "wheels"))
         trial.python("-m", "uv", "build", "--quiet", *wheel, dependency.FOLDER)
-        partial = destination.with_name(f".{destination.name}.partial")  # a move to another disk copies
+        # Copy beside the destination, then rename, because a move across disks is not atomic.
+        partial = destination.with_name(f".{destination.name}.partial")
         try:
             shutil.copytree(made, partial)
             partial.rename(destination)
@@ -165,7 +175,7 @@ def _require_known(name: str, known: Mapping[str, Service]) -> None:
 
 def _reject_uncommitted(trial: Trial, folder: Path) -> None:
     """Reject the removal if a file would be lost: one that is neither committed nor reproducible from the template."""
-    if nested := next(folder.rglob(".git"), None):  # git reports none of its files
+    if nested := next(folder.rglob(".git"), None):  # `git status` omits the files of a nested repository
         raise StackError(f"{nested.parent.relative_to(CHECKOUT)} is a repository of its own: move it away first")
     found = _uncommitted([folder])
     uncommitted = [*files(folder).values()] if found is None else found

@@ -15,19 +15,20 @@ CHECKS = sa.text("""
     SELECT conname AS name, pg_get_expr(conbin, conrelid, true) AS condition
     FROM pg_constraint WHERE contype = 'c' AND conrelid = to_regclass(quote_ident(:table)) ORDER BY conname
 """)
-CASTS = re.compile(r"::(?:text|character varying)(?:\[\])?")  # they change when Postgres parses a condition again
+# Casts to ignore, because they change when Postgres parses a condition again.
+CASTS = re.compile(r"::(?:text|character varying)(?:\[\])?")
 CHECKS_OF_COLUMNS = sa.text("""
     SELECT conname, attname FROM pg_constraint JOIN pg_attribute ON attrelid = conrelid AND attnum = ANY (conkey)
     WHERE contype = 'c' AND conrelid = to_regclass(quote_ident(:table))
 """)
 LITERAL = r"'(?:[^']|'')*'"
-PROBE = "chassis_probe"
+PROBE = "chassis_probe"  # the name of a temporary constraint, added to see how Postgres prints a condition
 
 
 def changes(
     connection: sa.Connection, models: sa.MetaData, ignored: Collection[str]
 ) -> tuple[list[ops.MigrateOperation], list[str]]:
-    """The operations that allow new members of enums, and notes for the migration's author."""
+    """Return operations that widen CHECK constraints for new enum members, and notes for the migration's author."""
     operations: list[ops.MigrateOperation] = []
     notes: list[str] = []
     for (_, name), key in sorted(sa.inspect(connection).get_multi_pk_constraint().items()):
@@ -37,9 +38,10 @@ def changes(
         notes += [*table.changed_key(key["constrained_columns"]), *table.new_checks()]
         for column, members, statement in table.new_members():
             if stored_as(column.type).create_constraint:
-                operations.append(ops.ExecuteSQLOp(statement.replace(":", r"\:")))  # a colon begins a parameter
+                # Escape colons, which SQLAlchemy takes for bind parameters.
+                operations.append(ops.ExecuteSQLOp(statement.replace(":", r"\:")))
                 notes.append(f"older code cannot read {members} from {column}: write it only after this deployment")
-            else:  # a migration's own constraint may be narrow on purpose
+            else:  # a hand-written constraint may be narrow on purpose, so only suggest the change
                 notes.append(f"{MANUAL}a check of {column} rejects {members}. Put into a migration: {statement}")
     return operations, notes
 
@@ -54,6 +56,7 @@ class _Table:
         self._stored = self._checks()
 
     def changed_key(self, stored: list[str]) -> Iterator[str]:
+        """Yield a note if the model's primary key differs from the database's."""
         declared = [column.name for column in self._model.primary_key]
         if stored and declared and {*stored} != {*declared}:
             yield (
@@ -63,6 +66,7 @@ class _Table:
             )
 
     def new_checks(self) -> Iterator[str]:
+        """Yield a note for each CHECK constraint that the model has and the database lacks."""
         declared = {each for owner in (self._model, *self._model.columns) for each in owner.constraints}
         # Checks that an enum type created are compared in `new_members` instead.
         checks = [each for each in declared if isinstance(each, sa.CheckConstraint) and not each._type_bound]  # noqa: SLF001  as Alembic does
@@ -84,7 +88,7 @@ class _Table:
                     yield from self._maybe_replaced(condition, undeclared)
 
     def _maybe_replaced(self, condition: str, undeclared: set[str]) -> Iterator[str]:
-        """A note for each of the `undeclared` checks that shares a column with the condition."""
+        """Yield a note for each check that is only in the database (`undeclared`) and uses a column of `condition`."""
         rows = self._connection.execute(CHECKS_OF_COLUMNS, {"table": self._model.name})
         related = {name for name, column in rows if re.search(rf"\b{re.escape(column)}\b", condition)}
         for name in sorted(related & undeclared):
@@ -110,7 +114,7 @@ class _Table:
         return {row.name: CASTS.sub("", row.condition) for row in rows}
 
     def _normalized(self, condition: str) -> str | None:
-        """The condition as Postgres prints it, or `None` if it needs something new, such as a column."""
+        """Return the condition as Postgres prints it, or `None` if it is not valid yet, as with a new column."""
         savepoint = self._connection.begin_nested()
         try:
             self._connection.exec_driver_sql(self._statement(PROBE, condition))

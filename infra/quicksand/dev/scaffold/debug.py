@@ -23,8 +23,8 @@ from quicksand.runtimes.docker import containers
 from quicksand.stack import Stack, StackError
 
 POLL_SECONDS = 0.3  # between checks for changed files
-STOP_SECONDS = 10.0  # then it is killed: a service stopped at a breakpoint does not exit by itself
-# A process at a breakpoint sends no heartbeat, and the broker would redeliver its events.
+STOP_SECONDS = 10.0  # the wait before SIGKILL, because a service that is stopped at a breakpoint does not exit
+# A process at a breakpoint sends no heartbeat. Lengthen the interval, or the broker would redeliver events.
 FOR_BREAKPOINTS = {"QS_BREAKPOINTS": "true", "QS_BROKER_HEARTBEAT_SECONDS": "3600"}
 
 _print = partial(print, flush=True)
@@ -50,7 +50,7 @@ def debug(stack: Stack, name: str) -> None:
 
 
 def _variables(stack: Stack, name: str) -> dict[str, str]:
-    """Return the service's environment on this host. It reaches containers through their published ports."""
+    """Return the environment for running the service on this host, with the containers' published ports."""
     if stack.runtime == "native":
         return stack.variables(name)
     if stack.runtime != "compose" or containers.in_production(stack.name):
@@ -106,7 +106,7 @@ def _modification_times(name: str) -> dict[Path, int]:
     found = {}
     for package in (CHECKOUT / "services" / name / name, CHASSIS / "chassis"):
         for file in package.rglob("[!.#]*[!~]"):
-            with suppress(FileNotFoundError):  # an editor is replacing it
+            with suppress(FileNotFoundError):  # an editor may be replacing the file
                 if file.is_file() and "__pycache__" not in file.parts:
                     found[file] = file.stat().st_mtime_ns
     return found

@@ -21,9 +21,10 @@ RUN python3 -m zipfile --extract /wheels/quicksand_chassis-*.whl /wheel
 
 
 def address(repository: str | None = None, checkout: Path = CHECKOUT) -> str:
-    """Return pip's URL for this checkout's chassis: at its version's tag if unchanged since then, else at this commit.
+    """Return pip's URL for the chassis: at the release tag if the chassis is unchanged since, else at this commit.
 
-    The repository is by default `origin` if that has the commit, else the checkout. Without git, it is the folder.
+    `repository` defaults to the remote `origin` if the commit was pushed there, and else to the local checkout.
+    Without git, the URL is that of the chassis' folder.
     """
     commit = _git(checkout, "rev-parse", "HEAD") if (checkout / ".git").exists() else None
     if commit is None and repository is None:
@@ -52,7 +53,7 @@ def depend(repository: Path, source: str) -> None:
 
 
 def _url(repository: str) -> str:
-    """Normalize a repository's address to a URL for pip. Credentials are removed, because it gets committed."""
+    """Normalize a repository's address to a URL for pip. Credentials are removed: the URL goes into git."""
     if scp := SCP.fullmatch(repository):
         return f"ssh://{scp[1]}/{scp[2]}"
     if "://" in repository:

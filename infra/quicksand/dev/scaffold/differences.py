@@ -1,6 +1,8 @@
 """Finds the operations that migrate a service's tables to its models: Alembic's autogenerate, plus expand/contract.
 
-Indexes, constraints and exact types may exist only in migrations and not in the models, so these are never removed.
+Indexes, constraints and exact types may be declared in migrations alone, so one that no model has is never removed.
+"Older code" means the service's previous version, which keeps running during a rolling deployment. A migration's
+`compatible_from` declares that older code still works after the migration.
 """
 
 import json
@@ -40,7 +42,10 @@ class Intent:
 
 @dataclass
 class Differences:
-    """A migration's `operations`, and `notes` on omitted or manual steps. `contracts`: older code would break."""
+    """A migration's `operations`, and `notes` on omitted or manual steps.
+
+    `contracts` is true if the migration contracts the schema, and so breaks older code.
+    """
 
     operations: list[ops.MigrateOperation] = field(default_factory=list)
     notes: list[str] = field(default_factory=list)
@@ -66,7 +71,8 @@ class Differences:
             found = produce_migrations(MigrationContext.configure(connection, opts=options), models).upgrade_ops
         assert found is not None
         proposed = [each for group in found.ops for each in getattr(group, "ops", [group])]
-        proposed.sort(key=lambda each: isinstance(each, ops.DropTableOp))  # after the columns that refer to them
+        # Drop tables last, after the columns that refer to them.
+        proposed.sort(key=lambda each: isinstance(each, ops.DropTableOp))
         renames.reject_likely(connection, proposed, intent.new)
         _reject_changed_indexes(proposed)
         new = {each.table_name for each in proposed if isinstance(each, ops.CreateTableOp)}
@@ -118,7 +124,7 @@ class Differences:
         self.operations.append(operation)
         if is_new:
             return
-        self.contracts |= operation.unique  # older code does not expect its errors
+        self.contracts |= operation.unique  # older code does not expect the new index's unique violations
         table, sql = operation.table_name, str(sa.schema.CreateIndex(operation.to_index()).compile(dialect=DIALECT))
         added = [each for each in self.operations if isinstance(each, ops.AddColumnOp) and each.table_name == table]
         if any(re.search(rf"\b{re.escape(each.column.name)}\b", sql.partition("(")[2]) for each in added):
@@ -128,6 +134,7 @@ class Differences:
         self.notes.append(f"if {table} is large, {advice}: {sql.replace(' INDEX ', ' INDEX CONCURRENTLY ', 1)}")
 
     def _retype(self, connection: sa.Connection, operation: ops.AlterColumnOp) -> None:
+        """Widen a column's type if that needs no table rewrite. Otherwise add a note."""
         table, column = operation.table_name, operation.column_name
         types: tuple[Any, Any] = operation.existing_type, operation.modify_type
         if statement := column_types.widening(connection, table, column, *types):
@@ -150,7 +157,7 @@ class Differences:
             )
 
     def _keep_unused_column(self, table: str, column: sa.Column[Any]) -> None:
-        """Keep a column that left the models, for older code. The new code must be able to insert without it."""
+        """Keep a column that no model has, for older code. Make it nullable if inserts would need a value."""
         if not column.nullable and column.server_default is None:
             self._allow_null(table, column.name)
         self.notes.append(UNUSED.format(f"{table}.{column.name}"))
@@ -182,7 +189,8 @@ def _column_to_add(operation: ops.AddColumnOp) -> sa.Column[Any]:
         default = _constant(name, column)
     # Postgres evaluates `now()` once for all existing rows, because it is not volatile.
     is_call = isinstance(default, sa.ClauseElement) and "(" in str(default) and str(default).lower() != "now()"
-    if is_call or (column.server_default is not None and default is None):  # or an identity, or a generated column
+    # The second case is an identity or a generated column.
+    if is_call or (column.server_default is not None and default is None):
         raise StackError(f"{name} has a computed default, which may rewrite the table: give it a constant one, or none")
     if default is None and not column.nullable:
         raise StackError(f"{name} has no value for existing rows: give it a constant default, or allow None")
@@ -212,9 +220,10 @@ def _new_sequences(connection: sa.Connection, models: sa.MetaData) -> Iterator[o
 def _new_defaults(
     connection: sa.Connection, models: sa.MetaData, ignored: Collection[str]
 ) -> Iterator[ops.MigrateOperation]:
-    """Add each `server_default` that only the model has. Existing defaults are not compared: Postgres rewrites them.
+    """Yield an operation for each `server_default` that the model has and the column lacks.
 
-    Alembic's hook for this comparison fails on a table with an identity or a generated column.
+    Existing defaults are not compared, because Postgres rewrites their text. Alembic's own comparison is not used,
+    because it fails on a table with an identity or a generated column.
     """
     for (_, table), columns in sorted(sa.inspect(connection).get_multi_columns().items()):
         for stored in columns if table in models.tables and table not in ignored else ():

@@ -12,7 +12,9 @@ Document = dict[str, Any]
 
 ID = "01900000-0000-7000-8000-000000000000"
 TIME = "2100-01-01T00:00:00Z"  # in the future, so that no deadline in a sample has passed
-CUSTOM = PROJECT.module("export")  # it may have SAMPLES, values by field, and FIRST_STEPS, shell lines by service
+# The project's optional module `export`. It may define SAMPLES (sample values by field name) and FIRST_STEPS (shell
+# lines by service).
+CUSTOM = PROJECT.module("export")
 BY_NAME = {"customer": "me", **getattr(CUSTOM, "SAMPLES", {})}
 BY_FORMAT = {"uuid": ID, "date-time": TIME, "date": TIME[:10], "time": "09:00:00", "duration": "PT1H", "decimal": "1"}
 BY_TYPE = {"string": "sample", "integer": 4500, "number": 1.5, "boolean": True, "array": [], "null": None}
@@ -39,7 +41,7 @@ def first_steps(name: str) -> str:
 
 
 def shown_at(name: str) -> str:
-    """Guess from the service's routes a URL path that shows the subject `$id`."""
+    """Guess the URL path whose GET returns one of the service's rows, with `$id` in place of the row's id."""
     root = next(iter(SERVICES[name].paths), "/")
     for path, operations in sorted(_routes(name)["paths"].items(), key=lambda each: each[0].count("/")):
         parameters = operations.get("get", {}).get("parameters", [])

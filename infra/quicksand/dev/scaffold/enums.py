@@ -28,9 +28,9 @@ def native(type_: Any) -> sa.Enum | None:
 
 
 def changes(connection: sa.Connection, models: sa.MetaData) -> tuple[list[ops.MigrateOperation], list[str]]:
-    """The operations that create the models' missing types and values, and notes for the migration's author.
+    """Return the operations that create the models' missing enum types and values, and notes for the author.
 
-    Raises `StackError` for an enum without a name, or for two different ones with the same name.
+    Raises `StackError` for an enum without a name, or for two different enums with the same name.
     """
     stored = {row[0]: row[1] for row in connection.execute(STORED)}
     statements, notes = [], []
@@ -42,11 +42,13 @@ def changes(connection: sa.Connection, models: sa.MetaData) -> tuple[list[ops.Mi
         for position, value in enumerate(values):
             if value not in stored[name]:
                 later = [each for each in values[position:] if each in stored[name]]
-                place = f" BEFORE {literals(later[:1])}" if later else ""  # Postgres sorts by position
+                # Keep the model's order, by which Postgres sorts the values.
+                place = f" BEFORE {literals(later[:1])}" if later else ""
                 statements.append(f"ALTER TYPE {quoted} ADD VALUE {literals([value])}{place}")
                 notes.append(NEW_VALUE.format(value, name))
         notes += [OLD_VALUE.format(value, name) for value in stored[name] if value not in values]
-    return [ops.ExecuteSQLOp(each.replace(":", r"\:")) for each in statements], notes  # a colon begins a parameter
+    # Escape colons, which SQLAlchemy takes for bind parameters.
+    return [ops.ExecuteSQLOp(each.replace(":", r"\:")) for each in statements], notes
 
 
 def _declared(models: sa.MetaData) -> dict[str, list[str]]:

@@ -36,18 +36,18 @@ from quicksand.dev.scaffold.constraints import MANUAL
 from quicksand.dev.scaffold.differences import DIALECT, Differences, Intent
 from quicksand.runtimes.native.temporary import temporary_postgres
 
-NOT_IMPORTED = ("app", "__main__", "migrations")  # they run something, or have no model
+NOT_IMPORTED = ("app", "__main__", "migrations")  # these modules have side effects on import, or define no model
 CHASSIS_SQL = "".join([tables.TABLES, *sidecar.STATEMENTS, *(each.sql for each in chassis_migrations.known())])
 CHASSIS_TABLES = {
     *re.findall(r"CREATE TABLE (?:IF NOT EXISTS )?(\w+)", CHASSIS_SQL),
     *("alembic_version", "applied_migrations", "chassis_migrations"),
 }
-# Partitions, and the tables of extensions.
+# Tables that need no model: partitions, and the tables of extensions.
 WITHOUT_MODEL = sa.text("""
     SELECT relname FROM pg_class WHERE relispartition OR oid IN (SELECT objid FROM pg_depend WHERE deptype = 'e')
 """)
 ONE_REGISTRY = "which its base does not know: give that base `registry=Base.registry`, with the chassis' `Base`"
-MAX_DESCRIPTION = 110  # characters: it is the first line of the file
+MAX_DESCRIPTION = 110  # characters; the description must fit on the first line of the migration's file
 TEMPLATE = '''"""{description}"""
 
 import sqlalchemy as sa
@@ -65,7 +65,7 @@ def upgrade() -> None:
 
 
 def models_of(service: str) -> sa.MetaData:
-    """The tables that the service's modules declare, on any base. Imports those modules. Raises `StackError`."""
+    """Import the service's modules, and return their tables from all declarative bases. Raises `StackError`."""
     for module in pkgutil.walk_packages(importlib.import_module(service).__path__, f"{service}."):
         if module.name.split(".")[1] not in NOT_IMPORTED:
             importlib.import_module(module.name)
@@ -75,11 +75,12 @@ def models_of(service: str) -> sa.MetaData:
         return own
     merged = sa.MetaData()
     for table in {**others, **own.tables}.values():
-        if is_sidecar and table.schema:  # the application's
+        if is_sidecar and table.schema:  # a table of the host application, which a sidecar does not migrate
             continue
         for key in table.foreign_keys:
             try:
-                _ = key.column  # after the merge it would resolve, but the service's first flush would fail
+                # Resolve the key before the merge, which would hide an error that fails the service's first flush.
+                _ = key.column
             except sa.exc.NoReferenceError:
                 raise StackError(f"{key.parent} refers to {key.target_fullname}, {ONE_REGISTRY}") from None
         merged.naming_convention = table.metadata.naming_convention
@@ -147,7 +148,7 @@ async def _compare(service: str, models: sa.MetaData, address: str, intent: Inte
 
 
 def _rendered(operations: list[ops.MigrateOperation]) -> tuple[str, set[str]]:
-    """Render the operations as Python code. Also return the third-party modules of its types, such as pgvector."""
+    """Render the operations as Python code. Also return the third-party modules to import, such as pgvector."""
     modules: set[str] = set()
     render_item = partial(_render_type, modules)
     context = MigrationContext.configure(dialect=DIALECT)
@@ -156,12 +157,12 @@ def _rendered(operations: list[ops.MigrateOperation]) -> tuple[str, set[str]]:
 
 
 def _render_type(modules: set[str], kind: str, item: Any, context: Any) -> str | Literal[False]:
-    """Render a column type for Alembic. A custom type becomes its stored type: migrations import no service code."""
+    """Render a column type for Alembic. Custom types are unwrapped, because migrations import no service code."""
     if kind != "type":
         return False
     if (stored := stored_as(item)) is not item:
         return render._repr_type(stored, context)  # noqa: SLF001  no public way
-    if (enum := enums.native(item)) is not None:  # an earlier statement creates it, once for all columns
+    if (enum := enums.native(item)) is not None:  # an earlier statement creates the enum type, so the column must not
         existing = f"postgresql.ENUM(name={enum.name!r}, create_type=False)"
         return existing if enum is item else f"sa.ARRAY({existing})"
     if not (module := type(item).__module__).startswith("sqlalchemy."):

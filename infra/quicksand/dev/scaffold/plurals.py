@@ -4,7 +4,7 @@ import re
 
 Rules = tuple[tuple[str, str], ...]  # (ending, replacement); the first match wins
 
-PLURAL = re.compile(r"(?<![sui])(?<!alia)s$")  # not: address, bonus, analysis
+PLURAL = re.compile(r"(?<![sui])(?<!alia)s$")  # matches a plural ending, but not address, bonus or analysis
 TO_SINGULAR: Rules = ((r"(?<=\w\w)ies$", "y"), (r"(ss|x|zz|[^a]ch|[eo]ach|sh|[^aeo]us|alias)es$", r"\1"), (r"s$", ""))
 TO_PLURAL: Rules = ((r"(?<![aeiou])y$", "ies"), (r"(?<=s)is$", "es"), (r"(s|x|z|ch|sh)$", r"\1es"), (r"$", "s"))
 

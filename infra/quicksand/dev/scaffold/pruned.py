@@ -12,7 +12,7 @@ from quicksand.base.project import PROJECT
 from quicksand.base.simulators import SIMULATORS
 from quicksand.topology.files import Definitions, Row
 
-OPERATORS = ("monitor", "topology")  # the broker's users beside the services
+OPERATORS = ("monitor", "topology")  # the broker's users that are not services
 HEAD = "# The service with its servers: docker compose up --wait. Images, ports and the secrets' path are in .env.\n"
 PORTS = '    ports: ["127.0.0.1:${HTTP_PORT}:8080"]\n'
 ENVIRONMENT = "# Settings for `docker compose`. A variable in the shell overrides a line.\n"
@@ -21,7 +21,8 @@ REGION_MARKER = re.compile(r"^ *# (?:generated: |end of generated).*\n", re.MULT
 SECTION = re.compile(r"^(?:#.*\n)*^([a-z][\w-]*):.*\n(?:^(?:[ ].*)?\n)*", re.MULTILINE)
 ENTRY = re.compile(r"(?:^(?:  #.*)?\n)*^  ([\w-]+):.*\n(?:^    .*\n)*", re.MULTILINE)  # including the comments above it
 MOUNTED = re.compile(r"^ +- (\.[^:]+):.*\n", re.MULTILINE)
-FRONTENDS = re.compile(r'^ +volumes: \["(\.[^:]+):/sources/.*\n', re.MULTILINE)  # the job `secrets` checks them
+# Mounts of frontend folders, which the Compose job `secrets` checks.
+FRONTENDS = re.compile(r'^ +volumes: \["(\.[^:]+):/sources/.*\n', re.MULTILINE)
 INCLUDED = re.compile(r"^ +- (\S+\.yml)\b.*\n", re.MULTILINE)
 EXTENDED = re.compile(r"extends: .*service: (\w+)")
 
@@ -29,7 +30,8 @@ EXTENDED = re.compile(r"extends: .*service: (\w+)")
 def write_compose(generated: Mapping[str, str], name: str, out: Path) -> None:
     """Write the Compose files and .env with only this service and its dependencies. The service gets a host port.
 
-    `generated` has the files that differ from the checkout's. `out` has everything that containers mount.
+    `generated` has freshly generated files, by path, to use instead of the checkout's. The directory `out` must already
+    contain every file that a container mounts, because mounts of missing files are removed.
     """
     ours = texts(lambda path: generated.get(path) or HERE(path))
     services: dict[str, Any] = merged(ours.__getitem__)["services"]
@@ -64,7 +66,8 @@ def keeping(text: str, **kept: set[str]) -> str:
 def entries(section: str, keep: Callable[[str], bool]) -> str:
     """Keep only the section's entries whose name satisfies `keep`."""
     pruned = ENTRY.sub(lambda entry: entry[0] if keep(entry[1]) else "", section)
-    return pruned if ENTRY.search(pruned) else re.sub(r"^([\w-]+):$", r"\1: {}", pruned, flags=re.MULTILINE)  # not null
+    # Write an empty section as `{}`, because YAML would read it as null.
+    return pruned if ENTRY.search(pruned) else re.sub(r"^([\w-]+):$", r"\1: {}", pruned, flags=re.MULTILINE)
 
 
 def without_missing(line: re.Pattern[str], text: str, directory: Path) -> str:

@@ -11,7 +11,8 @@ from quicksand.base.errors import StackError
 from quicksand.dev.scaffold.column_types import same_kind
 
 SIMILAR = 0.7  # the minimum similarity of two names, or of two tables' column lists
-# Such columns are often in no model on purpose, so an equal type alone is no sign of a rename.
+# Finds the columns that triggers set. Models often omit these on purpose, so a new column of the same type does not
+# suggest a rename.
 SET_BY_TRIGGERS = sa.text(r"""
     SELECT relname || '.' || (regexp_matches(prosrc, 'NEW\.(\w+)\s*:=', 'gi'))[1]
     FROM pg_trigger JOIN pg_proc ON pg_proc.oid = tgfoid JOIN pg_class ON pg_class.oid = tgrelid
@@ -21,11 +22,15 @@ SET_BY_TRIGGERS = sa.text(r"""
 def apply(
     connection: sa.Connection, models: sa.MetaData, ignored: Collection[str], renames: Collection[str]
 ) -> list[ops.MigrateOperation]:
-    """Rename in the connection's transaction, so that the comparison finds only the rest. Raises `StackError`."""
+    """Apply the `--rename` options in the open transaction, and return their operations. Raises `StackError`.
+
+    A later comparison with the models then finds only the other differences.
+    """
     quote = connection.dialect.identifier_preparer.quote
     declared = {*models.tables, *(f"{name}.{each.name}" for name, table in models.tables.items() for each in table.c)}
     operations: list[ops.MigrateOperation] = []
-    for rename in sorted(renames, key=lambda each: "." in each):  # a column is named by its table's new name
+    # Tables first: a column's option uses its table's new name.
+    for rename in sorted(renames, key=lambda each: "." in each):
         old, _, new = rename.partition("=")
         table, _, column = old.partition(".")
         stored = {*_stored(connection, ignored)}

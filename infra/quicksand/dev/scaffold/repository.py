@@ -1,7 +1,7 @@
 """`python -m quicksand.dev.scaffold.repository NAME DIRECTORY CHASSIS`: write one service as a repository of its own.
 
-It runs in a copy of the checkout in which no other service is declared, so the generated files cover only this one. The
-Compose files are ours without the components that it does not need. CHASSIS is pip's URL for the chassis.
+Run it in a copy of the checkout that declares only the service NAME, so that the generated files cover no other.
+The Compose files are Quicksand's, without the components that NAME does not need. CHASSIS is pip's URL for the chassis.
 """
 
 import json
@@ -71,14 +71,17 @@ def main() -> None:
 
 
 def include_tools(compose: Path) -> None:
-    """Include the exported repository's own tools.yml, which replaces ours, in the Compose file."""
+    """Make the Compose file include the tools.yml that the repository template supplies."""
     before, jobs, after = compose.read_text().partition("      - infra/compose/jobs.yml")
     assert jobs
     compose.write_text(f"{before}      - infra/compose/tools.yml       # a token, and a sample event\n{jobs}{after}")
 
 
 def copy(source: Path, target: Path, *, tests: bool) -> None:
-    """Copy a file or a folder, without checks, operations or (unless `tests`) tests: most need several services."""
+    """Copy a file or a folder, without the subfolders `checks`, `NAME_ops` and (unless `tests`) `tests`.
+
+    Most of the code in those subfolders needs several services.
+    """
     if source.is_file():
         target.parent.mkdir(parents=True, exist_ok=True)
         shutil.copy(source, target)
@@ -93,7 +96,7 @@ def without_dead_links(page: Path) -> str:
 
 
 def locked(name: str) -> Iterator[str]:
-    """Yield the hashed requirements that the service's tests need in addition to its own."""
+    """Yield the hashed requirements that the tests need, except those that the service's own lock file has."""
     existing = set(entries(CHECKOUT / "services" / name / "requirements.txt"))
     wanted = set().union(*map(installed, TESTING)) - existing
     yield from (text for each, text in entries(CHECKOUT / "requirements-dev.txt").items() if each in wanted)

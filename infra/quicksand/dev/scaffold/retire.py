@@ -18,12 +18,13 @@ DATABASES = """
     SELECT datname || ' ' || pg_size_pretty(pg_database_size(datname)) FROM pg_database
     WHERE pg_get_userbyid(datdba) = '{0}_owner'
 """
-STATISTICS_SECONDS = 15.0  # the broker counts consumers every 5 s, also those of a process that has just ended
+# The broker updates its consumer counts only every 5 s, so a stopped process may still be counted.
+STATISTICS_SECONDS = 15.0
 Leftover = tuple[str, Callable[[], object]]  # a description, and the function that removes it
 
 
 def retire(stack: Stack, service: str, *, volumes: bool) -> None:
-    """List a service's leftovers, ask for confirmation, and remove them. Its database stays, locked, unless `volumes`.
+    """List a service's leftovers, and remove them on confirmation. The database is dropped only with `volumes`.
 
     Raises `StackError` if the service is still declared or running, has left nothing, or the user does not confirm.
     """
@@ -46,7 +47,7 @@ def retire(stack: Stack, service: str, *, volumes: bool) -> None:
 
 
 def _in_broker(broker: Management, service: str) -> Iterator[Leftover]:
-    """Yield the leftovers in RabbitMQ. The user is last, because the other leftovers are identified through it."""
+    """Yield the leftovers in RabbitMQ. The RabbitMQ user comes last, because a rerun finds the rest by that user."""
     declared, live = read_definitions(), broker.get("definitions")
     if service not in leftovers.removed_services(declared, live):
         return
@@ -66,7 +67,8 @@ def _in_broker(broker: Management, service: str) -> Iterator[Leftover]:
             yield f"policy {name} in vhost {vhost}", partial(broker.delete, "policies", vhost, name)
     for grant in live["permissions"]:
         has_published = grant["user"] == service and grant["write"] != "^$"
-        if has_published and grant["vhost"] not in vhosts_of(declared):  # a successor may have taken it over
+        # Keep a vhost that another service now declares.
+        if has_published and grant["vhost"] not in vhosts_of(declared):
             yield f"vhost {grant['vhost']}", partial(broker.delete, "vhosts", grant["vhost"])
     yield f"user {service} of RabbitMQ", partial(broker.delete, "users", service)
 
@@ -76,7 +78,7 @@ def _consumers(broker: Management, service: str) -> int:
 
 
 def _in_servers(stack: Stack, service: str, *, volumes: bool) -> Iterator[Leftover]:
-    """Yield the leftovers in Redis and Postgres. Roles are dropped with their database, or else lose their login."""
+    """Yield the leftovers in Redis and Postgres. Without `volumes`, Postgres roles only lose their login."""
     if service in stack.control("redis", "ACL", "USERS").split():
         yield f"user {service} of Redis", partial(stack.control, "redis", "ACL", "DELUSER", service)
     for line in stack.sql(DATABASES.format(service)).splitlines() if volumes else []:

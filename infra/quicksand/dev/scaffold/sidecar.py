@@ -17,13 +17,13 @@ from quicksand.dev.scaffold.trial import Trial
 LOCAL = ("localhost", "127.0.0.1", "::1")
 URL = "postgresql://ROLE@HOST:PORT/DATABASE"
 TEMPLATE = f"{template.TEMPLATE.rpartition('/')[0]}/sidecar"
-CA_FILE = "database-ca.crt"  # in the sidecar's package, so that every image has it
+CA_FILE = "database-ca.crt"  # stored in the sidecar's Python package, so that every image includes the file
 # The URL parameters that select TLS in libpq, JDBC, asyncpg and node-postgres, and their values by meaning.
 SWITCHES = ("sslmode", "ssl", "requiressl")
 REQUIRED = ("require", "verify-ca", "verify-full", "true", "1")
 NOT_REQUIRED = ("prefer", "allow")
 DISABLED = ("disable", "false", "0")
-# These configure only the application's own client.
+# URL parameters that configure only the application's own client, and can be ignored.
 IRRELEVANT = re.compile(r"(fallback_)?application_name|connect_timeout|(client_)?encoding|pool|keepalives\w*")
 CERTIFICATES = re.compile(r"-----BEGIN CERTIFICATE-----[^-]+-----END CERTIFICATE-----")
 NEXT = """before quicksand up:
@@ -52,7 +52,8 @@ def server(name: str, address: str) -> dict[str, object]:
 def tls(address: str) -> tuple[bool, str]:
     """Return whether the URL requires TLS, and the PEM certificates of the CA that it names.
 
-    As for libpq, PGSSLMODE and PGSSLROOTCERT are defaults. Raises `StackError` for a parameter that would be lost.
+    As in libpq, the variables PGSSLMODE and PGSSLROOTCERT supply defaults. Raises `StackError` for a URL parameter that
+    a sidecar cannot apply.
     """
     parameters = dict(parse_qsl(urlsplit(address).query.replace("+", "%2B"), keep_blank_values=True))
     ca_file = parameters.pop("sslrootcert", None)
@@ -78,7 +79,7 @@ def tls(address: str) -> tuple[bool, str]:
 
 
 def _certificates(path: str) -> str:
-    """Read the certificates from a PEM file, and nothing else, such as a private key."""
+    """Read only the certificates from a PEM file, so that a private key in that file is never copied."""
     try:
         content = home.expanded(path).read_bytes()
         found = "".join(f"{each}\n" for each in CERTIFICATES.findall(content.decode(errors="replace")))

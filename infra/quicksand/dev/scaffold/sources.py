@@ -14,7 +14,7 @@ LINK = re.compile(r"\[(?P<words>[^\]]+)\]\((?!\w+://|#)(?P<path>[^)#\s]+)(?P<anc
 
 
 def files(folder: Path, *without: str) -> dict[str, Path]:
-    """A folder's files by their paths in it, without its template and these subfolders."""
+    """Return a folder's files by relative path, except for the subfolder `template` and the subfolders `without`."""
     return {name: file for name, file in trial.files(folder).items() if Path(name).parts[0] not in (TEMPLATE, *without)}
 
 
@@ -25,7 +25,7 @@ def simulators_of(folder: Path) -> list[Simulator]:
 
 
 def relinked(page: str, target: Callable[[str], str | None]) -> str:
-    """Replace the path of each relative Markdown link with `target(path)`. For `None`, keep only the link's text."""
+    """Replace the path of each relative Markdown link with `target(path)`. If that is `None`, keep only the text."""
 
     def replace(link: re.Match[str]) -> str:
         path = target(link["path"])

@@ -22,11 +22,14 @@ def make(trial: Trial, answers: Answers) -> None:
 
 
 def fill(trial: Trial, source: str, answers: dict[str, object]) -> None:
-    """Write the service's folder in the trial's copy. Ruff formats it, because line lengths depend on the names."""
+    """Render the template `source` into the trial (a temporary copy of the checkout), and format it with ruff.
+
+    The template cannot be formatted in advance, because line lengths depend on the names.
+    """
     folder = f"services/{answers['name']}"
     options = [f"--data={name}={_as_argument(value)}" for name, value in (answers | {"manual": MANUAL}).items()]
     trial.python("-m", "copier", "copy", "--defaults", "--quiet", "--overwrite", *options, source, folder)
-    if KIT == CHECKOUT:  # in a project, `generate` locks it
+    if KIT == CHECKOUT:  # in Quicksand's own repository; in a project, `quicksand generate` writes the lock
         shutil.copy(CHASSIS / LOCK, trial.root / folder)
     trial.python("-m", "ruff", "check", "--quiet", "--fix-only", folder)
     trial.python("-m", "ruff", "format", "--quiet", folder)

@@ -22,9 +22,9 @@ Changes = Mapping[Path, bytes | None]  # the new content by path in the checkout
 
 @dataclass(frozen=True)
 class Trial:
-    """A temporary copy at `root`. It includes `.quicksand`, because the tools locate their project by their own path.
+    """A temporary copy of the checkout at `root`. `before` has a hash of each file as it was copied.
 
-    `before` has a hash of each file as it was copied.
+    The copy includes `.quicksand`, the installed tools, because the tools find their project from their own path.
     """
 
     root: Path
@@ -41,13 +41,13 @@ class Trial:
             yield cls(root, _hashes(root))
 
     def python(self, *arguments: str) -> None:
-        """Run Python in the copy. On failure, raises `StackError` with its last message, without the copy's path."""
-        # A new service is not on the environment's own path yet, and `uv sync` puts the checkout's tools there.
+        """Run Python in the copy. A failure raises `StackError` with the last message, stripped of the copy's path."""
+        # Put the copy's packages first: the shared .venv lacks a new service, and points to the real checkout's tools.
         services = (file.parent for file in self.root.glob("services/*/pyproject.toml"))
         kit = (self.root / folder.relative_to(CHECKOUT) for folder in (PACKAGE.parent, CHASSIS))
         packages = map(str, (*kit, self.root / "loadtest", *services))
         environment = {**os.environ, "PYTHONPATH": os.pathsep.join(packages), "PYTHONDONTWRITEBYTECODE": "1"}
-        environment[committed.ORIGINAL] = str(CHECKOUT)
+        environment[committed.ORIGINAL] = str(CHECKOUT)  # the copy has no .git, so name the checkout that does
         command = [str(self.root / ".venv" / "bin" / "python"), *arguments]
         done = subprocess.run(  # noqa: S603  our own programs
             command, cwd=self.root, env=environment, capture_output=True, text=True, check=False
@@ -110,7 +110,7 @@ def _write(changes: Changes) -> None:
         if content is not None and path.is_file():
             path.write_bytes(content)
         elif content is not None:
-            write(path, content)  # containers must be able to read it, whatever the umask is
+            write(path, content)  # makes the file readable for containers, whatever the umask is
         elif path.is_file():
             path.unlink()
             _remove_empty_folders(path.parent)

@@ -26,6 +26,7 @@ def main() -> None:
 
 
 def _counted(found: list[kit.Violation]) -> list[str]:
+    """Return one line for each package or folder, with its number of violations of each rule."""
     areas: defaultdict[str, Counter[str]] = defaultdict(Counter)
     for each in found:
         areas[each.area][each.rule] += 1

@@ -1,4 +1,4 @@
-"""Checks the chassis' structure: its layers, the size of its public API, import cycles, and terms of the shop."""
+"""Checks the chassis' structure: its layers, the size of its public API, import cycles, and use of the shop's terms."""
 
 import ast
 import io
@@ -30,9 +30,9 @@ LAYERS = (
     {"check", "one_off"},
     {"__main__"},
 )
-# Modules that services may import although no package exports them.
+# A facade is a package's public API, its `__all__`. Services may import these (package, name) pairs outside any facade.
 OUTSIDE_FACADES = {
-    ("telemetry", "tracing"),  # needs OpenTelemetry, which simulators do not have
+    ("telemetry", "tracing"),  # not exported because it needs OpenTelemetry, which simulators lack
     ("__main__", "serve"),  # what `python -m <service>` calls
 }
 
@@ -66,7 +66,7 @@ class Structure:
 
     @cached_property
     def arrows(self) -> dict[tuple[str, str], Path]:
-        """The imports between packages, as (importer, imported), each with one file that contains it."""
+        """Map each import between packages, as (importer, imported), to one file that contains such an import."""
         return {
             (package, each.package): file
             for file, package in self.modules.items()

@@ -7,8 +7,9 @@ SHOP = (
     *("order", "payment", "notification", "provider", "mail", "mailsink", "product", "stock", "sku", "shop"),
     *("charge", "refund", "money"),
 )
-# The bare word "order" usually means a sequence. It counts only in the plural, in quotes, or as part of a name.
+# Matches the word "order" where it means a sequence. It is the shop's term only in the plural, in quotes, or in a name.
 SEQUENCE = r"(?<!\S)order(?![\w'/-]|\.\w)|\border[ _]by\b"
+# Names in third-party software that happen to contain a term of the shop.
 FOREIGN_NAMES = (
     r"\b_provider\b|(?:tracer|logger)[ _]?provider",  # OpenTelemetry
     r"credential_?provider",  # redis-py

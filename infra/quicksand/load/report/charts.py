@@ -104,7 +104,7 @@ class Charts:
 
     @property
     def generator(self) -> list[Chart]:
-        """The generator's CPU use, lag and drops. Its lag is included in the client's latencies."""
+        """The charts of the load generator's CPU use, lag and drops. The lag is part of the client-side latencies."""
         points = self._generator
         cpu: list[Point] = [(second.at, second.cpu) for second in points]
         lag: list[Point] = [(second.at, second.lag) for second in points]
@@ -122,6 +122,7 @@ class Charts:
         ]
 
     def _percentiles(self, at: str, rows: str) -> dict[str, list[Point]]:
+        """Return latency percentiles over time. `rows` names an SQL view, and `at` names its time column."""
         interval = max(MIN_INTERVAL_SECONDS, self._interval)
         return {f"p{percent}": self._run.over_time(at, rows, percent, interval) for percent in PERCENTS}
 
@@ -130,6 +131,7 @@ class Charts:
         return {result: self._rate("due + seconds", f"requests WHERE result = '{result}'") for result in results}
 
     def _rate(self, at: str, rows: str) -> list[Point]:
+        """Return rows per second over time. `rows` is an SQL FROM clause, and `at` an expression for the time."""
         interval = self._interval
         counts = self._run.per_interval(at, rows, interval, int(self.seconds / interval) + 1)
         return [((index + 0.5) * interval, count / interval) for index, count in enumerate(counts)]

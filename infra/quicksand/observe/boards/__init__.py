@@ -1,6 +1,6 @@
-"""Loads the dashboards' declarations. Each YAML file here is a built-in one: symptoms first, and details in rows.
+"""Loads the dashboards' declarations. Each YAML file in this directory declares a built-in dashboard.
 
-A project has its own in grafana/boards, and a service its own panels in services/<name>/panels.yml.
+A project adds dashboards in grafana/boards, and a service adds panels in services/<name>/panels.yml.
 """
 
 import re
@@ -21,9 +21,10 @@ from quicksand.observe.boards.kit import STRICT, Board, Panel
 from quicksand.observe.slos import AVAILABILITY, HEALTH_CHECKS, OBJECTIVES, REQUEST_LATENCY, selector
 
 BUILT_IN = Path(__file__).parent
-UID = r"[\w-]{1,40}"  # Grafana's limits
+UID = r"[\w-]{1,40}"  # what Grafana accepts as a dashboard's uid
+# The labels that select write requests: those of the request latency SLO, or else all POSTs.
 COMMANDS = REQUEST_LATENCY.series if REQUEST_LATENCY else {"job": "services", "method": "POST"}
-VARIABLES = {
+VARIABLES = {  # placeholders in the built-in YAML files
     "$BACKENDS": "|".join(SERVICES),
     "$SUBJECTS": PROJECT.subjects,
     "$LATENCY": str(REQUEST_LATENCY.seconds if REQUEST_LATENCY else 0.3),
@@ -38,7 +39,7 @@ VARIABLES = {
 @with_config(STRICT)
 @dataclass(frozen=True)
 class OwnPanel(Panel):
-    """A service's panel. It is appended to `board`, unless `before` or `replaces` has the title of another panel."""
+    """A service's panel. It is appended to the dashboard `board`, unless `before` or `replaces` names another panel."""
 
     board: str = "services"
     before: str = ""
@@ -50,18 +51,21 @@ class OwnPanel(Panel):
 class BoardFile:
     """A dashboard's file: the `panels` that it opens with, and collapsed `rows` by their titles.
 
-    In a project's file, a title in the place of a panel stands for that built-in panel.
+    In a project's file, an entry that is only a string includes the built-in panel of that title.
     """
 
     title: str
     question: str
-    panels: Sequence[object]  # validated one by one: a union would hide a panel's mistake
+    panels: Sequence[object]  # validated in `_panels`, because a union type would give vague error messages
     rows: Mapping[str, Sequence[object]] = field(default_factory=dict)
 
 
 @cache
 def boards(project: Path = CHECKOUT) -> tuple[Board, ...]:
-    """Load all dashboards, sorted by uid. A project's replaces a built-in one of the same uid. Raises `StackError`."""
+    """Load all dashboards, sorted by uid. Raises `StackError`.
+
+    A project's dashboard replaces the built-in dashboard of the same uid.
+    """
     built_in = [_board(file, declarations.load(file, VARIABLES), {}) for file in sorted(BUILT_IN.glob("*.yml"))]
     known = {panel.title: panel for board in built_in for panel in board.panels}
     own = {file: _board(file, declarations.load(file), known) for file in project.glob("grafana/boards/*.yml")}
@@ -102,7 +106,7 @@ def _board(file: Path, document: object, known: Mapping[str, Panel]) -> Board:
     panels: list[Panel] = []
     for row, entries in {"": declared.panels, **declared.rows}.items():
         for panel in _panels(entries, row, known, file):
-            if panel not in panels:  # two former titles can have one successor
+            if panel not in panels:  # two outdated titles can resolve to the same merged panel
                 panels.append(panel)
     return Board(uid=file.stem, title=declared.title, question=declared.question, panels=panels)
 
@@ -120,6 +124,7 @@ def _panels(entries: Sequence[object], row: str, known: Mapping[str, Panel], fil
 
 
 def _with_panel(board: Board, panel: OwnPanel, file: Path) -> Board:
+    """Return the dashboard with a service's panel inserted. `successor` maps an outdated title to the current one."""
     titles, named = [one.title for one in board.panels], panel.before or panel.replaces
     if panel.before and panel.replaces:
         raise StackError(f"{file}: '{panel.title}' has both before and replaces: remove one")
@@ -127,8 +132,9 @@ def _with_panel(board: Board, panel: OwnPanel, file: Path) -> Board:
     if other not in titles:
         if named and named == other:
             raise StackError(f"{file}: the dashboard {board.uid} has no panel '{named}': correct its title")
-        return replace(board, panels=[*board.panels, panel])  # also where a successor is on another dashboard
+        return replace(board, panels=[*board.panels, panel])  # no panel is named, or it left this dashboard
     place = titles.index(other)
+    # Keep a merged panel even if `replaces` names one of its predecessors, because it shows other data, too.
     replaced = bool(panel.replaces) and (named == other or named not in MERGED)
     panel = replace(panel, row=panel.row or board.panels[place].row)
     return replace(board, panels=[*board.panels[:place], panel, *board.panels[place + replaced :]])

@@ -1,4 +1,4 @@
-"""Titles that built-in panels had in a release. Projects name them in their dashboards, panels and drills."""
+"""Maps former titles of built-in panels to the current titles, so that projects which use a former title still work."""
 
 RENAMED = {
     # Overview
@@ -81,7 +81,8 @@ RENAMED = {
     "Seconds until it was seen": "Detection and recovery times",
     "Last verdicts": "Drill results",
 }
-# Removed panels, each with the panel that now shows its data. A project's `replaces` of a removed one removes nothing.
+# Maps each removed panel to the panel that now shows its data. If a project's panel `replaces` a removed panel, the
+# project's panel is added, and the panel that shows the data stays.
 MERGED = {
     "Oldest unpublished event": "Outbox age",
     "Request latency by route": "Slowest routes",

@@ -13,17 +13,17 @@ from quicksand.observe.boards.kit import GROUPING, INSTANCE, Board, Panel
 
 Json = dict[str, Any]
 COLUMNS = 24
-FIRST_ROW_ID = 1000  # a panel's id is its place in the declaration, which the control room links to
+FIRST_ROW_ID = 1000  # above all panel ids, which count from 1 in declaration order; the control room links to those
 SOURCE = {"type": "prometheus", "uid": "${datasource}"}
-# Stacked areas have no outline: that of a series at zero would cover the others.
+# Stacked areas have no outline: the outline of a series at zero would cover the other series.
 STACKED = {"stacking": {"mode": "normal"}, "fillOpacity": 75, "lineWidth": 0}
-# The lowest maximum of an axis, by unit. Without one, Grafana draws a series of zeros on an axis from 0 to 100.
+# The lowest maximum of an axis, by unit. Without it, Grafana draws a series of zeros on an axis from 0 to 100.
 SOFT_MAXIMA = {"s": 0.01, "percentunit": 0.01, "bytes": 1024}
 LEGEND_BESIDE_COLUMNS = 12  # a panel this wide has room for a table of values
 MAX_STATES_IN_LEGEND = 5
-NAME_COLUMN_PIXELS = 200  # of a table's first column
+NAME_COLUMN_PIXELS = 200  # the width of a table's first column
 WITH_EXEMPLARS = "http_server_request_duration_seconds_bucket"
-# Where no series has this label, Grafana leaves the variable empty, which matches the series without it.
+# A filter that is added to the queries. Without a `namespace` label, the variable is empty and matches every series.
 NAMESPACE = 'namespace=~"$namespace"'
 TEMPLATE = json.loads(Path(__file__).with_name("template.json").read_text())
 
@@ -44,12 +44,12 @@ def _variables(board: Board) -> list[Json]:
     queries = " ".join(query for panel in board.panels for query in panel.expressions.values())
     used = {"datasource", "namespace", *re.findall(r"\$\{?(\w+)", queries)}
     if "instance" in used:
-        used.add("service")  # it limits the instances to choose from
+        used.add("service")  # the choices for `instance` depend on the variable `service`
     return [variable for variable in TEMPLATE["variables"] if variable["name"] in used]
 
 
 def _rows(declared: Sequence[Panel]) -> list[Json]:
-    """Lay out the panels without a row, then each row, collapsed."""
+    """Lay out the dashboard: first the panels that belong to no row, then each row, collapsed."""
     entries: list[Json] = []
     y = 0
     for number, row in enumerate(dict.fromkeys(["", *(panel.row for panel in declared)])):
@@ -98,11 +98,11 @@ def _defaults(panel: Panel, custom: Json | None) -> Json:
         states = {str(n): {"text": text, "color": palette.colour(name)} for n, (text, name) in panel.states.items()}
         defaults["mappings"] = [{"type": "value", "options": states}]
     if panel.kind == "state-timeline" and panel.states:
-        defaults["color"] = {"mode": "fixed", "fixedColor": "gray"}  # by thresholds, Grafana would merge all states
+        defaults["color"] = {"mode": "fixed", "fixedColor": "gray"}  # threshold colours would merge all states
     if panel.kind == "stat":
         unknown = {"match": "null+nan", "result": {"text": defaults.get("noValue", "no data"), "color": "gray"}}
         defaults["mappings"] = [*defaults.get("mappings", ()), {"type": "special", "options": unknown}]
-        defaults |= {"decimals": 2} if panel.unit == "percentunit" else {}  # or 99.96 % would read as 100 %
+        defaults |= {"decimals": 2} if panel.unit == "percentunit" else {}  # else 99.96 % shows as 100 %
     if panel.kind == "timeseries":
         custom = {**(custom or {}), "thresholdsStyle": {"mode": "dashed" if panel.limited else "off"}}
         custom |= {"axisSoftMax": SOFT_MAXIMA.get(panel.unit, 1)} | (STACKED if panel.stacked else {"fillOpacity": 0})
@@ -114,7 +114,7 @@ def _overrides(panel: Panel) -> Iterator[Json]:
         for rule in palette.rules(panel):
             colour = {"mode": "shades" if rule.shades else "fixed", "fixedColor": rule.colour}
             yield _override("byRegexp", f"/^{rule.pattern}$/", "color", colour)
-        if any(map(palette.LABEL.search, panel.expressions)):  # most label values never occur
+        if any(map(palette.LABEL.search, panel.expressions)):  # keep series that are all zero out of the legend
             zeros = {"reducer": "allIsZero", "op": "gte", "value": 0}
             yield _override("byValue", zeros, "custom.hideFrom", {"legend": True, "tooltip": True, "viz": False})
     if panel.kind == "table":
@@ -142,7 +142,7 @@ def _options(panel: Panel) -> Json:
     match panel.kind:
         case "stat":
             return {"colorMode": "background_solid" if panel.limited else "none"}
-        case "state-timeline":  # more names than `perPage` would overlap; the bars show their states' names
+        case "state-timeline":  # paginate so that row names do not overlap; omit a long legend, as bars are labelled
             shown = len(panel.states) <= MAX_STATES_IN_LEGEND
             return {"perPage": 2 * (height - 2), "legend": legend | {"showLegend": shown}}
         case "heatmap":
@@ -155,12 +155,13 @@ def _options(panel: Panel) -> Json:
 def _transformations(panel: Panel) -> list[Json]:
     if panel.kind == "table":
         return [_columns(panel)]
+    # Show a repeated first word once: the legend "api api-1" becomes "api-1".
     once = {"id": "renameByRegex", "options": {"regex": r"/^(\S+) \1/", "renamePattern": "$1"}}
     return [once] if INSTANCE in panel.expressions else []
 
 
 def _columns(panel: Panel) -> Json:
-    """Build a table's columns. A heading defaults to its label, and that of the value to the panel's title."""
+    """Build a table's columns. By default, headings are the label names, and the panel's title for the value."""
     grouped = [name for query in panel.expressions.values() for name in GROUPING.findall(query)[:1]]
     labels = [label.strip() for names in grouped for label in names.split(",") if label.strip() != "le"]
     usual = {label: label.replace("_", " ").capitalize() for label in labels} | {"Value": panel.title}

@@ -8,9 +8,9 @@ from typing import Literal
 from pydantic import ConfigDict, with_config
 
 STRICT = ConfigDict(extra="forbid", coerce_numbers_to_str=True)
-Number = int | float  # keeps the declared form: the generated JSON has 1, not 1.0
+Number = int | float  # an integer stays an integer, so that the generated JSON has 1, not 1.0
 GROUPING = re.compile(r"\bby \(([^)]*)\)")
-# In containers an instance is only an address. Natively its name begins with the service's, which is then shown once.
+# The legend for an instance. It includes the service, because in containers `instance` is only an address.
 INSTANCE = "{{service}} {{instance}}"
 
 
@@ -19,13 +19,13 @@ INSTANCE = "{{service}} {{instance}}"
 class Panel:
     """The declaration of one panel.
 
-    `normal` is its description: how it looks in normal operation, and what a deviation means. `queries` maps legends,
-    with {{label}} for a label, to PromQL. A single query's series are named by the labels that it groups by.
-
-    `steps` maps thresholds to colours, and `states` maps values to a name and a colour. `colours` colours a series by
-    the last word of its name. `size` is in grid columns and rows. `needs` names what the panel is empty without. `row`
-    is the title of its collapsed row. `link` is the uid of the dashboard with details, or one uid per legend. `columns`
-    has a table's headings by label, and for `Value`; an empty heading hides its column.
+    - `normal` is the description: how the panel looks in normal operation, and what a deviation means.
+    - `queries` maps legends, with {{label}} for a label, to PromQL. A bare query's legend is its `by (..)` labels.
+    - `steps` maps thresholds to colours. `states` maps values to a name and a colour.
+    - `colours` maps the last word of a series' name to a colour. `size` is in grid columns and rows.
+    - `needs` is shown in an empty panel, as "needs ..". `row` is the title of the collapsed row that holds the panel.
+    - `link` is the uid of a dashboard with details, or maps each legend to such a uid.
+    - `columns` maps a table's labels, and `Value`, to headings. An empty heading hides the column.
     """
 
     title: str
@@ -63,7 +63,7 @@ class Panel:
             return self.queries
         labels = [] if self.kind == "table" else GROUPING.findall(self.queries)[0].split(", ")
         if len(labels) > 1:
-            labels = [label for label in labels if label != "le"]  # a histogram's buckets, which the quantile consumes
+            labels = [label for label in labels if label != "le"]  # `histogram_quantile` removes `le`
         return {" ".join(f"{{{{{label}}}}}" for label in labels): self.queries}
 
     @property

@@ -1,4 +1,4 @@
-"""Colours each series by its meaning, alike on every dashboard. Good is blue, because of red-green colour blindness."""
+"""Colours each series by its meaning, on all dashboards. "Good" is blue, not green, for colour-blind readers."""
 
 import re
 from collections.abc import Iterator
@@ -13,7 +13,8 @@ COLOURS = {"good": "blue", "warning": "yellow", "bad": "red", "neutral": "gray"}
 ALARMING = {"yellow", "orange", "red"}
 # For series that are neither good nor bad, such as services: teal, violet, pink, sand, mint, slate.
 IDENTITIES = ("#2bb3a3", "#a57be8", "#e583b9", "#b8a07e", "#9fdcc4", "#7f93b8")
-# A series' meaning is its name's last word: a value of one of these labels, or a word of the legend.
+# The last word of a series' name decides its colour, by the patterns in `MEANINGS`. That word is either literal text
+# in the legend, or the value of one of `RESULT_LABELS`.
 RESULT_LABELS = {"result", "status", "code", "outcome", "to"}
 MEANINGS = {
     "good": r"ok|2xx|2\d\d|confirmed|done|hit|answered|achieved|closed|commits",
@@ -37,7 +38,7 @@ class Rule(NamedTuple):
 
 
 def colour(name: str) -> str:
-    """Return Grafana's colour for a meaning such as "good". Any other name already is a colour of Grafana."""
+    """Return Grafana's colour for a meaning such as "good". Any other name is returned unchanged."""
     return COLOURS.get(name, name)
 
 
@@ -50,7 +51,7 @@ def rules(panel: Panel) -> list[Rule]:
 
 def _service_rules(legends: list[str]) -> Iterator[Rule]:
     named = [legend for legend in legends if (first := LABEL.match(legend)) and first[1] in SERVICE_LABELS]
-    if named and len(SERVICES) <= len(IDENTITIES):  # Grafana's own palette tells more series apart
+    if named and len(SERVICES) <= len(IDENTITIES):  # with more services, leave the colours to Grafana
         several = len(named) > 1 or len(LABEL.findall(named[0])) > 1
         coloured = sorted(zip(SERVICES, cycle(IDENTITIES)), key=lambda pair: len(pair[0]))
         yield from (Rule(f"{service}.*", shade, several) for service, shade in coloured)
@@ -62,7 +63,7 @@ def _slo_rules(legends: list[str]) -> Iterator[Rule]:
 
 
 def _fixed_rules(legends: list[str]) -> Iterator[Rule]:
-    """Colour the legends without labels. Next to services' series, they take `IDENTITIES` from the end."""
+    """Colour the legends without labels. If services have the first of `IDENTITIES`, start from the last colour."""
     fixed = [legend for legend in legends if not LABEL.search(legend) and not _meaning(legend)]
     identities = IDENTITIES[::-1] if any(_service_rules(legends)) else IDENTITIES
     return (Rule(re.escape(legend), shade) for legend, shade in zip(fixed, cycle(identities)))

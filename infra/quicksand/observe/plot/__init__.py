@@ -11,7 +11,7 @@ from pathlib import Path
 
 Point = tuple[float, float]  # seconds and value; a value that is not finite is a gap
 STYLE = Path(__file__).with_name("style.css").read_text()
-COLOURS = 10  # classes c0 to c9
+COLOURS = 10  # the number of colour classes in the style sheet, c0 to c9
 
 
 @dataclass(frozen=True)

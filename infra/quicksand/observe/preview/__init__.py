@@ -1,7 +1,7 @@
 """Draws the dashboards without Grafana, from the same JSON and with the same queries, as one picture each.
 
-`quicksand dashboards` writes the pictures to files, and the control room serves the same panels through `live`. Only
-the panel types of `boards.kit` can be drawn.
+`quicksand dashboards` writes the pictures to files, and the control room serves the panels through the module `live`.
+Only the panel types that `boards.kit.Panel` allows can be drawn.
 """
 
 import json
@@ -44,7 +44,7 @@ def draw_all(prometheus: Prometheus, minutes: float, out: Path) -> list[str]:
 
 
 def needs() -> dict[str, str]:
-    """Return the placeholder text of each panel that may be empty by design, by "Dashboard: Panel"."""
+    """Return the placeholder text of each panel that may be empty by design, keyed by "Dashboard: Panel"."""
     return {
         f"{board['title']}: {panel['title']}": placeholder
         for board in boards()

@@ -61,7 +61,7 @@ def legend(template: str, labels: dict[str, str]) -> str:
 
 
 def moments(start: float, end: float, most: int = 7) -> dict[float, str]:
-    """Return about `most` round Unix times in this range, none before 0, each with its label in UTC."""
+    """Return the ticks of a time axis: up to about `most` round, non-negative Unix times, with labels in UTC."""
     apart = next((seconds for seconds in TICK_SECONDS if (end - start) / seconds <= most), TICK_SECONDS[-1])
     first, clock = max(0, math.ceil(start / apart)), "%H:%M:%S" if apart % 60 else "%H:%M"
     return {

@@ -15,9 +15,9 @@ from quicksand.observe.preview.queries import Link, Queries, link
 from quicksand.observe.preview.sheet import GAP, card
 
 MAX_POINTS = 360  # per series, so that a day is as quick to draw as half an hour
-ROW = 33  # pixels: the overview fits on a laptop's screen
-MIN_TILE, MIN_CHART = 160, 320  # pixels
-BUDGET_SECONDS = 5.0  # no panel is started later: the edge waits 10 s for a response
+ROW = 33  # the height of a grid row in pixels, chosen so that the overview fits on a laptop's screen
+MIN_TILE, MIN_CHART = 160, 320  # the minimum widths of a stat panel and of a chart, in pixels
+BUDGET_SECONDS = 5.0  # panels not begun within this time show an error, because the edge times out after 10 s
 
 
 def last(minutes: float) -> Window:

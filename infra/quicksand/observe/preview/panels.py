@@ -17,8 +17,8 @@ from quicksand.stack import StackError
 
 Lines = list[tuple[str, Series]]  # series with their names
 TOP, RIGHT, BOTTOM, LEFT = 36, 14, 26, 62  # pixels around a plot
-CHARACTER, LINE = 6.6, 16  # the size of the small font, in pixels
-TICK = 64  # pixels between the labels of the time axis, at least
+CHARACTER, LINE = 6.6, 16  # character width and line height of the small font, in pixels
+TICK = 64  # the minimum distance between the labels of the time axis, in pixels
 TABLE_ROW = 22  # pixels
 LEGEND_ROWS = 4
 # The style sheets' colour classes for series that are neither good nor bad.
@@ -42,7 +42,7 @@ class Frame:
     height: float
     window: Window
     faults: Lines
-    links: Mapping[str, str] = field(default_factory=dict)  # URLs, by the names of series
+    links: Mapping[str, str] = field(default_factory=dict)  # URLs, keyed by series name
 
     @property
     def defaults(self) -> dict[str, Any]:
@@ -178,13 +178,14 @@ def _legend(lines: Lines, classes: list[str], pixels: float) -> list[list[tuple[
 
 
 def _wrapped(colours: Mapping[str, str], pixels: float) -> list[list[tuple[str, str]]]:
-    keys = {f"__{name.replace(' ', '_')}": (name, colour) for name, colour in colours.items()}  # one word each
+    """Wrap the legend's entries into rows. Each entry is encoded as one word, so that `textwrap` keeps it whole."""
+    keys = {f"__{name.replace(' ', '_')}": (name, colour) for name, colour in colours.items()}
     rows = textwrap.wrap(" ".join(keys), int(pixels / CHARACTER), max_lines=LEGEND_ROWS, placeholder=" ...")
     return [[keys.get(key, ("and more", "c7")) for key in row.split()] for row in rows]
 
 
 def _stat(frame: Frame, lines: Lines) -> Iterator[str]:
-    """Draw the values at the window's end. An earlier value could be from before an outage."""
+    """Draw each series' value at the window's end, even a missing value: an older value could hide an outage."""
     for number, (name, series) in enumerate(lines):
         last = series.values[-1]
         kind, shown = (
@@ -201,6 +202,7 @@ def _stat(frame: Frame, lines: Lines) -> Iterator[str]:
 
 
 def _states(frame: Frame, lines: Lines) -> Iterator[str]:
+    """Draw a state timeline: a row for each series, with a bar for each run of one state."""
     options = frame.defaults["mappings"][0]["options"]
     plot = _rows(frame, [name for name, _ in reversed(lines)])
     yield from _background(frame, plot)
@@ -215,6 +217,7 @@ def _states(frame: Frame, lines: Lines) -> Iterator[str]:
 
 
 def _heat(frame: Frame, lines: Lines) -> Iterator[str]:
+    """Draw a heatmap: a row for each series or histogram bucket, with opacity for the value."""
     rows = (
         _buckets(lines)
         if any("le" in series.labels for _, series in lines)
@@ -228,7 +231,7 @@ def _heat(frame: Frame, lines: Lines) -> Iterator[str]:
         yield _name(plot, row, name)
     for row, run in cells:
         yield from _bar(plot, row, run, frame.window.step, "heat", opacity=run.value / highest)
-    yield from _background(frame, plot, "edges")  # a band would change the colours
+    yield from _background(frame, plot, "edges")  # only outline the faults: a filled band would tint the cells
 
 
 def _rows(frame: Frame, names: list[str]) -> Plot:

@@ -8,7 +8,7 @@ PALETTE = 255  # colours
 
 def write(png: bytes, file: Path) -> None:
     """Write the picture with a reduced palette, which takes about a third of the space."""
-    from PIL import Image  # noqa: PLC0415  a load test's report imports this package, and needs no Pillow
+    from PIL import Image  # noqa: PLC0415  load reports import this package, and must work without Pillow
 
     with Image.open(BytesIO(png)) as image:
         image.convert("RGB").quantize(PALETTE, kmeans=2).save(file, optimize=True)

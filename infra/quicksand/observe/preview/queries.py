@@ -11,7 +11,7 @@ from quicksand.observe.preview.panels import Lines
 
 
 class Link(NamedTuple):
-    """The uid of the dashboard that explains a series, and the service to select there, or ""."""
+    """A link from a series to a dashboard with details: the dashboard's uid, and the service to select ("" for all)."""
 
     board: str
     service: str
@@ -36,9 +36,9 @@ class Queries:
         ]
 
     def series(self, panel: dict[str, Any], *, instant: bool) -> Iterator[tuple[str, Series, Link | None]]:
-        """Yield the panel's series that have a value within the window, or with `instant` at its end."""
+        """Yield the panel's non-empty series with legend and link. `instant` queries only the window's end."""
         window, prometheus = self.window, self.prometheus
-        # Grafana's definition: a rate covers a whole step, so that no sample is skipped.
+        # Compute `$__rate_interval` as Grafana does: a rate covers a whole step, so that no sample is skipped.
         interval = RATE_SECONDS if instant else max(RATE_SECONDS, window.step + SCRAPE_SECONDS)
         for target in panel["targets"]:
             query = target["expr"].replace("$__rate_interval", f"{interval:.0f}s")

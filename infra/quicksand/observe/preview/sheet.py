@@ -19,9 +19,9 @@ from quicksand.observe.preview.queries import Queries
 from quicksand.stack import StackError
 
 WIDTH, COLUMN, ROW = 1520, 1520 / 24, 37  # pixels
-HEAD, LINE, LINE_CHARACTERS = 68, 16, 230  # of the small print below the title
-MAX_FAULTS = 12  # how many faults that text lists
-GAP = 4  # around a panel
+HEAD, LINE, LINE_CHARACTERS = 68, 16, 230  # header height, and line height and length of the note below the title
+MAX_FAULTS = 12  # how many faults the note lists
+GAP = 4  # pixels around a panel
 OWN_STYLE = Path(__file__).with_name("style.css").read_text()
 
 
@@ -80,14 +80,14 @@ def card(frame: Frame, parts: Iterable[str], x: float, y: float) -> str:
 def save(svg: str, file: Path, *, small: bool = True) -> None:
     """Save an SVG as a PNG in the light theme. Raises `StackError` if rsvg-convert is missing.
 
-    `small` compresses the file, which takes longer than drawing it.
+    `small` compresses the file, which takes longer than the rendering itself.
     """
     light = dict(re.findall(r"(--\w+): ([^;]+);", STYLE.partition("@media")[0]))
     style = re.sub(r"var\((--\w+)\)", lambda name: light[name[1]], STYLE + OWN_STYLE)
     picture = svg.replace(">", f"><style>{style}</style>", 1)
     command = ["rsvg-convert", "--background-color", light["--soft"]]
     try:
-        drawn = subprocess.run(command, input=picture.encode(), stdout=subprocess.PIPE, check=True)  # noqa: S603  fixed words
+        drawn = subprocess.run(command, input=picture.encode(), stdout=subprocess.PIPE, check=True)  # noqa: S603  fixed arguments
     except FileNotFoundError:
         raise StackError(f"rsvg-convert is not installed: run {script('infra/native/bootstrap')} dev") from None
     if small:

@@ -20,7 +20,7 @@ from quicksand.ops.autoscale.scaler import Scaler
 from quicksand.runtimes.swarm import own
 from quicksand.stack import StackError
 
-EDGE_SLOTS = 10  # for each service, in infra/edge/compose.cfg
+EDGE_SLOTS = 10  # the most instances of a service that the edge can route to: see infra/edge/compose.cfg
 TIMEOUT_SECONDS = 10.0
 ADDRESSES = ("PROMETHEUS_URL", "PUSHGATEWAY_URL")
 

@@ -4,15 +4,16 @@ import math
 from dataclasses import dataclass
 from typing import NamedTuple
 
-MIN_WAITING = 20  # fewer items are no backlog: under little load, the rate says nothing about capacity
-MAX_BUSY = 0.6  # the highest utilisation after scaling down: beyond it, waiting times grow fast
+MIN_WAITING = 20  # ignore a smaller backlog, because under little load the processing rate says nothing about capacity
+MAX_BUSY = 0.6  # scale down only if utilisation stays within this share; above it, waiting times grow fast
 
 
 @dataclass(frozen=True)
 class Policy:
-    """One service's limits. Scale up above `backlog_seconds`, and down after `calm_seconds` with spare capacity.
+    """One service's limits. `pause_seconds` is the cooldown after a scaling step, which prevents flapping.
 
-    `pause_seconds` is the cooldown after a step, which prevents flapping.
+    Scale up if the backlog takes more than `backlog_seconds` to drain. Scale down after `calm_seconds` with spare
+    capacity.
     """
 
     min_instances: int
@@ -40,8 +41,8 @@ class Backlog(NamedTuple):
 class Reading:
     """The measurements of one service at one moment.
 
-    `busy` is the number of instances that its work would fully use. `impaired` means an open circuit breaker or a
-    systemic fault. `room` is the number of further instances for which Postgres has connections.
+    `busy` is the number of instances that the current work would fully use. `impaired` means an open circuit breaker
+    or a failure of the environment. `room` is the number of further instances for which Postgres has connections.
     """
 
     instances: int

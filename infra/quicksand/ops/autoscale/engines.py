@@ -71,7 +71,7 @@ class Swarm:
         return found
 
     def add(self, service: str, instances: int) -> None:
-        """Check the nodes' capacity first: Swarm would accept too many replicas, and wait forever for a node."""
+        """Scale up, unless the nodes are full. Swarm itself would accept the replica, and wait forever for a node."""
         (row,) = json.loads(self._docker("service", "inspect", f"{self._stack.name}_{service}"))
         each = row["Spec"]["TaskTemplate"].get("Placement", {}).get("MaxReplicas")
         machines = self._docker("node", "ls", "--format", "{{.Status}} {{.Availability}}").splitlines()
@@ -108,7 +108,7 @@ class Kubernetes:
 
 
 def for_stack(stack: Stack, report: Report) -> Engine:
-    """Return the engine of the stack's runtime. Raises `StackError` if that cannot be scaled."""
+    """Return the engine of the stack's runtime. Raises `StackError` if the runtime cannot be scaled."""
     if isinstance(stack, compose.ComposeStack):
         return Compose(stack, report)
     if isinstance(stack, deployed.DeployedStack):

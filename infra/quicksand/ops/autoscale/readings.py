@@ -10,11 +10,13 @@ from quicksand.ops.autoscale.decision import Backlog, Reading
 
 SPARE_CONNECTIONS = 30  # for Postgres itself, migrations, exporters, verify and psql
 
+# The share of slots in use in each instance's fullest bulkhead.
 FILLED = "max by (service, instance) (avg_over_time(bulkhead_in_use[20s]) / bulkhead_limit)"
 QUERIES = {
     "events": 'sum by (service) (label_replace(queue:messages_ready:partition, "service", "$1", "consumer", "(.+)"))',
     "handled": 'sum by (service) (rate(messages_processed_total{result!="retry"}[20s]))',
-    # While the bulkheads have free slots, open effects only wait for their backoff, so more instances would not help.
+    # Count pending effects (external calls) only while a bulkhead is over half full. Otherwise the effects are only
+    # waiting for their backoff, and more instances would not help.
     "effects": f"sum by (service) (max by (service, kind) (effects_pending)) and max by (service) ({FILLED}) > 0.5",
     "performed": 'sum by (service) (rate(effect_calls_total{result="done"}[20s]))',
     "bulkheads": f"sum by (service) ({FILLED})",
@@ -63,8 +65,8 @@ def read(prometheus: Prometheus, counts: Mapping[str, Count]) -> dict[str, Readi
 def room(service: str, counts: Mapping[str, Count], needs: Mapping[str, float], limits: Mapping[str, float]) -> int:
     """Return for how many more instances of the service Postgres has connections, if every pool were full.
 
-    `needs` has the connections of one instance, by service. Each of the `limits` is either a service's own or the
-    server's, so the server's limit is at least the highest of them.
+    `needs` maps each service to the connections of one instance. `limits` maps each service to its connection limit,
+    which is at most the server's `max_connections`. The highest limit therefore serves as the server's limit.
     """
     used = {name: count.instances * needs.get(name, needs[service]) for name, count in counts.items()}
     shared = max(limits.values()) - SPARE_CONNECTIONS - sum(used.values())

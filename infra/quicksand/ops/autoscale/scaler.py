@@ -33,14 +33,14 @@ class Scaler:
             try:
                 self.iterate()
             except StackError as error:
-                self._calm_since.clear()  # without metrics, spare capacity is unproven
+                self._calm_since.clear()  # restart the wait for scaling down: spare capacity is unknown now
                 self._report_change("", str(error))
             else:
                 self._report_change("", "")
             time.sleep(SCRAPE_SECONDS)
 
     def iterate(self) -> None:
-        """Run one iteration. It takes at most one step, which changes the connections left for the other services."""
+        """Scale at most one service, because each step changes how many Postgres connections the others can get."""
         found = readings.read(self.prometheus, self.engine.counts())
         for service in sorted(self.policies, key=lambda service: self._last_step_at.get(service, -math.inf)):
             if service not in found:
@@ -76,7 +76,7 @@ class Scaler:
         return True
 
     def _scale(self, service: str, instances: int, wanted: int) -> None:
-        """Scale by one instance. Push the number that the alerts expect, which is the lower one during the step."""
+        """Scale by one instance. The alerts expect the pushed count, so push the lower count until the step is done."""
         if wanted > instances:
             self._push_wanted(service, instances)
             self.engine.add(service, wanted)
@@ -90,6 +90,7 @@ class Scaler:
         return push(self.gateway, registry(wanted), job="autoscale", service=service)
 
     def _report_change(self, topic: str, message: str) -> None:
+        """Report the message, unless it is empty or repeats the last message on this topic."""
         if message and message != self._last_message.get(topic):
             self.report(message)
         self._last_message[topic] = message

@@ -33,7 +33,7 @@ def main() -> None:
 
 
 def _print_line(line: str) -> None:
-    """Print a line. A closed terminal or pipe is ignored, because it must not abort a restore."""
+    """Print a line. A closed terminal or pipe is ignored, so that losing the output cannot abort a restore."""
     try:
         print(line, flush=True)
     except OSError:

@@ -1,4 +1,4 @@
-"""Lists the nodes' backups by Postgres cluster, and chooses the one to restore."""
+"""Lists the nodes' backups by Postgres cluster, and chooses the backup to restore."""
 
 import json
 from collections.abc import Iterator, Sequence
@@ -12,7 +12,7 @@ from quicksand.stack import Stack, StackError
 
 @dataclass(frozen=True)
 class StoredBackup:
-    """A base backup, as `quicksand.archive.store` describes it, and a node that has it."""
+    """A base backup. `node` is a Postgres node that stores it, and `row` is its entry in that node's listing."""
 
     node: str
     row: dict[str, str | int]
@@ -32,7 +32,7 @@ class StoredBackup:
 
 @dataclass(frozen=True)
 class Cluster:
-    """A Postgres cluster: the result of one `initdb`. A stack that starts without data creates a new, empty one.
+    """A Postgres cluster: the result of one `initdb`. A stack that starts without data creates a new cluster.
 
     `id` is its system identifier, and `backups` are sorted oldest first. `archived` is when its last WAL was stored.
     `error` says why its backups cannot be read, or is empty.
@@ -45,7 +45,7 @@ class Cluster:
 
     @property
     def created(self) -> datetime:
-        return datetime.fromtimestamp(self.id >> 32, UTC)
+        return datetime.fromtimestamp(self.id >> 32, UTC)  # the identifier's upper half is the time of `initdb`
 
     def covers(self, moment: datetime, *, running: bool) -> bool:
         """Whether the cluster can be restored to this moment. The running cluster can be restored up to now."""
@@ -81,9 +81,10 @@ class Survey:
         return sorted((one for cluster in self.clusters for one in cluster.backups), key=lambda one: one.ended)
 
     def base(self, moment: datetime | None, cluster: int | None = None) -> StoredBackup:
-        """Return the last backup that ended before `moment`, or the last of all. `cluster` limits the choice.
+        """Return the last backup that ended before `moment`, or the newest if `moment` is `None`.
 
-        Raises `StackError` if there is none, or if `latest` could mean the empty cluster that has replaced a lost one.
+        `cluster` limits the choice to one cluster. Raises `StackError` if there is no such backup, or if neither
+        argument is given and several clusters qualify: the newest may be an empty replacement for a lost cluster.
         """
         candidates = self._candidates(moment, cluster)
         backups = [one for one in self.backups if one.cluster in {each.id for each in candidates}]
@@ -101,7 +102,8 @@ class Survey:
         """Yield the reasons why this backup may not be the one that the user wants."""
         yield from (f"backups that only this node has are left out: {failure}" for failure in self.failures)
         newest = [one for one in self.backups if one.cluster == base.cluster][-1]
-        if base == newest and base.cluster == self.running and self.leader not in {"", base.node}:  # not shared
+        # The newest backup is on another node than the primary, so the nodes do not share a repository.
+        if base == newest and base.cluster == self.running and self.leader not in {"", base.node}:
             yield (
                 f"{self.leader} has no backup since it became the primary, so its commits are left out: to include"
                 " them, first run quicksand backup"
@@ -113,7 +115,7 @@ class Survey:
                 yield f"this cluster began empty; the one before it is {other.id}, {other.restorable}"
 
     def timelines(self, base: StoredBackup, moment: datetime | None) -> list[str]:
-        """Return the timelines that may contain this moment: the backup's own, and those up to the next backup's."""
+        """Return the values of `recovery_target_timeline` to try: the backup's timeline, then a later timeline."""
         if moment is None:
             return ["latest"]
         later = [one.timeline for one in self.backups if one.ended > base.ended and one.cluster == base.cluster]
@@ -136,11 +138,12 @@ class Survey:
         known = [each for each in self.clusters if each.backups or each.error]
         if moment is not None:
             return [each for each in known if each.covers(moment, running=each.id == self.running)] or known
-        if known:  # the running one may have data, although it has no backup yet
+        if known:  # include the running cluster, which may have data although it has no backup yet
             known = [each for each in self.clusters if each in known or each.id == self.running]
         if len(known) <= 1:
             return known
-        if restored := [each for each in known[:-1] if each.id == self.running]:  # it has displaced a newer one
+        # If an older cluster is running, a restore has already chosen it over the newest.
+        if restored := [each for each in known[:-1] if each.id == self.running]:
             return restored
         choices = "".join(
             f"\n  --cluster {each.id}  created {format_time(each.created)}{', running' * (each.id == self.running)};"
@@ -162,7 +165,8 @@ def survey(stack: Stack) -> Survey:
         raise StackError(failures[0])
     if outdated := [node for node, response in responses.items() if "stanzas" not in response]:
         raise StackError(f"{outdated[0]} runs an earlier release than this command: first, quicksand up")
-    ranked = sorted(responses, key=lambda node: responses[node]["timeline"])  # of a shared repository, the primary wins
+    # Put the primary last, so that its entry wins for a backup that several nodes list.
+    ranked = sorted(responses, key=lambda node: responses[node]["timeline"])
     found = {
         (row["stanza"], row["label"]): StoredBackup(node, row) for node in ranked for row in responses[node]["backups"]
     }
@@ -178,4 +182,5 @@ def survey(stack: Stack) -> Survey:
 
 
 def _identifier(stanza: str) -> int:
+    """Return the cluster's system identifier, which ends the name of its pgBackRest stanza."""
     return int(stanza.rpartition("-")[2])

@@ -1,4 +1,4 @@
-"""Warns of scheduled jobs that will run again after a restore, which also undoes the record of their last run."""
+"""Warns of scheduled jobs that will run again after a restore, because the record of their last run is lost."""
 
 import json
 from collections.abc import Iterator
@@ -14,18 +14,18 @@ SCHEDULES = """
     SELECT coalesce(json_object_agg(substr(kind, 6), payload ->> 'schedule' ORDER BY kind), '{}')
     FROM timers WHERE kind LIKE 'cron:%'
 """
-RUN_TIME = timedelta(hours=1)  # a run that was due this long before the moment may have been unfinished then
+RUN_TIME = timedelta(hours=1)  # a job due within this time before the restore point may have been unfinished
 ADVICE = "external systems do a job's work twice if it creates new ids: see derived_id in docs/how-to/backups.md"
 
 
 def warnings(stack: Stack, moment: datetime | None) -> list[str]:
-    """Return a warning for each job that was due since the moment, according to the live databases."""
+    """Return a warning for each job that was due since `moment`, the restore point. Reads the live databases."""
     now, lines, unreadable = datetime.now(UTC), list[str](), []
     for name, service in HOSTED.items():
         try:
             if stack.sql(HAS_TIMERS, service.database) == "t":
                 lines += repeated_jobs(name, json.loads(stack.sql(SCHEDULES, service.database)), moment or now, now)
-        except (StackError, ValueError):  # a restore must not depend on the live data
+        except (StackError, ValueError):  # only warn: a restore must work even if the live data is unreadable
             unreadable.append(name)
     if unreadable:
         lines.append(f"the jobs of {', '.join(unreadable)} cannot be read: any that was due since then will run again")

@@ -11,14 +11,14 @@ from typing import IO, Any, Self
 from quicksand.stack import Stack, StackError
 
 LOCKED_BY_ANOTHER = "another restore"  # part of the error message of `quicksand.archive lock`
-DETACHED: dict[str, Any] = {
+DETACHED: dict[str, Any] = {  # `Popen` options that keep the terminal's signals from the child
     "start_new_session": True,
-    "creationflags": getattr(subprocess, "CREATE_NEW_PROCESS_GROUP", 0),  # the same on Windows
+    "creationflags": getattr(subprocess, "CREATE_NEW_PROCESS_GROUP", 0),  # the equivalent on Windows
 }
 
 
 def run_on_node(stack: Stack, node: str, command: str) -> str:
-    """Run a command on the node, without a timeout, and return its output. Raises `StackError` with its message."""
+    """Run a command on the node, without a timeout, and return its output. Raises `StackError` if the command fails."""
     argv = stack.archive(node, command)
     done = subprocess.run(argv, input="", capture_output=True, errors="replace", check=False)  # noqa: S603  no shell
     if done.returncode != 0:
@@ -50,7 +50,7 @@ class Attached:
 
 @contextmanager
 def attached(stack: Stack, node: str, command: str) -> Iterator[Attached]:
-    """Start the command, out of reach of the terminal's signals. It ends with the block, or with this process."""
+    """Start the command, out of reach of the terminal's signals. The command ends with the block or this process."""
     argv, pipe = stack.archive(node, command), subprocess.PIPE
     with tempfile.TemporaryFile("w+", errors="replace") as errors:
         process = subprocess.Popen(argv, stdin=pipe, stdout=pipe, stderr=errors, text=True, **DETACHED)  # noqa: S603  no shell
@@ -63,7 +63,7 @@ def attached(stack: Stack, node: str, command: str) -> Iterator[Attached]:
 class RestoreLock(ExitStack):
     """Allows one restore of a stack at a time, from any host. The lock is held on each node until this process ends.
 
-    Entering raises `StackError` if another restore holds it. Nodes that are down are skipped.
+    Entering raises `StackError` if another restore holds the lock. Nodes that are down are skipped.
     """
 
     def __init__(self, stack: Stack) -> None:
@@ -95,5 +95,5 @@ class RestoreLock(ExitStack):
 
 
 def _failure(node: str, stderr: str) -> StackError:
-    stderr = re.sub(r"command terminated with exit code \d+", "", stderr)  # kubectl's line
+    stderr = re.sub(r"command terminated with exit code \d+", "", stderr)  # kubectl appends this line
     return StackError(f"{node}: {(stderr.strip() or 'the command has failed without a message').splitlines()[-1]}")

@@ -1,4 +1,4 @@
-"""Point-in-time recovery: into the databases of a new stack (`beside`), or over the live ones (`in_place`)."""
+"""Point-in-time recovery: into the databases of a new stack (`beside`), or over the live databases (`in_place`)."""
 
 import json
 import subprocess
@@ -16,9 +16,9 @@ from quicksand.ops.backup.times import format_time
 from quicksand.stack import Report, Stack, StackError
 from quicksand.topology.files import is_marker
 
-# An event that a subscriber handled after the target time is neither in a queue nor in the restored inbox. This script
-# makes the relay publish it again. Events from before the subscriber's first migration were never meant for it. A
-# database may have no tables yet: it is created before its service's first migration.
+# Makes the relay republish the events that a subscriber handled after the target time, because those events are in
+# neither a queue nor the restored inbox. `ours` is the publisher's database, and `theirs` is the subscriber's. Events
+# from before the subscriber's first migration are skipped, and so is a database that has no tables yet.
 UNPUBLISH = r"""
 SELECT count(*) = 2 AS both FROM pg_database WHERE datname IN ('{ours}', '{theirs}') \gset
 \if :both
@@ -43,7 +43,8 @@ SELECT count(*) = 2 AS both FROM pg_database WHERE datname IN ('{ours}', '{their
     \connect postgres
 \endif
 """  # noqa: E501  psql's \copy is one line
-# Without this script, the relay would conclude that a new stack's broker has lost its data, and republish everything.
+# Deletes the relay's record of its marker, a message in the broker whose absence signals data loss. Otherwise the relay
+# would conclude that a new stack's broker has lost its data, and republish everything.
 FORGET_MARKER = r"""
 SELECT count(*) = 1 AS found FROM pg_database WHERE datname = '{ours}' \gset
 \if :found
@@ -52,7 +53,7 @@ SELECT count(*) = 1 AS found FROM pg_database WHERE datname = '{ours}' \gset
     \connect postgres
 \endif
 """
-# A restored database may lack either table.
+# The statement for `{forget}` above. A restored database may lack either table.
 FORGET_RECOVERY = """
     DO $$ BEGIN
         IF to_regclass('idempotency') IS NOT NULL THEN DELETE FROM idempotency WHERE route = 'relay'; END IF;
@@ -60,7 +61,7 @@ FORGET_RECOVERY = """
     END $$
 """
 MIGRATED_SINCE = "SELECT max(applied_at) > '{moment}' FROM {table}"
-ON_ONE_DISK = ("native", "compose")  # runtimes
+ON_ONE_DISK = ("native", "compose")  # the runtimes whose Postgres nodes share one disk
 UNCHANGED = "the databases are as they were"
 RESUME = "start the Postgres nodes that quicksand status shows as stopped, and repeat the restore"
 
@@ -76,7 +77,7 @@ class Target:
 def beside(stack: Stack, copy: Stack, target: Target, report: Report) -> None:
     """Restore the databases of `stack` into `copy`, a new stack. `stack` keeps running.
 
-    Raises `StackError`, also for a signal. Call it in the main thread.
+    Raises `StackError` on a failure or a signal. Call this in the main thread, because it installs signal handlers.
     """
     delete, signals, left = f"quicksand down --stack {copy.name} --volumes", Signals(), ""
     try:
@@ -98,7 +99,7 @@ def _reject_existing(copy: Stack, delete: str) -> None:
 
 def migrated_since(stack: Stack, moment: datetime) -> list[str]:
     """Return the services whose live database was migrated after this moment. Unreadable databases are skipped."""
-    tables = ("applied_migrations", "chassis_migrations")  # an older database lacks the second
+    tables = ("applied_migrations", "chassis_migrations")  # an older database has no `chassis_migrations`
     queries = [MIGRATED_SINCE.format(moment=moment.isoformat(), table=table) for table in tables]
     found = []
     for name, service in HOSTED.items():
@@ -111,7 +112,7 @@ def migrated_since(stack: Stack, moment: datetime) -> list[str]:
 def in_place(stack: Stack, target: Target, report: Report, *, migrate: bool = False) -> None:
     """Stop the services, put the databases back to the target, and start the services.
 
-    `migrate` runs the migration jobs before that start. It is no default: the restore may be meant to undo a migration.
+    `migrate` runs the migration jobs before the services start. It is optional because a restore may undo a migration.
 
     Until the backup is recovered, an error or a signal starts the services on the unchanged databases. After that,
     signals are deferred. Raises `StackError` that says what state the stack is in. Call it in the main thread.
@@ -121,10 +122,10 @@ def in_place(stack: Stack, target: Target, report: Report, *, migrate: bool = Fa
         with signals.handled(), RestoreLock(stack) as lock:
             with signals.cancellable():
                 found = survey(stack)
-                found.base(target.moment, target.cluster)  # rejected before anything is stopped
+                found.base(target.moment, target.cluster)  # fail now, before stopping anything, if no backup fits
                 if found.failures:  # a node that is down now would come back with the newer data
                     raise StackError(found.failures[0])
-                for each in stack.postgres_nodes:  # or an abandoned restore would take effect at its next start
+                for each in stack.postgres_nodes:  # cancel an abandoned restore, which the next start would apply
                     run_on_node(stack, each, "stay")
                 reopen = stack.reopening()
             node, leader = _stop_and_recover(stack, target, reopen, signals, report)
@@ -162,7 +163,7 @@ def _stop_and_recover(
 
 
 def _migrate(stack: Stack, signals: Signals, report: Report) -> None:
-    """Run the migrations. A failure is only a warning: the service may need none, and the others must still start."""
+    """Run the migrations. Only warn of a failure: the service may need no migration, and all services must start."""
     report("migrating the databases")
     for service in HOSTED:
         try:
@@ -186,7 +187,7 @@ def _recover(stack: Stack, target: Target, report: Report) -> str:
     if found.leader:
         try:
             run_on_node(stack, found.leader, "flush")
-        except StackError as error:  # the target may lie before the missing WAL
+        except StackError as error:  # continue, because the restore may not need the missing WAL
             report(f"warning: the newest WAL could not be archived: {error}")
     report(f"recovering cluster {base.cluster} on {base.node}, from the backup of {format_time(base.ended)}")
     for warning in found.warnings(base):
@@ -222,22 +223,27 @@ def _republish_scripts() -> Iterator[str]:
 
 
 def _swap(stack: Stack, first: str, leader: str, signals: Signals, lock: RestoreLock, report: Report) -> None:  # noqa: PLR0917  a step of `in_place`
-    """Restart the nodes on the recovered data. The node `first` starts from it, and the others copy it from there."""
-    signals.complete(run_on_node, stack, first, "succeed")  # before any other node discards its cluster
+    """Restart the nodes on the recovered data. The node `first` has that data, and the other nodes copy it."""
+    signals.complete(
+        run_on_node, stack, first, "succeed"
+    )  # mark the recovered data for use, before others discard theirs
     for node in sorted(stack.postgres_nodes, key=leader.__eq__):  # the primary last, so that no standby is promoted
         report(f"stopping {node}")
         if node != first:
-            signals.complete(run_on_node, stack, node, "retire")
+            signals.complete(run_on_node, stack, node, "retire")  # mark the node's data to be discarded
         signals.complete(stack.stop_node, node)
     for node in sorted(stack.postgres_nodes, key=first.__ne__):
         report(f"starting {node}")
         signals.complete(stack.start_node, node)
-        with suppress(StackError):  # a second restore may hold the lock briefly, until it is rejected
+        with suppress(StackError):  # a competing restore may hold this node's lock briefly before it fails
             lock.take(node)
 
 
 def _is_outdated(queue: str) -> bool:
-    """Whether to purge this queue. A sidecar is not restored: it keeps its events, and republishes without a marker."""
+    """Whether to purge this queue. Of a restored service, all queues are purged except the marker queue.
+
+    A sidecar is not restored, so only its marker queue is purged. The missing marker makes the sidecar republish.
+    """
     return is_marker(queue) == (queue.partition(".")[0] in SIDECARS)
 
 

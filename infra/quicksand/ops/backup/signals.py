@@ -47,7 +47,10 @@ class Signals:
             self._cancellable = False
 
     def complete(self, step: Callable[..., T], *arguments: object) -> T:
-        """Repeat an idempotent step until no signal interrupts it. A terminal's signal also kills its subprocesses."""
+        """Run an idempotent step, and repeat it if a signal arrived meanwhile.
+
+        Deferring is not enough, because a signal from the terminal also kills the step's subprocesses.
+        """
         while True:
             before = self._received
             try:

@@ -11,7 +11,7 @@ def parse_moment(text: str) -> datetime | None:
     if text.strip() == "latest":
         return None
     with suppress(ValueError):
-        if ":" in text:  # a date alone is probably an unquoted date and time
+        if ":" in text:  # reject a date alone: the user probably forgot to quote the date and time
             moment = datetime.fromisoformat(text.strip().removesuffix("UTC").strip())
             if (moment := moment.replace(tzinfo=moment.tzinfo or UTC)) > (now := datetime.now(UTC)):
                 raise StackError(

@@ -1,7 +1,7 @@
 """`quicksand check [SERVICE ..]`: run `python -m chassis check` where each service runs, with its settings.
 
 With external servers, it then checks the observer: the read-only accounts of `verify` and `doctor`. Exits 0 if nothing
-is missing, 1 if something is, and 2 if that could not be checked.
+is missing, 1 if a connection or privilege is missing, and 2 if the check could not run.
 """
 
 import os
@@ -18,7 +18,7 @@ from quicksand.base.simulators import SIMULATORS
 from quicksand.runtimes import select
 from quicksand.stack import StackError, remembered, simulated
 
-RUN = ("run", "--rm", "--no-deps", "-T")  # a separate container: the service's may be unable to start
+RUN = ("run", "--rm", "--no-deps", "-T")  # use a new container, because the service's container may fail to start
 DEFINITIONS = "-m quicksand.topology definitions"
 PLAIN_DEFINITIONS = f'QS_SECRETS_DIR="${{SECRETS:?}}" {shlex.quote(str(PYTHON))} {DEFINITIONS}'
 COMPOSE_FILE = "own-servers.yml"
@@ -57,7 +57,7 @@ def _simulator_warnings(name: str) -> list[str]:
     if runtime != "compose" or not login.is_production():
         return []
     from quicksand.runtimes.compose import ComposeStack  # noqa: PLC0415  only where it is used
-    from quicksand.runtimes.docker import preflight  # noqa: PLC0415  likewise
+    from quicksand.runtimes.docker import preflight  # noqa: PLC0415  only Compose needs it
 
     stack = ComposeStack(name)
     services = preflight.configuration(stack.environment(), stack.image_set)["services"]
@@ -66,6 +66,7 @@ def _simulator_warnings(name: str) -> list[str]:
 
 
 def _checker(name: str) -> Callable[[str], int]:
+    """Return a function that checks one service on the stack's runtime, and returns the exit status."""
     runtime, _ = select.for_up(name)
     if runtime == "native":
         return _native_checker(name)
@@ -83,7 +84,7 @@ def _native_checker(name: str) -> Callable[[str], int]:
 
     def check(service: str) -> int:
         command = [str(PYTHON), *_arguments(service, PLAIN_DEFINITIONS)]
-        overridden = SERVICES[service].in_checkout(SERVICES[service].overridden())  # before the first `up`, too
+        overridden = SERVICES[service].in_checkout(SERVICES[service].overridden())  # also works before the first `up`
         variables = jobs.environment(stack.layout) | stack.variables(service) | overridden | {"STACK": name}
         return subprocess.run(command, env=variables, check=False).returncode  # noqa: S603  our own program
 
@@ -103,12 +104,12 @@ def _kubernetes_checker(name: str) -> Callable[[str], int]:
 
 
 def _check_observer(name: str) -> int:
-    """Check the observer where `verify` will run: in the container `tools` if Compose is set up for it, else here."""
+    """Check the observer's accounts from where `verify` will run: Compose's container `tools`, or else this host."""
     if COMPOSE_FILE in login.given("COMPOSE_FILE").get("COMPOSE_FILE", ""):
         run, definitions = _compose(name)
         return run("--entrypoint", "python", "tools", *OBSERVER, definitions)
     command = [str(PYTHON), *OBSERVER, PLAIN_DEFINITIONS]
-    return subprocess.run(command, env={**os.environ, "STACK": name}, check=False).returncode  # noqa: S603  our own
+    return subprocess.run(command, env={**os.environ, "STACK": name}, check=False).returncode  # noqa: S603  no shell
 
 
 def _compose(name: str) -> tuple[Callable[..., int], str]:

@@ -25,7 +25,10 @@ NAME = "observer"
 
 
 async def findings(addresses: Addresses, definitions: str) -> list[Finding]:
-    """Check the observer's access to external servers. `definitions` is the command that prints the broker's."""
+    """Check the access of the observer, which is the read-only accounts of `verify` and `doctor`.
+
+    `definitions` is the command that prints the broker's definitions. Findings quote that command as the repair.
+    """
     if (own := addresses.own) is None:
         raise StackError(
             "our servers have the observer already: name yours in OWN_SERVERS, see docs/how-to/external-servers.md"
@@ -55,7 +58,7 @@ def _check_management(addresses: Addresses, repair: str) -> list[Finding]:
     server = f"the management API {addresses.management}"
     try:
         with drift.connect_management(addresses) as management:
-            management.get("nodes")  # it needs the tag `monitoring`
+            management.get("nodes")  # fails unless the user has RabbitMQ's tag `monitoring`
     except ManagementError as error:
         advice = "correct MANAGEMENT_URL, or import the definitions below"
         return [Finding(ok=False, sentence=f"{server} cannot be used: {error}; {advice}", repair=repair)]
@@ -66,7 +69,7 @@ def main() -> None:
     parser = Parser(prog="python -m quicksand.ops.check.needs", description=__doc__)
     parser.add_argument("--definitions", metavar="COMMAND", default=broker.DEFINITIONS, help="as for a service")
     arguments = parser.parse_args()
-    logging.getLogger("aiormq").setLevel(logging.CRITICAL)  # it would log each rejection that a finding reports
+    logging.getLogger("aiormq").setLevel(logging.CRITICAL)  # the findings already report each rejection
     with sentences():
         addresses = Addresses.load()
         found = asyncio.run(findings(addresses, arguments.definitions))

@@ -22,7 +22,7 @@ from quicksand.ops.doctor import drift
 from quicksand.ops.doctor.examination import ExaminedStack, Report, examine
 
 MAX_FINDINGS, MAX_SUBJECTS = 12, 3  # as many as fit on one screen
-RETRIES = 3  # a scrape apart: Prometheus has no data in a stack's first seconds
+RETRIES = 3  # one scrape interval apart, because Prometheus has no data in a stack's first seconds
 
 
 def lines(report: Report, *, everything: bool) -> Iterator[str]:
@@ -58,7 +58,7 @@ def document(report: Report) -> dict[str, object]:
 
 
 def status(report: Report, *, monitored: bool) -> int:
-    """Return the exit status. A stack that is not `monitored` has no Prometheus on purpose, which is no failure."""
+    """Return the exit status. Missing metrics are an error only if the stack is `monitored` by a Prometheus."""
     if report.overdue is None:
         return EXIT_USAGE
     if report.broken:

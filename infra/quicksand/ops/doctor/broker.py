@@ -27,7 +27,7 @@ def findings(management: Management, vhosts: Mapping[str, str] | None = None) ->
 
 
 def _alarm(management: Management) -> str:
-    """Return why the broker blocks publishers, or "". The amounts are included once its statistics show the alarm."""
+    """Return why the broker blocks publishers, or "". Amounts are included once the node statistics show the alarm."""
     sampled = first_alarm(management.get("nodes")).removeprefix("rabbitmq ").partition(", then:")[0]
     try:
         full = [BLOCKING[resource] for resource in sorted(management.alarms() & BLOCKING.keys())]
@@ -40,7 +40,7 @@ def _alarm(management: Management) -> str:
 
 
 def empty_queues(addresses: Addresses) -> set[tuple[str, str]]:
-    """Return the declared vhost and the name of each queue that is known to be empty."""
+    """Return (vhost, queue) for each queue known to be empty. An external broker's vhosts get their declared names."""
     if not addresses.management:
         return set()
     ours = {theirs: vhost for vhost, theirs in addresses.own.vhosts.items()} if addresses.own else {}
@@ -48,6 +48,6 @@ def empty_queues(addresses: Addresses) -> set[tuple[str, str]]:
         with drift.connect_management(addresses) as management:
             queues = management.get("queues")
     except ManagementError:
-        return set()  # another finding reports it
+        return set()  # another finding reports the unreachable API
     empty = [row for row in queues if row.get("state") == "running" and row.get("messages") == 0]
     return {(ours.get(row["vhost"], row["vhost"]), row["name"]) for row in empty}

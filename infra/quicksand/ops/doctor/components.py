@@ -4,7 +4,7 @@ from quicksand.base.services import ROOM, SERVICES
 from quicksand.ops.doctor.findings import Finding, broken, warning
 from quicksand.stack import Stack
 
-# The runbook for each kind of component. A failure of one may cause the failures of those after it.
+# The runbook for each kind of component. Findings are listed in this sequence, so that likely causes come first.
 RUNBOOKS = {
     "etcd": "EtcdAway",
     "postgres": "NoSynchronousStandby",
@@ -16,7 +16,7 @@ MONITORING = {"prometheus", "alertmanager", "pushgateway", "grafana", "tempo", R
 
 
 def down_and_unready(stack: Stack) -> tuple[list[Finding], list[Finding]]:
-    """Return findings for the stopped or frozen components, and for the unready ones, whose cause is elsewhere."""
+    """Return two lists of findings: for stopped or frozen components, and for running components that are not ready."""
     gone, unready = [], []
     for one in sorted(stack.components(), key=lambda one: _rank(one.name)):
         kind = kind_of(one.name)
@@ -26,14 +26,14 @@ def down_and_unready(stack: Stack) -> tuple[list[Finding], list[Finding]]:
             gone.append(_finding(one.name, f"is {one.state}", RUNBOOKS.get(kind, "TargetDown")))
         elif kind in SERVICES and (reason := stack.waiting(one.name)):
             unready.append(broken(one.name, f"waits to start: {reason}", "TargetDown"))
-        elif stack.runtime != "native" or not stack.is_ready(one.name):  # natively, one slow probe sets the state
+        elif stack.runtime != "native" or not stack.is_ready(one.name):  # native: probe again, in case one was slow
             runbook = "BackendWithoutServer" if kind in SERVICES else RUNBOOKS.get(kind, "TargetDown")
             unready.append(_finding(one.name, "runs, but does not serve", runbook))
     return gone, unready
 
 
 def _finding(name: str, what: str, runbook: str) -> Finding:
-    """Build a finding. For a monitoring component it is only a warning, because the services work without it."""
+    """Build a finding. A failed monitoring component is only a warning, as the services do not need monitoring."""
     if kind_of(name) in MONITORING or "exporter" in name:
         return warning(name, what, "TargetDown")
     return broken(name, what, runbook)

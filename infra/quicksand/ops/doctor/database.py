@@ -30,6 +30,7 @@ LACKING = """
       AND NOT has_table_privilege($1::name, oid, privilege)
     GROUP BY relname ORDER BY relname
 """
+# Other roles' sessions that block a query for over a second or lock a whole table, and are not blocked themselves.
 HOLDERS = """
     SELECT pid, usename, application_name FROM pg_stat_activity
     WHERE datname = current_database() AND usename <> $1 AND pid IN (
@@ -37,14 +38,14 @@ HOLDERS = """
         UNION SELECT pid FROM pg_locks WHERE granted AND locktype = 'relation' AND mode = 'AccessExclusiveLock'
     ) AND pg_blocking_pids(pid) = '{}'
 """
-# In an application's database, only the locks that the sidecar waits for are reported.
+# Replaces `HOLDERS` for a sidecar, which shares an application's database: only sessions that block the sidecar count.
 BLOCKERS = """
     SELECT pid, usename, application_name FROM pg_stat_activity WHERE usename <> $1 AND pid IN (
         SELECT unnest(pg_blocking_pids(pid)) FROM pg_locks JOIN pg_stat_activity USING (pid)
         WHERE usename = $1 AND waitstart < now() - interval '1 second')
 """
-# Services do not wait long for a row lock, so its holder may block no session right now. A transaction's age is counted
-# in later transactions, because this role cannot see when another session's has begun.
+# Old transactions that hold row locks. They may block no session right now, because services time out quickly on a row
+# lock. Age is counted in transaction ids, because the doctor's role cannot see other sessions' start times.
 ROW_HOLDERS = """
     SELECT pid, usename, application_name, string_agg(DISTINCT relname, ', ') AS tables
     FROM pg_stat_activity JOIN pg_locks USING (pid) JOIN pg_class ON pg_class.oid = relation
@@ -53,7 +54,7 @@ ROW_HOLDERS = """
       AND relnamespace = current_schema()::regnamespace
     GROUP BY pid, usename, application_name
 """
-# A retry after a short conflict is not reported.
+# The oldest event that has been failing for over 3 s. A shorter failure may be only a brief conflict.
 FAILING = f"""
     WITH failing AS (SELECT * FROM {PARKED_ROWS} WHERE state = 'retrying')
     SELECT subject, type, reason, (SELECT count(DISTINCT subject) FROM failing) AS subjects
@@ -63,7 +64,7 @@ MAX_LISTED = 3  # how many tables are listed
 
 
 async def access_findings(service: str, connection: Connection, needed: int, name: str) -> AsyncIterator[Finding]:
-    """Yield what keeps the role `name` from working. `needed` is the number of connections of all its instances."""
+    """Yield what keeps the role `name` from working. `needed` is the number of connections that the service needs."""
     role = await connection.fetchrow(ROLE, name)
     if role is None or not role["logs_in"]:
         yield broken(service, f"its database role {name} is gone, has expired or may not log in", SYSTEMIC_FAULT)
@@ -90,7 +91,7 @@ def _session(row: asyncpg.Record) -> str:
 
 
 async def failing_events(service: str, connection: Connection) -> AsyncIterator[Finding]:
-    """Yield one finding if events are being retried. It names the oldest, with its subject and its error."""
+    """Yield one finding if events are being retried. It names the oldest event, its aggregate and its error."""
     if row := await connection.fetchrow(FAILING):
         error = row["reason"].partition("\n")[0]
         others = f" (and events of {row['subjects'] - 1} more)" if row["subjects"] > 1 else ""

@@ -10,13 +10,13 @@ from quicksand.stack import Disk, Stack
 
 RUNBOOK = "DatabaseDiskLow"
 MIB = 2**20
-FULL_BYTES = 32 * MIB  # Postgres stops when a WAL segment of 16 MiB does not fit, and deletes the partial file
-# A node that keeps crashing misses most scrapes.
+FULL_BYTES = 32 * MIB  # not 0, because Postgres stops as soon as a 16 MiB WAL segment does not fit
+# Look back ten minutes, because a node that keeps crashing misses most scrapes.
 FREE = "min by (instance, path) (last_over_time(postgres_disk_free_bytes[10m]))"
 
 
 def full(stack: Stack | None, prometheus: Prometheus | None) -> list[Finding]:
-    """Return a finding per full disk. The runtime's value wins: a Prometheus on that disk stores no more samples."""
+    """Return a finding per full disk. Prefer the runtime's numbers, because a full disk can stop Prometheus, too."""
     disks = {}
     with suppress(StackError):  # other findings say what does not respond
         for series in prometheus.at(FREE, time.time()) if prometheus else ():

@@ -1,7 +1,7 @@
 """Detects topology drift: differences between the live RabbitMQ and its definitions.json.
 
-This reads as `monitor`, which cannot see users and permissions. `python -m quicksand.topology apply --check` uses the
-same comparison (`topology.drift`) and includes those, but needs the administrator's password.
+Users and permissions are not compared, because this module logs in as `monitor`, which cannot see them.
+`python -m quicksand.topology apply --check` compares them too, but needs the administrator's password.
 """
 
 import ssl
@@ -26,8 +26,8 @@ USER = "monitor"
 SECTIONS = ("exchanges", "queues", "bindings", "policies")
 TIMEOUT_SECONDS = 5.0
 EXPORT_SECONDS = 15.0
-GRACE_SECONDS = 180.0  # longer than a drill keeps the broker down
-# The remedy on an external broker, where the topology job has no user.
+GRACE_SECONDS = 180.0  # a failure counts as lasting only after this time, which is longer than a drill's outage
+# The remedy on an external broker, where Quicksand has no account that could apply the topology.
 IMPORT_ADVICE = "import the definitions again (docs/how-to/external-servers.md)"
 
 
@@ -39,7 +39,7 @@ def management_client(url: str, password: str, tls: ssl.SSLContext | None = None
 
 @contextmanager
 def connect_management(addresses: Addresses) -> Iterator[Management]:
-    """Yield a management client for the stack's broker or an external one. A TLS error in the block gets advice."""
+    """Yield a management client for the stack's broker or an external one. Adds advice to TLS errors."""
     is_built_in = addresses.own
     tls = is_built_in.management_tls(addresses.management) if is_built_in else None
     try:
@@ -93,6 +93,7 @@ def _comparable(live: Definitions, declared: Definitions) -> Definitions:
     gone = {owner(row) for row in live["queues"] if row["name"].endswith(".dead")} - {*map(owner, declared["queues"])}
 
     def counts(row: Row) -> bool:
+        """Whether the row takes part in the comparison."""
         name = row.get("source", row.get("name", ""))  # for a binding, the name of its exchange
         is_built_in = not name or name.startswith("amq.")
         return not is_built_in and row.get("destination", name) not in private and owner(row) not in gone
@@ -101,7 +102,7 @@ def _comparable(live: Definitions, declared: Definitions) -> Definitions:
 
 
 def _operator_policies(vhost: str, queues: list[Row]) -> Iterator[str]:
-    """Yield a message for each operator policy. Only an administrator may list them, but each queue names its own."""
+    """Yield a message for each operator policy. The names come from the queues: `monitor` may not list the policies."""
     limited = defaultdict(list)
     for queue in queues:
         if queue["vhost"] == vhost and queue.get("operator_policy"):

@@ -1,4 +1,4 @@
-"""Runs all of the doctor's checks concurrently. A server that does not respond is a finding, and hides no other one."""
+"""Runs all of the doctor's checks concurrently. An unresponsive server is a finding, and stops no other check."""
 
 import asyncio
 import os
@@ -39,8 +39,8 @@ from quicksand.stack import Stack, simulated
 from quicksand.topology.management import ManagementError
 
 TIMEOUT_SECONDS = 5.0
-DEFAULT_CONNECTIONS = 34  # connections of one instance with default pools; assumed if no instance reports its need
-# Pairs of a cause and a misleading runbook: where the first applies, it replaces the second.
+DEFAULT_CONNECTIONS = 34  # what one instance needs with default pools; used if Prometheus has no number
+# Pairs of runbooks: (cause, misleading). If any finding has `cause`, findings with `misleading` get `cause` instead.
 RUNBOOK_OVERRIDES = (
     (disks.RUNBOOK, "NoSynchronousStandby"),
     ("EtcdAway", "NoSynchronousStandby"),
@@ -48,7 +48,7 @@ RUNBOOK_OVERRIDES = (
     ("BrokerAlarm", "BrokerConnectionDown"),
 )
 MEASUREMENTS = ("requests", "queues", "backups")  # the checks that need Prometheus
-BY_ADDRESS = {"remote", "reached"}  # runtimes that do not see the components
+BY_ADDRESS = {"remote", "reached"}  # runtimes that know only addresses, and cannot list the components
 
 
 @dataclass(frozen=True)
@@ -69,7 +69,7 @@ class ExaminedStack:
         with suppress(StackError):
             stack = runtimes.running(name)
             known = stack.addresses
-            if known.get("EDGE_URL") == addresses.edge:  # else the environment describes another one
+            if known.get("EDGE_URL") == addresses.edge:  # else the environment variables describe another stack
                 seen = None if stack.runtime in BY_ADDRESS else stack
                 return cls(addresses, configured or known.get("PROMETHEUS_URL", ""), seen)
         return cls(addresses, configured, None)
@@ -77,7 +77,7 @@ class ExaminedStack:
 
 @dataclass(frozen=True)
 class Report:
-    """The doctor's result. `findings` has the symptoms first, then the worst, and causes before their consequences.
+    """The doctor's result. `findings` has user-visible symptoms first, then the rest by severity, causes first.
 
     `overdue` is `None` if the databases could not be read; a finding says why. `unmeasured` names the `MEASUREMENTS`
     that have no result.
@@ -98,7 +98,7 @@ async def examine(patient: ExaminedStack) -> Report:
     Raises `DeclarationError` if the project's module `doctor` is wrong.
     """
     prometheus = Prometheus(patient.prometheus, TIMEOUT_SECONDS) if patient.prometheus else None
-    own = patient.addresses.own
+    own = patient.addresses.own  # the external servers, if the stack uses any
     known = (*signals.CHECKS, signals.PRESSURE._replace(runbook=project.declarations().slow_runbook))
 
     def run_query(check: Callable[[Prometheus], list[Finding]]) -> list[Finding]:
@@ -108,6 +108,7 @@ async def examine(patient: ExaminedStack) -> Report:
             return [warning("prometheus", "does not respond: alerts and the services' state are unknown", "TargetDown")]
 
     def absent() -> tuple[list[Finding], list[Finding]]:
+        """Return the findings for components that are down, and for components that are not ready."""
         if patient.stack:
             return components.down_and_unready(patient.stack)
         checks = signals.EXTERNAL_COMPONENT_CHECKS if own else signals.COMPONENT_CHECKS
@@ -128,7 +129,7 @@ async def examine(patient: ExaminedStack) -> Report:
     unready = [finding for finding in unready if (finding.where, finding.runbook) not in explained]
     unseen = [warning("not seen", message) for message in _unchecked(patient)]
     unseen += [hint("configuration", message) for message in await asyncio.to_thread(_simulator_warnings, patient)]
-    # What was not checked comes before the other warnings, so that truncating the output does not hide it.
+    # List the skipped checks before the other warnings, so that truncated output still shows them.
     seen: list[Symptom | Finding] = [
         *unseen,
         *full,

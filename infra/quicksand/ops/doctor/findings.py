@@ -13,10 +13,11 @@ class Severity(StrEnum):
 
 @dataclass(frozen=True)
 class Finding:
-    """One problem. `what` describes it, and `where` is a component, a service, `machine`, or what a symptom affects.
+    """One problem. `where` is a component, a service, `machine`, or what a symptom affects.
 
-    `runbook` is the name of a page in docs/runbooks, or empty. `service` is set if `where` may be only an address. A
-    `hint` is unspecific, or about the past: it is listed last, and is never named as a cause.
+    `what` describes the problem. `runbook` is the name of a page in docs/runbooks, or empty. `service` names the
+    service when `where` is an instance, which may be just an address. `hint` marks a finding that is vague or about the
+    past. Hints are listed last, and are never named as a cause.
     """
 
     severity: Severity

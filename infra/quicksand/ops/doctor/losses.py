@@ -1,4 +1,4 @@
-"""Reports events that a subscriber lacks: those that a relay or a backfill restores, and those to republish by hand."""
+"""Reports events that a subscriber has missed, and whether a relay, a backfill or an operator has to resend them."""
 
 from collections.abc import Collection
 from datetime import UTC, datetime
@@ -10,14 +10,15 @@ from quicksand.clients.database import Node
 from quicksand.ops.doctor.findings import Finding, broken, hint, warning
 
 RUNBOOK = "BrokerDataLost"
-# The relay's state (chassis.messaging.publishing.recovery). A finished recovery is reported for an hour after the loss.
+# The relay's record of recovering from a data loss in the broker (chassis.messaging.publishing.recovery).
+# A finished recovery is still reported for an hour after the loss.
 RECOVERY = """
     SELECT lost_at, active FROM (
         SELECT (headers ->> 'lost_at')::timestamptz AS lost_at, headers ->> 'cursor' IS NOT NULL AS active
         FROM idempotency WHERE (caller, route, key) = ('', 'relay', 'marker')) AS state
     WHERE active OR lost_at > now() - interval '1 hour'
 """
-# Events published before the broker's last statistics, which would count them if they were in a queue.
+# Events that were published long enough ago to show in the broker's queue statistics, if they are still queued.
 PUBLISHED = """
     SELECT id, type, shard, created_at FROM outbox
     WHERE subject = ANY($1) AND published_at < now() - interval '15 seconds' ORDER BY created_at
@@ -28,7 +29,10 @@ BACKFILLS = "SELECT name, since FROM members WHERE split_part(name, ' ', 1) = 'b
 
 
 async def findings(node: Node, subjects: Collection[UUID], empty: Collection[tuple[str, str]]) -> list[Finding]:
-    """Report backfills, recoveries and the lost events of `subjects`. `empty` has the queues known to be empty."""
+    """Report backfills, recoveries, and lost events of `subjects` (aggregate ids).
+
+    `node` maps each service to a database connection. `empty` has (vhost, queue) for each queue known to be empty.
+    """
     found = []
     for service in SERVICES:
         for command, since in await node[service].fetch(BACKFILLS):
@@ -49,6 +53,7 @@ async def findings(node: Node, subjects: Collection[UUID], empty: Collection[tup
 async def _missing(
     node: Node, publisher: str, subjects: list[UUID], empty: Collection[tuple[str, str]]
 ) -> list[Finding]:
+    """Report published events that a subscriber has not received although its queues are empty."""
     vhost, subscribers, found = SERVICES[publisher].vhost, subscriptions()[publisher], []
     events = await node[publisher].fetch(PUBLISHED, subjects)
     for subscriber in sorted({name for names in subscribers.values() for name in names}):

@@ -1,4 +1,7 @@
-"""Finds the sagas that are past their deadline, and what each waits for. It reads only the databases."""
+"""Finds the sagas that are past their deadline, and what each waits for, from the databases alone.
+
+A *subject* is the id of a saga's aggregate. `node` maps each service to a connection to its database.
+"""
 
 from collections.abc import AsyncIterator, Mapping
 from dataclasses import dataclass, field
@@ -14,8 +17,8 @@ from quicksand.ops.doctor import unfinished
 from quicksand.ops.doctor.project import FILE, declarations
 from quicksand.ops.story.steps import TRIES
 
-PAGE_SIZE = 1_000  # subjects
-DEADLINE_SECONDS = 60  # after a subject's last event, unless the project declares its own query
+PAGE_SIZE = 1_000  # subjects per query
+DEADLINE_SECONDS = 60  # a saga is overdue this long after its last event, unless the project declares a query
 INACTIVE = f"""
     SELECT subject AS id, 'unfinished' AS status,
            extract(epoch FROM now() - max(created_at))::float8 - {DEADLINE_SECONDS} AS overdue_seconds
@@ -29,7 +32,7 @@ EVENTS = """
 """
 HANDLED = "SELECT id FROM inbox WHERE subject = ANY($1)"
 PARKED = f"SELECT * FROM {PARKED_ROWS} WHERE subject = ANY($1) ORDER BY position"  # noqa: S608  a constant
-# An effect that has just been requested is not late: a saga may poll an external system for days.
+# Open effects (external calls), except new ones that have not failed: a healthy saga may keep polling for days.
 EFFECTS = f"""
     SELECT subject, kind, {TRIES} AS tries, outcome,
            greatest(0, extract(epoch FROM due_at - now()))::int AS due_in_seconds
@@ -51,7 +54,7 @@ class Overdue:
 
 
 async def examine(node: Node) -> dict[UUID, Overdue]:
-    """Return every overdue subject that still waits for something. Only these stay in memory.
+    """Return every overdue subject that still waits for something. Reads in pages, to limit memory use.
 
     Raises `DeclarationError` if the project's query is wrong.
     """

@@ -12,8 +12,8 @@ from quicksand.ops.doctor.findings import Finding, hint, warning
 from quicksand.ops.doctor.overdue import Overdue
 from quicksand.ops.doctor.symptoms import STOPS_EVENTS, STOPS_SAGAS, Symptom
 
-LATE_SECONDS = 20  # longer than a restart or a switchover
-MIN_EFFECTS = 3
+LATE_SECONDS = 20  # work is late after this time, which is longer than a restart or a switchover
+MIN_EFFECTS = 3  # fewer failing effects of a kind are a warning, not a symptom
 UNPUBLISHED = """
     SELECT count(DISTINCT subject) AS subjects, extract(epoch FROM now() - min(created_at)) AS seconds,
            bool_and(outbox_blocked.subject IS NOT NULL) AS blocked
@@ -25,9 +25,11 @@ BLOCKED = """
     FROM outbox_blocked JOIN outbox USING (subject)
     WHERE published_at IS NULL AND created_at < now() - interval '3 seconds' ORDER BY seq LIMIT 1
 """
-# An open effect's `outcome` is its last error. Behind an open circuit breaker most are due, and were never tried.
-# `done_at` has no index, so successes are looked for among the newest rows. A running long job is not late, as in
-# `chassis.effects.leases.BUSY_SUBJECTS`; importing that would double the time that this command takes to start.
+# The late effects (external calls) of each kind, and whether newer effects of that kind succeed.
+# - An open effect's `outcome` is its last error. Effects that are due but untried count too, as behind an open breaker.
+# - A subject (aggregate) whose long job is still running is not late. That condition is copied from
+#   `chassis.effects.leases.BUSY_SUBJECTS`, because importing the module would double this command's start-up time.
+# - Successes are searched only among the newest rows, because `done_at` has no index.
 EFFECTS = """
     WITH late AS (
         SELECT kind, count(*) AS effects, extract(epoch FROM now() - min(created_at)) AS seconds,
@@ -46,7 +48,7 @@ EFFECTS = """
     ) AS others_succeed
     FROM late ORDER BY effects DESC
 """
-# Giving up takes an attempt, but makes no call.
+# Effects that were given up recently. Giving up counts as an attempt, so `tries = 1` means that no call was made.
 GIVEN_UP = """
     SELECT kind, count(*) AS effects, count(*) FILTER (WHERE tries = 1) AS never_called,
            (array_agg(subject ORDER BY done_at DESC))[1] AS latest, extract(epoch FROM now() - max(done_at)) AS seconds
@@ -115,7 +117,7 @@ def unhandled(prometheus: Prometheus) -> list[Symptom]:
 
 
 def unfinished(overdue: Collection[Overdue]) -> list[Symptom]:
-    """Return one symptom for all overdue sagas. Its suspects are the services that they wait for."""
+    """Return one symptom for all overdue sagas. The services that the sagas wait for are the suspected causes."""
     if not overdue:
         return []
     named = {word for subject in overdue for wait in subject.waits for word in re.findall(r"\w[\w.]*", wait)}

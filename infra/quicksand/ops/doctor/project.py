@@ -17,17 +17,17 @@ FILE = f"loadtest/{PROJECT.package}/doctor.py"
 
 @dataclass(frozen=True)
 class Declared:
-    """The project's settings. Its module defines each field as a constant in upper case."""
+    """The project's settings. The module `doctor` defines each field as a constant in upper case."""
 
-    service: str = ""  # the service in whose database the two queries run
-    overdue: str = ""  # selects id, status and overdue_seconds; and maybe `otherwise`, a wait that no row shows
-    pending: str = ""  # selects partition and count
-    slow_runbook: str = "EventLoopLagHigh"  # for a host that is short of CPU, memory or I/O
+    service: str = ""  # the service in whose database the queries `overdue` and `pending` run
+    overdue: str = ""  # selects id, status, overdue_seconds, and optionally `otherwise`: the text if no cause is found
+    pending: str = ""  # selects the columns partition and count: the pending sagas per partition
+    slow_runbook: str = "EventLoopLagHigh"  # the runbook for a host that is short of CPU, memory or I/O
 
 
 @cache
 def declarations() -> Declared:
-    """Load the project's settings. Raises `DeclarationError` that names a wrong one."""
+    """Load the project's settings. Raises `DeclarationError` naming the setting that is wrong."""
     module = PROJECT.module("doctor")
     found = {field.name: getattr(module, field.name.upper(), field.default) for field in fields(Declared)}
     texts = {name: value for name, value in found.items() if isinstance(value, str)}
@@ -40,7 +40,7 @@ def declarations() -> Declared:
 
 
 def symptom_queries() -> dict[str, str]:
-    """Return the module's `SYMPTOMS`, which has queries by service. Raises `DeclarationError`."""
+    """Return the module's `SYMPTOMS`, which maps services to queries. Raises `DeclarationError`."""
     queries = getattr(PROJECT.module("doctor"), "SYMPTOMS", {})
     if not isinstance(queries, dict) or not all(
         key in SERVICES and isinstance(sql, str) for key, sql in queries.items()

@@ -1,7 +1,7 @@
 """Detects whether requests are failing now, from the response counters of the edge and the services.
 
-No fixed window would do: a short one misses an outage at one request a minute, and a long one outlasts the repair. So
-this looks at the latest failures, and at the responses that have followed them.
+A short fixed window would miss an outage at one request a minute, and a long window would outlast the repair. So this
+module looks at the latest failures, and at the responses that have followed them.
 """
 
 import math
@@ -18,17 +18,19 @@ from quicksand.ops.doctor.symptoms import FAILS_REQUESTS, REQUEST_FAILED, STOPS_
 
 RUNBOOK = "AvailabilityBurning"
 HISTORY_SECONDS = 600
-SPAN_SECONDS = 15  # the span before the last failure; it is extended until it has `MIN_FAILURES`
-MIN_FAILURES, MIN_SHARE = 3, 0.05
-CHANCE = 0.05  # the outage is over if the successes since would be less likely than this at its failure rate
-QUIET_SECONDS, QUIET_GAPS = 20, 3  # after this many seconds and usual gaps without a failure, it may be over
+SPAN_SECONDS = 15  # failures are counted over this span before the last failure, or further back to `MIN_FAILURES`
+MIN_FAILURES, MIN_SHARE = 3, 0.05  # an outage has at least this number and this share of failed requests
+# An outage is over if, at its failure rate, the later run of successes would have a probability below this.
+CHANCE = 0.05
+# An outage may be over if nothing has failed for this many seconds, and for this many times its shortest failure gap.
+QUIET_SECONDS, QUIET_GAPS = 20, 3
 MEASURED = 'haproxy_frontend_http_responses_total{proxy="edge"}'
-# Such a service rejects requests because later steps of its sagas are stuck, maybe in another service.
+# Services that reject requests because later steps of their sagas are stuck, maybe in another service.
 BACKED_UP = 'sum by (service) (increase(http_requests_refused_total{reason=~"backlog|pending"}[30s])) > 0'
 
 
 class Source(NamedTuple):
-    """A counter of responses. `status` is the label of their status, and `what` a template over the labels `by`."""
+    """A counter of responses. `status` names the status label. `what` is a template, filled from the labels `by`."""
 
     metric: str
     selector: str
@@ -38,8 +40,8 @@ class Source(NamedTuple):
 
 
 SERVED, RESPONDED = "http_server_request_duration_seconds_count", 'job="services",status=~"[1-5]..",status!="499"'
-# The most specific first, because reads can hide a failing route in a total. A service sheds requests before it knows
-# their route, and only the edge counts those that reach no service.
+# The most specific source comes first, because successful reads can hide a failing route in a total. The others are
+# needed because a service sheds requests before routing them, and only the edge counts requests that reach no service.
 SOURCES = (
     Source(
         SERVED, f'{RESPONDED},route!="unmatched"', "status", "service, method, route", "requests to {method} {route}"
@@ -65,7 +67,7 @@ class Step(NamedTuple):
 
 
 class Outage(NamedTuple):
-    """A span with many failures, the last one `age_seconds` ago. Unless it is `current`, it may have ended unseen."""
+    """A span with many failures, the last one `age_seconds` ago. If not `current`, the outage may be over."""
 
     failed: float
     total: float
@@ -80,7 +82,7 @@ def outage(steps: Sequence[Step]) -> Outage | None:
     for step in steps:
         if step.age_seconds < last:
             since += step.total
-        # Successes end the search for more failures, which would belong to an earlier outage.
+        # Look further back for more failures only while their share is high. Older failures are another outage.
         elif step.age_seconds < last + SPAN_SECONDS or MIN_SHARE * total <= failed < MIN_FAILURES:
             failed, total = failed + step.failed, total + step.total
             failures += [step.age_seconds] if step.failed else []
@@ -117,7 +119,7 @@ def _outages(prometheus: Prometheus, source: Source, now: int) -> list[tuple[str
     """Return each outage with its service and a description of the requests, the most failures first."""
 
     def counts(selector: str) -> Iterator[tuple[frozenset[tuple[str, str]], dict[float, float]]]:
-        counter = f"{source.metric}{{{selector}}}"  # `increase` would extrapolate, and needs two scrapes in a step
+        counter = f"{source.metric}{{{selector}}}"  # subtract by hand below: `increase` would extrapolate
         query = f"sum by ({source.by}) ({counter} - {counter} offset {SCRAPE_SECONDS}s > 0)"
         for row in prometheus.rows(query, Window(now - HISTORY_SECONDS, now)):
             yield frozenset(row["metric"].items()), {now - at: float(value) for at, value in row["values"]}

@@ -7,10 +7,11 @@ from quicksand.clients.database import Node
 from quicksand.clients.sidecars import RUNBOOK, compare, time_of
 from quicksand.ops.doctor.findings import Finding, broken, warning
 
-PAGES = 20  # of each inbox; `verify` reads all
+PAGES = 20  # how many pages of each subscriber's inbox are compared with the sidecar's outbox; `verify` reads all pages
 
 
 async def findings(node: Node) -> AsyncIterator[Finding]:
+    """Check each sidecar (a service on an existing application's database). `node` has a connection per service."""
     for sidecar in SIDECARS:
         found = await compare(node, sidecar, pages=PAGES)
         if found.is_restored_dump:

@@ -1,7 +1,7 @@
 """PromQL queries that the doctor turns into findings.
 
-Prometheus reaches every instance, wherever the doctor runs. Its values are a few seconds old. Every function that
-queries it raises `StackError` if it does not respond.
+Prometheus is used because it reaches every instance, wherever the doctor runs. The values are a few seconds old. Every
+function that runs a query raises `StackError` if Prometheus does not respond.
 """
 
 import time
@@ -18,14 +18,14 @@ from quicksand.ops.doctor.symptoms import LoggedException
 CONNECTIONS = "sum by (service) (database_pool_limit_connections) + count by (service) (database_connection_limit)"
 SNAPSHOT_AGE = "max by (service) (database_snapshot_age_seconds)"
 PROBLEMS = 'log_problems_total{job="services",event!="other"}'
-# A counter that is new has no increase yet: all of its value is recent.
+# Problems logged in the last two minutes. A new counter has no increase yet, so its whole value counts.
 RECENT = f"({PROBLEMS} unless {PROBLEMS} offset 2m) or increase({PROBLEMS}[2m])"
-# Only once the alert fires: until then it may be a rolling update.
+# Settings that differ between instances. Wait for the alert, because a brief difference may be a rolling update.
 DIFFERING = 'setting_value and on (service, setting) ALERTS{alertname="SettingsDiffer",alertstate="firing"}'
 
 
 class Check(NamedTuple):
-    """A query of which each series is a finding. `where` and `what` are templates over its labels and its `value`."""
+    """A query that gives one finding per series. The series' labels and `value` fill in `where` and `what`."""
 
     finding: Callable[[str, str, str], Finding]
     query: str
@@ -45,7 +45,7 @@ def _open_breaker(selector: str, runbook: str) -> Check:
     query = (
         f'max by (service, dependency) (circuit_breaker_state{{state!="closed",{selector}}}) > 0'
         " and sum by (service, dependency) (rate(guarded_calls_total[1m])) > 0"
-        # With few calls a breaker stays half-open for long after the repair, while its probes succeed.
+        # Skip a half-open breaker whose probes succeed: with few calls, it stays half-open long after the repair.
         ' unless (max by (service, dependency) (circuit_breaker_state{state="open"}) == 0'
         ' and sum by (service, dependency) (rate(circuit_breaker_transitions_total{to="open"}[20s])) == 0'
         ' and sum by (service, dependency) (rate(guarded_calls_total{result="ok"}[30s])) > 0)'
@@ -67,7 +67,7 @@ NO_INSTANCE = Check(
     "has no instance left",
     "InstanceGone",
 )
-# These replace the runtime's list of components where the doctor cannot read it.
+# Checks for components that are down. They are used when the doctor cannot get the components from the runtime.
 COMPONENT_CHECKS = (
     Check(
         broken,
@@ -84,7 +84,7 @@ COMPONENT_CHECKS = (
 # With external servers, Prometheus still scrapes these jobs of the bundled servers, which do not run.
 BUNDLED_SERVER_JOBS = ("rabbitmq", "rabbitmq-queues", "postgres", "patroni", "backups", "redis")
 EXTERNAL_COMPONENT_CHECKS = (_target_down("services", "edge"), WAITING, NO_INSTANCE)
-# Causes before their consequences.
+# Causes are listed before their consequences, because the report keeps this sequence.
 CHECKS = (
     Check(
         warning,
@@ -206,7 +206,7 @@ def differing_settings(prometheus: Prometheus) -> list[Finding]:
 
 
 def alerts(prometheus: Prometheus, without_jobs: Collection[str] = ()) -> list[Finding]:
-    """Return a finding for each firing alert. Pages come first, and the SLOs' alerts last: they name no cause."""
+    """Return a finding for each firing alert. Paging alerts come first. SLO alerts name no cause, so come last."""
     firing = [alert for alert in prometheus.alerts() if alert["state"] == "firing"]
     firing = [alert for alert in firing if alert["labels"].get("job") not in without_jobs]
     firing.sort(key=lambda alert: _rank(alert["labels"]))

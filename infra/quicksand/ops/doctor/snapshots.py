@@ -8,10 +8,10 @@ from quicksand.clients.database import Node, has_several_clusters, is_replica, l
 from quicksand.clients.primary import FAILURES, SETTINGS, TIMEOUT_SECONDS
 from quicksand.ops.doctor.findings import Finding, broken, warning
 
-WARNING_SECONDS, BROKEN_SECONDS = 60, 300  # the second is the threshold of the alert SnapshotHeld
-UNTIMED_TRANSACTIONS = 10_000  # the age that is reported if no service has measured the time
-# An open writer is the xmin of all later snapshots, so it comes first among equals. On a standby, sessions of all
-# databases count.
+WARNING_SECONDS, BROKEN_SECONDS = 60, 300  # snapshot ages; `BROKEN_SECONDS` is the threshold of the alert SnapshotHeld
+UNTIMED_TRANSACTIONS = 10_000  # the minimum age in transactions to report, if the age in seconds is unknown
+# The holder of the oldest snapshot. At equal age a writing transaction wins, because later snapshots only inherit its
+# id as their xmin. On a standby, the sessions of all databases count.
 OLDEST = """
     WITH sessions AS (
         SELECT *, format('session %s (%s)', pid, concat_ws(', ', usename, nullif(application_name, ''))) AS name
@@ -26,7 +26,7 @@ OLDEST = """
             xmin, false, active FROM pg_replication_slots
     ) AS holders WHERE age(held) >= $1 ORDER BY age(held) DESC, writer DESC, feedback LIMIT 1
 """
-TIMED_TRANSACTIONS = 100  # as in `chassis.schema.snapshots`
+TIMED_TRANSACTIONS = 100  # the minimum age if the age in seconds is known, as in `chassis.schema.snapshots`
 
 
 async def findings(addresses: Addresses, node: Node, ages: Mapping[str, float]) -> list[Finding]:
@@ -42,7 +42,7 @@ async def findings(addresses: Addresses, node: Node, ages: Mapping[str, float]) 
         holder = f"{row['name']} on the primary"
         if has_several_clusters(addresses):
             holder += f" of {service}"
-        if row["feedback"]:  # a standby counts fewer transactions if it lags
+        if row["feedback"]:  # the holder is on a standby; halve the age, because a lagging standby counts fewer
             holder = await _on_standby(addresses, service, row["transactions"] // 2) or holder
         age = f"{seconds:.0f} s" if seconds else f"{row['transactions']} transactions"
         what = f"{holder} has held a snapshot for {age}, which slows down updates of popular rows"

@@ -1,4 +1,4 @@
-"""Symptoms, the failures that users notice, and the search for their cause. A symptom is reported even without one."""
+"""Symptoms, the failures that users notice, and the search for their cause. The cause may remain unknown."""
 
 import re
 from collections.abc import Collection, Iterable
@@ -35,6 +35,7 @@ STOPS_EVENTS = STOPS_A_SERVICE | {
 }
 STOPS_SAGAS = STOPS_EVENTS | {"OutboxBlocked", "EventsFailing", "EffectsStalled", "ParkedMessages", "TimersOverdue"}
 SHARED = frozenset({"postgres", "rabbitmq"})  # the servers that every service depends on
+# Causes that only an alert detects. Other alerts never count as a cause, because they keep firing after the fault.
 ONLY_ALERTS = frozenset({"RelayHung", "QueueWithoutConsumer", "PartitionWithoutHolder", "TimersOverdue"})
 # The log messages whose exception can explain a symptom. Others, such as one about the cache, cause no failure.
 REQUEST_FAILED = re.compile(r"a request failed")
@@ -51,10 +52,10 @@ class LoggedException(NamedTuple):
 
 @dataclass(frozen=True)
 class Symptom:
-    """A failure that users notice. `cause` is set if the measurement itself has revealed it.
+    """A failure that users notice. `cause` is set if the measurement itself has revealed the cause.
 
     Otherwise `explained` searches the findings that have one of the `runbooks` and concern one of the `suspects` or a
-    shared server. Then it searches the suspects' log lines that match `events`.
+    shared server. Failing that, `explained` searches the suspects' log lines that match `events`.
     """
 
     where: str
@@ -66,7 +67,7 @@ class Symptom:
     events: re.Pattern[str] = WORK_FAILED
 
     def explained(self, findings: Iterable[Finding], log: Iterable[LoggedException] = ()) -> Finding:
-        """Return the symptom as a finding with its cause and that cause's runbook. `findings` has causes first."""
+        """Return the symptom as a finding with its cause and that cause's runbook. The first match wins."""
         if self.cause:
             return broken(self.where, f"{self.what}; cause: {self.cause.splitlines()[0]}", self.runbook)
         logged = next((one for one in log if one.service in self.suspects and self.events.fullmatch(one.event)), None)
@@ -81,7 +82,7 @@ class Symptom:
     def _may_follow_from(self, finding: Finding) -> bool:
         if finding.hint or finding.runbook not in self.runbooks:
             return False
-        if finding.where == "alert":  # other alerts outlast their fault, which has its own finding while it lasts
+        if finding.where == "alert":
             return finding.runbook in ONLY_ALERTS
         component = finding.service or kind_of(finding.where)
         return component in self.suspects or (component in SHARED and finding.runbook != "TargetDown")

@@ -1,4 +1,7 @@
-"""Finds the subjects with unfinished work. Postgres compares checksums, so finished sagas are not read one by one."""
+"""Finds the subjects (aggregate ids) with unfinished work.
+
+To avoid reading every finished saga, checksums of outboxes and inboxes are compared for each event type and minute.
+"""
 
 from datetime import UTC, datetime, timedelta
 from uuid import UUID
@@ -18,11 +21,14 @@ EVENTS = "SELECT id, subject FROM {} WHERE id BETWEEN $1 AND $2 AND type = $3"
 
 
 async def subjects(node: Node) -> set[UUID]:
-    """Return the subjects with an unpublished or parked event, open effect, due timer, or missing delivery of a day."""
+    """Return the subjects with an unpublished or parked event, an open effect, a due timer, or a missing delivery.
+
+    Deliveries are checked for the last day only. `node` maps each service to a database connection.
+    """
     results = (await from_each(node, WAITING), await from_each(await with_timers(node), DUE))
     found = {row[0] for by_service in results for rows in by_service.values() for row in rows}
     now, subscribers, first = datetime.now(UTC), subscriptions(), await joined(node)
-    for hours in range(-24, 1):  # one at a time, because a statement has a timeout
+    for hours in range(-24, 1):  # one hour at a time, because a statement has a timeout
         period = (first_id(now + timedelta(hours=each)) for each in (hours, hours + 1))
         found |= await _undelivered(node, subscribers, first, *period)
     return found

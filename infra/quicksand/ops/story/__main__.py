@@ -1,4 +1,4 @@
-"""`quicksand story ID`: one subject's events, effects and log lines in all services, in causal order.
+"""`quicksand story ID`: one aggregate's events, effects and log lines in all services, in causal order.
 
 Exits 1 if the id is unknown, 2 if the stack cannot be queried.
 """
@@ -25,7 +25,7 @@ from quicksand.stack import Stack
 
 TRACEPARENT = re.compile(r"\w\w-(\w{32})-\w{16}-\w\w")
 CLOCK_SKEW = timedelta(hours=1)  # the largest expected difference between the hosts' clocks
-UNPRINTABLE = re.compile(r"[\x00-\x1f\x7f-\x9f]")  # a reason may quote what a client has sent
+UNPRINTABLE = re.compile(r"[\x00-\x1f\x7f-\x9f]")  # removed from the output, which may quote client input
 
 
 def identifier(text: str) -> UUID:

@@ -1,4 +1,4 @@
-"""Searches the logs of all instances for the lines that mention a subject or one of its ids."""
+"""Searches the logs of all instances for the lines that mention an aggregate's id, or its correlation or trace ids."""
 
 import json
 from collections.abc import Collection, Iterable, Iterator, Mapping
@@ -14,6 +14,7 @@ from quicksand.runtimes.docker import container_stack
 from quicksand.runtimes.kubernetes.stack import KubernetesStack
 from quicksand.stack import Stack
 
+# The fields that are not printed as `name=value` after a line's message.
 KNOWN = {"time", "level", "service", "event", "subject", "correlation_id", "event_id", "trace_id", "span_id"}
 VALUE_CHARACTERS = 200
 
@@ -21,7 +22,7 @@ Lines = list[tuple[str, str]]  # pairs of an instance and a log line
 
 
 def search(stack: Stack | None, ids: Collection[str], since: datetime) -> Lines | None:
-    """Return the lines with one of `ids`; `None` if the logs cannot be read from here. `since` only saves time."""
+    """Return the lines with one of `ids`; `None` if the logs cannot be read from here. `since` may be ignored."""
     if stack and stack.runtime == "native":
         return in_files(Path(stack.addresses["QUICKSAND_DIRECTORY"], "logs"), ids)
     if isinstance(stack, KubernetesStack):
@@ -55,13 +56,16 @@ def in_files(directory: Path, ids: Collection[str]) -> Lines:
     for file in directory.glob("*.log*"):
         instance = file.name.partition(".")[0]
         if instance.partition("-")[0] in SERVICES:
-            with suppress(FileNotFoundError), file.open(errors="replace") as lines:  # it may be rotated now
+            with suppress(FileNotFoundError), file.open(errors="replace") as lines:  # rotation may remove the file
                 found += _matching(instance, lines, ids)
     return found
 
 
 def steps(lines: Lines, emitted: Mapping[str, datetime]) -> Iterator[Step]:
-    """Convert log lines to steps. No line is placed before its event, whose time is in `emitted`, by event id."""
+    """Convert log lines to steps of the timeline.
+
+    `emitted` maps event ids to times. A line about an event is never placed before that event, even if clocks differ.
+    """
     for instance, line in lines:
         try:
             fields = json.loads(line)

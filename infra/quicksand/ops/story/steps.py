@@ -1,4 +1,4 @@
-"""Reads a subject's history from the chassis' tables, for `quicksand story` and the control room."""
+"""Reads the history of a subject (an aggregate's id) from the databases, for `story` and the control room."""
 
 from collections.abc import Awaitable, Callable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
@@ -13,14 +13,15 @@ from quicksand.base.services import SERVICES
 from quicksand.clients.broker import subscriptions
 from quicksand.clients.database import IS_WEBHOOK
 
-Fetch = Callable[[str, str, UUID], Awaitable[Sequence[asyncpg.Record]]]  # runs a query: service, SQL, its argument
+Fetch = Callable[[str, str, UUID], Awaitable[Sequence[asyncpg.Record]]]  # takes a service, SQL and one argument
 Row = Mapping[str, Any]
-Rows = Sequence[tuple[str, Row]]  # each with its service
+Rows = Sequence[tuple[str, Row]]  # pairs of a service and a row
 
-# The number of an effect's calls. `attempt` also counts the leases that an open breaker returned, and giving up.
+# The number of calls that an effect has made. `attempt` is too high: it also counts attempts that an open circuit
+# breaker prevented (`untried`), and the final attempt that only gives up.
 TRIES = "attempt - untried - (done_at IS NOT NULL AND outcome IS NOT DISTINCT FROM 'given up')::int"
 BY_SUBJECT = "SELECT subject FROM outbox WHERE subject = $1 LIMIT 1"
-# Neither column has an index, so this query runs only if the first finds nothing.
+# Neither column has an index, so this query runs only if `BY_SUBJECT` finds nothing.
 BY_CORRELATION = """
     SELECT subject FROM outbox WHERE correlation_id = $1 OR substr(traceparent, 4, 32) = replace($1::text, '-', '')
     GROUP BY subject ORDER BY min(seq)
@@ -133,5 +134,5 @@ async def read(fetch: Fetch, subject: UUID) -> History:
     async def rows(query: str) -> Rows:
         return [(name, dict(row)) for name in SERVICES for row in await fetch(name, query, subject)]
 
-    # Inboxes first: a delivery commits with its consequences, so the saga never seems complete too early.
+    # Read the inboxes first. A delivery commits together with its consequences, so the later reads cannot miss those.
     return History(await rows(DELIVERIES), await rows(EFFECTS), await rows(EVENTS), await rows(PARKED))

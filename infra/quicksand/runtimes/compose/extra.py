@@ -1,4 +1,4 @@
-"""Runs an additional instance of a service that gets no traffic from the edge. `down` also removes it."""
+"""Runs an additional instance of a service, without traffic from the edge. `quicksand down` removes the instance."""
 
 from collections.abc import Mapping
 from contextlib import suppress
@@ -29,10 +29,11 @@ class Extra:
             return False
 
     def stop(self) -> None:
+        """Send SIGTERM, without waiting for the container to exit."""
         with suppress(StackError):
             docker.run("kill", "--signal", "TERM", self._id)
 
     def end(self) -> None:
-        """Send SIGTERM, and SIGKILL after a timeout."""
+        """Send SIGTERM and wait for the container to exit. Send SIGKILL after `STOP_SECONDS`."""
         with suppress(StackError):  # the container may already have exited and been removed
             docker.run("stop", "--time", str(STOP_SECONDS), self._id)

@@ -11,11 +11,11 @@ from quicksand.base.checkout import CHECKOUT
 from quicksand.runtimes.docker.containers import Container, Row
 
 RECORDS = CHECKOUT / ".compose"
-# The health checks' scripts, and directories that the services read again by themselves.
+# Mounts whose changes need no restart: health check scripts, and directories that the services reread by themselves.
 NO_RESTART = {"/health", "/probe", "/token-keys", "/certificates"}
 HOST_DATA = ("/dev", "/proc", "/sys", "/var/log")
 MAX_FILES = 1000  # a larger directory outside the checkout is not configuration
-BACKUP_CONF = "backup-conf"  # the other secrets change by rotation, without a restart
+BACKUP_CONF = "backup-conf"  # the only secret whose change needs a restart; the others are rotated live
 
 
 def sources(project: Row) -> dict[str, list[Path]]:
@@ -32,7 +32,7 @@ def sources(project: Row) -> dict[str, list[Path]]:
 
 
 def _is_configuration(path: Path) -> bool:
-    """Tell configuration from other data that an override mounts read-only, such as the host's logs or root."""
+    """Whether a read-only mount is configuration, and not other data such as the host's logs or root directory."""
     if path.is_relative_to(CHECKOUT):
         return True
     return not any(map(path.is_relative_to, HOST_DATA)) and not any(islice(path.rglob("*"), MAX_FILES, None))
@@ -49,8 +49,8 @@ class Mounted:
     def outdated(self, containers: Mapping[str, Container]) -> list[Container]:
         """Return the containers that were started before one of their files was written.
 
-        A checkout or an upgrade rewrites files with the same content, which must not restart the broker. So a recorded
-        digest exempts a container. The edge is never exempt: it may have reloaded since, and a reload costs nothing.
+        A container is left out if `record` saw it run with the same content, because `git checkout` or an upgrade may
+        rewrite files unchanged. The edge is never left out: it may have reloaded other content, and reloads are free.
         """
         recorded = []
         with suppress(OSError, ValueError):
@@ -74,14 +74,14 @@ class Mounted:
 
 
 def last_change(paths: Iterable[Path]) -> float:
-    """Return the latest UNIX time of a change. Includes ctime for `mv` and `cp -p`, and directories for deletions."""
+    """Return the latest UNIX time of a change. ctime reveals `mv` and `cp -p`; directories reveal deletions."""
     return max((max(status.st_mtime, status.st_ctime) for status in map(Path.stat, _entries(paths))), default=0.0)
 
 
 def _digest(paths: Iterable[Path]) -> str:
     digest = sha256()
     for file in filter(Path.is_file, _entries(paths)):
-        with suppress(PermissionError), file.open("rb") as content:  # only its container may read a key
+        with suppress(PermissionError), file.open("rb") as content:  # skip keys that only a container may read
             digest.update(bytes(file) + file_digest(content, sha256).digest())
     return digest.hexdigest()
 

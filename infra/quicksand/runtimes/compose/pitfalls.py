@@ -1,4 +1,4 @@
-"""Warns about configuration that Compose silently ignores, or that another shell would lack."""
+"""Warns about configuration that Compose silently ignores, or that is set only in the current shell."""
 
 import os
 from collections.abc import Iterator, Mapping
@@ -9,7 +9,7 @@ from quicksand.runtimes.docker import images, preflight
 from quicksand.runtimes.docker.containers import Row
 
 OVERRIDE = "docker-compose.override.yml"
-DURABLE = ("ENVIRONMENT", "SECRETS", "COMPOSE_FILE", "BACKUP_CONF")
+DURABLE = ("ENVIRONMENT", "SECRETS", "COMPOSE_FILE", "BACKUP_CONF")  # production must set these in .env
 
 
 def warnings(project: Row, shell: Mapping[str, str]) -> Iterator[str]:

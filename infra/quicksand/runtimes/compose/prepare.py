@@ -1,6 +1,6 @@
 """The Compose stack's first job: checks every file that containers read, then writes the broker's boot definitions.
 
-The job has no network, and is the only container that sees all passwords. It exits with a message that names any
+The job has no network, and is the only container that sees all passwords. The job fails with a message naming any
 unreadable file, and any secret that is missing, empty, or a development secret in production.
 """
 

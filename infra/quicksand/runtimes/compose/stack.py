@@ -26,9 +26,9 @@ from quicksand.stack.alarms import alarm
 from quicksand.stack.settings import require_development
 
 STOP_SECONDS = 60
-AGENT = "hands"
-ROUTED = "EDGE_SERVICES"
-LOCALHOST_SCALE = "LOCALHOST_SCALE"
+AGENT = "hands"  # the container of the fault-injection agent
+ROUTED = "EDGE_SERVICES"  # the edge's variable that lists the services it routes to
+LOCALHOST_SCALE = "LOCALHOST_SCALE"  # the variable that enables `localhost`, the container that forwards ports from ::1
 LOCALHOST_SECONDS = 40
 
 
@@ -80,7 +80,7 @@ class ComposeStack(container_stack.ContainerStack):
     def _remove_fault_injection(self) -> None:
         """Remove the control room and the agent, which Compose leaves running when their profile is deactivated."""
         found = self.containers
-        for name in (ROOM, AGENT):  # the control room needs the agent to undo its fault
+        for name in (ROOM, AGENT):  # the control room first, because it needs the agent to undo an active fault
             if name in found:
                 found[name].remove()
 
@@ -136,7 +136,7 @@ class ComposeStack(container_stack.ContainerStack):
     # -- one component
 
     def kill(self, component: str) -> None:
-        """Kill a container with SIGKILL and start it again: Docker does not restart one after `docker kill`."""
+        """Kill a container with SIGKILL and start it again: Docker's restart policy ignores `docker kill`."""
         self.lose(component)
         self.find(component).run_docker("start")
 
@@ -154,7 +154,7 @@ class ComposeStack(container_stack.ContainerStack):
         self.find(component).run_docker("start")
 
     def restart(self, component: str) -> None:
-        """Restart without downtime: the edge reloads, and a service's only ready instance gets a substitute."""
+        """Restart without downtime: the edge reloads, and a substitute covers for a service's only instance."""
         one = self.find(component)
         ready = [each for each in self.containers.values() if each.service == one.service and each.ready]
         if one.service == "edge" and one.ready:
@@ -202,7 +202,7 @@ class ComposeStack(container_stack.ContainerStack):
 
     @property
     def image_set(self) -> Images:
-        """The images in use, or else the ones available. Raises `StackError` if there are none."""
+        """The images in use, or else the first available set of images. Raises `StackError` if no set is available."""
         return images.in_use(one.image for one in self.containers.values() if one.runs) or images.choose()
 
     def environment(self) -> dict[str, str]:
@@ -211,10 +211,10 @@ class ComposeStack(container_stack.ContainerStack):
         found = {**os.environ, **building.variables(), "COMPOSE_PROJECT_NAME": self.name, **chosen}
         now = self.containers
         if LOCALHOST in now and now[LOCALHOST].ready:
-            found.setdefault(LOCALHOST_SCALE, "1")  # keeps that container
+            found.setdefault(LOCALHOST_SCALE, "1")  # else `up` would remove the container `localhost`
         if (edge := now.get("edge")) and edge.runs and ROUTED in edge.environment:
             found[ROUTED] = edge.environment[ROUTED]  # avoids recreating the edge: `up` reloads its routes
-        if not pitfalls.lists(found, "docker-compose.yml"):  # the shell may export another project's file
+        if not pitfalls.lists(found, "docker-compose.yml"):  # ignore a COMPOSE_FILE meant for another project
             found.pop("COMPOSE_FILE", None)
         return found
 
@@ -234,10 +234,11 @@ class ComposeStack(container_stack.ContainerStack):
             raise StackError(f"'{self.name}' runs with the secrets in {mounted}, not those in SECRETS={self.secrets}")
 
     def tell_services(self) -> None:
-        """Do nothing: the services have the password files mounted."""
+        """Deliver rotated passwords to the services. Nothing to do here, because the services mount the files."""
 
     def tell_servers(self, kinds: Collection[str]) -> None:
-        if "rabbitmq" in kinds:  # the broker loads its users when it boots
+        """Deliver these kinds of rotated passwords to the broker and the Postgres nodes."""
+        if "rabbitmq" in kinds:  # rewrite the file of users that the broker loads at its next boot
             args = ["run", "--rm", "--no-deps", "--no-TTY", "secrets"]
             docker.run("compose", *self.image_set.options, *args, environment=self.environment())
         if {"postgres", "patroni"} & {*kinds}:
@@ -245,6 +246,7 @@ class ComposeStack(container_stack.ContainerStack):
                 self.find(node).execute("sh", "-c", "sh /etc/quicksand/passwords.sh && kill -HUP 1")
 
     def tell_exporters(self, kinds: Collection[str]) -> None:
+        """Restart the exporters of these servers, so that they read the rotated passwords."""
         for name, one in self.containers.items():
             server, exporter, _ = name.partition("-exporter")
             if exporter and server in kinds:
@@ -262,7 +264,8 @@ class ComposeStack(container_stack.ContainerStack):
         containers.run_again(self.name, f"migrate-{service}")
 
     def up_from(self, cluster: IO[bytes]) -> None:
-        local = self.environment() | {backup_settings.VARIABLE: backup_settings.DEFAULT}  # a copy gets no bucket
+        """Start only etcd and Postgres, from the data of a restored cluster that is read from this stream."""
+        local = self.environment() | {backup_settings.VARIABLE: backup_settings.DEFAULT}  # back up only locally
         compose = partial(docker.show, "compose", "--progress=quiet", *self.image_set.options, environment=local)
         python, *module = container_stack.ARCHIVE
         receive = ("run", "--rm", "--no-deps", "--no-TTY", "--entrypoint", python, self.postgres[0], *module, "receive")

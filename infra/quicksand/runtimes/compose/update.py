@@ -1,7 +1,7 @@
 """Updates a running Compose project without downtime. See docs/how-to/zero-downtime-changes.md.
 
-`docker compose up` stops a container before it starts the new one. This module therefore first replaces the serving
-containers, one at a time. The final `up` finds them up to date, and does the rest.
+`docker compose up` stops a container before starting its replacement. This module therefore first replaces the serving
+containers, one at a time. The final `up` finds those containers up to date, and updates the others.
 
 Two behaviours of older Compose versions constrain the steps. Replacing a container also replaces its dependents among
 the requested services. And `--no-deps` changes a container's configuration hash, so the next `up` replaces it again.
@@ -25,12 +25,12 @@ SERVERS = ("postgres-1", "postgres-2", "rabbitmq", "redis")
 WAIT_OPTIONS = ("--wait", "--wait-timeout", f"{READY_SECONDS:.0f}")
 LOGIN_ROLES = "SELECT rolname FROM pg_roles WHERE rolcanlogin"
 EDGE_FILES = [arg for name in ("haproxy", "front", "compose") for arg in ("-f", f"/etc/edge/{name}.cfg")]
-# These two would not restart with an invalid file, and no alert could report that. So their files are checked first.
+# Prometheus and Alertmanager do not start with an invalid file, and no alert could report that. So check files first.
 CHECKS = {
     "alertmanager": ("amtool", "check-config", "/etc/alertmanager/alertmanager.yml"),
     "prometheus": ("promtool", "check", "config", "--lint=none", "/etc/prometheus/prometheus.yml"),
 }
-WORKERS = ("cat", "/proc/1/task/1/children")
+WORKERS = ("cat", "/proc/1/task/1/children")  # lists the PIDs of HAProxy's workers
 
 
 class UpFailedError(StackError):
@@ -55,12 +55,12 @@ class Change:
     def prepare(self) -> None:
         """Build the images, then update the servers and every running instance to match the Compose files."""
         build = partial(docker.show, "compose", *self.options, "build", environment=self.environment)
-        # `parked replay` runs the services' handlers in `tools`, which no active profile builds.
+        # Rebuild `tools` explicitly: no active profile builds that image, and `parked replay` runs handlers from it.
         if build() or (images.is_built(self.stack.name, "tools") and build("tools")):
             raise StackError("the images could not be built: see above; running instances continue")
-        if "monitoring" not in extras.chosen():  # its files are in the new images
+        if "monitoring" not in extras.chosen():  # then the monitoring files are built into the images
             self._check_configuration(self.stack.containers.values())
-        containers.remove_idle(self.stack.name)  # replacing an old job would also replace its dependents
+        containers.remove_idle(self.stack.name)  # else replacing an old job would also replace its dependents
         self._replace_postgres()
         self.up(*WAIT_OPTIONS, *SERVERS, *{each for service in SERVICES.values() for each in service.depends_on})
         self._prepare_new_services()
@@ -68,7 +68,7 @@ class Change:
         self._replace_services()
 
     def restart_outdated(self, outdated: Sequence[Container]) -> None:
-        """Restart the containers whose files have changed. After a signal, they would not see a replaced file."""
+        """Restart the containers whose files have changed. A reload would not see a replaced bind-mounted file."""
         self._check_configuration(outdated)
         primary = self.stack.nodes[0] if any(one.name in self.stack.postgres for one in outdated) else None
         for one in sorted(outdated, key=lambda one: one.name == primary):
@@ -82,7 +82,7 @@ class Change:
 
     @contextmanager
     def stand_in(self, one: Container) -> Iterator[None]:
-        """Run a substitute instance beside this one for the block, unless its image or settings would differ."""
+        """Run a substitute instance beside `one` for the block, unless their images or settings would differ."""
         new = self._create(one.service)[one.service]
         if new.version != one.version:
             new.remove()
@@ -113,7 +113,7 @@ class Change:
                 raise StackError(f"{service} keeps its configuration: correct the error above, then: quicksand up")
 
     def _replace_postgres(self) -> None:
-        """Update the standby. If that replaced it, switch over, so that the other node can be replaced as a standby."""
+        """Update the standby. If it was replaced, switch over, so that the old primary is replaced as a standby."""
         before = self.stack.containers
         if not all(node in before and before[node].ready for node in self.stack.postgres):
             return
@@ -139,7 +139,10 @@ class Change:
             self.stack.execute("psql", *options, "-f", "/etc/quicksand/services.sql")
 
     def _replace_services(self) -> None:
-        """Replace outdated instances, found by comparison with a new container: `config --hash` omits `env_file`."""
+        """Replace the instances that differ from a newly created container of their service.
+
+        `docker compose config --hash` cannot be used for that comparison, because the hash omits `env_file`.
+        """
         running = [one for one in self.stack.containers.values() if one.service in SERVICES and one.state == "running"]
         if not running:
             return
@@ -156,6 +159,7 @@ class Change:
 
     def _replace(self, service: str, old: Sequence[Container], first: Container) -> None:
         """Migrate, then remove each old instance once its successor is ready. `first` is the first successor."""
+        # The job prints the name of a migration that the running instances would not survive.
         if migration := self._run_online_job(f"migrate-{service}"):
             self.report(f"warning: {service} is down for migration {migration}, which only its new version knows")
             for one in old:
@@ -181,7 +185,7 @@ class Change:
         """Create one more container for each service from the current files, without starting it."""
         scale = [f"--scale={service}={len(self.stack.instances(service)) + 1}" for service in services]
         self._compose("create", "--no-recreate", *scale, *services)
-        return {one.service: one for one in self.stack.containers.values() if one.service in services}  # newest wins
+        return {one.service: one for one in self.stack.containers.values() if one.service in services}  # the newest
 
     def _compose(self, *args: str, seconds: float = READY_SECONDS) -> str:
         return docker.run("compose", *self.options, *args, environment=self.environment, timeout_seconds=seconds)

@@ -52,7 +52,7 @@ def at(host: str) -> Callable[..., str]:
 
 
 def retry(*arguments: str) -> None:
-    """Retry a command for a few seconds, because a busy engine rejects some commands."""
+    """Run `docker <arguments>`, and retry for a few seconds, because a busy engine rejects some commands."""
     for _ in range(ATTEMPTS - 1):
         with suppress(StackError):
             run(*arguments)

@@ -13,20 +13,20 @@ from quicksand.stack import StackError
 
 SYSTEM_BUNDLE = Path("/etc/ssl/certs/ca-certificates.crt")  # on Debian and its derivatives
 COPIES = CHECKOUT / ".build-secrets"  # not in git, the build context or the wheel
-EMPTY = "infra/compose/nothing"
+EMPTY = "infra/compose/nothing"  # the placeholder file that .env names when there is no secret
 
 
 def variables() -> dict[str, str]:
-    """Return the additional variables for a build. Copies build secrets from outside into the checkout.
+    """Return the additional variables for a build. Build secrets that are outside the checkout are copied into it.
 
-    Buildx refuses to read a secret outside the checkout unless Compose allows it, which Compose below 5.7 does not.
+    The copy is needed because, with Compose older than 5.7, Buildx refuses to read a secret outside the checkout.
     """
-    # An attestation contains the build time, which would change the image's id in the containerd image store.
+    # Disable attestations: they contain the build time, which would change the image's id in containerd's image store.
     found = {"BUILDX_NO_DEFAULT_ATTESTATIONS": os.environ.get("BUILDX_NO_DEFAULT_ATTESTATIONS", "1")}
     for name, file in _secrets():
         found[name] = str(file)
         if not file.is_relative_to(CHECKOUT):
-            with suppress(OSError):  # commands that build nothing must work; `check_secrets` checks builds
+            with suppress(OSError):  # only builds need the file, and they call `check_secrets` first
                 found[name] = str(_copy(file, COPIES / f"{name}-{file.name}"))
     return found
 
@@ -41,7 +41,7 @@ def check_secrets() -> None:
 
 
 def _secrets() -> Iterator[tuple[str, Path]]:
-    """Yield the build secrets that the shell or else .env names. The CA bundle defaults to the host's."""
+    """Yield the build secrets that are set in the shell or in .env. BUILD_CA defaults to the host's CA bundle."""
     written = {name: value for name, value in env_file.read(images.OFFICIAL).items() if value != EMPTY}
     trusted = os.environ.get("PIP_CERT") or (SYSTEM_BUNDLE if SYSTEM_BUNDLE.is_file() else None)
     for name, default in (("BUILD_CA", trusted), ("BUILD_PIP_CONF", None)):

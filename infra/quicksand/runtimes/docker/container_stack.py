@@ -16,14 +16,14 @@ from quicksand.stack import Client, Component, Disk, StackError
 
 SWITCH_SECONDS = 120.0
 DISK_SECONDS = 5.0
-CLIENT_SECONDS = 180.0  # each RabbitMQ client starts an Erlang VM, beside a broker that may be busy
+CLIENT_SECONDS = 180.0  # long, because each rabbitmqctl call starts an Erlang VM beside a possibly busy broker
 # Inside its container PostgreSQL's superuser has a socket and no password.
 SUPERUSER = ("--env", "PGUSER=postgres", "--env", "PGHOST=/run/postgresql")
 ARCHIVE = ("/opt/patroni/bin/python", "-m", "quicksand.archive")
-PSQL = ("psql", "-X", "-v", "ON_ERROR_STOP=1", "-v", "HISTFILE=/dev/null")  # the image is read-only
+PSQL = ("psql", "-X", "-v", "ON_ERROR_STOP=1", "-v", "HISTFILE=/dev/null")  # no history: read-only image
 FREE_BYTES = ("sh", "-c", 'df --block-size=1 --output=avail,file "${PGDATA%/*}"')
 REDIS_CLI = r"""REDISCLI_AUTH=$(head -n 1 /run/secrets/redis | tr -d '\r\n') exec redis-cli -e "$@" """
-# A service's internal port is not published, and its image has no HTTP client but Python's.
+# A script that posts to a service's unpublished internal port, from inside the container. The image has no curl.
 POST = """
 import http.client, json, sys
 path, token, body = json.load(sys.stdin)
@@ -60,7 +60,7 @@ class ContainerStack(stack.Stack):
         return False
 
     def freeze(self, component: str) -> None:
-        """Pause a container, with retries: the engine rejects that while the container is starting a process."""
+        """Pause a container, with retries: the engine rejects a pause while the container is starting a process."""
         one = self.find(component)
         docker.retry(*one.engine, "pause", one.id)
 
@@ -68,9 +68,11 @@ class ContainerStack(stack.Stack):
         self.find(component).run_docker("unpause")
 
     def check(self, component: str) -> Callable[[], bool]:
+        """Return a function that tests whether the component is ready."""
         return lambda: self.find(component).ready
 
     def waiting(self, component: str) -> str:
+        """Return what a starting component is waiting for, or ""."""
         return self.find(component).waiting.reason
 
     def components(self) -> list[Component]:
@@ -110,7 +112,7 @@ class ContainerStack(stack.Stack):
         if server in self.postgres:
             return self.find(server).execute(*PSQL, *args, options=SUPERUSER, stdin=stdin)
         program = self._program(server)
-        quiet = ["--quiet"] if server == "rabbitmq" and not stdin else []  # with an option it reads no input
+        quiet = ["--quiet"] if server == "rabbitmq" and not stdin else []  # `--quiet` stops it from reading stdin
         return self.server(server).execute(*program, *quiet, *args, stdin=stdin, timeout_seconds=CLIENT_SECONDS)
 
     def _program(self, server: str) -> tuple[str, ...]:
@@ -132,6 +134,7 @@ class ContainerStack(stack.Stack):
 
     @property
     def own_secrets(self) -> Path:
+        """The secrets directory, if it may be rotated. Raises `StackError` otherwise."""
         production.reject_committed(self.secrets)
         self._check_can_rotate()
         return self.secrets
@@ -162,6 +165,7 @@ class ContainerStack(stack.Stack):
         return docker.command_line(*self.find(node).exec_arguments(*ARCHIVE, command))
 
     def execute(self, program: str, *arguments: str, stdin: str = "") -> str:
+        """Run a program as the superuser in the Postgres primary's container, and return the output."""
         return self.find(self.primary).execute(program, *arguments, options=SUPERUSER, stdin=stdin)
 
     def failover(self) -> None:

@@ -22,7 +22,7 @@ TAIL_LINES = 8
 JOBS = ("secrets", "topology", "tools", "explore-sagas", *(f"migrate-{service}" for service in SERVICES))
 LOCALHOST = "localhost"  # the container that forwards the published ports from ::1
 LABEL = "com.docker.compose"
-PRODUCTION_MARK = "in-production"  # a volume
+PRODUCTION_MARK = "in-production"  # the name of an empty volume that marks the project's data as production data
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -41,12 +41,12 @@ class Container:
     restarts: int = 0  # automatic restarts by the engine
     version: tuple[str, str] = ("", "")  # its image's id, and Compose's hash of its settings
     environment: Mapping[str, str] = field(default_factory=dict, repr=False)
-    waiting: Waiting = field(default_factory=Waiting)  # from its last health check
+    waiting: Waiting = field(default_factory=Waiting)  # what it waits for at start-up, from its last health check
     engine: Sequence[str] = ()  # options of `docker` that select its engine
 
     @classmethod
     def read(cls, row: Row, bindings: Row | None, **own: Any) -> Self:
-        """Build one from a `docker inspect` row and its port bindings. `own` has the runtime-specific fields."""
+        """Build a container from a `docker inspect` row and port bindings. `own` has the runtime-specific fields."""
         state = row["State"]
         return cls(
             id=row["Id"],
@@ -122,7 +122,7 @@ class Container:
         return Path(next(mount["Source"] for mount in mounts if mount["Destination"] == target))
 
     def cpu_seconds(self) -> float:
-        """Return the CPU time since the start. `docker exec` is the fallback, because it distorts a load test."""
+        """Return the CPU time since the start. Prefers the host's cgroup: `docker exec` distorts a load test."""
         text = cgroups.read_on_host(self.id, self.pid) or self.execute("sh", "-c", cgroups.READ_INSIDE)
         return cgroups.cpu_seconds(text)
 

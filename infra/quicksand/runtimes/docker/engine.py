@@ -5,7 +5,7 @@ import re
 from quicksand.runtimes import docker
 from quicksand.stack import StackError
 
-MIN_COMPOSE = (2, 25)  # older versions reject `extends` in an included file, or cannot find its base
+MIN_COMPOSE = (2, 25)  # older versions reject `extends` in an included file, or cannot find the extended file
 MIN_MEMORY_BYTES = 3 * 1024**3  # 1 GiB for the stack, the rest for builds and load
 FIXED_IN = 28  # before this version, hosts on the same network could connect to ports published on loopback
 TIMEOUT_SECONDS = 5.0

@@ -1,4 +1,4 @@
-"""Chooses the set of images to run: the official ones in .env, or one of the two that infra/offline builds."""
+"""Chooses the set of images to run: the official images in .env, or one of the two sets that infra/offline builds."""
 
 import os
 from collections.abc import Iterable
@@ -15,14 +15,14 @@ from quicksand.stack import StackError
 
 OFFICIAL = CHECKOUT / ".env"
 OFFLINE = KIT / "infra" / "offline" / "images.env"
-TODAY = KIT / "infra" / "offline" / "today.env"  # overrides OFFLINE
-BUILT = (
+TODAY = KIT / "infra" / "offline" / "today.env"  # a second offline set with newer versions; it overrides OFFLINE
+BUILT = (  # the images that a project builds itself
     *SERVICES,
     *(one.container for one in SIMULATORS.values() if one.built),
     *("postgres", "etcd", "loadtest", "tools", "explore-sagas", ROOM, "stack-jobs"),
     *(() if "monitoring" in extras.chosen() else ("prometheus", "alertmanager", "grafana", "tempo")),
 )
-OPTIONAL = {"IMAGE_GRAFANA": "grafana", "IMAGE_TEMPO": "tracing"}  # each with the profile that needs it
+OPTIONAL = {"IMAGE_GRAFANA": "grafana", "IMAGE_TEMPO": "tracing"}  # image variable -> the profile that needs it
 REGISTRY_SECONDS = 8.0
 
 
@@ -44,7 +44,7 @@ class Images:
         return [arg for file in self.files for arg in ("--env-file", str(file))]
 
 
-SETS = {  # by the value of IMAGE_SET
+SETS = {  # keyed by the value of IMAGE_SET
     "official": Images((OFFICIAL,), "the official images"),
     "debian13": Images((OFFICIAL, OFFLINE), "the images of infra/offline"),
     "today": Images((OFFICIAL, OFFLINE, TODAY), "today's images of infra/offline"),
@@ -81,7 +81,7 @@ def from_registry() -> Images:
 def in_use(running: Iterable[str]) -> Images | None:
     """Return the set that these images belong to, in any version. A stack keeps the set that wrote its data."""
     here = {_repository(image) for image in running}
-    for one in reversed(SETS.values()):  # a set's last file names images that the earlier sets lack
+    for one in reversed(SETS.values()):  # most specific set first; each set is recognized by its last env file
         last = env_file.read(one.files[-1])
         if here & {_repository(image) for name, image in last.items() if name.startswith("IMAGE_")}:
             return replace(one, where=f"{one.where}, which it runs on already")
@@ -104,8 +104,8 @@ def remove_built(project: str) -> None:
 def _missing(one: Images) -> list[str]:
     """Return the images of a set that the engine lacks.
 
-    Base images count even if ours are already built: `up` always builds, and the builder requests a missing base from
-    its registry, however much of it is cached.
+    Base images are required even if the project's images exist: `up` always builds, and the builder then requests a
+    missing base image from the registry, even with a full build cache.
     """
     values = one.variables
     profiles = values.get("COMPOSE_PROFILES", "").split(",")
@@ -122,7 +122,7 @@ def tagged(image: str) -> str:
 
 
 def _listed(image: str) -> str:
-    """Return the name under which the engine lists an image. One that was pulled by digest has no tag."""
+    """Return the name under which the engine lists an image. An image pulled by digest has no tag."""
     _, at, digest = image.partition("@")
     return f"{_repository(image)}@{digest}" if at else image
 

@@ -1,11 +1,14 @@
-"""A project's host ports: the same block as on the native runtime. Each has a variable, because Compose cannot add."""
+"""A project's host ports: the same block of consecutive ports as on the native runtime.
+
+Each port has a separate variable, because a Compose file cannot add an offset to a base port.
+"""
 
 from collections.abc import Mapping
 
 from quicksand.base import simulators
 from quicksand.base.ports import OFFSETS, Ports
 
-# By port name: the variable in .env, the Compose service, and the container port.
+# Keyed by port name: the variable in .env, the Compose service, and the container port.
 PUBLISHED = {
     "edge": ("EDGE_PORT", "edge", 8080),
     "edge-metrics": ("EDGE_METRICS_PORT", "edge", 8404),

@@ -18,14 +18,14 @@ from quicksand.runtimes.docker.images import Images
 from quicksand.stack import StackError
 
 PASSWORDS = (*FILES.values(), "grafana/admin")
-TOKEN_KEYS, SIGNING_KEY = "token-keys/token_keys.json", "tokens/signing_key.json"  # services see all of token-keys
-SECRETS = (*PASSWORDS, TOKEN_KEYS)  # tokens may be signed elsewhere
+TOKEN_KEYS, SIGNING_KEY = "token-keys/token_keys.json", "tokens/signing_key.json"  # services mount token-keys/
+SECRETS = (*PASSWORDS, TOKEN_KEYS)  # required files; `SIGNING_KEY` is optional, as tokens may be signed elsewhere
 ETCD = ETCD_KEY, ETCD_CERTIFICATE = "etcd/key.pem", "etcd/certificate.pem"  # needed if etcd spans several hosts
 COOKIE = "erlang/cookie"  # the brokers' shared secret on Kubernetes; it cannot be rotated while they run
 PRODUCTION = "production"
 DEVELOPMENT = "development"
 ENVIRONMENTS = (DEVELOPMENT, PRODUCTION)
-NODES = {"postgres-1-data", "postgres-2-data"}
+NODES = {"postgres-1-data", "postgres-2-data"}  # the volumes of the Postgres nodes
 
 
 def check_all(project: str, variables: Mapping[str, str], chosen: Images) -> None:
@@ -52,7 +52,7 @@ def secrets_directory() -> Path:
 
 
 def shared_file(shared: SharedSecret) -> Path:
-    """Return the file that containers get for a shared secret. Raises `StackError` if that is unusable."""
+    """Return the file that containers get for a shared secret. Raises `StackError` if the file is unusable."""
     if not (value := os.environ.get(shared.variable, _from_env_file(shared.variable))):
         return CHECKOUT / DEFAULT.format(environment())
     file = CHECKOUT / env_file.path(value)
@@ -70,7 +70,7 @@ def check_environment() -> None:
 
 
 def check_production_shell(project: str) -> None:
-    """Reject a development shell for a production stack, whose databases would not accept its passwords."""
+    """Reject development settings for a production stack, whose databases would refuse the development passwords."""
     if "ENVIRONMENT" not in os.environ and environment() != PRODUCTION and containers.in_production(project):
         raise StackError(
             f"'{project}' is in production, and this shell is not: write ENVIRONMENT=production and its SECRETS into"
@@ -109,7 +109,7 @@ def require_readable(sources: Iterable[Path]) -> None:
     """Reject files that the containers' users cannot read, as in a checkout made under umask 027 or 077."""
     for source in sources:
         for file in (source, *(file for file in source.rglob("*") if "__pycache__" not in file.parts)):
-            if not (file.is_file() or file.is_dir()):  # the engine's socket, an editor's link, or yet to be created
+            if not (file.is_file() or file.is_dir()):  # skip sockets, dangling links and paths that do not exist yet
                 continue
             needed = 0o005 if file.is_dir() else 0o004
             if file.stat().st_mode & needed != needed:
@@ -122,7 +122,8 @@ def require_readable(sources: Iterable[Path]) -> None:
 def confirm_deletion(project: str, confirmed: str) -> None:
     """Raise `StackError` before production data is deleted, unless `confirmed` is the project's name.
 
-    A misspelt or missing ENVIRONMENT counts as production. A shell's value for another program is ignored.
+    An unknown ENVIRONMENT in the shell may be meant for another program, so .env decides then. Any value there other
+    than "development" counts as production.
     """
     if confirmed == project:
         return
@@ -174,7 +175,7 @@ def check_ports(project: str, variables: Mapping[str, str], chosen: Images) -> N
         if service not in ports.OPTIONAL or service in wanted.get("COMPOSE_PROFILES", "")
         if (port := _port(variable, wanted.get(variable, ""))) not in ours
     )
-    # The `localhost` container holds every port on ::1, even those of stopped components.
+    # Skip ::1 while the project's container `localhost` runs, because that container binds every port there.
     require_free(needed, [HOST] if containers.LOCALHOST in alive else LOOPBACKS)
 
 

@@ -1,7 +1,7 @@
-"""Creates and rotates the secrets directory that `ENVIRONMENT=production` needs. Its layout is infra/compose/secrets.
+"""Creates and rotates the secrets directory that `ENVIRONMENT=production` needs.
 
-Containers read the files as other users. The files are therefore world-readable, in a directory that only its owner can
-enter.
+The layout is that of infra/compose/secrets. Containers read the files as other users. The files are therefore
+world-readable, in a directory that only its owner can enter.
 """
 
 import json
@@ -19,7 +19,7 @@ from quicksand.runtimes.docker.preflight import COOKIE, ETCD, NODES, PASSWORDS, 
 from quicksand.stack import StackError
 
 ETCD_HOSTS = ("etcd-1", "etcd-2", "etcd-3", "localhost")
-COMMITTED = INFRA / "compose" / "secrets"
+COMMITTED = INFRA / "compose" / "secrets"  # the development secrets, which are in git
 PRIVATE_DIRECTORY, PUBLIC_DIRECTORY, PUBLIC_FILE = 0o700, 0o755, 0o644
 
 
@@ -29,7 +29,7 @@ def make_secrets(directory: Path) -> int:
         directory.mkdir(parents=True, exist_ok=True)
         directory.chmod(PRIVATE_DIRECTORY)
         missing = _missing(directory)
-        with ExitStack() as undo:  # a later run would keep half of a key pair
+        with ExitStack() as undo:  # on failure delete the new files, or a later run would keep half of a key pair
             for file, content in missing.items():
                 file.parent.mkdir(exist_ok=True)
                 file.parent.chmod(PUBLIC_DIRECTORY)
@@ -42,7 +42,7 @@ def make_secrets(directory: Path) -> int:
 
 
 def select(directory: Path) -> Path:
-    """Make production with these secrets the default of every shell. Returns the .env file, or raises `StackError`."""
+    """Write ENVIRONMENT=production and this SECRETS directory into .env, and return that file. Raises `StackError`."""
     env_file.write(images.OFFICIAL, {"ENVIRONMENT": PRODUCTION, "SECRETS": directory.resolve().as_posix()})
     return images.OFFICIAL
 
@@ -73,7 +73,7 @@ def reject_committed(directory: Path) -> None:
 def rotate_key(directory: Path, tell_services: Callable[[], None] = lambda: None) -> None:
     """Switch to a new signing key without a restart: the services watch the directory of public keys.
 
-    On Swarm they cannot, and `tell_services` delivers the new key.
+    On Swarm the services cannot watch that directory, so the callback `tell_services` delivers the new key.
 
     Raises `StackError` if a key is missing, and for the committed directory, whose key must stay a development key.
     """
@@ -92,7 +92,8 @@ def _missing(directory: Path) -> dict[Path, str]:
     files = [directory / path for path in (*PASSWORDS, COOKIE, *(shared.place for shared in SHARED_SECRETS))]
     made = {file: secrets.token_urlsafe(24) for file in files if not file.exists()}
     private, public = directory / SIGNING_KEY, directory / TOKEN_KEYS
-    if not (private.exists() or public.exists()):  # with only one, tokens are signed elsewhere, or a key is lost
+    # Generate keys only if both are absent. A single file means that tokens are signed elsewhere, or a key was lost.
+    if not (private.exists() or public.exists()):
         key = keys.new_key()
         made |= {private: json.dumps(key), public: json.dumps(keys.jwks(key))}
     pair = [directory / path for path in ETCD]

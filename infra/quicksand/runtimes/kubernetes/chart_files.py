@@ -1,4 +1,4 @@
-"""The generated part of the Helm chart: Chart.yaml, and `files`, because Helm reads nothing outside a chart.
+"""Generates the Helm chart's Chart.yaml and its directory `files`, since Helm cannot read files outside a chart.
 
 files/project.yaml is derived from the services' declarations and the Compose files, so that all runtimes have the same
 settings, networks and secrets. The other files are copies of the servers' configuration.
@@ -29,19 +29,19 @@ COPIED = re.compile(
     r"infra/((?:edge|redis)/.*|rabbitmq/(?:rabbitmq\.conf|cluster\.conf|advanced\.config|enabled_plugins))"
 )
 IMAGE = re.compile(r"^IMAGE_(\w+)=[\"']?([^\s\"']+)", re.MULTILINE)
-# The chart sets these from its values, or has no use for them.
+# Variables that are not copied from Compose: the chart either sets them from its values, or does not need them.
 NOT_PASSED = {"ENVIRONMENT", "QS_DATABASE_HOSTS", "QS_BROKER_HOST", "QS_REDIS_HOST", "TMPDIR"}
 NOT_PASSED |= {shared.variable for shared in SHARED_SECRETS}
-# The Service `edge` may be a load balancer, which would publish every port.
+# The edge's internal port has a separate Service, because `edge` may be a load balancer, which publishes every port.
 IN_CLUSTER = ADDRESSES | {"edge_internal": Address("edge-internal", 8081)}
 BINARY_UNITS = {"k": "Ki", "m": "Mi", "g": "Gi"}
 
 
 def files(sources: Mapping[str, bytes], version: str) -> dict[str, bytes]:
-    """Return the generated files by path. `sources` has the checkout's files, with other generators' output."""
+    """Return the generated files by path. `sources` has the checkout's files, including freshly generated ones."""
     copies = {found[1]: content for path, content in sources.items() if (found := COPIED.fullmatch(path))}
     del copies["edge/compose.cfg"]
-    if b" file pages/openapi.json " not in copies["edge/front.cfg"]:  # a large one is in the control room's image
+    if b" file pages/openapi.json " not in copies["edge/front.cfg"]:  # the control room serves a large document
         del copies["edge/pages/openapi.json"]
     for one in FRONTENDS.values():
         copies |= {
@@ -59,7 +59,7 @@ def _chart(version: str) -> bytes:
         "name": PROJECT.name.replace("_", "-"),
         "description": f"The services of {PROJECT.name} with their edge, servers and monitoring",
         "version": version,
-        "kubeVersion": ">=1.31.0-0",  # StatefulSets that count from 1, and the preStop action `sleep`
+        "kubeVersion": ">=1.31.0-0",  # needed for StatefulSet ordinals from 1, and the preStop action `sleep`
     }
     return (HEAD.format("quicksand.toml") + dump(chart)).encode()
 
@@ -72,7 +72,7 @@ def project(sources: Mapping[str, bytes], copies: Mapping[str, bytes]) -> Row:
     mounts = {"edge": "/etc/edge"} | {_directory(one.name): f"/{one.place}" for one in FRONTENDS.values()}
     # On Kubernetes no job renders the broker's users, so the topology job needs their passwords.
     components["topology"]["secrets"] = {f"{user}_password": secret.key(FILES[user]) for user in RABBITMQ_USERS}
-    elsewhere = {
+    elsewhere = {  # containers that have a separate section below, or that the chart does not use
         *SERVICES,
         *(f"migrate-{name}" for name in SERVICES),
         *(one.container for one in SIMULATORS.values()),

@@ -1,4 +1,4 @@
-"""The chart's files for Prometheus, Alertmanager, Grafana and the Prometheus Operator, derived from Compose's."""
+"""The chart's files for Prometheus, Alertmanager, Grafana and the Prometheus Operator, converted from Compose."""
 
 from collections.abc import Mapping
 from dataclasses import dataclass
@@ -16,7 +16,7 @@ Row = dict[str, Any]
 
 SCRAPING = "infra/prometheus/compose.yml"
 RULES = "infra/prometheus/rules"
-COPIED = {  # from a directory of the project to one in the chart's files
+COPIED = {  # the project's directory -> its copy in the chart's files
     RULES: "prometheus/rules",
     "infra/alertmanager": "alertmanager",
     "grafana/provisioning": "grafana/provisioning",
@@ -31,7 +31,7 @@ WORKLOAD = "__meta_kubernetes_pod_label_app_kubernetes_io_name"
 DISCOVERY = {
     "role": "pod",
     "namespaces": {"own_namespace": True},
-    # Pods that are not ready are targets, too. Those that have exited are not.
+    # Pods that are not ready are targets, too. Pods that have exited are not.
     "selectors": [
         {
             "role": "pod",
@@ -40,7 +40,7 @@ DISCOVERY = {
         }
     ],
 }
-# A field of a scrape job, and its name in a PodMonitor.
+# Maps each field of a scrape job to its name in a PodMonitor.
 ENDPOINT_FIELDS = {
     "scrape_interval": "interval",
     "scrape_timeout": "scrapeTimeout",
@@ -81,7 +81,7 @@ TARGETS = {
 def files(sources: Mapping[str, bytes]) -> dict[str, bytes]:
     """Return the files by their path below the chart's `files`. `sources` has the checkout's files by path."""
     config = yaml.safe_load(sources[SCRAPING])
-    # This exporter's labels `workload` and `pod` name what it describes.
+    # Keep the workload exporter's labels `workload` and `pod`, because they name the observed pods, not the exporter.
     jobs = [*config["scrape_configs"], {"job_name": "workloads", "honor_labels": True}]
     derived = {
         "prometheus/prometheus.yml": (SCRAPING, config | {"scrape_configs": [*map(_scrape_job, jobs)]}),

@@ -23,7 +23,7 @@ UNREACHABLE = re.compile(
     re.IGNORECASE,
 )
 UNKNOWN_CONTEXT = re.compile(r"context \S+ does not exist|context was not found")
-# What `kubectl exec` and Helm put around the message that matters.
+# The boilerplate that `kubectl exec` and Helm put around an error message.
 NOISE = re.compile(
     r"command terminated with exit code \d+|Use --debug flag.*|^(?:[Ee]rror: )(?:(?:UPGRADE|INSTALLATION) FAILED: )?"
     r"(?:execution error at \([^)]*\): )?|^(?:level=|[IWE]\d{4} ).*",
@@ -38,6 +38,7 @@ class Cluster:
 
     @property
     def is_lab(self) -> bool:
+        """Whether this is the lab, the local test cluster that `quicksand lab up` starts."""
         return self.context == lab.CONTEXT
 
     def kubectl(self, *args: str) -> list[str]:
@@ -67,7 +68,7 @@ class Cluster:
         self.run("patch", kind, name, "--type=merge", f"--patch={json.dumps(change)}", REQUEST_TIMEOUT)
 
     def apply(self, document: Row, manager: str = "quicksand") -> None:
-        """Apply a document server-side, keeping other managers' fields. It goes through stdin, so it may be secret."""
+        """Apply a document server-side, keeping other managers' fields. Safe for secrets, as it uses stdin."""
         options = ("--server-side", "--force-conflicts", f"--field-manager={manager}")
         self.run("apply", *options, "--filename=-", stdin=json.dumps(document))
 
@@ -75,7 +76,7 @@ class Cluster:
         if self.is_lab:
             if not lab.running():
                 raise StackError("the lab is down: start it with quicksand lab up")
-            direct = ("env", "NO_PROXY=*", "no_proxy=*")  # no proxy can reach the lab
+            direct = ("env", "NO_PROXY=*", "no_proxy=*")  # bypass any HTTP proxy, which could not reach the lab
             return [*direct, str(lab.program(name)), f"--kubeconfig={lab.KUBECONFIG}"]
         if found := shutil.which(name) or lab.program(name):
             return [str(found)]

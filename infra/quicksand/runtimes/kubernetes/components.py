@@ -1,7 +1,8 @@
 """Stops, starts and injects faults into single components on Kubernetes.
 
-Kubernetes restarts killed containers and replaces deleted pods. So a component stays down through fewer replicas, or
-for a Postgres member through the file `hold` in its volume. Freezing and network partitions need the lab.
+Kubernetes restarts killed containers and replaces deleted pods. To keep a component down, this module lowers the
+replica count, or for a Postgres member creates the file `hold` in its volume. An annotation on the workload lists the
+stopped components. Freezing and network partitions need the lab (the local test cluster).
 """
 
 from collections.abc import Callable, Iterable, Iterator, Mapping
@@ -18,7 +19,7 @@ from quicksand.runtimes.kubernetes.release import CLUSTERED, REPLICAS, STOPPED, 
 
 HOLD = "/var/lib/postgresql/data/hold"
 STOP_SECONDS = 300.0
-_changing = Lock()  # instances get their names by counting, so they are stopped one at a time
+_changing = Lock()  # one stop or start at a time, because instance names depend on which instances are stopped
 
 
 class Components:
@@ -28,7 +29,7 @@ class Components:
         self._cluster, self._read = cluster, read
 
     def pods(self, component: str, release: Release | None = None) -> list[Pod]:
-        """Return a component's pod, if it has one. The name `rabbitmq` selects all brokers."""
+        """Return a component's pod, or an empty list. The name `rabbitmq` selects all brokers."""
         release = release or self._read()
         if component == "rabbitmq" and component in release.workloads:
             return release.pods_of(component)
@@ -47,7 +48,7 @@ class Components:
         return self._cluster.run(*args, stdin=stdin, timeout_seconds=timeout_seconds)
 
     def kill(self, component: str) -> None:
-        """Kill a component. Outside the lab no signal can be sent, so the pod gets one second to stop."""
+        """Kill a component. Outside the lab SIGKILL is not possible, so the pod is deleted with 1 s of grace."""
         for pod in (pods := self.running(component)):
             if self._cluster.is_lab:
                 lab.kill_container(pod.node, pod.container_id)
@@ -99,7 +100,7 @@ class Components:
         return bool(stopped)
 
     def release_holds(self, release: Release) -> None:
-        """Start the Postgres members that are on hold. Unlike the annotation, the file survives an uninstall."""
+        """Delete the file `hold` in unready Postgres members. The file may remain from an uninstalled release."""
         for pod in release.pods_of("postgres"):
             if pod.container_id and not pod.ready:
                 with suppress(StackError):  # its container has ended
@@ -142,7 +143,7 @@ class Components:
             _iptables(pod, "--append", "OUTPUT", "--destination", addresses, "--jump", "DROP")
             _iptables(pod, "--append", "INPUT", "--source", addresses, "--jump", "DROP")
             yield
-        finally:  # the rules are the pod's, and outlast a restart of its container
+        finally:  # look the pod up again: the rules survive a restart of its container, but the container id changes
             for same in self._read().pods:
                 if same.name == pod.name and same.container_id:
                     _iptables(same, "--flush")
@@ -153,7 +154,7 @@ class Components:
 
     def _scale_down(self, workload: Workload, component: str, pods: list[Pod], *, gracefully: bool) -> None:
         for pod in pods:
-            last = {"controller.kubernetes.io/pod-deletion-cost": "-1000"}  # a ReplicaSet deletes this one first
+            last = {"controller.kubernetes.io/pod-deletion-cost": "-1000"}  # a ReplicaSet deletes this pod first
             self._cluster.patch("pod", pod.name, {"metadata": {"annotations": last}})
         self._record(
             workload, [*workload.stopped, component], 0 if workload.name in CLUSTERED else workload.replicas - 1
@@ -161,7 +162,7 @@ class Components:
         names = {pod.name for pod in pods}
         for pod in () if gracefully else pods:
             if self._cluster.is_lab and pod.container_id:
-                with suppress(StackError):  # it may have ended
+                with suppress(StackError):  # the container may have ended
                     lab.kill_container(pod.node, pod.container_id)
             self._cluster.run("delete", "pod", pod.name, "--grace-period=1", "--wait=false", "--ignore-not-found")
         self._wait(
@@ -170,6 +171,7 @@ class Components:
         )
 
     def _record(self, workload: Workload, stopped: list[str], replicas: int) -> None:
+        """Scale the workload to `replicas`, and note the stopped components and the full count in its annotations."""
         noted = {STOPPED: ",".join(dict.fromkeys(stopped)), REPLICAS: str(workload.full_replicas)}
         metadata = {"annotations": noted if stopped else dict.fromkeys(noted)}
         self._cluster.patch(workload.kind, workload.name, {"metadata": metadata, "spec": {"replicas": replicas}})
@@ -181,7 +183,7 @@ class Components:
         return False
 
     def _wait_ended(self, pods: list[Pod]) -> None:
-        """Wait until Kubernetes has noticed that these containers ended. Until then, they count as ready."""
+        """Wait until Kubernetes has noticed that these containers ended. Until then, their pods count as ready."""
         ids = {pod.container_id for pod in pods} - {""}
         self._wait(lambda: not ids & {pod.container_id for pod in self._read().pods}, "a container does not stop")
 

@@ -1,7 +1,8 @@
 """A background process that forwards a stack's ports on 127.0.0.1 to its Services, as Compose publishes them.
 
-The process connects to the lab directly. For any other cluster it starts `kubectl port-forward` on demand, and stops it
-when idle. It exits on `quicksand down` or `quicksand kubernetes disconnect`, and when the lab stops.
+The process connects directly to the lab (the local test cluster). For any other cluster it starts `kubectl
+port-forward` on demand, and stops that tunnel when idle. The process exits on `quicksand down` or `quicksand kubernetes
+disconnect`, and when the lab stops.
 """
 
 import asyncio
@@ -28,21 +29,22 @@ from quicksand.runtimes.kubernetes.cluster import Cluster
 from quicksand.runtimes.kubernetes.lab.layout import HOST_ADDRESS
 from quicksand.runtimes.kubernetes.target import STATE
 
-# By the port's name: the Service and its port. A name without an offset in the block gets any free port.
+# Maps a port's name to a Service and its port. The local port is in the stack's *block*, the consecutive ports from a
+# base port. A name that has no offset in the block gets any free port.
 SERVICES = {name: (service, port) for name, (_, service, port) in PUBLISHED.items() if name != "loadtest"}
 SERVICES |= {f"postgres-{number}": (f"postgres-{number}", 5432) for number in range(1, 6)}
 SERVICES["edge-metrics"] = ("edge-metrics", 8404)
 START_SECONDS, STOP_SECONDS = 30.0, 10.0
-CONNECT_SECONDS = 1.0  # a Service keeps a lost node's pods for most of a minute; a retry may get another pod
+CONNECT_SECONDS = 1.0  # retry early: a Service routes to a lost node's pods for most of a minute
 ATTEMPTS = 5
-IDLE_SECONDS = 5.0  # `kubectl` notices that its pod has gone only by failing the next connection
+IDLE_SECONDS = 5.0  # close idle tunnels soon, because a tunnel whose pod has gone fails the next connection
 Streams = tuple[asyncio.StreamReader, asyncio.StreamWriter]
 
 
 def ports(cluster: Cluster, base: int | None = None, *, otherwise: int | None = None) -> dict[str, int]:
-    """Return the forwarded ports by name. Starts a forwarder unless one runs at `base`. Raises `StackError`.
+    """Return the forwarded ports by name. Starts a forwarder unless one runs at the port `base`. Raises `StackError`.
 
-    Without `base`, any block will do, and a new forwarder prefers `otherwise`.
+    Without `base`, any running forwarder is kept, and a new forwarder uses the base port `otherwise` if that is free.
     """
     if (found := _running(cluster)) and base in {None, found["edge"]}:
         return found
@@ -58,7 +60,7 @@ def ports(cluster: Cluster, base: int | None = None, *, otherwise: int | None = 
         process = subprocess.Popen(  # noqa: S603  our own program
             command, env=environment, stdin=subprocess.DEVNULL, stdout=log, stderr=log, start_new_session=True
         )
-    Thread(target=process.wait, daemon=True).start()  # reaps it if it exits before this process
+    Thread(target=process.wait, daemon=True).start()  # reap the child if it exits before this process
     if not until(lambda: bool(_running(cluster)), START_SECONDS):
         raise StackError(f"the ports could not be forwarded: see {_file(cluster, 'log')}")
     return ports(cluster)
@@ -67,7 +69,7 @@ def ports(cluster: Cluster, base: int | None = None, *, otherwise: int | None = 
 def stop(cluster: Cluster) -> None:
     """Stop the forwarder, if it is running."""
     if _running(cluster):
-        _file(cluster, "state").unlink(missing_ok=True)  # it runs for as long as this file exists
+        _file(cluster, "state").unlink(missing_ok=True)  # the forwarder exits when this file is gone
         until(lambda: not _is_locked(cluster), STOP_SECONDS)
 
 
@@ -76,7 +78,7 @@ def _block(base: int) -> list[tuple[str, int]]:
 
 
 def _file(cluster: Cluster, suffix: str) -> Path:
-    config = "" if cluster.is_lab else os.environ.get("KUBECONFIG", "")  # two files may give two clusters one name
+    config = "" if cluster.is_lab else os.environ.get("KUBECONFIG", "")  # context names are unique only per kubeconfig
     return STATE / f"forwarder-{sha256(f'{cluster!r}{config}'.encode()).hexdigest()[:12]}.{suffix}"
 
 
@@ -115,13 +117,13 @@ class Route:
 
     async def connect(self) -> Streams:
         """Open a connection to the Service. Raises `OSError` or `StackError`."""
-        # With this source address nothing follows the default route once the lab is gone.
+        # Bind to the host's address in the lab, so that no packet takes the default route once the lab is gone.
         source = (HOST_ADDRESS, 0) if self._cluster.is_lab else None
         for _ in range(ATTEMPTS):
             address = await self._find()
             with suppress(TimeoutError):
                 return await asyncio.wait_for(asyncio.open_connection(*address, local_addr=source), CONNECT_SECONDS)
-        self._address = None  # a new release has new addresses
+        self._address = None  # look the address up again, because a reinstall changes it
         raise TimeoutError
 
     async def close(self) -> None:
@@ -161,7 +163,7 @@ class Route:
 
 
 async def _drain(output: asyncio.StreamReader) -> None:
-    """Discard the line that `kubectl` prints for each connection. It would block on a full pipe."""
+    """Discard the line that `kubectl` prints for each connection. Otherwise `kubectl` blocks on a full pipe."""
     while await output.read(2**16):
         pass
 

@@ -1,4 +1,4 @@
-"""Builds the project's images, and pushes them to a registry or loads them into the lab."""
+"""Builds the project's images, and pushes them to a registry or loads them into the lab (the local test cluster)."""
 
 import os
 from collections.abc import Mapping
@@ -17,11 +17,11 @@ from quicksand.runtimes.kubernetes.chart_files import CHART
 from quicksand.runtimes.kubernetes.cluster import Cluster, Row
 from quicksand.stack import Report
 
-LOCAL = "local"  # as a registry: the cluster runs on this machine's Docker engine, and has its images
-# By the image's name: the Compose service that builds it.
+LOCAL = "local"  # the value of --registry for a cluster that shares this host's Docker engine and its images
+# Maps each image's name to the Compose service that builds the image.
 BUILT = {name: name for name in (*SERVICES, ROOM, "tools")} | {"postgres": "postgres-1"}
 BUILT |= {one.name: one.container for one in SIMULATORS.values() if one.built}
-UNUSED = {"python", "postgres", "debian", "tempo"}  # of .env's images
+UNUSED = {"python", "postgres", "debian", "tempo"}  # the images in .env that the chart does not run
 ARCHITECTURE = "kubernetes.io/arch"
 TRANSFER_SECONDS = 1800.0
 
@@ -37,7 +37,7 @@ def require_registry(cluster: Cluster, registry: str) -> None:
 def provide(stack: str, cluster: Cluster, registry: str, report: Report, values: Row | None = None) -> Row:
     """Build the images, and push or load them. Returns the chart's values that name them. Raises `StackError`.
 
-    A tag is the image's id, so only pods whose image has changed are replaced. `values` are the user's own.
+    A tag is the image's id, so only pods whose image has changed are replaced. `values` are the user's Helm values.
     """
     chosen = sets.choose()
     _build(stack, chosen, report)
@@ -53,7 +53,7 @@ def provide(stack: str, cluster: Cluster, registry: str, report: Report, values:
         _pull(others)
         copies |= {sets.tagged(image): image for image in others.values() if "@" in image}
         others = {name: sets.tagged(image) for name, image in others.items()}
-    elif pushes and chosen.files != sets.SETS["official"].files:  # no registry has those of infra/offline
+    elif pushes and chosen.files != sets.SETS["official"].files:  # also push the images that infra/offline built
         moved = {name: f"{prefix}{name}:{_id(image)}" for name, image in others.items()}
         copies |= {moved[name]: image for name, image in others.items()}
         others = moved
@@ -65,7 +65,7 @@ def provide(stack: str, cluster: Cluster, registry: str, report: Report, values:
         report(f"pushing {len(copies)} images to {registry}")
         for copy in copies:
             docker.run("push", "--quiet", copy, timeout_seconds=TRANSFER_SECONDS)
-    if cluster.is_lab or pushes:  # otherwise every build's images would pile up in the engine
+    if cluster.is_lab or pushes:  # remove the new tags, or every build's images would pile up in the engine
         docker.combined_output("image", "rm", "--no-prune", *(copy for copy in copies if copy.startswith(prefix)))
     return {"image": {"prefix": prefix, "tags": tags}, "images": others, "grafana": {"enabled": "grafana" in others}}
 
@@ -73,7 +73,7 @@ def provide(stack: str, cluster: Cluster, registry: str, report: Report, values:
 def check_architecture(cluster: Cluster, built: str, values: Row, report: Report) -> None:
     """Raise `StackError` if no node can run images of this architecture, and warn if only some can."""
     selector = (values.get("pod") or {}).get("nodeSelector") or {}
-    if ARCHITECTURE in selector:  # an autoscaler may have no such node yet
+    if ARCHITECTURE in selector:  # trust the selector: an autoscaler may not have created such a node yet
         found = {selector[ARCHITECTURE]}
     else:
         try:

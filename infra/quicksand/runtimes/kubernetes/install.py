@@ -28,6 +28,7 @@ from quicksand.runtimes.kubernetes.target import Target
 from quicksand.stack import Report, Settings
 
 CHART = CHECKOUT / chart_files.CHART
+# The chart's values for the lab, the local test cluster.
 LAB_VALUES = str(INFRA / "kubernetes" / "lab" / "values.yaml")
 PATRONI = "app.kubernetes.io/name=postgres,patroni-cluster"  # selects Patroni's ConfigMaps, which Helm does not own
 STOP_SECONDS = 300.0
@@ -76,12 +77,12 @@ def install(
         cluster.apply(secret.manifest(secret.NAME, data))
     target.remember(name, replace(wanted, secrets=str(directory), environment=environment))
     layers = [values, _addresses(forwarder.ports(cluster, base_port)["edge"]), own, options]
-    layers.append({"image": values["image"]})  # a file that was written for Helm names images that were not pushed
+    layers.append({"image": values["image"]})  # the images just built override any in the user's values
     description = f"quicksand up, {_digest(layers)}"
-    # A job may have failed for a reason outside the values. A new revision runs the jobs again.
+    # Skip the upgrade if nothing has changed, unless a job has failed: a new revision runs the jobs again.
     if (before.get("status"), before.get("description")) == ("deployed", description) and not release.failed_jobs:
         return False
-    # Stopping a component changes `replicas`, which conflicts with Helm 4's server-side apply, but not with Helm 3.
+    # Helm 4 must force conflicts: it applies server-side, and stopping a component changes `replicas` outside Helm.
     forcing = [] if cluster.helm("version", "--short").startswith("v3") else ["--force-conflicts"]
     _upgrade(cluster, name, layers, f"--description={description}", *forcing)
     if release.failed_jobs:  # Helm leaves the jobs of a failed revision behind
@@ -139,7 +140,7 @@ def uninstall(name: str, known: Target, *, volumes: bool, confirmed: str) -> Non
     if not others:
         forwarder.stop(cluster)
     if volumes and (has_volumes or is_installed):
-        # Patroni's state first: with it and without the volumes, the next members would wait for a primary for ever.
+        # Delete Patroni's state first. If only the volumes were gone, new members would wait for a primary for ever.
         cluster.run("delete", "configmaps", f"--selector={PATRONI}")
         cluster.run("delete", "persistentvolumeclaims", ours, timeout_seconds=STOP_SECONDS)
         if cluster.is_lab:
@@ -168,12 +169,15 @@ def _deployed_values(cluster: Cluster, name: str) -> Row:
 
 
 def _secret_data(cluster: Cluster, release: Release, directory: Path, environment: str) -> dict[str, bytes]:
-    """Return the Secret's new data. Rejects a change of passwords or repository in use: Helm cannot roll it back."""
+    """Return the Secret's new data.
+
+    Rejects a change to passwords or to a backup repository that are in use, because Helm could not roll that back.
+    """
     stored = secret.stored(cluster, secret.NAME)
     data = secret.contents(directory, environment=environment, deployed=stored)
     volumes = {row["metadata"]["name"] for row in cluster.get("persistentvolumeclaims")}
     has_postgres, has_broker = "data-postgres-1" in volumes, "data-rabbitmq-1" in volumes
-    # With an external server `rotate` is not available, and a change of the files is the only way.
+    # Insist on `quicksand rotate` only where it works. With an external server, the user has to edit the files instead.
     rotates = {"postgres", "rabbitmq", "redis"} <= release.workloads.keys()
     in_use = {
         "postgres": has_postgres,
@@ -181,7 +185,7 @@ def _secret_data(cluster: Cluster, release: Release, directory: Path, environmen
         "rabbitmq": has_postgres and has_broker,
         "patroni": rotates,
         "redis": rotates,
-        "token-keys": rotates and (directory / preflight.SIGNING_KEY).exists(),  # or an external issuer owns them
+        "token-keys": rotates and (directory / preflight.SIGNING_KEY).exists(),  # no key: an external issuer
     }
     if place := secret.first_outdated(stored, directory, [folder for folder, used in in_use.items() if used]):
         raise StackError(
@@ -190,7 +194,7 @@ def _secret_data(cluster: Cluster, release: Release, directory: Path, environmen
         )
     if has_postgres and re.search(rb"^\s*\[", stored.get(secret.BACKUP_CONF, b""), re.MULTILINE):
         backup_settings.reject_forgotten(f"a file that is in the Secret {secret.NAME}")
-    secret.add_cookie(directory, data[secret.key(preflight.COOKIE)].decode().strip())  # so that it is not regenerated
+    secret.add_cookie(directory, data[secret.key(preflight.COOKIE)].decode().strip())  # keep the Erlang cookie
     return data
 
 
@@ -202,7 +206,11 @@ def _stop_gracefully(cluster: Cluster, selector: str) -> None:
 
 
 def _kill_servers(cluster: Cluster, selector: str) -> None:
-    """Kill the servers' pods. A broker without peers uses up its grace period, which cannot be shortened later."""
+    """Kill the servers' pods.
+
+    The pods are deleted directly, with a short grace period. A broker without peers would otherwise use up its full
+    grace period, which cannot be shortened once the deletion has begun.
+    """
     cluster.run("delete", "statefulsets", selector, "--cascade=orphan")
     cluster.run("delete", "pods", f"{selector},statefulset.kubernetes.io/pod-name", "--wait=false", "--grace-period=1")
     cluster.run("delete", "controllerrevisions", selector)
@@ -285,7 +293,7 @@ def _addresses(base: int) -> Row:
 
 
 def _create_namespace(cluster: Cluster) -> None:
-    with suppress(StackError):  # an account may be limited to its namespace
+    with suppress(StackError):  # the account may not be allowed to read or create namespaces
         if not cluster.get("namespace", cluster.namespace):
             metadata = {"name": cluster.namespace, "labels": {"pod-security.kubernetes.io/enforce": "restricted"}}
             cluster.apply({"apiVersion": "v1", "kind": "Namespace", "metadata": metadata})

@@ -1,4 +1,4 @@
-"""Stops, starts and injects faults into the lab's nodes. The nodes of other clusters are never touched."""
+"""Stops, starts and injects faults into the nodes of the lab (the local test cluster), and of no other cluster."""
 
 from quicksand.runtimes.kubernetes import lab
 from quicksand.runtimes.kubernetes.cluster import Cluster, Row
@@ -8,7 +8,7 @@ DRAIN_SECONDS = 600
 
 
 class Nodes:
-    """The actions of `Components`, for the nodes in `names`. Each method may raise `StackError`."""
+    """Applies the actions that `Components` offers for pods to whole nodes. Each method may raise `StackError`."""
 
     def __init__(self, cluster: Cluster) -> None:
         self._cluster = cluster
@@ -24,7 +24,7 @@ class Nodes:
         self.launch(node)
 
     def stop(self, node: str, *, gracefully: bool = True) -> None:
-        """Drain the node as the disruption budgets allow. Unless `gracefully`, simulate a power failure instead."""
+        """Drain the node, respecting disruption budgets. If `gracefully` is false, simulate a power failure."""
         if gracefully:
             options = ("--ignore-daemonsets", "--delete-emptydir-data", "--force", f"--timeout={DRAIN_SECONDS}s")
             self._cluster.run("drain", node, *options, timeout_seconds=DRAIN_SECONDS + 10)

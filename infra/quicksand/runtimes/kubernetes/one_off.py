@@ -18,6 +18,7 @@ def run(cluster: Cluster, template: str, command: Sequence[str] = ()) -> int:
     document = found[0]["template"] | {"apiVersion": "v1", "kind": "Pod"}
     document["metadata"]["generateName"] = f"{template}-"
     if command:
+        # Kubernetes expands `$(NAME)` in a command, so escape each `$`.
         document["spec"]["containers"][0]["command"] = [arg.replace("$", "$$") for arg in command]
     name = cluster.run("create", "--filename=-", "--output=jsonpath={.metadata.name}", stdin=json.dumps(document))
 

@@ -9,7 +9,7 @@ from quicksand.runtimes.kubernetes.cluster import Cluster
 from quicksand.runtimes.kubernetes.release import NAME, Pod, Release
 from quicksand.stack import Report, probes
 
-START_SECONDS = 600.0  # three brokers and three databases, on two cores that do much else
+START_SECONDS = 600.0  # enough to start three brokers and three databases on two busy cores
 POLL_SECONDS = 2.0
 REPORT_SECONDS = 60.0
 RESTARTS = 3  # a pod that restarts this often during the wait has failed
@@ -40,7 +40,10 @@ def wait(
     waiting: Callable[[str], str],
     report: Report,
 ) -> None:
-    """Poll until `lacking` returns nothing. Raises `StackError` at once for a failed job or a pod that cannot start."""
+    """Poll until `lacking`, which describes what is not ready, returns "". `waiting` gives a component's reason.
+
+    Raises `StackError` at once for a failed job or a pod that cannot start, and otherwise after `START_SECONDS`.
+    """
     started = last_report = time.monotonic()
     restarts = {pod.name: pod.status.get("restartCount", 0) for pod in read().pods}
     while missing := lacking(release := read()):
@@ -70,6 +73,7 @@ def _failures(cluster: Cluster, release: Release, restarts: dict[str, int]) -> I
 
 
 def _unscheduled(pod: Pod) -> str:
+    """Return the scheduler's message on why the pod has no node, or an empty string."""
     conditions = pod.row["status"].get("conditions", [])
     return next((each.get("message", "") for each in conditions if each["type"] == "PodScheduled"), "")
 

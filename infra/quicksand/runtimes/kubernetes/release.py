@@ -12,8 +12,8 @@ from quicksand.runtimes.kubernetes.cluster import Cluster, Row
 NAME, INSTANCE = "app.kubernetes.io/name", "app.kubernetes.io/instance"
 OURS = "app.kubernetes.io/part-of=quicksand"
 STOPPED = "quicksand/stopped"  # workload annotation: the stopped components, separated by commas
-REPLICAS = "quicksand/replicas"  # workload annotation: the number of replicas before they were stopped
-CLUSTERED = ("postgres", "rabbitmq")  # their members have fixed names
+REPLICAS = "quicksand/replicas"  # workload annotation: the number of replicas before any component was stopped
+CLUSTERED = ("postgres", "rabbitmq")  # workloads whose pods have fixed names, such as postgres-1
 
 
 @dataclass(frozen=True)
@@ -97,7 +97,7 @@ class Workload:
 
     @property
     def full_replicas(self) -> int:
-        """The replicas including stopped ones. It is a maximum, because an upgrade may have restarted them."""
+        """The replica count before any stop, or the current count if an upgrade has since raised it above that."""
         return max(self.replicas, int(self.row["metadata"].get("annotations", {}).get(REPLICAS, 0)))
 
     @property
@@ -117,11 +117,11 @@ class Workload:
 
 
 class Release:
-    """A snapshot, taken with one call of `kubectl`. The constructor raises `StackError` if that fails."""
+    """A snapshot of a release, from one call of `kubectl`. The constructor raises `StackError` if the call fails."""
 
     def __init__(self, cluster: Cluster, name: str) -> None:
         everything = cluster.get("deployments,statefulsets,jobs,pods", f"--selector={OURS}")
-        self.others = sorted({row["metadata"]["labels"][INSTANCE] for row in everything} - {name})
+        self.others = sorted({row["metadata"]["labels"][INSTANCE] for row in everything} - {name})  # other releases
         rows = [row for row in everything if row["metadata"]["labels"][INSTANCE] == name]
         rows.sort(key=lambda row: (row["metadata"]["creationTimestamp"], row["metadata"]["name"]))
         workloads = (Workload(row) for row in rows if row["kind"] in {"Deployment", "StatefulSet"})
@@ -150,6 +150,7 @@ class Release:
         return {name: pod for workload in self.workloads.values() for name, pod in sorted(self._named(workload))}
 
     def _named(self, workload: Workload) -> Iterator[tuple[str, Pod | None]]:
+        """Yield the name and the pod of each of the workload's components."""
         pods = self.pods_of(workload.name)
         if workload.name in CLUSTERED:
             by_name = {pod.name: pod for pod in pods}

@@ -13,7 +13,7 @@ from quicksand.runtimes.kubernetes.cluster import Cluster
 from quicksand.runtimes.kubernetes.components import Components
 from quicksand.runtimes.kubernetes.release import Pod, Release
 
-SYNC_SECONDS = 300.0  # the kubelet syncs once a minute, and may cache for another
+SYNC_SECONDS = 300.0  # the kubelet syncs once a minute, and may serve a cached Secret for another minute
 
 
 def publish(cluster: Cluster, read: Callable[[], Release], name: str, data: Mapping[str, bytes]) -> None:
@@ -44,10 +44,10 @@ def publish(cluster: Cluster, read: Callable[[], Release], name: str, data: Mapp
 
 
 def restart_exporters(cluster: Cluster, release: Release, kinds: Collection[str]) -> None:
-    """Restart the exporter sidecars, which read their password only once. The servers keep running."""
+    """Restart the exporter sidecars, which read their password only at startup. The main containers keep running."""
     for pod in release.pods:
         if pod.workload in kinds and any(each["name"] == "exporter" for each in pod.row["spec"]["containers"]):
-            with suppress(StackError):  # the command ends with its container
+            with suppress(StackError):  # `kubectl exec` may fail, because the command kills its own container
                 cluster.run("exec", pod.name, "--container=exporter", "--", "sh", "-c", "kill 1")
 
 

@@ -42,7 +42,7 @@ def key_of(source: str, file: str) -> str:
 
 
 def development(sources: Mapping[str, bytes]) -> dict[str, str]:
-    """Return the committed development secrets by key. `sources` has the checkout's files by path."""
+    """Return the development secrets that are kept in git, by key. `sources` has the checkout's files by path."""
     paths = {path: f"{DEVELOPMENT}/{path}" for path in (*REQUIRED, SIGNING_KEY) if path != COOKIE}
     paths |= {shared.place: DEFAULT.format("development") for shared in SHARED_SECRETS}
     paths[BACKUP_CONF] = "infra/compose/backup.conf"
@@ -51,10 +51,11 @@ def development(sources: Mapping[str, bytes]) -> dict[str, str]:
 
 
 def contents(directory: Path, *, environment: str, deployed: Mapping[str, bytes] = NONE) -> dict[str, bytes]:
-    """Build the Secret's data from the directory, BACKUP_CONF and the shared secrets' files. Raises `StackError`.
+    """Build the Secret's data from the secrets directory, BACKUP_CONF, and the secrets shared with simulators.
 
-    Two kinds of `deployed` values are kept unless a file replaces them: the brokers' Erlang cookie, and shared secrets
-    whose variable is unset. If there is no cookie at all, a new one is written to the directory.
+    `deployed` is the Secret's current data. Two kinds of its values are kept unless a file replaces them: the brokers'
+    Erlang cookie, and each shared secret whose environment variable is unset. If no cookie exists, a new cookie is
+    written to the directory. Raises `StackError`.
     """
     production.reject_committed(directory)
     preflight.check_secrets(directory)

@@ -1,4 +1,4 @@
-"""The `Stack` implementation for a Helm release. In the lab, nodes are components too: `lose("node-2")`."""
+"""The `Stack` for a Helm release. In the lab (the local test cluster), nodes are components too: `lose("node-2")`."""
 
 import json
 import os
@@ -25,6 +25,7 @@ from quicksand.stack import Client, Component, Settings, StackError, remembered
 from quicksand.stack.probes import parse_waiting
 
 SUPERUSER = ("env", "PGUSER=postgres", "PGHOST=/run/postgresql")
+# A script that runs in a service's container, and prints why the service is not ready.
 REASON = """
 import http.client
 connection = http.client.HTTPConnection("127.0.0.1", 8081, timeout=5)
@@ -85,6 +86,7 @@ class KubernetesStack(stack.Stack):
         return changed or stopped
 
     def _poll_release(self, release: Release) -> str:
+        """Let the Postgres pods that a stop has put on hold start, then describe what is not ready."""
         self._components.release_holds(release)
         return self.lacking(release)
 
@@ -95,7 +97,7 @@ class KubernetesStack(stack.Stack):
             if unfinished := readiness.unfinished(release):
                 return unfinished
             if "postgres" in release.workloads:
-                _ = self.nodes
+                _ = self.nodes  # raises unless Postgres has a primary and a synchronous standby
         except StackError as error:
             return str(error)
         return "" if readiness.routes(self.published["edge-metrics"]) else "the edge does not route yet"
@@ -108,7 +110,7 @@ class KubernetesStack(stack.Stack):
 
     @property
     def running(self) -> bool:
-        """Whether the release has workloads. Raises `StackError` without a cluster, or for another release."""
+        """Whether the release has workloads. Raises `StackError` if the cluster is down or has only other releases."""
         release = self.release()
         if release.others and not release.workloads:
             other = release.others[0]
@@ -123,7 +125,7 @@ class KubernetesStack(stack.Stack):
     def environments(self) -> Settings:
         return {
             pod.workload: {each["name"]: each.get("value", "") for each in pod.container.get("env", ())}
-            for pod in self.release().pods  # the newest one of each workload is last
+            for pod in self.release().pods  # the newest pod of each workload comes last, and wins
         }
 
     @property
@@ -133,9 +135,11 @@ class KubernetesStack(stack.Stack):
     # -- one component, or a node of the lab
 
     def _actor(self, component: str) -> Components | Nodes:
+        """Return the object that acts on this component: `Nodes` for a node, `Components` for a pod."""
         return self._nodes if component in self._nodes.names else self._components
 
     def _freezer(self, component: str) -> Components | Nodes:
+        """Like `_actor`, but in the lab `Nodes` also handles `control-plane`, which can only be frozen."""
         return self._nodes if self.cluster.is_lab and component == CONTROL else self._actor(component)
 
     def actions(self, component: str) -> frozenset[str]:
@@ -171,10 +175,10 @@ class KubernetesStack(stack.Stack):
         self.wait_ready(component)
 
     def check(self, component: str) -> Callable[[], bool]:
-        """Return a readiness probe. It checks a whole Deployment, because a restart changes the instances' names."""
+        """Return a readiness probe. For a Deployment it checks all pods, because a restart renames the instances."""
         if component in self._nodes.names:
             return partial(self._nodes.is_ready, component)
-        self._components.pods(component)
+        self._components.pods(component)  # raises for an unknown component
 
         def is_ready() -> bool:
             release = self.release()
@@ -229,6 +233,7 @@ class KubernetesStack(stack.Stack):
 
     def names(self) -> list[str]:
         release = self.release()
+        # The name for all brokers at once.
         together = {"rabbitmq"} & release.workloads.keys() - release.components.keys()
         return [*self._nodes.names, *release.components, *together]
 
@@ -248,7 +253,7 @@ class KubernetesStack(stack.Stack):
 
     @property
     def addresses(self) -> dict[str, str]:
-        """The stack's address variables. Postgres members without a known role are taken in numerical order."""
+        """The stack's address variables. Postgres members whose role is unknown are assigned in numerical order."""
         places = self.places
         found = {"QUICKSAND_STACK": self.name, "QUICKSAND_SECRETS": str(self.secrets)} | addresses.variables(places)
         if "postgres-1" not in places:
@@ -287,7 +292,7 @@ class KubernetesStack(stack.Stack):
         return Client(self.cluster.kubectl("exec", *options, pod.name, "--", *program, *args))
 
     def control(self, server: str, *args: str, stdin: str = "") -> str:
-        quiet = ["--quiet"] if server == "rabbitmq" and not stdin else []  # with an option it reads no input
+        quiet = ["--quiet"] if server == "rabbitmq" and not stdin else []  # given an option, rabbitmqctl ignores stdin
         return self._execute(server, *self._program(server), *quiet, *args, stdin=stdin)
 
     def _program(self, server: str) -> tuple[str, ...]:
@@ -318,8 +323,10 @@ class KubernetesStack(stack.Stack):
 
     @property
     def own_secrets(self) -> Path:
+        """Return the secrets directory for a rotation. Raises `StackError` if the secrets cannot be rotated now."""
         production.reject_committed(self.secrets)
-        # Readiness is not required: a standby that restarted during an interrupted rotation needs the next rotation.
+        # Require running pods, not ready ones: a standby that restarted during an interrupted rotation becomes ready
+        # only after the next rotation.
         if down := [name for name, pod in self.release().components.items() if not (pod and pod.container_id)]:
             raise StackError(f"secrets are rotated only while everything runs: start {down[0]} first")
         if not {"postgres", "rabbitmq", "redis"} <= self.release().workloads.keys():
@@ -330,10 +337,10 @@ class KubernetesStack(stack.Stack):
 
     def rotate_key(self, tell_services: Callable[[], None] | None = None) -> None:
         production.rotate_key(self.secrets, tell_services or self.tell_services)
-        self.tell_services()  # the tools sign with the new key
+        self.tell_services()  # publish the new signing key too, for the tools that run in the cluster
 
     def tell_services(self) -> None:
-        """Publish only the files that a rotation changes: this shell may lack the variables for the others."""
+        """Update the Secret, but only the files that a rotation changes: this shell may lack the other files' paths."""
         name, places = self._values["existingSecret"], (*passwords.FILES.values(), *secret.KEYS)
         data = {
             secret.key(place): (self.secrets / place).read_bytes()
@@ -343,6 +350,7 @@ class KubernetesStack(stack.Stack):
         rotation.publish(self.cluster, self.release, name, data)
 
     def tell_servers(self, kinds: Collection[str]) -> None:
+        """Make the running Postgres nodes reload their passwords."""
         if {"postgres", "patroni"} & {*kinds}:
             for node in self.postgres_nodes:
                 self._execute(node, "sh", "-c", "sh /etc/quicksand/passwords.sh && kill -HUP 1")
@@ -353,7 +361,7 @@ class KubernetesStack(stack.Stack):
     # -- Postgres
 
     def _roles(self) -> tuple[str, str]:
-        """The primary and its synchronous standby as Patroni has recorded them; the second may be empty."""
+        """Return the primary and its synchronous standby as Patroni has recorded them. The standby may be ""."""
         rows = self.cluster.get("configmaps", "quicksand-leader", "quicksand-sync")
         found = {row["metadata"]["name"]: row["metadata"].get("annotations", {}) for row in rows}
         if not (primary := found.get("quicksand-leader", {}).get("leader")):
@@ -363,7 +371,7 @@ class KubernetesStack(stack.Stack):
 
     @property
     def nodes(self) -> tuple[str, str]:
-        """The primary and its synchronous standby. Raises `StackError` while there is none."""
+        """The primary and its synchronous standby. Raises `StackError` while either is missing."""
         primary, standby = self._roles()
         if not standby:
             raise StackError(f"{primary} has no synchronous standby now")
@@ -399,11 +407,13 @@ class KubernetesStack(stack.Stack):
         )
 
     def reopening(self) -> Callable[[], None]:
+        """Return a function that scales all services back to their current number of instances."""
         workloads = self.release().workloads
         wanted = {service: workloads[service].full_replicas or self.declared_replicas(service) for service in SERVICES}
         return partial(self.scale, wanted)
 
     def close(self) -> Callable[[], None]:
+        """Scale all services to zero, and return a function that scales them back."""
         reopen = self.reopening()
         self.scale(dict.fromkeys(SERVICES, 0))
         return reopen

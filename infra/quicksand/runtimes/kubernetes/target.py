@@ -1,6 +1,6 @@
 """Resolves a stack's cluster and namespace. Both must be explicit: `kubectl`'s current context is never used.
 
-They come from the shell, or from the last `quicksand up` of this clone, which keeps its options in a file.
+Both names come from environment variables, or from the file in which this clone's last `quicksand up` saved them.
 """
 
 import json
@@ -23,13 +23,13 @@ class Target:
     context: str
     namespace: str
     registry: str = ""
-    values: list[str] = field(default_factory=list)  # files for Helm
-    secrets: str = ""  # the directory
-    environment: str = ""  # the release's ENVIRONMENT; empty if this clone has not installed it
+    values: list[str] = field(default_factory=list)  # paths of Helm values files
+    secrets: str = ""  # path of the secrets directory
+    environment: str = ""  # the release's ENVIRONMENT; empty if this clone has not installed the release
 
     @property
     def directory(self) -> Path:
-        """The secrets directory: the one that was used before, unless the shell sets SECRETS."""
+        """The secrets directory: SECRETS if the shell sets it, or else the directory saved by the last `up`."""
         from quicksand.runtimes.docker import preflight  # noqa: PLC0415  every command imports this module
 
         kept = self.secrets and not os.environ.get("SECRETS")
@@ -37,6 +37,7 @@ class Target:
 
 
 def in_shell() -> bool:
+    """Whether environment variables name both the context and the namespace."""
     return bool(os.environ.get(CONTEXT) and os.environ.get(NAMESPACE))
 
 
@@ -48,7 +49,7 @@ def find(stack: str) -> Target:
         raise StackError(
             f"name the cluster: quicksand up --context NAME --namespace NAME, or set {CONTEXT} and {NAMESPACE}"
         )
-    if (context, namespace) != (known.context, known.namespace):  # saved options apply only to their cluster
+    if (context, namespace) != (known.context, known.namespace):  # ignore options saved for another target
         known = Target(context, namespace)
     values = [str(Path(each).resolve()) for each in os.environ.get(VALUES, "").split(os.pathsep) if each]
     return replace(

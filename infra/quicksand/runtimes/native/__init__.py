@@ -4,6 +4,6 @@ from quicksand.base.ports import Ports, free_base
 from quicksand.runtimes.native.stack import NativeStack
 from quicksand.stack import StackError
 
-Stack = NativeStack  # its released name
+Stack = NativeStack  # an alias, because released versions export the class under this name
 
 __all__ = ["NativeStack", "Ports", "Stack", "StackError", "free_base"]

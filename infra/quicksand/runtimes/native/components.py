@@ -27,7 +27,7 @@ from quicksand.runtimes.native.plan import Plan
 from quicksand.runtimes.native.program import Program
 from quicksand.stack import StackError
 
-# These stop after their clients.
+# Components that stop only after their clients have stopped.
 SERVERS = {*postgres.NODES, *postgres.PAIR, "etcd", "epmd", "rabbitmq", "redis", *SIMULATORS}
 
 
@@ -80,11 +80,12 @@ def environment(layout: Layout, plan: Plan, component: str) -> dict[str, str]:
 def stages(plan: Plan | None, known: Iterable[str], *, kept: bool) -> list[set[str]]:
     """Group the components in shutdown order: control room, clients, servers, Postgres primary, etcd.
 
-    The control room needs the others to undo its fault, and the Pushgateway to delete that fault's metrics. The standby
-    stops before the primary, so that it is not promoted. The primary needs etcd to release the leader lock, which the
-    next start would otherwise wait for.
+    The control room stops first: it needs the other components to undo an injected fault, and the Pushgateway to delete
+    that fault's metrics. The standby stops before the primary, to avoid a promotion. etcd stops last, so that the
+    primary can release Patroni's leader lock; otherwise the next start would wait for the lock to expire.
 
-    If no data is `kept`, only the Postgres nodes stop gracefully: killing them would leak their shared memory.
+    If `kept` is false, the data will be deleted. Then only the Postgres nodes are listed for a graceful stop, because
+    killing them would leak their shared memory.
     """
     everything = set(known)
     if not kept:
@@ -98,14 +99,14 @@ def _postgres(plan: Plan) -> ModuleType:
 
 
 def _require_enterable(root: Path) -> None:
-    """Reject a directory that the user postgres cannot enter. Postgres runs as that user if root starts it."""
+    """Reject a directory that the user postgres cannot enter, because root runs Postgres as that user."""
     closed = [parent for parent in root.parents if not parent.stat().st_mode & 0o001]
     if os.geteuid() == 0 and closed:
         raise StackError(f"the user postgres cannot enter {closed[-1]}: choose another directory with QUICKSAND_STATE")
 
 
 def _check_postgres_mode(layout: Layout, plan: Plan) -> None:
-    """Reject data from the other Postgres mode: a plain pair and Patroni cannot use each other's databases."""
+    """Reject data of the other Postgres mode: nodes with fixed roles and nodes under Patroni cannot share data."""
     others = postgres.nodes(replace(plan, patroni=not plan.patroni))
     if any(postgres.cluster(layout, node).exists() for node in others):
         kind = "as a plain pair" if plan.patroni else "under Patroni"

@@ -17,10 +17,10 @@ from quicksand.runtimes.native.program import Program, installed
 from quicksand.runtimes.native.reaper import children_of
 from quicksand.stack import StackError, probes
 
-DRAIN_SECONDS = 15.0  # above hard-stop-after, which gives a replaced worker 5 s
+DRAIN_SECONDS = 15.0  # longer than HAProxy's hard-stop-after, which gives a replaced worker 5 s to finish
 ROUTED = re.compile(r'^haproxy_backend_active_servers\{proxy="([^"]+)"\} [1-9]', re.MULTILINE)
 
-# The ports that the edge's pages link to, by the variable that Compose uses for each.
+# The ports that the edge's pages link to: each port's name, keyed by its variable in the Compose file.
 LINKED = {
     "PROMETHEUS_PORT": "prometheus",
     **{one.http.host_variable: one.http.name for one in SIMULATORS.values()},
@@ -64,7 +64,7 @@ def program(layout: Layout, plan: Plan) -> Program:
 
 
 def _replace_worker(master: int) -> None:
-    """Reload HAProxy, and wait until the old worker has exited. Raises `StackError` if it keeps running."""
+    """Reload HAProxy, and wait until the old worker has exited. Raises `StackError` if that worker keeps running."""
     former = set(children_of(master))
     os.kill(master, signal.SIGUSR2)
     if not until(lambda: former.isdisjoint(children_of(master)), DRAIN_SECONDS):
@@ -72,7 +72,10 @@ def _replace_worker(master: int) -> None:
 
 
 def routes(plan: Plan) -> bool:
-    """Whether the edge has a ready instance of each service with paths. A 503 could also mean load shedding."""
+    """Whether the edge has a ready instance of every service that serves HTTP paths.
+
+    This reads HAProxy's metrics instead of sending a request, because a 503 could also mean load shedding.
+    """
     _, metrics = probes.http_get(plan.ports["edge-metrics"], "/metrics?scope=backend") or (None, b"")
     routed = ROUTED.findall(metrics.decode())
     return all(name in routed for name, service in SERVICES.items() if service.paths)
@@ -83,7 +86,7 @@ def configure(layout: Layout, plan: Plan) -> None:
 
 
 def backend(plan: Plan, service: str) -> str:
-    """Return a service's backend section: its instances and any substitute, checked on their internal ports."""
+    """Return a service's HAProxy backend: its instances, and the substitute that serves during a replacement."""
     ports, names = plan.ports, plan.instances(service)
     if stand_in := plan.stand_in(service):
         names.append(stand_in)

@@ -1,4 +1,4 @@
-"""Runs an additional instance of a service. Its environment has the stack's marker, so `down` also stops it."""
+"""Runs an additional instance of a service. `down` finds and stops it by a marker variable in its environment."""
 
 import subprocess
 from collections.abc import Mapping
@@ -16,7 +16,7 @@ class Extra:
     def __init__(self, service: str, environment: Mapping[str, str], log: Path) -> None:
         self.log = str(log)
         with log.open("wb") as output:
-            # A separate session keeps Ctrl-C away from the child. This process stops it instead.
+            # A separate session keeps Ctrl-C from reaching the child, so that the caller decides when the child stops.
             self._process = subprocess.Popen(  # noqa: S603  our own program
                 [PYTHON, "-m", "chassis", "serve", service],
                 env=environment,
@@ -29,6 +29,7 @@ class Extra:
         return self._process.poll() is None
 
     def stop(self) -> None:
+        """Send SIGTERM, without waiting for the exit."""
         self._process.terminate()
 
     def end(self) -> None:

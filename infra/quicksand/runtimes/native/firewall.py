@@ -1,7 +1,7 @@
 """Simulates a network partition between an instance and servers, by silently dropping packets with nftables.
 
-All processes of a stack use 127.0.0.1. Each instance therefore runs with its own group id, by which nftables recognises
-its connections. This needs root.
+All processes of a stack use 127.0.0.1, so addresses cannot tell them apart. Each instance therefore runs with its own
+group id, by which nftables recognises the instance's connections. This needs root.
 """
 
 import os
@@ -13,7 +13,7 @@ from contextlib import AbstractContextManager, contextmanager
 from quicksand.runtimes.native.program import SEARCH_PATH, installed
 from quicksand.stack import StackError
 
-# The rules remember the client's ports, so that they also match connections that the client has closed.
+# The rules collect the client's source ports in the set `cut`, because the packets of a closed socket have no group id.
 RULES = """\
 add table {table} {{ flags owner; }}
 add set {table} cut {{ type inet_service; flags dynamic; size 65535; }}
@@ -32,7 +32,7 @@ def group_prefix(group: int) -> tuple[str, ...]:
 
 
 def cut(group: int, ports: Iterable[int]) -> AbstractContextManager[None]:
-    """Drop all packets between this group's processes and these ports for the block. Raises `StackError`."""
+    """Drop all packets between the group's processes and these ports during the `with` block. Raises `StackError`."""
     if (nft := shutil.which("nft", path=SEARCH_PATH)) is None:
         raise StackError("connections are cut by nft, which is not installed: apt-get install nftables")
     error = subprocess.run([nft, "list", "tables"], capture_output=True, text=True, check=False).stderr  # noqa: S603  no shell
@@ -43,7 +43,7 @@ def cut(group: int, ports: Iterable[int]) -> AbstractContextManager[None]:
 
 @contextmanager
 def _cut(nft: list[str], group: int, ports: str) -> Iterator[None]:
-    """Install the rules through a child process. They vanish when it exits, even if this process is killed."""
+    """Install the rules through a child process that owns them, so that they vanish even if this process is killed."""
     with subprocess.Popen(  # noqa: S603  no shell
         nft, stdin=subprocess.PIPE, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True
     ) as process:

@@ -1,4 +1,4 @@
-"""Runs one-off programs that must succeed. Each has its own log, which is shown only if it fails."""
+"""Runs one-off programs that must succeed. Each program has its own log, which is shown only after a failure."""
 
 import subprocess
 from collections.abc import Mapping, Sequence
@@ -15,7 +15,7 @@ PATH = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin"
 
 
 def environment(layout: Layout) -> dict[str, str]:
-    """Return the base environment of all processes. Nothing is inherited, such as proxies or PYTHON variables."""
+    """Return the base environment of all processes. It inherits no variable, not even a proxy or PYTHONPATH."""
     return {"PATH": PATH, "HOME": str(layout.root), "LANG": "C.UTF-8", "PYTHONUNBUFFERED": "1", MARK: str(layout.root)}
 
 

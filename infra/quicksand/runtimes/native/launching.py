@@ -14,10 +14,10 @@ DIAGNOSE_AFTER_SECONDS = 10.0  # how long to wait before checking for a problem 
 
 
 def start(layout: Layout, program: Program, failed: threading.Event) -> None:
-    """Start a program, and wait until it is ready or another step has `failed`.
+    """Start a program, and wait until it is ready, or until a concurrent step of `up` sets `failed`.
 
-    Raises `StackError` if it exits meanwhile, because a restart would not help. Also raises if a service has waited for
-    one dependency for `WAITING_SECONDS`; that service keeps running.
+    Raises `StackError` if the program exits meanwhile, because a restart would not help. Also raises if a service has
+    waited for one dependency for `WAITING_SECONDS`; that service keeps running.
     """
     supervisor, log = Supervisor(layout), layout.log(program.name)
     written_bytes = log.stat().st_size if log.exists() else 0
@@ -27,7 +27,7 @@ def start(layout: Layout, program: Program, failed: threading.Event) -> None:
     deadline = started + READY_SECONDS
     while not program.ready():
         if time.monotonic() > started + DIAGNOSE_AFTER_SECONDS and (trouble := program.trouble() or _stuck(program)):
-            raise StackError(trouble)  # not stopped, so that a user can still empty a full broker's queues
+            raise StackError(trouble)  # leave the program running, so that a user can empty a full broker's queues
         how = ""
         if supervisor.process(program.name)["pid"] != pid:
             how = "ended while starting"
@@ -48,6 +48,7 @@ def start(layout: Layout, program: Program, failed: threading.Event) -> None:
 
 
 def _stuck(program: Program) -> str:
+    """Return an error message if the program has waited too long for a dependency, or else an empty string."""
     reason, seconds = program.waiting()
     return (
         f"{program.name} cannot start: {reason}\ncorrect that, then: quicksand up" if seconds >= WAITING_SECONDS else ""
@@ -67,8 +68,8 @@ def _fingerprint_file(program: Program) -> str:
 def replace(layout: Layout, program: Program, stand_in: Program | None, failed: threading.Event) -> None:
     """Stop a program gracefully, and start it with its new configuration.
 
-    The old process serves until its `stand_in` is ready. The stand-in stops only once the successor is ready, so a
-    failed start causes no downtime.
+    `stand_in` is a temporary second instance. The old process serves until the stand-in is ready, and the stand-in
+    stops only once the new process is ready. So a failed start causes no downtime.
     """
     supervisor = Supervisor(layout)
     if stand_in:
@@ -76,10 +77,10 @@ def replace(layout: Layout, program: Program, stand_in: Program | None, failed: 
         try:
             start(layout, stand_in, failed)
         except StackError:
-            supervisor.stop([stand_in.name])  # otherwise it could later start to serve beside the old instance
+            supervisor.stop([stand_in.name])  # otherwise the stand-in could become ready later, beside the old process
             raise
     if not failed.is_set():
         supervisor.renew([program.name])
         start(layout, program, failed)
     if stand_in and program.ready():
-        supervisor.request("stopProcess", stand_in.name)  # takes seconds, so do not wait for it
+        supervisor.request("stopProcess", stand_in.name)  # stopping takes seconds, so do not wait

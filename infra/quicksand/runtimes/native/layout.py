@@ -1,4 +1,4 @@
-"""The paths of a native stack. It writes everything below one directory, which is named after the stack."""
+"""The paths of a native stack. All of a stack's files are below one directory, which is named after the stack."""
 
 import os
 import re
@@ -14,7 +14,7 @@ SOCKET_PATH_BYTES = 107  # the kernel's limit for the name of a unix socket
 # Characters that supervisord cannot quote, and characters that other servers would expand or treat as delimiters.
 UNQUOTABLE = re.compile(r"[\"\\\x00-\x1f]|\s[;#]")
 EXPANDED = re.compile(r"[',*?\[\]{}$]")
-# Everything that a stack's directory may contain, even after an interrupted deletion.
+# The entries that a stack's directory may contain. They identify the directory even after an interrupted deletion.
 OWN = {"backups", "data", "etc", "logs", "run", "secrets", "stack.json", "supervisor.sock", "supervisord.pid"}
 
 
@@ -25,10 +25,10 @@ class Layout:
         self.root = root
         self.config = root / "etc"  # rewritten by every `up`
         self.backups = root / "backups"  # pgBackRest's repository
-        self.journal = self.data(ROOM) / "fault.json"  # while a fault of the control room is active
+        self.journal = self.data(ROOM) / "fault.json"  # exists while the control room injects a fault
         self.logs = root / "logs"  # one file per component, rotated
         self.secrets = root / "secrets"  # generated passwords, mode 0700
-        self.supervisor_socket = root / "supervisor.sock"  # only its user may use it
+        self.supervisor_socket = root / "supervisor.sock"  # accessible only to the user who runs the stack
 
     @classmethod
     def of(cls, stack: str) -> "Layout":
@@ -51,7 +51,7 @@ class Layout:
         return layout
 
     def require_stack_directory(self) -> None:
-        """Raise `StackError` if the directory holds other files, because `down --volumes` would delete them."""
+        """Raise `StackError` if the directory holds unrelated files, because `down --volumes` would delete them."""
         if self.root.is_dir() and not (self.config / "supervisord.conf").exists():
             others = sorted({each.name for each in self.root.iterdir()} - OWN)
             if others:
@@ -61,14 +61,15 @@ class Layout:
                 )
 
     def configure(self, name: str, text: str) -> None:
+        """Write a file into the configuration directory."""
         write(self.config / name, text)
 
     def data(self, component: str) -> Path:
-        """Return a component's data directory. It is also its working directory, which identifies leftovers."""
+        """Return a component's data directory. The component runs in it, so that `down` can find stray processes."""
         return self.root / "data" / component
 
     def postgres_socket(self, node: str) -> Path:
-        """Return a node's socket directory. Access to it grants superuser rights, so its mode is 0700."""
+        """Return a Postgres node's socket directory. Its mode is 0700, because the socket grants superuser rights."""
         return self.root / "run" / node
 
     def log(self, component: str) -> Path:
@@ -82,6 +83,7 @@ def write(file: Path, text: str) -> None:
 
 
 def _states() -> Path:
+    """Return the directory that holds all stacks' directories."""
     if chosen := os.environ.get("QUICKSAND_STATE"):
         return Path(chosen).resolve()
     if os.geteuid() == 0:

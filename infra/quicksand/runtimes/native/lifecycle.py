@@ -35,7 +35,7 @@ APPLIED_BY_STEPS = (
     INFRA / "redis" / "rights",
 )
 MB = 1_000_000
-FULL_MB = 100  # with less free space, a write may have failed: etcd allocates 64 MB at once
+FULL_MB = 100  # below this much free space, the disk counts as full, because etcd allocates 64 MB at once
 
 
 @contextmanager
@@ -56,7 +56,7 @@ def locked(layout: Layout, report: Report = lambda _: None) -> Iterator[None]:
 
 @contextmanager
 def diagnose_full_disk(layout: Layout) -> Iterator[None]:
-    """Blame errors in the block on the disk if it is full. Servers report that inconsistently, or not at all."""
+    """If the block fails while the disk is full, raise an error that says so. Servers do not report it reliably."""
     try:
         yield
     except (StackError, OSError) as error:
@@ -88,9 +88,10 @@ def up(layout: Layout, plan: Plan, report: Report) -> bool:
         if complete and not any(changes) and all(settled) and not rabbitmq.is_empty(layout, plan):
             return False
         outdated = frozenset(name for name in changes.changed & running if split_instance(name)[0] in SERVICES)
-        if ROOM in changes.added:  # the control room was renamed for a service, and its old process holds the port
+        # The control room takes another name while a service is called `room`.
+        if ROOM in changes.added:  # the control room's old process holds its port
             outdated -= ROOM_NAMES
-        supervisor.stop(changes.removed & ROOM_NAMES)  # the reverse, when that service is removed
+        supervisor.stop(changes.removed & ROOM_NAMES)  # after that service's removal, stop the renamed control room
         supervisor.renew(changes.changed - outdated)
     else:
         _end_leftovers(layout)
@@ -119,7 +120,7 @@ def supervise(layout: Layout, plan: Plan) -> None:
 
 @contextmanager
 def configured(layout: Layout, plan: Plan, service: str, settings: Mapping[str, str]) -> Iterator[None]:
-    """Run a service with these additional settings for the block. An `up` would also undo them."""
+    """Run a service with these additional settings during the `with` block. An `up` meanwhile would undo them."""
     changed = {**plan.settings, service: {**plan.settings.get(service, {}), **settings}}
     try:
         _restart_changed(layout, replace(plan, settings=changed), service)
@@ -131,7 +132,7 @@ def configured(layout: Layout, plan: Plan, service: str, settings: Mapping[str, 
 def _restart_changed(layout: Layout, plan: Plan, service: str) -> None:
     """Restart the service's instances at once if this plan changes them, and wait until they serve.
 
-    Other components may differ from the checkout, too. They are left to `up`, which migrates first.
+    Other components may be outdated, too. They are not restarted here, because only `up` runs the migrations first.
     """
     supervisor, programs = Supervisor(layout), components.programs(layout, plan)
     with locked(layout):
@@ -153,7 +154,10 @@ def restart(layout: Layout, plan: Plan, instance: str) -> None:
 
 
 def end_drill(layout: Layout) -> None:
-    """Stop the control room if its fault is active. Call it outside of `locked`, which the undo may need."""
+    """Stop the control room if it is injecting a fault, so that it undoes the fault.
+
+    Do not hold `locked` during this call, because undoing the fault may need that lock.
+    """
     supervisor = Supervisor(layout)
     if layout.journal.exists() and (pid := supervisor.pid()):
         processes.resume(pid)

@@ -1,4 +1,4 @@
-"""Forwards the user-facing ports from ::1 to 127.0.0.1. infra/localhost explains why."""
+"""Forwards the user-facing ports from ::1 to 127.0.0.1, because some clients resolve `localhost` only to ::1."""
 
 import subprocess
 from collections.abc import Iterable
@@ -7,12 +7,12 @@ from quicksand.base import addresses
 from quicksand.base.checkout import INFRA
 from quicksand.runtimes.native.program import Program
 
-FORWARDED = {*addresses.URLS, *addresses.SERVERS}  # and every Postgres node
+FORWARDED = {*addresses.URLS, *addresses.SERVERS}  # `program` also forwards each Postgres node's port
 FILES = (INFRA / "localhost" / "localhost", INFRA / "localhost" / "localhost.cfg")
 
 
 def program(others: Iterable[Program]) -> Program:
-    """Return the forwarder. It declares no ports, because it listens on those of the other programs."""
+    """Return the forwarder. It declares no ports, because it reuses the other programs' port numbers."""
     ports = {name: port for other in others for name, port in other.ports.items()}
     forwarded = [str(port) for name, port in ports.items() if name in FORWARDED or _is_node(name)]
     return Program(

@@ -22,8 +22,9 @@ from quicksand.stack import probes
 NAMES = ("prometheus", "alertmanager", "pushgateway", "redis-exporter")
 INFRA = extras.monitoring_root() / "infra"
 RULES = INFRA / "prometheus" / "rules"
-GRAFANA = "{{ $externalLabels.grafana_url }}"  # in the alerts' links; Grafana runs in containers only
-SINGLE = {  # the port to scrape, for each job with a single target
+# Placeholder in the alerts' links; replaced, because no Grafana runs here.
+GRAFANA = "{{ $externalLabels.grafana_url }}"
+SINGLE = {  # for each scrape job with a single target, the name of the target's port
     **{name: name for name in ("prometheus", "alertmanager", "pushgateway", "load")},
     **{one.name: one.http.name for one in SIMULATORS.values() if one.metrics},
     "edge": "edge-metrics",
@@ -40,7 +41,7 @@ def programs(layout: Layout, plan: Plan) -> list[Program]:
             "prometheus",
             f"--config.file={prometheus}",
             f"--storage.tsdb.path={layout.data('prometheus')}/tsdb",
-            "--storage.tsdb.retention.time=7d",  # or a gigabyte, whichever is less
+            "--storage.tsdb.retention.time=7d",
             "--storage.tsdb.retention.size=1GB",
             f"--web.external-url=http://{HOST}:{plan.ports['prometheus']}",
             f"--web.user-assets={prometheus.with_name('rules')}",  # the runbooks, which alerts link to
@@ -96,7 +97,7 @@ def configure(layout: Layout, plan: Plan) -> None:
     layout.configure("prometheus/prometheus.yml", (INFRA / "prometheus" / "prometheus.yml").read_text())
     shutil.rmtree(layout.config / "prometheus" / "rules", ignore_errors=True)
     dashboards = f"http://{HOST}:{plan.ports['edge']}{DASHBOARDS}"
-    for file in RULES.glob("[!.#]*[!~]"):  # not an editor's files
+    for file in RULES.glob("[!.#]*[!~]"):  # skip editors' lock and backup files
         layout.configure(f"prometheus/rules/{file.name}", file.read_text().replace(GRAFANA, dashboards))
     for name, found in targets(plan).items():
         layout.configure(f"prometheus/targets/{name}.json", json.dumps(found, indent=2) + "\n")
@@ -104,7 +105,7 @@ def configure(layout: Layout, plan: Plan) -> None:
     if SMTP:
         text = text.replace(f"smtp_smarthost: {SMTP.address}", f"smtp_smarthost: {HOST}:{plan.ports[SMTP.name]}")
     layout.configure("alertmanager/alertmanager.yml", text)
-    # Debian 12's exporter looks its password up by the address alone, Debian 13's by the address with the user.
+    # Write the password under two keys: Debian 12's exporter looks up the bare address, Debian 13's adds the user.
     keys = (_redis(plan), _redis(plan).replace("://", "://exporter@"))
     secret = json.dumps(dict.fromkeys(keys, passwords.password(layout, "redis_exporter")))
     layout.configure("redis-exporter/password.json", secret)

@@ -1,6 +1,6 @@
 """Runs Postgres without Patroni: a primary and a synchronous replica with fixed roles. Starts in two seconds.
 
-For tests and drills that want to fail over by hand, or not at all.
+Tests and drills use this mode when they fail over by hand, or not at all.
 """
 
 import shutil
@@ -23,8 +23,8 @@ from quicksand.runtimes.native.program import Program
 from quicksand.stack import probes
 
 FILES = ("postgresql.conf", "primary.conf", "replica.conf", "pg_hba.conf")
-STARTED_WITH = ("node.conf", "postgresql.conf", "primary.conf", "replica.conf")
-# The slot makes the primary keep the WAL that the replica has not read yet.
+STARTED_WITH = ("node.conf", "postgresql.conf", "primary.conf", "replica.conf")  # a change of these restarts a node
+# The replication slot makes the primary keep the WAL that the replica has not read yet.
 SLOT = """
     SELECT pg_create_physical_replication_slot('replica', true)
     WHERE NOT EXISTS (SELECT FROM pg_replication_slots WHERE slot_name = 'replica')
@@ -48,7 +48,7 @@ def programs(layout: Layout, plan: Plan) -> list[Program]:
             ports={node: plan.ports[node]},
             user=user(),
             files=tuple(directory(layout, node) / name for name in STARTED_WITH),
-            stop_signal="INT",  # "fast": roll back what is open, do not wait for clients
+            stop_signal="INT",  # Postgres' fast shutdown: roll back open transactions, and do not wait for clients
         )
         for node, (waits_for, ready) in checks.items()
     ]
@@ -74,9 +74,9 @@ def initialise(layout: Layout) -> None:
 
 
 def copy(layout: Layout, plan: Plan) -> None:
-    """Copy the primary's data to the replica, unless that is done."""
+    """Copy the primary's data to the replica, unless an earlier call has completed the copy."""
     data = cluster(layout, REPLICA)
-    done = data / "standby.signal"  # also makes the server start as a standby
+    done = data / "standby.signal"  # marks the copy as complete, and makes the server start as a standby
     if done.exists():
         return
     postgres.execute(layout, plan, "psql", "-c", SLOT)
@@ -90,6 +90,7 @@ def copy(layout: Layout, plan: Plan) -> None:
 
 
 def _node(layout: Layout, plan: Plan, node: str) -> str:
+    """Return the text of a node's node.conf."""
     folder = directory(layout, node)
     quoted = _conninfo(layout, plan).replace("'", "''")
     return f"""include 'postgresql.conf'

@@ -2,7 +2,7 @@
 
 The originals are `postgres/<role>`, `rabbitmq/<user>`, `redis/<user>`, `patroni/api`, and `<simulator>/<name>` for
 secrets shared with a simulator. Each process gets copies of only the secrets that it needs, in `for/<process>` (its
-QS_SECRETS_DIR), named after its settings.
+QS_SECRETS_DIR). Each copy is named after the setting that it provides.
 """
 
 import secrets
@@ -21,7 +21,7 @@ def generate(layout: Layout) -> None:
         file = layout.secrets / path
         if not file.exists():
             write(file, secrets.token_urlsafe(24))
-    for user in FILES:  # rejects a file that servers and services would read differently
+    for user in FILES:  # validate each file: reading raises if servers and services would parse it differently
         password(layout, user)
     distribute(layout)
     for shared in SHARED_SECRETS:
@@ -40,7 +40,7 @@ def distribute(layout: Layout) -> None:
 
 
 def password(layout: Layout, user: str) -> str:
-    """The password of a database role, a broker user, `redis` or its user (`NAME_redis`), or `patroni`."""
+    """Return the password of a database role, a broker user, `patroni`, `redis`, or a Redis user (`NAME_redis`)."""
     return read(layout.secrets, user)
 
 

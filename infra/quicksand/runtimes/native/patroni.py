@@ -1,6 +1,6 @@
 """Runs Postgres under Patroni: etcd, and two nodes of which either can be the primary. See infra/postgres/patroni.yml.
 
-A node consists of Patroni and the server that it started. reaper.py makes sure that they exit together.
+A node consists of a Patroni process and its Postgres server. reaper.py makes sure that both exit together.
 """
 
 import json
@@ -32,9 +32,10 @@ COPIED = (
 )
 ARCHIVE = PACKAGE / "archive"
 SECRETS = (*POSTGRES_ROLES, "patroni")
-# Patroni reads a directory's files in order, and later ones take precedence.
+# Patroni reads a directory's files in order, and later files take precedence. `OWN` is a copy of patroni.yml.
 OWN, NATIVE, PASSWORDS = (f"patroni/{name}.yml" for name in ("10-patroni", "20-native", "30-passwords"))
-STARTED_WITH = (OWN, NATIVE, "postgresql.conf", "start.sh", "renew_settings.py", "reaper.py")  # no passwords
+# A change of these files restarts a node. The passwords are not listed, because a node can reload them.
+STARTED_WITH = (OWN, NATIVE, "postgresql.conf", "start.sh", "renew_settings.py", "reaper.py")
 
 
 def programs(layout: Layout, plan: Plan) -> list[Program]:
@@ -54,17 +55,18 @@ def configure(layout: Layout, plan: Plan) -> None:
 
 
 def pgbackrest_conf(layout: Layout, plan: Plan) -> str:
-    """Concatenate our configuration and the user's, as pgBackRest does with conf.d. It is read on every call."""
+    """Return pgbackrest.conf: our configuration followed by the user's, as pgBackRest would merge a conf.d."""
     theirs = text.read(Path(plan.backup_conf)) if plan.backup_conf else ""
     elsewhere = option_in(theirs, "repo1-path") or option_in(theirs, "repo1-type") not in {None, "posix"}
     local = "" if elsewhere else f"repo1-path={layout.backups}\n"
-    if not option_in(theirs, "spool-path"):  # a restore cleans it, and only the user postgres may enter the default
+    # A restore needs a spool path, and only the user postgres may enter the default one.
+    if not option_in(theirs, "spool-path"):
         local += f"spool-path={layout.backups / 'spool'}\n"
     return f"{postgres.FILES['pgbackrest.conf'].read_text()}{local}\n{theirs}"
 
 
 def places(layout: Layout, node: str) -> str:
-    """Return the YAML for native paths that have no Patroni variable. `json.dumps` serves to quote strings."""
+    """Return Patroni's YAML for the paths that no environment variable can set. `json.dumps` quotes the strings."""
     folder = directory(layout, node)
     bootstrap = f"{binaries(layout)}/psql -X -q -f {shlex.quote(f'{folder}/bootstrap.sql')} -d"
     return f"""bootstrap:
@@ -125,8 +127,9 @@ def clear_stale_etcd(layout: Layout) -> None:
 
 
 def interpreter(layout: Layout) -> Path:
-    """Return the Python that has Patroni installed. It is beside the stacks, where the server's user can read it."""
-    lock = sha256((KIT / "infra/postgres/requirements.txt").read_bytes()).hexdigest()[:12]  # as in bootstrap
+    """Return the Python that has Patroni. It is installed beside the stacks, where the user postgres can read it."""
+    # Infra/native/bootstrap computes the same hash.
+    lock = sha256((KIT / "infra/postgres/requirements.txt").read_bytes()).hexdigest()[:12]
     python = layout.root.parent / f".patroni-{lock}" / "bin" / "python"
     if not python.exists():
         raise StackError(f"Patroni is not installed: run {script('infra/native/bootstrap')}")
@@ -145,7 +148,7 @@ def _etcd(layout: Layout, plan: Plan) -> Program:
         "initial-cluster": f"etcd={peers}",
         "auto-compaction-mode": "periodic",  # under load Patroni writes every second, so drop old revisions
         "auto-compaction-retention": "1h",
-        "backend-batch-interval": "1s",  # fewer wake-ups; safe, because its WAL has each write before the response
+        "backend-batch-interval": "1s",  # fewer wake-ups; safe, because etcd logs each write before it responds
         "logger": "zap",
         "log-level": "warn",
     }

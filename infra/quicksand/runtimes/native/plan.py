@@ -24,11 +24,11 @@ class Plan:
     """
 
     base_port: int = DEFAULT_BASE
-    replicas: int | None = None  # of every service, instead of what each declares
+    replicas: int | None = None  # instances of every service; overrides each service.toml
     settings: Settings = field(default_factory=dict)
     checkout: str = str(CHECKOUT)
     patroni: bool = True
-    backup_conf: str = ""  # the path of further settings for pgBackRest
+    backup_conf: str = ""  # the path of a file with additional pgBackRest settings
 
     def __post_init__(self) -> None:
         if self.replicas is not None and not 1 <= self.replicas <= MAX_REPLICAS:
@@ -92,7 +92,7 @@ def is_complete(layout: Layout) -> bool:
 
 
 def _check(service: str, name: str, value: str) -> None:
-    # coverage.py, OpenTelemetry and Sentry have their own variables.
+    # Besides QS_, allow the prefixes of coverage.py, OpenTelemetry and Sentry.
     if not name.startswith(("QS_", "COVERAGE_", "OTEL_", "SENTRY_")) and name not in ("ENVIRONMENT", *login.EDGE):
         raise StackError(f"{service}.{name} is no setting: their names begin with QS_")
     if service == "edge" and name not in login.EDGE:
@@ -108,11 +108,11 @@ def _check(service: str, name: str, value: str) -> None:
 
 
 def _read(layout: Layout) -> tuple[Plan | None, bool]:
-    known = {field.name for field in fields(Plan)}  # another version may have written others
+    known = {field.name for field in fields(Plan)}  # ignore unknown fields, which another version may have written
     try:
         document = json.loads(_file(layout).read_text())
         stored = {name: value for name, value in document["plan"].items() if name in known}
-        # A service may have been removed since.
+        # Drop the settings of services that have been removed since the plan was saved.
         settings = {name: each for name, each in stored.pop("settings", {}).items() if name in CONFIGURABLE}
         return Plan(**stored, settings=settings), document["complete"]
     except FileNotFoundError:

@@ -1,7 +1,7 @@
 """PostgreSQL helpers for both modes: two nodes under Patroni (patroni.py), or a plain pair (pair.py).
 
-If root starts the stack, the nodes run as `postgres`, because the server rejects root. Otherwise they run as the
-current user.
+If root starts the stack, the nodes run as the user `postgres`, because Postgres refuses to run as root. Otherwise they
+run as the current user.
 """
 
 import os
@@ -24,10 +24,10 @@ PAIR = PRIMARY, REPLICA = "postgres-primary", "postgres-replica"  # without Patr
 NODES = ("postgres-1", "postgres-2")  # under Patroni: either may be the primary
 STREAMS = "SELECT count(*) > 0 FROM pg_stat_replication WHERE sync_state = 'sync' AND state = 'streaming'"
 CONFIGURATION = INFRA / "postgres"
-# By file name. A project contains only the generated files, and takes the others from its pinned Quicksand.
+# The configuration files by name. A project has only the generated ones; the rest come from Quicksand's files (`KIT`).
 FILES = {file.name: file for folder in (KIT / "infra" / "postgres", CONFIGURATION) for file in folder.glob("*.*")}
 SQL = [FILES[name] for name in sorted(FILES) if name.endswith(".sql")]
-INSTALLED = Path("/usr/lib/postgresql")  # Debian's versions, side by side
+INSTALLED = Path("/usr/lib/postgresql")  # Debian installs each major version in a subdirectory
 
 
 def user() -> str | None:
@@ -36,7 +36,7 @@ def user() -> str | None:
 
 
 def binaries(layout: Layout | None = None) -> Path:
-    """Return the bin directory of the version that created the stack's databases, or else of the newest one.
+    """Return the bin directory of the version that created the stack's databases, or else of the newest version.
 
     Raises `StackError` if that version is not installed.
     """
@@ -98,7 +98,7 @@ def directory(layout: Layout, node: str) -> Path:
 
 
 def configure(layout: Layout, node: str, files: Mapping[str, str]) -> None:
-    """Make the node's directories and write its configuration, all for the server's user only."""
+    """Make the node's directories and write its configuration, readable only by the user that Postgres runs as."""
     written = {directory(layout, node) / name: text for name, text in files.items()}
     folders = {directory(layout, node) / folder for name in files for folder in Path(name).parents}
     for place in sorted({layout.data(node), layout.postgres_socket(node), *folders}):
@@ -110,19 +110,19 @@ def configure(layout: Layout, node: str, files: Mapping[str, str]) -> None:
 
 
 def own(path: Path) -> None:
-    """Make the server's user the owner of a path."""
+    """Make the user that Postgres runs as the owner of a path."""
     if owner := user():
         shutil.chown(path, owner, owner)
 
 
 def create_roles(layout: Layout, plan: Plan) -> None:
     """Create databases, roles and privileges, and reload pg_hba.conf on both nodes. Idempotent: every `up` runs it."""
-    for file in SQL:  # they include each other, so they need one directory
+    for file in SQL:  # the SQL files include each other, so copy them into one directory
         layout.configure(f"roles/{file.name}", file.read_text())
     command = [*client(layout, plan, primary(plan)), "-f", layout.config / "roles" / "bootstrap.sql"]
     jobs.run(layout, "postgres-roles", command, env={"SECRETS": str(layout.secrets / "postgres")})
     for node in nodes(plan):
-        with suppress(StackError):  # the replica of a new pair does not run yet
+        with suppress(StackError):  # on a first start without Patroni, the replica does not run yet
             execute(layout, plan, "psql", "-qc", "SELECT pg_reload_conf()", node=node)
 
 

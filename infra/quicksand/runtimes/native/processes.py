@@ -11,6 +11,7 @@ from pathlib import Path
 from quicksand.base.waiting import attempts
 from quicksand.runtimes.native.reaper import PROC, left_in, parents, send, stat
 
+# An environment variable that marks a stack's processes; its value is the stack's directory.
 MARK = "QUICKSAND_SUPERVISED"
 
 
@@ -20,7 +21,7 @@ def tree(pid: int) -> list[int]:
 
 
 def trees(pids: Mapping[str, int]) -> dict[str, list[int]]:
-    """Return each named process's `tree`, from one scan of /proc. Pid 0, a stopped component, has an empty one."""
+    """Return each named process's `tree`, from one scan of /proc. Pid 0 (a stopped component) gives an empty tree."""
     children: dict[int, list[int]] = {}
     for child, parent in parents().items():
         children.setdefault(parent, []).append(child)
@@ -56,8 +57,8 @@ def is_frozen(pid: int) -> bool:
 def of_directory(directory: Path) -> list[int]:
     """Return all processes of the stack in `directory`, even those that left their parent and group.
 
-    They have `MARK` in their environment. PostgreSQL and Redis overwrite that with their process titles, and are found
-    by their working directory instead.
+    Most are found by `MARK` in their environment. PostgreSQL and Redis overwrite their environment with their process
+    titles, so they are found by their working directory instead.
     """
     mark = os.fsencode(f"{MARK}={directory}")
     return list({*left_in(directory), *(pid for pid in parents() if mark in _environment(pid))})
@@ -75,5 +76,5 @@ def wait_gone(pids: Iterable[int], timeout_seconds: float) -> list[int]:
 def _environment(pid: int) -> list[bytes]:
     try:
         return (PROC / str(pid) / "environ").read_bytes().split(b"\0")
-    except OSError:  # gone, or another user's
+    except OSError:  # the process has exited, or belongs to another user
         return []

@@ -22,7 +22,7 @@ def installed(binary: str) -> str:
     return found
 
 
-# For servers written in Go. With more threads, each timer wakes several of them, which wastes CPU time.
+# The environment for servers written in Go. With more threads, each timer wakes several threads and wastes CPU time.
 ONE_THREAD = {"GOMAXPROCS": "1"}
 
 
@@ -30,8 +30,9 @@ ONE_THREAD = {"GOMAXPROCS": "1"}
 class Program:
     """A supervised process.
 
-    `ready` probes it once, and `waits_for` describes that probe in progress messages. `trouble` returns an error
-    message if waiting cannot help. `waiting` returns the dependency that a service says it is waiting for.
+    `ready` probes the process once, and `waits_for` describes that probe in progress messages. `trouble` returns an
+    error message if the process cannot become ready by itself. `waiting` returns the dependency that a service is
+    waiting for.
     """
 
     name: str
@@ -54,7 +55,7 @@ class Program:
 
 
 def fingerprint(paths: Iterable[Path]) -> str:
-    """A digest of these files, and of those in these directories."""
+    """Return a digest of the content of these paths. A directory stands for all files below it."""
     digest = sha256()
     for path in paths:
         for file in sorted(path.rglob("*.*")) if path.is_dir() else [path]:

@@ -1,7 +1,7 @@
 """Runs the distribution's RabbitMQ server directly, without the wrapper that changes user and directory.
 
-Every stack has its own supervised epmd (Erlang's port mapper) on a loopback port. The one that Erlang would start by
-itself outlives the broker, and listens on every address.
+Every stack has its own supervised epmd (Erlang's port mapper) on a loopback port, because the epmd that Erlang starts
+by default outlives the broker and listens on every address.
 """
 
 import os
@@ -20,10 +20,10 @@ from quicksand.topology.management import Management, ManagementError
 
 SERVER = "/usr/lib/rabbitmq/bin/rabbitmq-server"
 CONTROL = "/usr/lib/rabbitmq/bin/rabbitmqctl"
-# Arguments for `control`: raise a memory alarm that blocks publishers, and restore the limit of rabbitmq.conf.
+# Arguments for `control`. `NO_MEMORY` raises a memory alarm that blocks publishers; `MEMORY` restores the normal limit.
 NO_MEMORY = ("set_vm_memory_high_watermark", "0.00001")
 MEMORY = ("set_vm_memory_high_watermark", "absolute", "512MiB")
-# A change of these restarts the broker. users.json is not listed, because the topology job applies it.
+# A change of these files restarts the broker. users.json is not listed, because the topology job applies it live.
 FILES = ("10-rabbitmq.conf", "20-native.conf", "advanced.config", "enabled_plugins")
 LOOPBACK = "{127,0,0,1}"
 DATA_LOST = (
@@ -58,12 +58,12 @@ def programs(layout: Layout, plan: Plan) -> list[Program]:
 
 
 def environment(layout: Layout, plan: Plan) -> dict[str, str]:
-    """Return the variables that isolate this stack's broker. rabbitmqctl needs the same ones to find it."""
+    """Return the variables that isolate this stack's broker. rabbitmqctl needs the same variables to find it."""
     data = layout.data("rabbitmq")
     return {
-        "HOME": str(data),  # the Erlang cookie
+        "HOME": str(data),  # Erlang keeps its cookie in HOME
         "RABBITMQ_CONF_ENV_FILE": "/dev/null",  # ignore the distribution's settings
-        "RABBITMQ_NODENAME": "rabbit@localhost",  # a fixed host name, or a renamed machine loses the data
+        "RABBITMQ_NODENAME": "rabbit@localhost",  # fixed, because renaming the host would otherwise lose the data
         "RABBITMQ_NODE_IP_ADDRESS": HOST,
         "RABBITMQ_NODE_PORT": str(plan.ports["rabbitmq"]),
         "RABBITMQ_DIST_PORT": str(plan.ports["rabbitmq-distribution"]),
@@ -75,9 +75,10 @@ def environment(layout: Layout, plan: Plan) -> dict[str, str]:
         "RABBITMQ_ENABLED_PLUGINS_FILE": str(layout.config / "rabbitmq" / "enabled_plugins"),
         "ERL_EPMD_ADDRESS": HOST,
         "ERL_EPMD_PORT": str(plan.ports["epmd"]),
-        # By default each scheduler is bound to a core, and stalls for seconds if a busy process shares that core.
+        # Unbind Erlang's schedulers from cores: a bound scheduler stalls for seconds if a busy process shares its core.
         "RABBITMQ_SCHEDULER_BIND_TYPE": "u",
-        # Idle schedulers spin by default, which two cores cannot spare. Raft's failure detector has no peer here.
+        # Stop idle schedulers from spinning, to save CPU. Slow Raft's heartbeat (aten), because this broker has no
+        # peer.
         "RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS": "+sbwt none +sbwtdcpu none +sbwtdio none -aten heartbeat_interval 5000 "
         f"-kernel inet_dist_use_interface {LOOPBACK}",
     }
@@ -102,8 +103,8 @@ load_definitions = {_plain_path(layout, _users(layout))}
 def _plain_path(layout: Layout, path: Path) -> str:
     """Return an ASCII name without spaces for `path`, through the server's working directory if necessary.
 
-    RabbitMQ 3.10's disk monitor gives its directory to a shell unquoted. Its .conf files and its management plugin
-    fail on letters beyond Latin-1.
+    RabbitMQ needs such a name: the disk monitor of version 3.10 passes the directory to a shell unquoted, and the .conf
+    parser and the management plugin fail on letters beyond Latin-1.
     """
     if shlex.quote(str(path)) == str(path):
         return str(path)
@@ -133,7 +134,7 @@ def apply_topology(layout: Layout, plan: Plan, *, while_serving: bool = False) -
 
 
 def is_empty(layout: Layout, plan: Plan) -> bool:
-    """Whether the broker responds, and has no queues: it is new, or has lost its data."""
+    """Whether the broker responds but has no queues, which means that it is new or has lost its data."""
     url = f"http://{HOST}:{plan.ports['rabbitmq-management']}"
     try:
         return not Management(url, "topology", passwords.password(layout, "topology")).get("definitions")["queues"]
@@ -150,7 +151,7 @@ def topology_environment(layout: Layout, plan: Plan) -> dict[str, str]:
 
 def control(layout: Layout, plan: Plan, *args: str, stdin: str = "") -> str:
     """Run rabbitmqctl and return its output, as in `control(layout, plan, *NO_MEMORY)`."""
-    quiet = [] if stdin else ["--quiet"]  # with an option it reads no input
+    quiet = [] if stdin else ["--quiet"]  # given an option, rabbitmqctl ignores stdin
     return jobs.run(layout, "rabbitmqctl", [CONTROL, *quiet, *args], env=environment(layout, plan), stdin=stdin)
 
 

@@ -13,12 +13,12 @@ from quicksand.runtimes.native.plan import Plan
 from quicksand.runtimes.native.program import Program, installed
 from quicksand.stack import Client, StackError, probes
 
-# The services' ACL: read and write values, call the loaded functions, and set up a connection. It allows no scripts, no
-# administration, and no listing of keys.
+# The services' ACL allows reading and writing values, calling the loaded functions, and setting up a connection. It
+# forbids scripts, administration, and listing keys.
 SERVICE_ACL = (INFRA / "redis" / "rights").read_text().strip()
 
 FUNCTIONS = INFRA / "redis" / "functions.rdb"
-EXPORTER_ACL = "-@all +ping +info +config|get +slowlog +latency"  # the exporter's ACL
+EXPORTER_ACL = "-@all +ping +info +config|get +slowlog +latency"
 
 
 def program(layout: Layout, plan: Plan) -> Program:
@@ -29,15 +29,16 @@ def program(layout: Layout, plan: Plan) -> Program:
         waits_for="responds to PING",
         ready=lambda: _is_ready(layout, port),
         ports={"redis": port},
-        files=(layout.config / "redis" / "redis.conf", layout.data("redis") / FUNCTIONS.name),  # not the users
+        # users.conf is not listed, because `admit_users` applies it without a restart.
+        files=(layout.config / "redis" / "redis.conf", layout.data("redis") / FUNCTIONS.name),
     )
 
 
 def configure(layout: Layout, plan: Plan) -> None:
-    """Write the configuration. It is a file, because a password on a command line would be visible to all users.
+    """Write the configuration to a file, because a password on the command line would be visible to all users.
 
-    The common part is copied in, because Redis splits an `include` path at spaces, and expands `[`. For the same
-    reason, the users' file is included by a relative path.
+    The shared redis.conf is copied in instead of included, because Redis splits an `include` path at spaces and expands
+    `[`. For the same reason, users.conf is included by a relative path.
     """
     layout.configure(
         "redis/redis.conf",
@@ -54,14 +55,14 @@ include {os.path.relpath(layout.config / "redis" / "users.conf", layout.data("re
 
 
 def users(layout: Layout) -> list[str]:
-    """Return the ACL rules: the exporter's, and a user for each service that may use only keys with its prefix."""
+    """Return the ACL rules of the exporter and of each service. A service may use only keys with its own prefix."""
     secrets = {service: passwords.password(layout, redis_user(service)) for service in SERVICES}
     exporter = f"exporter on >{passwords.password(layout, 'redis_exporter')} {EXPORTER_ACL}"
     return [*(f"{name} on >{secret} ~{name}:* -@all {SERVICE_ACL}" for name, secret in secrets.items()), exporter]
 
 
 def admit_users(layout: Layout, plan: Plan) -> None:
-    """Apply the users to a running server. Open connections stay. Raises `StackError` if Redis rejects a user."""
+    """Create or update the ACL users in the running Redis. Connections stay open. Raises `StackError` on rejection."""
     replies = control(layout, plan, stdin="".join(f"ACL SETUSER {user}\n" for user in users(layout)))
     if errors := set(replies.split("\n")) - {"OK", ""}:
         raise StackError(f"redis rejects a user: {' '.join(errors)}")

@@ -11,15 +11,16 @@ from quicksand.runtimes.native.program import Program
 from quicksand.stack import probes
 from quicksand.topology.files import DEFINITIONS
 
+# A change of these paths restarts the control room at the next `up`.
 CODE = (
     *(PACKAGE / name for name in ("control_room", "drill", "load", "observe", "verify")),
     *(CHECKOUT / "loadtest" / name for name in ("drills", PROJECT.package)),
     CHECKOUT / FILE,
     extras.monitoring_root() / "grafana" / "dashboards",
-    DEFINITIONS,  # the message flows on its map
+    DEFINITIONS,  # the control room's map shows the message flows from this file
 )
 CONTACTED = (*addresses.URLS, *addresses.SERVERS)
-IN_CONTAINERS = {"grafana"}
+IN_CONTAINERS = {"grafana"}  # components that the native runtime does not have
 
 
 def program(layout: Layout, plan: Plan) -> Program:

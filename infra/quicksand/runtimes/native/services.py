@@ -25,6 +25,7 @@ def stand_in(layout: Layout, plan: Plan, service: str) -> Program | None:
 
 
 def environment(layout: Layout, plan: Plan, component: str) -> dict[str, str]:
+    """Return the environment variables of a service's instance."""
     service, _ = split_instance(component)
     ports = plan.ports
     names = {"edge": "edge", "edge_internal": "edge-internal"}
@@ -48,7 +49,8 @@ def environment(layout: Layout, plan: Plan, component: str) -> dict[str, str]:
 def migrate(layout: Layout, plan: Plan, service: str, *, while_serving: bool = False) -> str:
     """Run a service's migrations, as the role that owns its tables.
 
-    With `while_serving`, do nothing if a migration would break the running instances, and return its name instead.
+    With `while_serving`, if a migration would break the running instances, run nothing and return that migration's
+    name.
     """
     secrets = passwords.directory(layout, f"migrate-{service}")
     variables = {"QS_DATABASE_HOSTS": postgres.hosts(plan), "QS_SECRETS_DIR": str(secrets)}
@@ -65,6 +67,7 @@ def simulators(layout: Layout, plan: Plan) -> list[Program]:
 
 
 def _code(*packages: str) -> tuple[Path, ...]:
+    """Return the code and requirements of these packages and of the chassis. A change of them restarts the process."""
     folder = f"services/{packages[0]}"
     libraries = (CHECKOUT / folder / "requirements.txt", *workspace.installed_files(folder))
     return (CHASSIS / "chassis", *libraries, *(CHECKOUT / "services" / package / package for package in packages))

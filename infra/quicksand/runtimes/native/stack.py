@@ -116,8 +116,8 @@ class NativeStack(stack.Stack):
 
     def lose(self, component: str) -> None:
         if pid := self._pid(component):
-            processes.freeze(pid)  # so that it cannot handle the stop signal, which only prevents a restart
-            self.supervisor.request("stopProcess", component)
+            processes.freeze(pid)  # frozen, the process cannot react to the stop signal
+            self.supervisor.request("stopProcess", component)  # keeps supervisord from restarting the process
             processes.kill(pid)
         self.supervisor.stop([component])
 
@@ -137,11 +137,11 @@ class NativeStack(stack.Stack):
         self.wait_ready(component)
 
     def launch(self, component: str) -> None:
-        self._program(component)
+        self._program(component)  # raises for an unknown component
         self.supervisor.start(component)
 
     def restart(self, component: str) -> None:
-        """Restart without downtime: the edge reloads, and a service's only instance gets a substitute."""
+        """Restart a component. To avoid downtime, the edge only reloads, and a single instance gets a substitute."""
         service, _ = split_instance(component)
         stand_in = self.plan.stand_in(service) if service in SERVICES else None
         if self._pid(component) and stand_in in self.supervisor.processes():
@@ -159,13 +159,13 @@ class NativeStack(stack.Stack):
         return self._program(component).waiting().reason
 
     def pid(self, component: str) -> int:
-        """Return a component's main process. Raises `StackError` if it is not running."""
+        """Return the pid of a component's main process. Raises `StackError` if the component is not running."""
         if pid := self._pid(component):
             return pid
         raise StackError(f"{component} does not run: start it with: quicksand start {component}")
 
     def _pid(self, component: str) -> int:
-        """Return a component's main process, or 0 if it is not running. Raises `StackError` for an unknown name."""
+        """Like `pid`, but return 0 if the component is not running. Raises `StackError` for an unknown name."""
         self._program(component)
         return int(self.supervisor.process(component)["pid"])
 
@@ -226,7 +226,7 @@ class NativeStack(stack.Stack):
 
     @property
     def addresses(self) -> dict[str, str]:
-        """The stack's address variables, plus those that connect psql to the primary as superuser."""
+        """The stack's address variables, plus the variables that connect psql to the primary as superuser."""
         primary = self.nodes[0]
         socket = {"PGHOST": str(self.layout.postgres_socket(primary)), "PGPORT": str(self.ports[primary])}
         return super().addresses | {"QUICKSAND_DIRECTORY": str(self.layout.root), **socket, "PGUSER": "postgres"}
@@ -290,9 +290,11 @@ class NativeStack(stack.Stack):
         tokens.rotate(self.layout, tell_services or self.tell_services)
 
     def tell_services(self) -> None:
+        """Copy the current passwords to where the services reread them."""
         passwords.distribute(self.layout)
 
     def tell_servers(self, kinds: Collection[str]) -> None:
+        """Rewrite the servers' configuration with the current passwords, and make the Postgres nodes reload it."""
         with lifecycle.locked(self.layout):
             components.configure(self.layout, self.plan, self.programs)
             rabbitmq.render_users(self.layout)
@@ -338,6 +340,7 @@ class NativeStack(stack.Stack):
         services.migrate(self.layout, self.plan, service)
 
     def up_from(self, cluster: IO[bytes]) -> None:
+        """Start only the Postgres nodes of a new stack, from an exported data directory."""
         with lifecycle.locked(self.layout):
             lifecycle.supervise(self.layout, Plan(self._base_port or DEFAULT_BASE))
             if subprocess.run(self.archive(postgres.NODES[0], "receive"), stdin=cluster, check=False).returncode:  # noqa: S603  no shell

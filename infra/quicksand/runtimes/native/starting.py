@@ -19,10 +19,10 @@ from quicksand.runtimes.native.supervisor import Supervisor
 from quicksand.stack import READY_SECONDS, StackError
 
 POLL_SECONDS = 0.1
-# More services that start at once would starve the broker, until their connections to it time out.
+# Limit concurrent service starts: more would starve the broker of CPU, and connections to the broker would time out.
 STARTING_AT_ONCE = max(4, os.cpu_count() or 1)
-DATABASES = "postgres-roles"
-StartStep = Callable[..., Step]  # makes the step for a component, given its name and the steps that it follows
+DATABASES = "postgres-roles"  # the name of the step that creates the databases and roles
+StartStep = Callable[..., Step]  # makes a component's start step, given the component's name and the prerequisite steps
 
 
 @dataclass(frozen=True)
@@ -34,8 +34,8 @@ class Start:
     programs: dict[str, Program]
     outdated: frozenset[str] = frozenset()
     warnings: set[str] = field(default_factory=set)
-    was_up: bool = False  # the last `up` has succeeded
-    running: bool = False  # services may publish events meanwhile
+    was_up: bool = False  # whether the previous `up` succeeded
+    running: bool = False  # whether the stack already runs, so that services may publish events during this `up`
 
     def steps(self) -> Iterator[Step]:
         """Yield the steps: servers first, each job after its server, services after their jobs, and the edge last."""
@@ -49,15 +49,17 @@ class Start:
         for name in ("redis", *SIMULATORS, "localhost", ROOM, *monitoring.NAMES):
             yield self.one(name)
         yield Step("redis-users", "are known", lambda _: redis.admit_users(layout, plan), ("redis",))
+        # Map each service to the instances that it waits for, so that at most `STARTING_AT_ONCE` services start
+        # together.
         earlier = dict(zip([*SERVICES][STARTING_AT_ONCE:], map(plan.instances, SERVICES), strict=False))
         for service in SERVICES:
             for step in self._service(service, "topology", "redis-users", *SIMULATORS):
                 yield replace(step, after=(*step.after, *earlier.get(service, ())))
         instances = [name for service in SERVICES for name in plan.instances(service)]
-        if self.outdated:  # the old consumers may not have known all events
+        if self.outdated:  # bind the new event types only now, because the old consumers may not have known them
             yield Step("bindings", "are complete", partial(self._declare, while_serving=False), tuple(instances))
         yield self.one("edge", *instances)
-        # The edge's health checks notice the instances a moment after they are ready.
+        # Wait for the edge's health checks, which notice the instances a moment after they are ready.
         yield _condition("routes", "come through to every service", lambda: edge.routes(plan), ("edge",))
 
     def one(self, name: str, *after: str) -> Step:
@@ -68,13 +70,15 @@ class Start:
     def _service(self, service: str, *jobs: str) -> Iterator[Step]:
         """Yield a service's steps: migrate, start its instances, then replace the outdated ones one at a time."""
         migration, names = f"migrate-{service}", self.plan.instances(service)
-        databases = (DATABASES, *(() if self.plan.patroni else (postgres.REPLICA,)))  # without it, commits would wait
-        queues = ("topology",) if self.running else ()  # a new service needs all events from its first migration on
+        # Without Patroni, also wait for the synchronous replica, because commits would hang without it.
+        databases = (DATABASES, *(() if self.plan.patroni else (postgres.REPLICA,)))
+        # On a running stack, declare the queues first: a new service must receive all events from its migration on.
+        queues = ("topology",) if self.running else ()
         yield Step(migration, "is done", lambda _: self._migrate(service), (*databases, *queues))
         ready = [name for name in names if name not in self.outdated]
         if (
             self.was_up and not self.outdated
-        ):  # start early: they load their code, and wait for their database themselves
+        ):  # start the processes before the migration, to save time: they wait for their database themselves
             yield Step(f"{service}-process", "is started", lambda _: self._launch(names), jobs)
             jobs = (f"{service}-process",)
         for name in ready:
@@ -109,7 +113,7 @@ def _under_patroni(layout: Layout, plan: Plan, start: StartStep) -> Iterator[Ste
     yield start("etcd", "etcd-data")
     for node in postgres.NODES:
         yield start(node, "etcd")
-    # After a power failure, the old primary may be primary again briefly, and then step down while it recovers.
+    # Wait for replication: after a power failure, the old primary may take its role back briefly and then step down.
     yield _condition("postgres", "has settled", lambda: postgres.streams(layout, plan), postgres.NODES)
     yield Step(DATABASES, "exist", lambda _: postgres.create_roles(layout, plan), ("postgres",))
 
@@ -123,6 +127,8 @@ def _pair(layout: Layout, plan: Plan, start: StartStep) -> Iterator[Step]:
 
 
 def _condition(name: str, what: str, holds: Callable[[], bool], after: tuple[str, ...]) -> Step:
+    """Return a step that waits until `holds` returns true."""
+
     def wait(failed: threading.Event) -> None:
         deadline = time.monotonic() + READY_SECONDS
         while not holds() and not failed.wait(POLL_SECONDS):

@@ -14,7 +14,7 @@ SLOW_SECONDS = 5.0
 
 @dataclass(frozen=True)
 class Step:
-    """A unit of work. `what` describes its goal in progress messages. `run` gets an event that is set on failure."""
+    """One step. `what` describes its goal in progress messages. `run` gets an event that is set if any step fails."""
 
     name: str
     what: str

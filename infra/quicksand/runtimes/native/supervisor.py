@@ -45,7 +45,7 @@ class Supervisor:
             return getattr(proxy.supervisor, method)(*arguments)
 
     def request(self, method: str, name: str) -> None:
-        """Start or stop a process without waiting. It is no error if it is already started or stopped."""
+        """Start or stop a process without waiting. A process that is already in the wanted state is no error."""
         try:
             self._call(method, name, False)  # noqa: FBT003  XML-RPC has no keyword arguments
         except xmlrpc.client.Fault as fault:
@@ -64,7 +64,7 @@ class Supervisor:
         return {info["name"]: info for info in self._call("getAllProcessInfo")}
 
     def pids(self) -> dict[str, int]:
-        """Return each component's main process, or 0 if it is not running."""
+        """Return the pid of each component's main process, or 0 for a component that is not running."""
         return {name: int(info["pid"]) for name, info in self.processes().items()}
 
     def running(self) -> frozenset[str]:
@@ -88,7 +88,7 @@ class Supervisor:
         return changes
 
     def renew(self, names: Iterable[str]) -> None:
-        """Stop these components, and give them the configuration that was loaded last. Does not start them."""
+        """Stop these components, and give them the configuration that `read` loaded last. Does not start them."""
         names = list(names)
         self.remove(names)
         for name in names:
@@ -104,16 +104,16 @@ class Supervisor:
     def start(self, name: str) -> int:
         """Start a component unless it is running, and return its pid. Does not wait for readiness."""
         if self.process(name)["statename"] not in RUNS:
-            self.stop([name])  # a process in backoff counts as started
+            self.stop([name])  # a process in backoff must be stopped first, because supervisord counts it as started
             self.request("startProcess", name)
         return int(self.process(name)["pid"])
 
     def stop(self, names: Iterable[str]) -> None:
-        """Stop these components concurrently, and wait for them. supervisord kills those that ignore the signal."""
+        """Stop these components concurrently, and wait. supervisord kills a component that ignores the stop signal."""
         known = self.processes()
         stopping = [name for name in names if name in known]
         while stopping := [name for name in stopping if known[name]["statename"] not in SETTLED]:
-            for name in stopping:  # repeated, because a process that has just exited is about to be restarted
+            for name in stopping:  # ask on every poll, because supervisord restarts a process that has just exited
                 self.request("stopProcess", name)
             time.sleep(0.05)
             known = self.processes()
@@ -152,6 +152,7 @@ supervisor.rpcinterface_factory=supervisor.rpcinterface:make_main_rpcinterface
 
 def _section(layout: Layout, program: Program) -> str:
     owner = f"user={program.user}\n" if program.user else ""
+    # With the files' fingerprint in the environment, supervisord sees a changed file as a changed program.
     environment = {**program.environment, "QUICKSAND_FILES": "" if program.reload else program.fingerprint()}
     return f"""[program:{program.name}]
 command={_escaped(" ".join(f'"{arg}"' for arg in program.command))}
@@ -172,7 +173,10 @@ stdout_logfile_backups=3
 
 
 def _assignment(program: Program, name: str, value: str) -> str:
-    """Quote a variable. supervisord has no escapes, strips quotes at both ends, and finds comments within quotes."""
+    """Quote a variable, or raise `StackError` if supervisord would misread the value.
+
+    supervisord has no escape sequences, strips quotes at both ends, and starts a comment even inside quotes.
+    """
     quote = "'" if '"' in value else '"'
     if quote in value or value != value.strip("'\"") or re.search(r"[\r\n]|\s[#;]", value):
         raise StackError(

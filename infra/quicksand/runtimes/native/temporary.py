@@ -16,9 +16,10 @@ from quicksand.runtimes.native import postgres
 from quicksand.stack import READY_SECONDS
 
 INITDB = ("--username=postgres", "--auth=trust", "--encoding=UTF8", "--locale=C.UTF-8", "--no-sync")
-# No TCP port, because access to the socket's directory grants superuser rights. The data need not be durable.
+# Listen only on a Unix socket in a private directory, because every client is a superuser. The data need not be
+# durable.
 OPTIONS = ("--listen_addresses=", "--fsync=off")
-DIE_WITH_PARENT = ("setpriv", "--pdeathsig", "QUIT")  # a test run that is killed leaves no server
+DIE_WITH_PARENT = ("setpriv", "--pdeathsig", "QUIT")  # stops the server if the test run is killed
 
 
 @contextmanager
@@ -31,9 +32,10 @@ def temporary_postgres() -> Iterator[str]:
             "this needs a PostgreSQL: on Debian or Ubuntu run make dev, elsewhere start one and set"
             " TEST_DATABASE_URL=postgresql://user:password@host:port"
         ) from None
-    folder = Path(tempfile.mkdtemp(prefix="quicksand-postgres-", dir="/tmp"))  # its user may not be allowed into TMPDIR
+    # Use /tmp, because the user that Postgres runs as may have no access to TMPDIR.
+    folder = Path(tempfile.mkdtemp(prefix="quicksand-postgres-", dir="/tmp"))
     as_server: dict[str, Any] = {"cwd": folder, "user": user, "group": user, "extra_groups": [] if user else None}
-    as_server["start_new_session"] = True  # after Ctrl-C the caller may still need it
+    as_server["start_new_session"] = True  # Ctrl-C must not stop the server, which the caller's cleanup may need
     try:
         postgres.own(folder)
         subprocess.run([programs / "initdb", "-D", "data", *INITDB], check=True, stdout=subprocess.DEVNULL, **as_server)  # noqa: S603  Postgres itself

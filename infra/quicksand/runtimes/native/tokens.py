@@ -14,7 +14,7 @@ from quicksand.base.tokens import Signer
 from quicksand.runtimes.native.layout import Layout, write
 from quicksand.stack import StackError
 
-VISITOR_SECONDS = 10 * 365 * 86400  # a key rotation invalidates it sooner
+VISITOR_SECONDS = 10 * 365 * 86400  # the lifetime of `tokens/visitor`, unless key rotations invalidate it sooner
 
 
 def signing_key(layout: Layout) -> Path:
@@ -43,7 +43,7 @@ def rotate(layout: Layout, tell_services: Callable[[], None] = lambda: None) -> 
     if not signing_key(layout).exists():
         raise StackError(f"'{layout.root.name}' has no keys yet: start it first (quicksand up)")
     keys.replace(signing_key(layout), _public_keys(layout), tell_services)
-    _sign_visitor(layout)  # the edge gets it at the next `up`; the old token is valid until the next rotation
+    _sign_visitor(layout)  # the edge gets this token at the next `up`; its old token stays valid until then
 
 
 def _sign_visitor(layout: Layout) -> None:

@@ -1,4 +1,4 @@
-"""Reads the resource usage of components from /proc. CPU time includes children that have exited."""
+"""Reads the resource usage of components from /proc. CPU time includes child processes that have exited."""
 
 import os
 from collections.abc import Collection, Mapping
@@ -35,6 +35,6 @@ def _cpu_seconds(pid: int) -> float:
 def _field(pid: int, file: str, name: str) -> float:
     try:
         lines = Path(PROC, str(pid), file).read_text().splitlines()
-    except OSError:  # exited, or another user's
+    except OSError:  # the process has exited, or belongs to another user
         return 0.0
     return next((float(line.split()[1]) for line in lines if line.startswith(name)), 0.0)

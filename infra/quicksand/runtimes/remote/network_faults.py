@@ -25,13 +25,13 @@ from quicksand.runtimes.remote import nodes as postgres
 from quicksand.runtimes.remote import stack
 from quicksand.stack import DEFAULT_STACK, Component, Report, StackError, internal
 
-INTERNAL_PORT = 8081  # of every service's container
+INTERNAL_PORT = 8081  # the same in every service's container
 PATRONI_PORT = 8008
 TIMEOUT_SECONDS = 3.0
 RESTART_SECONDS = 120.0
-PAUSE_MS = "1000"  # a pause of Redis cannot be ended early, so a freeze consists of many short ones
+PAUSE_MS = "1000"  # a pause of Redis cannot be ended early, so a freeze consists of many pauses of this length
 REDIS = "redis"
-OTHERS = ("rabbitmq", *(one.container for one in SIMULATORS.values()), "edge")  # they offer no faults
+OTHERS = ("rabbitmq", *(one.container for one in SIMULATORS.values()), "edge")  # components that offer no faults
 NODE_ACTIONS = frozenset({"restart", "failover"})
 ACTIONS = {
     **dict.fromkeys(SERVICES, frozenset({"kill", "freeze"})),
@@ -47,7 +47,7 @@ class ReachedStack(stack.RemoteStack):
     ) -> None:
         super().__init__(name, base_port=base_port, report=report)
         self._hosts: dict[str, str] = {}  # each instance's address when it was last listed
-        self._thaw: dict[str, Callable[[], None]] = {}  # resumes a frozen component
+        self._thaw: dict[str, Callable[[], None]] = {}  # for each frozen component, the function that resumes it
 
     @property
     def places(self) -> dict[str, str]:
@@ -61,7 +61,10 @@ class ReachedStack(stack.RemoteStack):
 
     @property
     def nodes(self) -> tuple[str, str]:
-        """The primary and its synchronous standby. A vacant role is filled with the first remaining node."""
+        """The primary and its synchronous standby.
+
+        If no node has a role, the first remaining node is returned for it.
+        """
         names = self.postgres_nodes
         primary = next((name for name in names if _patroni(name).leads()), names[0])
         others = [name for name in names if name != primary]
@@ -86,7 +89,7 @@ class ReachedStack(stack.RemoteStack):
 
     def instances(self, service: str) -> list[str]:
         found = _instances(service)
-        self._hosts |= found  # when one of them is killed, the others keep their names
+        self._hosts |= found  # remember the addresses, so that killing one instance does not rename the others
         return list(found)
 
     def check(self, component: str) -> Callable[[], bool]:
@@ -104,7 +107,7 @@ class ReachedStack(stack.RemoteStack):
         return serves
 
     def _serves(self, name: str) -> bool:
-        """Whether a node is healthy. An asynchronous standby counts only if another standby is synchronous."""
+        """Whether a Postgres node is healthy. An asynchronous standby counts only if another standby is synchronous."""
         node, others = _patroni(name), (_patroni(other) for other in self.postgres_nodes if other != name)
         if node.leads() or node.follows_synchronously():
             return True
@@ -118,7 +121,7 @@ class ReachedStack(stack.RemoteStack):
     def kill(self, component: str) -> None:
         if component == REDIS:
             with self._redis() as client:
-                client.ping()  # `shutdown` takes any connection error for success
+                client.ping()  # fail here if Redis is unreachable: `shutdown` treats any connection error as success
                 client.shutdown(nosave=True)
         else:
             self._inject_fault(component, "/kill")
@@ -130,7 +133,8 @@ class ReachedStack(stack.RemoteStack):
             self._thaw[component] = over.set
         else:
             address = self._hosts[component], json.loads(self._inject_fault(component, "/freeze"))["port"]
-            self._thaw[component] = socket.create_connection(address, TIMEOUT_SECONDS).close  # or when we are killed
+            # The service stays frozen while this connection is open, so it also resumes if this process is killed.
+            self._thaw[component] = socket.create_connection(address, TIMEOUT_SECONDS).close
 
     def resume(self, component: str) -> None:
         if thaw := self._thaw.pop(component, None):
@@ -171,7 +175,10 @@ class ReachedStack(stack.RemoteStack):
 
     @contextmanager
     def _redis(self) -> Iterator[Any]:
-        """A client with unparsed responses. Raises `StackError` if Redis is unreachable, or rejects a command."""
+        """Yield a client that returns raw responses.
+
+        Raises `StackError` if Redis is unreachable or rejects a command.
+        """
         import redis  # noqa: PLC0415  slow to import, and needed only for a fault
 
         url, password = f"redis://{os.environ['REDIS_ADDRESS']}?protocol=2", self.secret("redis")
@@ -185,7 +192,10 @@ class ReachedStack(stack.RemoteStack):
             raise StackError(f"a command to Redis has failed: {error}") from None
 
     def _pause_redis(self, over: Event) -> None:
-        """Pause Redis until `over` is set. Each command waits for the previous pause, and is then served first."""
+        """Pause Redis until `over` is set.
+
+        Each PAUSE waits for the previous pause to end, and runs before other clients.
+        """
         with self._redis() as client:
             while not over.is_set():
                 client.execute_command("CLIENT", "PAUSE", PAUSE_MS)
@@ -202,7 +212,8 @@ class ReachedStack(stack.RemoteStack):
 
 def _instances(service: str) -> dict[str, str]:
     """Resolve a service's instances in DNS, and return their addresses by component name."""
-    name = service + os.environ.get("INSTANCES_SUFFIX", "")  # on Kubernetes, the plain name is one address for all
+    # On Kubernetes the plain name resolves to one virtual address. The suffix selects a name that lists the instances.
+    name = service + os.environ.get("INSTANCES_SUFFIX", "")
     try:
         found = socket.getaddrinfo(name, INTERNAL_PORT, socket.AF_INET, socket.SOCK_STREAM)
     except OSError:

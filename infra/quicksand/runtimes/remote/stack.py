@@ -1,7 +1,7 @@
 """A stack of which only the addresses are known: RUNTIME=remote.
 
-The variables that `quicksand env` prints give its addresses and its secrets directory. Tools can inspect such a stack
-and send it requests, but cannot start it, stop it or inject faults.
+The environment variables that `quicksand env` prints give the stack's addresses and its secrets directory. Tools can
+inspect such a stack and send it requests, but cannot start it, stop it or inject faults.
 """
 
 import os
@@ -16,7 +16,8 @@ from quicksand.stack import Component, StackError
 
 NAMES = {variable for variable, _ in addresses.URLS.values()} | {*addresses.SERVERS.values()}
 NODES = ("POSTGRES_PRIMARY", "POSTGRES_REPLICA")
-OPTIONAL = (*(one.http.variable for one in SIMULATORS.values()), "PROMETHEUS_URL")  # empty: the stack has none
+# Setting one of these variables to an empty string declares that the stack lacks the component.
+OPTIONAL = (*(one.http.variable for one in SIMULATORS.values()), "PROMETHEUS_URL")
 NEEDED = ("EDGE_URL", *OPTIONAL, "MANAGEMENT_URL", "AMQP_ADDRESS", *NODES)
 
 
@@ -43,7 +44,7 @@ class RemoteStack(stack.Stack):
         return []
 
     def instances(self, service: str) -> list[str]:
-        """Return only the first instance, because their number is unknown."""
+        """Return only the first instance, because the number of instances is unknown."""
         return [service]
 
     def cpu_seconds(self) -> dict[str, float]:

@@ -76,7 +76,7 @@ def require_production() -> None:
 
 
 def check_node_labels(run_docker: Callable[..., str]) -> None:
-    """Raise `StackError` unless this is a Swarm manager whose nodes have the labels 1, 2 and 3."""
+    """Raise `StackError` unless a Swarm manager responds, and nodes have the labels `quicksand=1`, `=2` and `=3`."""
     try:
         nodes = run_docker("node", "ls", "--quiet").split()
     except StackError as error:
@@ -102,11 +102,12 @@ def check_passwords(name: str, run_docker: Callable[..., str], secrets: Path) ->
 
 
 def edge_port(name: str, run_docker: Callable[..., str]) -> str:
-    """Return the port that the stack's edges publish, or an empty string if it is not running."""
+    """Return the port that the stack's edges publish, or an empty string if the stack is not running."""
     return _of_service(f"{name}_edge", run_docker, PORTS).strip()
 
 
 def _of_service(service: str, run_docker: Callable[..., str], template: str) -> str:
+    """Inspect a Swarm service with this Go template. Returns an empty string if the service does not exist."""
     there = service in run_docker("service", "ls", "--format", "{{.Name}}").split()
     return run_docker("service", "inspect", "--format", template, service) if there else ""
 

@@ -26,7 +26,7 @@ def rendered(secrets: Path) -> dict[str, str]:
 
 
 def cookie(secrets: Path) -> str:
-    """Derive the cookie from the administrator's password, which grants full control of the broker anyway."""
+    """Derive the cookie from the administrator's password. That is safe, because the password grants full control."""
     return _derived(passwords.read(secrets, "topology"), "cookie").hex()
 
 

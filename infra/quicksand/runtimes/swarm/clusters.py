@@ -12,11 +12,11 @@ from quicksand.base.errors import StackError
 Row = dict[str, Any]
 
 MEMBERS = (1, 2, 3)
-PAIR = "postgres-1:5432,postgres-2:5432"
-CLUSTERS = ("etcd", "rabbitmq", "postgres")  # prefixes of their members' names
-POSTGRES_MEMORY = "1536m"  # each service has at least two instances, and so twice as many connections
+PAIR = "postgres-1:5432,postgres-2:5432"  # the two Postgres nodes of the Compose file
+CLUSTERS = ("etcd", "rabbitmq", "postgres")  # the prefixes of the cluster members' names
+POSTGRES_MEMORY = "1536m"  # more than under Compose: each service has two instances or more, and so more connections
 PEERS = {f"etcd-{member}": f"https://etcd-{member}:2381" for member in MEMBERS}
-# All etcd members share one key and certificate with Patroni, their only client.
+# The etcd members and Patroni, their only client, all use the same key and certificate.
 KEY, CERTIFICATE = "/run/secrets/etcd_key", "/run/secrets/etcd_certificate"
 TLS_SECRETS = [{"source": f"etcd-{each}", "target": f"etcd_{each}"} for each in ("key", "certificate")]
 
@@ -61,7 +61,9 @@ def _postgres(spec: Row) -> Row:
         "PATRONI_ETCD3_KEY": KEY,
     }
     return spec | {
-        "environment": spec["environment"] | etcd | {"POSTGRES_BOOTSTRAP_ON_PROMOTE": "1"},  # for added extensions
+        # Rerun the bootstrap SQL at each promotion, to create the roles, databases and extensions that were added
+        # since.
+        "environment": spec["environment"] | etcd | {"POSTGRES_BOOTSTRAP_ON_PROMOTE": "1"},
         "secrets": spec["secrets"] + TLS_SECRETS,
         "mem_limit": POSTGRES_MEMORY,
     }
@@ -89,8 +91,8 @@ def _etcd(spec: Row, name: str) -> Row:
             "CLIENT_CERT_AUTH": "true",
         }.items()
     }
-    # Otherwise a member resolves all names in a peer's certificate to compare them with its address. Resolving the name
-    # of a lost host takes seconds.
+    # Skip the name check. Otherwise a member resolves every name in a peer's certificate to compare it with the peer's
+    # address, and resolving the name of a lost host takes seconds.
     tls["ETCD_EXPERIMENTAL_PEER_SKIP_CLIENT_SAN_VERIFICATION"] = "true"
     client = {
         "ETCDCTL_API": "3",
@@ -110,7 +112,7 @@ def _etcd(spec: Row, name: str) -> Row:
 
 
 def _topology(spec: Row) -> Row:
-    """Configure the topology job to wait for all brokers, and to read the users from the same secret as they do."""
+    """Configure the topology job to wait for all brokers, and to read the users from the same secret as the brokers."""
     found: Row = _substitute(spec, "/rendered/users.json", "/run/secrets/users.json")
     return found | {
         "command": [*found["command"], "--brokers", str(len(MEMBERS))],
@@ -122,8 +124,8 @@ def _topology(spec: Row) -> Row:
 def _rabbitmq(spec: Row, name: str) -> Row:
     """Configure a broker with its own host name, and with the shared network alias `rabbitmq`.
 
-    Its users come from a secret, because no job can write to the volumes of three hosts. Erlang reads the cluster's
-    cookie from HOME.
+    The broker's users come from a secret, because no job can write to the volumes of three hosts. HOME points to the
+    secrets, because Erlang reads the cluster's cookie from there.
     """
     volumes = [volume for volume in spec["volumes"] if "rendered" not in json.dumps(volume)]
     volumes = _substitute(volumes, "infra/rabbitmq/compose.conf", "infra/swarm/rabbitmq.conf")

@@ -1,7 +1,7 @@
 """Deploys infra/swarm/stack.yml to a swarm.
 
-Swarm's configs and secrets are immutable, so each name contains a hash of the content. When a file changes, its
-services refer to a new name, and Swarm updates them.
+Swarm's configs and secrets are immutable, so each name contains a hash of the content. When a file changes, the
+services that mount the file refer to a new name, and Swarm updates them.
 """
 
 import hashlib
@@ -39,8 +39,9 @@ def deploy(
 ) -> dict[str, str]:
     """Create or update the stack, and return the image of each service.
 
-    `images` maps the file's image references to the actual ones. `docker` runs a command on a manager. Services in
-    `without` are left unchanged. With a `certificate`, the edges use TLS. `encrypted` applies only to new networks.
+    `images` maps the stack file's image references to the images to deploy. `docker` runs a command on a manager.
+    Services in `without` are left unchanged. With a `certificate`, the edges use TLS. `encrypted` applies only to new
+    networks.
     """
     login.check_origins()
     document = yaml.safe_load(FILE.read_text())
@@ -69,7 +70,7 @@ def deploy(
 
 
 def _resolved(environment: Row) -> Row:
-    """Fill in variables without a value from the shell or .env, or drop them, as Compose does."""
+    """Resolve each variable that has no value as Compose does: take it from the shell or .env, or else drop it."""
     given = login.given(*(name for name, value in environment.items() if value is None))
     written = {name: value for name, value in environment.items() if value is not None}
     return written | {name: value.replace("$", "$$") for name, value in given.items()}

@@ -1,4 +1,4 @@
-"""The base class of stacks on a swarm, in the lab or external: scales services, and rotates secrets without downtime.
+"""The base class of stacks on a swarm, simulated or external: scales services, and rotates secrets without downtime.
 
 A container's secrets are immutable, so a rotation replaces the containers. Services are replaced one instance at a
 time. Only one member of a cluster is down at a time, and the Postgres primary switches over first.
@@ -32,7 +32,7 @@ STANDBY = "SELECT application_name FROM pg_stat_replication WHERE sync_state IN 
 STANDBYS = "SELECT application_name FROM pg_stat_replication WHERE state = 'streaming'"
 REPLICAS = ("service", "inspect", "--format", "{{.Spec.Mode.Replicated.Replicas}}")
 MIN_REPLICAS = 2
-LISTENS = ("bash", "-c", ": <> /dev/tcp/127.0.0.1/5672")  # a broker listens once it has joined the cluster
+LISTENS = ("bash", "-c", ": <> /dev/tcp/127.0.0.1/5672")  # a broker listens only after it has joined the cluster
 
 
 class DeployedStack(container_stack.ContainerStack):
@@ -65,11 +65,13 @@ class DeployedStack(container_stack.ContainerStack):
         raise StackError(f"{leader} has no synchronous standby now")
 
     def reopening(self) -> Callable[[], None]:
+        """Return a function that scales all services back to their current number of instances."""
         wanted = {service: int(docker.run(*self.manager, *REPLICAS, f"{self.name}_{service}")) for service in SERVICES}
-        # After an interrupted restore the count is 0, and the earlier one is unknown.
+        # An interrupted restore leaves a count of 0. The earlier count is unknown, so use the minimum.
         return partial(self._scale, {service: count or MIN_REPLICAS for service, count in wanted.items()})
 
     def close(self) -> Callable[[], None]:
+        """Scale all services to zero, and return a function that scales them back."""
         reopen = self.reopening()
         self._scale(dict.fromkeys(SERVICES, 0))
         return reopen
@@ -103,7 +105,10 @@ class DeployedStack(container_stack.ContainerStack):
             raise StackError(f"'{self.name}' does not use the secrets in SECRETS={self.secrets}")
 
     def _secrets_in_use(self) -> dict[str, str]:
-        """Read one deployed secret of each kind, by relative path. A kind is always rotated as a whole."""
+        """Read a sample secret of each kind, keyed by relative path.
+
+        One suffices, because a kind is rotated as a whole.
+        """
         primary = self.find(self.primary)
         files = {passwords.FILES[user]: (primary, f"/run/secrets/{user}") for user in ("replicator", "patroni")}
         if instance := next((one for one in self.containers.values() if one.service in SERVICES and one.runs), None):
@@ -113,30 +118,33 @@ class DeployedStack(container_stack.ContainerStack):
         return {place: container.execute("cat", file) for place, (container, file) in files.items()}
 
     def tell_services(self) -> None:
+        """Replace the services' instances with instances that have both the new and the old passwords."""
         self._replace(self._handover(newest=False), *SERVICES)
 
     def tell_servers(self, kinds: Collection[str]) -> None:
+        """Replace the servers of these kinds with containers that have only the new passwords."""
         handover = self._handover(newest=True)
         if {"postgres", "patroni"} & {*kinds}:
             self._replace_postgres(handover)
         if "rabbitmq" in kinds:
             self._replace_brokers(handover)
         if "redis" in kinds:
-            self._replace(handover, "redis")  # the services do without it meanwhile
+            self._replace(handover, "redis")  # the services keep working while Redis is down
 
     def tell_exporters(self, kinds: Collection[str]) -> None:
-        """Replace all remaining services that read the secrets. This includes the jobs, which then run again."""
+        """Replace the exporters and all other Swarm services that still have old secrets. Replaced jobs run again."""
         handover = self._handover(newest=True)
         servers = (*SERVICES, *self.postgres, *BROKERS, "redis")
         self._replace(handover, *(name for name in handover.services if name not in servers))
 
     def _handover(self, *, newest: bool) -> "Handover":
+        """Return the object that updates Swarm services' secrets. With `newest`, it omits the old passwords."""
         from quicksand.runtimes.swarm.handover import Handover  # noqa: PLC0415  needs PyYAML, which only deploying installs
 
         return Handover(self.name, self.manager, self.secrets, newest=newest)
 
     def _replace(self, handover: "Handover", *services: str) -> None:
-        """Replace these services' instances with ones that have the new secrets, and wait for all but jobs."""
+        """Give these services new instances with the new secrets, and wait for each service that is not a job."""
         if outdated := [service for service in services if handover.outdated(service)]:
             self._report(f"replacing {', '.join(outdated)}")
         for service in outdated:
@@ -149,13 +157,13 @@ class DeployedStack(container_stack.ContainerStack):
                 )
 
     def _replace_postgres(self, handover: "Handover") -> None:
-        """Replace the Postgres nodes: first any that an interruption left unhealthy, and the primary last."""
+        """Replace the Postgres nodes: first any that an interrupted rotation left unhealthy, the primary last."""
         leader, standbys = retry(lambda: (self.primary, self._standbys()))
         for node in sorted(self.postgres, key=lambda node: (node == leader, node in standbys)):
             retry(partial(self._demote, node))
             self._replace(handover, node)
             retry(partial(self._require_replicating, node))
-        retry(lambda: self.nodes)
+        retry(lambda: self.nodes)  # wait for a synchronous standby
 
     def _standbys(self) -> list[str]:
         return self.sql(STANDBYS).split()
@@ -169,7 +177,10 @@ class DeployedStack(container_stack.ContainerStack):
             raise StackError(f"{node} does not replicate from the primary: see docker service logs {self.name}_{node}")
 
     def _replace_brokers(self, handover: "Handover") -> None:
-        """Replace the brokers, first any that is down. Each restarts with a new cookie, which its peers get first."""
+        """Replace the brokers, starting with any that is down.
+
+        Each broker's peers learn its new Erlang cookie first.
+        """
         running = self._brokers()
         for member in sorted(BROKERS, key=lambda member: member in running):
             retry(partial(self._announce_cookie, member, handover.cookie))
@@ -186,7 +197,7 @@ class DeployedStack(container_stack.ContainerStack):
         return serving
 
     def _announce_cookie(self, member: str, cookie: str) -> None:
-        """Give the other brokers this member's new cookie. Raises `StackError` if a queue's quorum needs it."""
+        """Give the other brokers this member's new cookie. Raises `StackError` if a queue's quorum needs the member."""
         others = self._brokers()
         if leaving := others.pop(member, None):
             if missing := {*BROKERS} - {member, *others}:

@@ -1,4 +1,4 @@
-"""Optional encryption for external swarms, not the lab: TLS at the edges, and IPsec between the hosts."""
+"""Optional encryption for external Swarm clusters: TLS at the edges, and IPsec between the hosts."""
 
 import json
 import ssl
@@ -10,14 +10,14 @@ from quicksand.stack import StackError
 
 Row = dict[str, Any]
 
-CERTIFICATE = "edge/certificate.pem"  # in the secrets directory, so that no deployment can omit it by mistake
-PORT = 8443  # in the container; services still call each other on 8080
-MEMORY = "352m"  # the usual 256 MB, plus 20 KB of TLS state for each of 4,000 connections
-FIRST_NETWORK = "data"
+CERTIFICATE = "edge/certificate.pem"  # a file in the secrets directory, not an option that a deployment could forget
+PORT = 8443  # the edge's TLS port in its container; services still call each other on 8080
+MEMORY = "352m"  # the edge's limit: the usual 256 MB, plus 20 KB of TLS state for each of 4,000 connections
+FIRST_NETWORK = "data"  # the network that is inspected to tell whether the stack's networks are encrypted
 
 
 def certificate(secrets: Path) -> Path | None:
-    """Return the edges' file with certificate and key, if any. Raises `StackError` if HAProxy could not use it."""
+    """Return the file with the edges' certificate and key, if any. Raises `StackError` if HAProxy could not use it."""
     file = secrets / CERTIFICATE
     if not file.exists():
         return None
@@ -49,9 +49,9 @@ def encrypt_networks(stack: Row) -> None:
 
 
 def networks_are_encrypted(name: str, run_docker: Callable[..., str], *, wanted: bool) -> bool:
-    """Whether the stack's existing networks are encrypted, or `wanted` if it has none. Networks are immutable.
+    """Return whether the stack's existing networks are encrypted. For a stack without networks, return `wanted`.
 
-    Raises `StackError` if encryption is wanted, and the existing networks lack it.
+    Raises `StackError` if encryption is wanted but the existing networks lack it, because networks are immutable.
     """
     network = f"{name}_{FIRST_NETWORK}"
     if network not in run_docker("network", "ls", "--format", "{{.Name}}").split():

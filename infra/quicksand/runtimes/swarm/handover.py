@@ -1,8 +1,9 @@
 """Updates the passwords and keys of a running Swarm service, and nothing else.
 
-Swarm's secrets are immutable, so the service gets new ones, and its instances are replaced. The result is exactly what
-`docker stack deploy` would produce, so that the next deployment replaces nothing. `docker service update` cannot do
-that: it lists secrets in random order, which Swarm treats as a change, and all Postgres nodes would restart at once.
+Swarm's secrets are immutable, so the service gets new secrets, and its instances are replaced. The resulting spec is
+exactly what `docker stack deploy` would produce, so that the next deployment replaces nothing. This module calls the
+API, because `docker service update` lists secrets in random order. The next deployment would treat that order as a
+change, and restart all Postgres nodes at once.
 """
 
 import json
@@ -24,11 +25,14 @@ from quicksand.stack.rotation import read
 
 Row = dict[str, Any]
 
-KINDS = {"secrets": "Secret", "configs": "Config"}  # the name in files and URLs, and the name in API documents
+KINDS = {"secrets": "Secret", "configs": "Config"}  # maps the name in stack files and URLs to the name in API documents
 
 
 class Handover:
-    """Rolls out a secrets directory's current content. With `newest`, it omits the passwords being replaced."""
+    """Rolls out a secrets directory's content.
+
+    With `newest`, it omits the old passwords that a rotation still keeps.
+    """
 
     def __init__(self, stack: str, manager: Sequence[str], secrets: Path, *, newest: bool) -> None:
         self.cookie = broker_secrets.cookie(secrets)
@@ -46,7 +50,7 @@ class Handover:
 
     @property
     def services(self) -> list[str]:
-        """The services that read any of these secrets."""
+        """The services that read any of the directory's secrets."""
         return [name for name in self._document["services"] if any(self._wanted(name, kind) for kind in KINDS)]
 
     def outdated(self, service: str) -> bool:
@@ -54,7 +58,7 @@ class Handover:
         return not self._has(service, self._service(service)["Spec"]["TaskTemplate"])
 
     def begin(self, service: str) -> None:
-        """Start replacing a service's instances if it is outdated, without waiting."""
+        """If a service is outdated, start replacing its instances, without waiting."""
         row = self._service(service)
         task = row["Spec"]["TaskTemplate"]
         if self._has(service, task):
@@ -68,7 +72,10 @@ class Handover:
         api.request(self._manager, f"/services/{row['ID']}/update?version={row['Version']['Index']}", row["Spec"])
 
     def succeeded(self, service: str) -> bool:
-        """Return true if all instances were replaced, and false after a rollback. Raises `StackError` until then."""
+        """Return true if all instances were replaced, and false after a rollback.
+
+        Raises `StackError` while in progress.
+        """
         row = self._service(service)
         if not self._has(service, row["Spec"]["TaskTemplate"]):
             return False
@@ -84,7 +91,7 @@ class Handover:
         return row
 
     def _wanted(self, service: str, kind: str) -> dict[str, tuple[str, bytes]]:
-        """Return the name and content of a service's secrets or configs, by their file in the container."""
+        """Return the current name and content of a service's secrets or configs, keyed by the file in the container."""
         found = {}
         for each in self._document["services"][service].get(kind, []):
             if content := self._contents.get(self._document[kind][each["source"]]["file"]):
@@ -101,7 +108,7 @@ class Handover:
         return True
 
     def _stored(self, kind: str, name: str, content: bytes) -> str:
-        """Create a secret or config unless it exists, and return its id. The label ties it to the stack."""
+        """Create a secret or config unless it exists, and return its id. The label makes it part of the stack."""
         there = [row for row in api.request(self._manager, f"/{kind}") if row["Spec"]["Name"] == name]
         labels = {"com.docker.stack.namespace": self._stack}
         new = {"Name": name, "Labels": labels, "Data": b64encode(content).decode()}

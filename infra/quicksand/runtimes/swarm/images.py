@@ -1,4 +1,4 @@
-"""Builds the stack's images on this host, and copies them to the lab's machines or pushes them to a registry."""
+"""Builds the stack's images, and pushes them to a registry or copies them to the lab (the local test cluster)."""
 
 import tempfile
 from collections.abc import Iterable, Mapping
@@ -13,11 +13,11 @@ from quicksand.runtimes.docker.ports import block
 from quicksand.runtimes.swarm.machine import HOME, Machine
 from quicksand.stack import StackError
 
-COPY_SECONDS = 600.0  # a gigabyte, on a slow disk
+COPY_SECONDS = 600.0  # enough to copy a gigabyte on a slow disk
 
 
 def build(stack: str, base_port: int | None) -> dict[str, str]:
-    """Build our own images. Returns the variables of infra/swarm/stack.yml."""
+    """Build Quicksand's images, and return the values of the variables in infra/swarm/stack.yml."""
     chosen = sets.choose()
     environment = compose.ComposeStack(stack).environment()
     if docker.show("compose", *chosen.options, "build", environment=environment):
@@ -26,7 +26,7 @@ def build(stack: str, base_port: int | None) -> dict[str, str]:
 
 
 def named(wanted: Iterable[str], variables: Mapping[str, str]) -> dict[str, str]:
-    """Resolve image references to local tags. Ours are tagged with their id, so that Swarm notices a code change."""
+    """Tag the images, and map each reference to its tag. Built images get their id as tag, so Swarm sees changes."""
     return {image: _tagged(Template(image).substitute(variables)) for image in wanted}
 
 
@@ -57,7 +57,7 @@ def push(image: str, registry: str) -> str:
 
 
 def _tagged(image: str) -> str:
-    """Return a tagged name without a digest, because an image that is copied or pushed by digest loses its name."""
+    """Return a name with a tag and no digest, running `docker tag` if needed. Copying by digest would lose the name."""
     if ":" in image and "@" not in image:
         return image
     tagged = sets.tagged(image) if "@" in image else f"{image}:{_id(image).removeprefix('sha256:')[:12]}"

@@ -1,4 +1,4 @@
-"""Reruns a job. A stack file has no jobs, so each is a service whose task is restarted until it succeeds."""
+"""Reruns a job on Swarm. A stack file has no jobs, so a job is a service whose task is restarted until it succeeds."""
 
 import json
 import time
@@ -12,7 +12,7 @@ from quicksand.runtimes.swarm import api
 from quicksand.runtimes.swarm.retries import CONFLICT_SECONDS, POLL_SECONDS, retry
 from quicksand.stack import JOB_SECONDS, StackError
 
-ATTEMPTS = 3  # the first may fail because a server has just restarted
+ATTEMPTS = 3  # the first attempt may fail because a server has just restarted
 START_SECONDS = 300.0
 FAILED = {"failed", "rejected"}
 
@@ -26,15 +26,15 @@ class Task(NamedTuple):
 def run_again(manager: Sequence[str], job: str) -> None:
     """Start a job unless it is running, and wait until it has succeeded.
 
-    Raises `StackError` after `ATTEMPTS` failures, if no node takes it, or if no manager responds.
+    Raises `StackError` after `ATTEMPTS` failures, if no node runs the job, or if no manager responds.
     """
     poll = partial(retry, partial(_tasks, manager, job), CONFLICT_SECONDS)
     before = poll()
     earlier = {id_ for id_, task in before.items() if task.has_ended}
-    if earlier == before.keys():  # an update would stop a task that runs
+    if earlier == before.keys():  # force a new task only if none is running, because the update would stop it
         retry(partial(docker.run, *manager, "service", "update", "--force", "--detach", job), CONFLICT_SECONDS)
     began = time.monotonic()
-    observed: dict[str, Task] = {}  # Swarm forgets all but the last few
+    observed: dict[str, Task] = {}  # collected across polls, because Swarm keeps only the last few tasks
     while True:
         observed |= {id_: task for id_, task in poll().items() if id_ not in earlier}
         states = [task.state for task in observed.values()]

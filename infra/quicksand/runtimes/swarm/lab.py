@@ -1,6 +1,6 @@
 """The Swarm lab: three simulated machines on one host, each a network namespace with its own Docker engine.
 
-A bridge connects them. It is in a namespace too, so that the host's firewall does not see their traffic.
+A bridge connects the machines. The bridge has a namespace too, so that the host's firewall does not see the traffic.
 """
 
 import os
@@ -16,7 +16,7 @@ from quicksand.runtimes.swarm.machine import HOST_ADDRESS, Machine
 from quicksand.stack import StackError
 
 MACHINES = tuple(map(Machine, MEMBERS))
-SWITCH = "quicksand-switch"
+SWITCH = "quicksand-switch"  # the network namespace of the bridge
 HOST_LINK = "qs-host"
 POOL = "10.98.0.0/16"  # addresses for the stack's networks
 NEEDED = ("ip", "iptables", "nsenter", "unshare", "dockerd")
@@ -42,7 +42,7 @@ def up() -> None:
     state = MACHINES[0].docker("info", "--format", "{{.Swarm.LocalNodeState}}")
     if state.strip() == "inactive":  # a restarted machine remembers its swarm
         _create_swarm()
-    manager()  # waits for one
+    manager()  # wait until a manager has a quorum
 
 
 def down() -> None:
@@ -53,7 +53,7 @@ def down() -> None:
         _ip("link", "delete", HOST_LINK)
     for name in (*(machine.namespace.name for machine in MACHINES), SWITCH):
         if _namespace_exists(name):
-            _ip("netns", "delete", name)  # and with it, both ends of its links
+            _ip("netns", "delete", name)  # also deletes both ends of the namespace's links
     for machine in MACHINES:
         machine.sweep()
 
@@ -103,6 +103,7 @@ def _has_quorum(machine: Machine) -> bool:
 
 
 def _wire() -> None:
+    """Create the namespaces and the bridge, and connect the host and each machine to the bridge."""
     for name in (SWITCH, *(machine.namespace.name for machine in MACHINES)):
         _ip("netns", "add", name)
     _ip("-n", SWITCH, "link", "add", "bridge", "type", "bridge")
@@ -116,13 +117,14 @@ def _wire() -> None:
 
 
 def _plug(port: str, address: str, link: str, inside: Iterable[str]) -> None:
+    """Attach one end of a veth pair (`port`) to the bridge, and give the other end (`link`) its address."""
     _ip("-n", SWITCH, "link", "set", port, "master", "bridge", "up")
     _ip(*inside, "address", "add", f"{address}/24", "dev", link)
     _ip(*inside, "link", "set", link, "up")
 
 
 def _create_swarm() -> None:
-    """Create the swarm. All three are managers, so any one may fail. A node counts as down after 6 s of silence."""
+    """Create the swarm. All three machines are managers, so any one may fail. A node is down after 6 s of silence."""
     first, *others = MACHINES
     networks = ["--default-addr-pool", POOL, "--default-addr-pool-mask-length", "24"]
     first.docker("swarm", "init", "--advertise-addr", first.address, "--dispatcher-heartbeat", "2s", *networks)

@@ -1,4 +1,4 @@
-"""One machine of the Swarm lab: a Docker engine in its own network, process and mount namespaces."""
+"""One machine of the Swarm lab (the local test cluster): a Docker engine in its own Linux namespaces."""
 
 import os
 import shutil
@@ -17,12 +17,12 @@ from quicksand.stack import StackError
 
 HOME = Path("/var/lib/quicksand-swarm")
 NETWORK = "10.97.0"
-HOST_ADDRESS = f"{NETWORK}.254"  # the host's address
+HOST_ADDRESS = f"{NETWORK}.254"  # the real host's address on the lab's network
 PROGRAM = INFRA / "swarm" / "lab" / "machine"
 SEED = INFRA / "swarm" / "lab" / "seed"
 PATH = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin"
 CGROUPS = Path("/sys/fs/cgroup")
-RECORD_PID = 'echo $$ > "$0/pid"; exec "$@"'  # records the pid, because the machine outlives its starter
+RECORD_PID = 'echo $$ > "$0/pid"; exec "$@"'  # the pid goes into a file, because the machine outlives this process
 START_SECONDS = 60.0
 STOP_SECONDS = 60.0
 
@@ -88,7 +88,7 @@ class Machine:
         with (self.directory / "log").open("ab") as log:
             subprocess.run(  # noqa: S603  the script is a constant
                 ["setsid", "--fork", "sh", "-c", RECORD_PID, str(self.directory), *inside],  # noqa: S607  the system's program
-                env={"PATH": PATH},  # no proxy: the lab has no route out
+                env={"PATH": PATH},  # omit proxy variables, because the lab has no route out
                 stdin=subprocess.DEVNULL,
                 stdout=log,
                 stderr=log,
@@ -98,7 +98,10 @@ class Machine:
             raise StackError(f"the engine of {self.name} did not come up: see {self.directory / 'log'}")
 
     def _seed(self) -> None:
-        """Seed the image store from the host's engine. If that is impossible, the images are copied later."""
+        """Fill the machine's image store from the host's engine.
+
+        If that fails, the deployment copies the images later.
+        """
         store = docker.run("info", "--format", "{{.DockerRootDir}}").strip()
         done = subprocess.run(["unshare", "--mount", SEED, store, self._data], capture_output=True, check=False)  # noqa: S603, S607  the system's program
         if done.returncode:
@@ -134,5 +137,5 @@ class Machine:
             outside = int((self.directory / "pid").read_text())
             if str(self.directory) in Path(f"/proc/{outside}/cmdline").read_text():
                 children = Path(f"/proc/{outside}/task/{outside}/children").read_text().split()
-                return int(children[0]) if children else 0  # no child while it is exiting or starting
+                return int(children[0]) if children else 0  # there is no child while the machine starts or exits
         return 0

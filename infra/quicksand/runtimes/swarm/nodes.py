@@ -1,4 +1,4 @@
-"""Reads and sets the state of the lab's machines as Swarm nodes."""
+"""Reads and sets the Swarm node state of the machines in the lab (the local test cluster)."""
 
 from quicksand.runtimes import docker
 from quicksand.runtimes.swarm import lab
@@ -14,7 +14,7 @@ def find(component: str) -> Machine | None:
 
 
 def state(machine: Machine) -> str:
-    """Return `ready`, `drained`, `off`, `unknown` without a manager, or `lost` if Swarm cannot reach it."""
+    """Return `ready`, `drained`, `off`, `lost` (Swarm cannot reach the machine) or `unknown` (no manager responds)."""
     if not machine.runs:
         return "off"
     query = ["--format", "{{.Status.State}} {{.Spec.Availability}}"]
@@ -28,5 +28,5 @@ def state(machine: Machine) -> str:
 
 
 def set_availability(machine: Machine, availability: str) -> None:
-    """Set a node to `drain` or `active`. Retries, because managers reject an update right after another."""
+    """Set a node to `drain` or `active`. Retries, because managers reject an update that closely follows another."""
     docker.retry(*lab.manager().engine, "node", "update", "--availability", availability, machine.name)

@@ -11,7 +11,7 @@ from quicksand.stack import DEFAULT_STACK, Report, StackError, stack
 
 
 class ExternalSwarmStack(deployed.DeployedStack):
-    """A stack on the engines in `hosts`, such as ssh://root@10.0.0.1. The first one must be a manager."""
+    """A stack on the Docker engines in `hosts`, such as ssh://root@10.0.0.1. The first host must be a manager."""
 
     runtime = "swarm"
 
@@ -38,10 +38,10 @@ class ExternalSwarmStack(deployed.DeployedStack):
 
 
 def find(name: str | None, hosts: Sequence[str], report: Report = lambda _: None) -> stack.Stack:
-    """Return the stack with this name, or the one in STACK, on the swarm of these engines.
+    """Return the stack with this name (by default, STACK) on the swarm of these engines.
 
-    Raises `StackError` if it is not running, or a node is missing from `hosts`. All are needed, because a server's
-    client runs in the server's container, and Redis or the Postgres primary may be on any node.
+    Raises `StackError` if the stack is not running, or a node is missing from `hosts`. All nodes are needed, because
+    clients such as psql run in their server's container, and Redis or the Postgres primary may be on any node.
     """
     name = name or os.environ.get("STACK") or DEFAULT_STACK
     named = {docker.at(host)("info", "--format", "{{.Swarm.NodeID}}").strip() for host in hosts}

@@ -1,4 +1,7 @@
-"""The ports that the lab publishes. It is private to its host, so it can publish more than a real swarm's edge port."""
+"""The published ports of the lab (the local test cluster).
+
+A real swarm publishes only the edge's port. The lab can publish more, because only its own host can reach it.
+"""
 
 from collections.abc import Iterable, Mapping
 from typing import Any
@@ -10,7 +13,7 @@ from quicksand.runtimes.swarm.clusters import MEMBERS
 from quicksand.runtimes.swarm.tasks import Task
 
 EDGE = "edge"
-# By port name: the service and its container port. Cluster members are on different machines, so they share a port.
+# Maps a port's name to its service and container port. Cluster members, on different machines, share a published port.
 INSIDE = {name: (service, port) for name, (_, service, port) in PUBLISHED.items() if service not in OPTIONAL}
 INSIDE["postgres-3"] = ("postgres-3", 5432)
 
@@ -27,7 +30,7 @@ def opened(base: int | None) -> dict[str, list[dict[str, Any]]]:
 
 
 def places(tasks: Mapping[str, Task]) -> dict[str, str]:
-    """Return each port's current `host:port`. Among cluster members or edges, the first ready one is chosen."""
+    """Return each port's current `host:port`. If several containers publish the port, the first ready one is chosen."""
     found: dict[str, str] = {}
     connected = [machine for machine in lab.MACHINES if lab.connected(machine)]
     reached = [task for task in tasks.values() if task.machine in connected]
@@ -44,7 +47,7 @@ def edges(tasks: Iterable[Task]) -> list[str]:
 
 
 def edge_metrics(tasks: Iterable[Task]) -> dict[str, str]:
-    """The address of each edge's metrics and probes, by the name of its machine."""
+    """Return the address of each edge's metrics and probes, keyed by machine name."""
     _, inside = INSIDE["edge-metrics"]
     found = sorted(
         (task for task in tasks if task.service == EDGE and task.ports), key=lambda task: task.machine.number

@@ -15,7 +15,7 @@ from quicksand.stack import DEFAULT_STACK, StackError
 
 SERVICE = "label=com.docker.swarm.service.name"
 NODE = "{{.Hostname}} {{.Status}}"
-SECONDS = 300.0  # removing a RabbitMQ member is slow: each queue first tries to reach it
+SECONDS = 300.0  # removing a RabbitMQ member is slow, because each queue first tries to reach the member
 
 
 def main() -> None:
@@ -35,7 +35,7 @@ def main() -> None:
 
 
 def require_node_down(number: int, run_docker: Callable[..., str]) -> None:
-    """Raise `StackError` if the node with this label is up: the clusters may need it for a quorum."""
+    """Raise `StackError` if the node with this label is up, because etcd and RabbitMQ may need it for a quorum."""
     for line in run_docker("node", "ls", f"--filter=node.label=quicksand={number}", "--format", NODE).splitlines():
         host, _, status = line.partition(" ")
         if status == "Ready":
@@ -48,7 +48,7 @@ def require_node_down(number: int, run_docker: Callable[..., str]) -> None:
 def expect(stack: str, number: int, run_docker: Callable[..., str]) -> None:
     """Prepare etcd and RabbitMQ for an empty member. `run_docker` runs on one of the two remaining nodes.
 
-    The old member's service is stopped first, so that it cannot start halfway through. Safe to repeat.
+    The old members' services are stopped first, so that they cannot start halfway through. Safe to repeat.
     """
     etcd, rabbitmq = f"etcd-{number}", f"rabbitmq-{number}"
     node = f"rabbit@{rabbitmq}"
@@ -65,7 +65,7 @@ def expect(stack: str, number: int, run_docker: Callable[..., str]) -> None:
 
 
 def _inside(stack: str, cluster: str, run_docker: Callable[..., str], *args: str) -> str:
-    """Run a command in the cluster's member on the engine's own node, and return its output."""
+    """Run a command in the etcd or RabbitMQ member on the node of `run_docker`, and return the output."""
     for member in MEMBERS:
         if found := run_docker("ps", "--quiet", "--filter", f"{SERVICE}={stack}_{cluster}-{member}").split():
             return run_docker("exec", found[0], *args, timeout_seconds=SECONDS)

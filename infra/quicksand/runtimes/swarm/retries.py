@@ -1,4 +1,4 @@
-"""Retries a step while the swarm is not ready for it."""
+"""Retries a step until the swarm is ready for the step."""
 
 from collections.abc import Callable
 from typing import TypeVar
@@ -9,7 +9,7 @@ from quicksand.stack import StackError
 T = TypeVar("T")
 
 STEP_SECONDS = 600.0  # enough to start a broker, or all instances of the services, on busy hosts
-CONFLICT_SECONDS = 20.0  # managers reject an update right after another change to the service
+CONFLICT_SECONDS = 20.0  # timeout for retrying an update, which managers reject right after another change
 POLL_SECONDS = 2.0
 
 

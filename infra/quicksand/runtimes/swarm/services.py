@@ -1,4 +1,4 @@
-"""Inspects, scales and updates a stack's Swarm services through a manager of the lab."""
+"""Inspects, scales and updates a stack's Swarm services in the lab (the local test cluster)."""
 
 import json
 from collections import Counter
@@ -13,7 +13,7 @@ from quicksand.stack import StackError
 def incomplete(stack: str) -> list[str]:
     """Return the services that have too few running instances, except jobs.
 
-    `counts` is not enough: it includes the old instances that briefly run on a machine that has come back.
+    This counts tasks instead of using `counts`, which includes old instances that briefly run on a restarted machine.
     """
     wanted = {name: number for name, (_, number) in counts(stack).items() if number and not name.startswith(JOBS)}
     query = ["--filter", "desired-state=running", "--format", "{{.Name}} {{.CurrentState}}"]
@@ -72,14 +72,14 @@ def _updates(stack: str) -> dict[str, tuple[str, str]]:
 def update(stack: str, service: str, image: str) -> None:
     """Start a rolling update of a service to another image, without waiting.
 
-    `docker stack deploy` compares the label to decide whether the image has changed.
+    The image label is updated too, because `docker stack deploy` reads that label to detect a changed image.
     """
     options = ["--detach", "--no-resolve-image", "--label-add", f"com.docker.stack.image={image}", "--image", image]
     lab.manager().docker("service", "update", *options, f"{stack}_{service}")
 
 
 def require_single_instance(stack: str, component: str) -> None:
-    """Raise `StackError` unless the component is a single-instance service. Swarm would replace any other."""
+    """Raise `StackError` unless the component is a service's only instance. One of several cannot be kept down."""
     if counts(stack).get(component) not in {(0, 1), (1, 1)}:
         service, _ = split_instance(component)
         raise StackError(f"Swarm replaces an instance of {service} at once: kill it, or lose a whole node (C=node-2)")

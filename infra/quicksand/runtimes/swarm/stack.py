@@ -1,4 +1,4 @@
-"""The `Stack` implementation for the Swarm lab. Its three machines are components too: `lose("node-2")`."""
+"""The `Stack` for the Swarm lab (the local test cluster). Its three machines are components too: `lose("node-2")`."""
 
 import os
 import time
@@ -23,11 +23,11 @@ from quicksand.stack import WAITING_SECONDS, Component, Settings, StackError
 from quicksand.topology import members
 from quicksand.topology.management import Management, ManagementError
 
-OWNER = HOME / "stack"  # names the stack whose data the lab has, so that another stack's `down` spares it
-START_SECONDS = 420.0  # three brokers and three databases, on two cores that do much else
+OWNER = HOME / "stack"  # a file that names the stack whose data is in the lab, to protect it from other stacks
+START_SECONDS = 420.0  # enough to start three brokers and three databases on two busy cores
 STOP_SECONDS = 120.0
 PROBE_SECONDS = 2.0
-POLL_SECONDS = 3.0  # each poll lists the containers of three engines
+POLL_SECONDS = 3.0  # long, because each poll lists the containers of three engines
 
 
 class SwarmStack(deployed.DeployedStack):
@@ -78,7 +78,7 @@ class SwarmStack(deployed.DeployedStack):
         return True
 
     def _unprepared(self) -> str:
-        """Describe a missing prerequisite of the services, without which Swarm would roll them back as unhealthy."""
+        """Describe a prerequisite that the services still lack, or return "". Without it, they would be rolled back."""
         try:
             if unfinished := services.unfinished(self.name) or ", ".join(services.updating(self.name)):
                 return unfinished
@@ -87,7 +87,7 @@ class SwarmStack(deployed.DeployedStack):
             return str(error)
 
     def update(self, service: str, image: str) -> None:
-        """Roll a service's instances over to another image of the host's engine, one at a time.
+        """Update a service's instances, one at a time, to an image from the host's Docker engine.
 
         Raises `StackError` if the new instances did not become healthy, and Swarm rolled back.
         """
@@ -120,7 +120,7 @@ class SwarmStack(deployed.DeployedStack):
         for _ in attempts(START_SECONDS, POLL_SECONDS):
             if not (lacking := check()):
                 return
-            if time.monotonic() > next_report:  # asking every machine for its containers is expensive
+            if time.monotonic() > next_report:  # only now and then, because listing all machines' containers is slow
                 next_report = time.monotonic() + WAITING_SECONDS
                 for line in sorted(self._waiting_lines() - reported):
                     reported.add(line)
@@ -134,8 +134,8 @@ class SwarmStack(deployed.DeployedStack):
     def lacking(self) -> str:
         """Describe briefly what is not ready. Empty if everything is.
 
-        Ready means: all services have their instances, RabbitMQ all members, Postgres a synchronous standby, and every
-        edge a route.
+        The stack is ready when every service has its instances, RabbitMQ has all members, Postgres has a synchronous
+        standby, and every edge can route to the services.
         """
         try:
             if unfinished := services.updating(self.name):
@@ -166,7 +166,7 @@ class SwarmStack(deployed.DeployedStack):
             return
         if volumes:
             preflight.confirm_deletion(self.name, os.environ.get("CONFIRM", ""))
-            for machine in lab.MACHINES:  # the data is deleted, so a graceful stop is pointless
+            for machine in lab.MACHINES:  # the data is about to be deleted, so skip the graceful stop
                 machine.kill()
         else:
             with suppress(StackError):  # without a quorum, no manager accepts commands
@@ -301,7 +301,7 @@ class SwarmStack(deployed.DeployedStack):
 
 
 def _routes(metrics_address: str) -> bool:
-    """Whether the edge has a ready instance of the first service. Its public port cannot tell that from overload."""
+    """Whether the edge has a ready instance of the first service. A 503 on the public port could also mean overload."""
     try:
         return http.request("GET", f"http://{metrics_address}/routes", timeout_seconds=PROBE_SECONDS).ok
     except OSError:

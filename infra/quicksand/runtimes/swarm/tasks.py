@@ -1,4 +1,4 @@
-"""The stack's containers on all machines, found by the labels that Swarm gives them."""
+"""Finds a stack's containers on all Swarm nodes, by the labels that Swarm gives the containers."""
 
 from collections.abc import Iterable, Iterator, Sequence
 from concurrent.futures import ThreadPoolExecutor
@@ -18,7 +18,7 @@ T = TypeVar("T", bound=Container)
 
 @dataclass(frozen=True, kw_only=True)
 class Task(Container):
-    """A Swarm container. An edge has its machine's number. `pid` is from the machine's pid namespace."""
+    """A container in the lab (the local test cluster). `pid` is valid only in the machine's pid namespace."""
 
     machine: Machine
 
@@ -30,12 +30,12 @@ def of(stack: str) -> dict[str, Task]:
 
 
 def at(stack: str, engines: Sequence[Sequence[str]]) -> dict[str, Container]:
-    """Return a stack's containers on these engines, numbered in order. Raises `StackError` if one is unreachable."""
+    """Return a stack's containers on these Docker engines. Raises `StackError` if an engine is unreachable."""
     return _by_name(one for number, engine in enumerate(engines, 1) for one in _read(Container, stack, engine, number))
 
 
 def _by_name(found: Iterable[T]) -> dict[str, T]:
-    """Index containers by name, without jobs. During a replacement, the newest running one wins."""
+    """Index containers by name, without jobs. If two share a name during an update, the newest running one wins."""
     wanted = [task for task in found if not task.service.startswith(JOBS)]
     ranked = sorted(wanted, key=lambda task: (task.service, task.number, task.runs, task.started))
     return {task.name: task for task in ranked}
@@ -49,6 +49,7 @@ def _on(stack: str, machine: Machine) -> list[Task]:
 
 
 def _read(kind: type[T], stack: str, engine: Sequence[str], number: int, **own: object) -> Iterator[T]:
+    """Yield the stack's containers on one engine. A global service's container (an edge) is numbered `number`."""
     for row in _rows(stack, engine):
         labels = row["Config"]["Labels"]
         place = labels["com.docker.swarm.task.name"].split(".")[-2]  # the slot number, or a global service's node id

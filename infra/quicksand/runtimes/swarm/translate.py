@@ -1,6 +1,6 @@
 """Translates each Compose service into a service for `docker stack deploy`.
 
-A Compose key that Swarm lacks is rejected unless it has a replacement: docs/how-to/docker-swarm.md lists them.
+A Compose key is kept, translated or dropped, and any other key is an error. docs/how-to/docker-swarm.md lists them.
 """
 
 from collections.abc import Iterator
@@ -22,19 +22,19 @@ TRANSLATED = ("restart", "scale", "mem_limit", "cpus", "pids_limit", "volumes", 
 DROPPED = ("build", "pull_policy", "env_file", "depends_on", "security_opt", "profiles", "extra_hosts")
 EDGE = "edge"
 MONITORING = ("prometheus", "alertmanager", "pushgateway", "postgres-exporter", "redis-exporter")
-REPLICAS = 2  # minimum for each service, because one instance may die with its machine
-VOLUME_NODE = 3  # the machine for single services that have a volume
+REPLICAS = 2  # the minimum for each service, because one instance may die with its machine
+VOLUME_NODE = 3  # the machine that runs every service with a volume, except cluster members
 LABEL = "node.labels.quicksand"
-# Docker's DNS drops the name of a lost container, and never responds if the host has no resolver. A lookup then takes
-# ten seconds by default, which would delay a Postgres failover by as much.
+# Shorten DNS timeouts. Docker forwards the lookup of a lost container's name to the host's resolver. Without a
+# resolver, that lookup takes ten seconds by default, and would delay a Postgres failover by as much.
 FAST_DNS = {"RES_OPTIONS": "timeout:1 attempts:1"}
-START_PERIOD = "180s"  # start period before Swarm replaces a container, on a host that starts everything at once
-# This includes the time that the engine takes to start the check's process. With a short timeout, Swarm replaces the
-# healthy containers of a busy node. The probe has its own timeout for the response.
+START_PERIOD = "180s"  # how long Swarm tolerates failed health checks; long, because a host starts everything at once
+# The health check's timeout includes the time to start the check's process. It is long, so that Swarm does not replace
+# the healthy containers of a busy node. The probe has a separate timeout for the response.
 CHECK_TIMEOUT = "20s"
-HEALTH = "/health"
-ONCE = ["CMD", "bash", "/ready-once"]
-TOKEN_KEYS = {"source": "token-keys", "target": "/token-keys/token_keys.json"}  # Compose mounts their directory
+HEALTH = "/health"  # the mount point of the script that wraps health checks under Compose
+ONCE = ["CMD", "bash", "/ready-once"]  # a service's health check: requires readiness once, then only liveness
+TOKEN_KEYS = {"source": "token-keys", "target": "/token-keys/token_keys.json"}  # replaces Compose's directory mount
 
 
 class Octal(int):
@@ -42,7 +42,7 @@ class Octal(int):
 
 
 def service(name: str, spec: Row, sources: Row) -> Row:
-    """Translate one service, and add the files that it reads to `sources`. Raises `KeyError` for an unknown key."""
+    """Translate one service, and add its config files to `sources`. Raises `KeyError` for an unknown Compose key."""
     if unknown := [key for key in spec if key not in (*KEPT, *TRANSLATED, *DROPPED) and not key.startswith("x-")]:
         raise KeyError(f"{name}: say in quicksand.runtimes.swarm.translate what Swarm makes of {', '.join(unknown)}")
     found = {key: spec[key] for key in KEPT if key in spec}
@@ -57,7 +57,7 @@ def service(name: str, spec: Row, sources: Row) -> Row:
 
 
 def _mounts(spec: Row, sources: Row) -> Row:
-    """The volumes, configs and secrets of a service. The configs' files are added to `sources` by their names."""
+    """Return a service's volumes, configs and secrets. Adds each config's file to `sources`, keyed by config name."""
     volumes: list[Row] = []
     configs: list[Row] = []
     for each in map(_long, spec.get("volumes", [])):
@@ -106,9 +106,9 @@ def is_job(spec: Row) -> bool:
 def _health(name: str, spec: Row) -> Row:
     """Translate a health check. Swarm replaces unhealthy containers, and adds only healthy ones to its DNS.
 
-    Cluster members therefore have no check: they need each other's names to become healthy. The monitoring has none
-    either, because each check costs a process. The edge only has to respond, and a service has to be alive after being
-    ready once. Each check runs its command once, without `infra/compose/health`.
+    Cluster members therefore have no check, because they need each other's DNS names to become healthy. The monitoring
+    services have no check either, because each check costs a process. The edge only has to respond. A service has to be
+    ready once, and afterwards only alive. Compose's wrapper script (`HEALTH`) is removed from each check.
     """
     if is_member(name) or name.startswith(MONITORING):
         return {"disable": True}
@@ -124,8 +124,8 @@ def _health(name: str, spec: Row) -> Row:
 def _deploy(name: str, spec: Row, *, has_volume: bool) -> Row:
     """Return the `deploy` section. A service with a volume is pinned to one machine, because volumes are local.
 
-    The replicas per node are limited so that two machines can hold them all, but one cannot. Swarm does not move
-    replicas back after a failure, so without the limit they would all end up on one machine.
+    The replicas per node are limited so that two machines can hold all replicas, but one machine cannot. Swarm does not
+    move replicas back after a failure, so without the limit they would all end up on one machine.
     """
     limits = {"cpus": str(spec["cpus"]), "memory": spec["mem_limit"], "pids": spec["pids_limit"]}
     found: Row = {"endpoint_mode": "dnsrr", "resources": {"limits": limits}}
@@ -142,9 +142,9 @@ def _deploy(name: str, spec: Row, *, has_volume: bool) -> Row:
 
 
 def _updates(name: str, spec: Row) -> Row:
-    """Return the update policy: one instance at a time, the new one first where two can run side by side.
+    """Return the update policy: one instance at a time. Our services start the new instance before stopping the old.
 
-    A job's update continues on failure, because Swarm counts the job's exit as one.
+    A job's update continues after a failure, because Swarm counts even a job's normal exit as a failure.
     """
     first = "start-first" if name in SERVICES else "stop-first"
     action = "continue" if is_job(spec) else "pause" if is_member(name) else "rollback"

@@ -1,4 +1,4 @@
-"""`quicksand swarm update SERVICE IMAGE`: a rolling update of one service in the lab."""
+"""`quicksand swarm update SERVICE IMAGE`: a rolling update of one service in the lab (the local test cluster)."""
 
 import sys
 

@@ -1,4 +1,4 @@
-"""`python -m shop.bench.wallet changes|session|plain`: consume debits in one of three styles, until it is killed."""
+"""`python -m shop.bench.wallet changes|session|plain`: consume debits in one of three styles, until killed."""
 
 import sys
 

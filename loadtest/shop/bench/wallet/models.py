@@ -1,4 +1,4 @@
-"""The tables and events, which are the same for all three consumers."""
+"""The tables and events that the three consumers of `quicksand bench handlers` share."""
 
 from datetime import datetime
 from uuid import UUID
@@ -12,7 +12,7 @@ from chassis.messaging import Contract, Event
 
 
 class Debit(Aggregate):
-    """A child row of a wallet. It is an aggregate so that `Changes` can create it."""
+    """A child row of a wallet. It is an aggregate only because `Changes` (the unit of work) creates nothing else."""
 
     __tablename__ = "bench_debits"
 

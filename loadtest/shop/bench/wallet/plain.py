@@ -1,8 +1,8 @@
 """The baseline: aio-pika and a default SQLAlchemy session, with one commit for each event.
 
-It has the chassis' guarantees: an inbox row and an outbox row in the transaction, the acknowledgement after the commit,
-and each partition in order. The partitions run concurrently. A relay publishes the outbox in batches, with confirms. It
-has no metrics or retries, which favours it.
+This consumer gives the same guarantees as the chassis. It writes an inbox row and an outbox row in the transaction,
+acknowledges after the commit, and handles each partition in order. The partitions run concurrently. A relay publishes
+the outbox in batches, with confirms. There are no metrics or retries, which favours this consumer in the comparison.
 """
 
 import asyncio

@@ -27,7 +27,7 @@ def prepared(stack: NativeStack) -> Iterator[tuple[DatabaseSettings, BrokerSetti
     """Create the empty tables and queues, and remove them afterwards. A killed run's leftovers are removed first."""
     addresses, password = stack.addresses, SecretStr(token_urlsafe())
     host, port = addresses["AMQP_ADDRESS"].split(":")
-    # The superuser's socket, because pg_hba.conf has no line for this database.
+    # Connect as the superuser through the Unix socket, because pg_hba.conf has no line for this database.
     socket = f"{addresses['PGHOST']}:{addresses['PGPORT']}"
     database = DatabaseSettings(hosts=socket, name=DATABASE, user="postgres", password=password)
     _remove(stack)
@@ -37,7 +37,7 @@ def prepared(stack: NativeStack) -> Iterator[tuple[DatabaseSettings, BrokerSetti
         api = management(stack)
         api.put("users", CONTRACT.service, body={"password": password.get_secret_value(), "tags": ""})
         for section, rows in definitions.build([CONTRACT], PARTITIONS).items():
-            if section != "topic_permissions":  # their patterns allow no dot in a service's name
+            if section != "topic_permissions":  # skipped, because their patterns reject the dots in our service's name
                 api.post("definitions", body={section: rows})
         yield database, BrokerSettings(host=host, port=int(port), user=CONTRACT.service, password=password)
     finally:
@@ -59,7 +59,7 @@ def consuming(
     """Run a consumer process of this style for the duration of the block."""
     port = free_base(SPARE_BASE)
     variables = jobs.environment(stack.layout) | {
-        "ENVIRONMENT": "production",  # without the fault endpoints, which need token keys
+        "ENVIRONMENT": "production",  # turns off the fault-injection endpoints, which would need token keys
         "QS_HTTP_PORT": str(port),
         "QS_INTERNAL_PORT": str(port + 1),
         "QS_DATABASE_HOSTS": database.hosts,

@@ -1,6 +1,7 @@
 """Reads the outcomes of the orders in each implementation, counts the violations, and formats the comparison.
 
-All three have a table `orders (id, status)`, and put the order's id first in a charge's key and in an email's subject.
+Quicksand, the baseline (a dual write) and the minimal saga all have a table `orders (id, status)`. They all put the
+order's id at the start of a charge's idempotency key, and into an email's subject.
 """
 
 import re
@@ -41,7 +42,10 @@ Message-ID, by which a mailbox can deduplicate them; the baseline's have none.""
 
 @dataclass(frozen=True)
 class FinalState:
-    """The final state by order: its status, its captures minus refunds, and the copies of each email by subject."""
+    """The state after a run.
+
+    `status` and `paid` (captures minus refunds) are keyed by order. `mails` counts copies by order and email subject.
+    """
 
     status: Mapping[UUID, str]
     paid: Mapping[UUID, int]

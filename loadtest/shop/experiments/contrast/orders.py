@@ -30,7 +30,7 @@ TOO_MANY = 429
 
 
 def draw(seed: int, count: int) -> list[OrderRequest]:
-    """Generate `count` orders. SKUs and keys differ between runs, because the shop remembers both."""
+    """Generate `count` orders. SKUs and keys differ between runs, because the shop keeps those of earlier runs."""
     random, run = Random(seed), uuid4().hex[:8]  # noqa: S311  a load, not a secret
     return [
         OrderRequest(

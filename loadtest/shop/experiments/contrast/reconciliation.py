@@ -1,4 +1,4 @@
-"""Compensates customers after a data loss, from what the provider, the mail server and payment still know."""
+"""Compensates customers after a data loss, using the records of the provider, the mail server and the payments."""
 
 import smtplib
 from collections.abc import Mapping
@@ -18,7 +18,7 @@ What you paid for it is on its way back to you. Please order again.
 
 @dataclass(frozen=True)
 class Apology:
-    """The orders that were refunded, and the lost orders whose customers were emailed."""
+    """The orders that were `refunded`, and the lost orders whose customers were `written` to by email."""
 
     refunded: frozenset[UUID]
     written: frozenset[UUID]
@@ -27,8 +27,8 @@ class Apology:
 async def compensate(addresses: Mapping[str, str], orders: Mapping[UUID, str], emails: Mapping[UUID, str]) -> Apology:
     """Refund the paid orders that are not confirmed, and email the customers of lost orders.
 
-    `orders` has the status of each surviving order, and `emails` the payment service's addresses. The provider's ledger
-    and the sent emails reveal further orders. An order that left no trace cannot be compensated.
+    `orders` maps each surviving order to its status. `emails` maps orders to the addresses that the payment service
+    holds. The provider's ledger and the sent emails reveal further orders. An order without any trace is not handled.
     """
     async with session() as client:
         ledger = await read_ledger(client, addresses["PROVIDER_URL"])

@@ -35,13 +35,14 @@ from shop.history.client_record import Record
 NAME = "replication"
 ORDERS = 800
 LAG_SECONDS = 2.0  # shorter than the time after which the primary stops waiting for the standby
-SETTINGS = {"order": {"QS_ORDER_TTL_SECONDS": "60"}}  # an order whose payment is lost expires sooner than by default
+# Shorten the TTL, so that an order whose payment was lost expires sooner.
+SETTINGS = {"order": {"QS_ORDER_TTL_SECONDS": "60"}}
 MODES = {"synchronous": "on", "asynchronous": "local"}  # PostgreSQL's synchronous_commit
 
 
 @dataclass(frozen=True)
 class Outcome:
-    """The state after the failover. `missing` are the accepted orders that no longer exist."""
+    """The state after the failover. `missing` holds the accepted orders that no longer exist."""
 
     accepted: int
     missing: frozenset[UUID]
@@ -82,7 +83,7 @@ def lines(outcomes: dict[str, Outcome]) -> Iterator[str]:
 def _new_stack() -> Iterator[NativeStack]:
     stack = NativeStack(NAME, base_port=free_base())
     stack.prepare()
-    stack.down(volumes=True)  # a run that was killed may have left it
+    stack.down(volumes=True)  # a killed run may have left this stack behind
     try:
         stack.up(settings=SETTINGS)
         yield stack
@@ -102,6 +103,7 @@ async def _run_trial(stack: NativeStack, mode: str, seed: int, number: int) -> O
 
     async def lose() -> None:
         await customers.wait_for(number // 2)
+        # Freeze the WAL sender, so that the standby falls behind.
         os.kill(int(stack.sql("SELECT pid FROM pg_stat_replication")), signal.SIGSTOP)
         await asyncio.sleep(LAG_SECONDS)
         customers.history.append(Fault(at=time.time(), name=f"lose {primary}"))

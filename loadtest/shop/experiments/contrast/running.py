@@ -1,7 +1,7 @@
-"""Runs a baseline as local processes: three services, with a separate provider and mail server.
+"""Runs a baseline (a shop without the chassis) as local processes: three services, a provider and a mail server.
 
-These two are further instances of the stack's simulators. If the stack's were used, `verify` would find charges and
-emails that belong to no order.
+The provider and the mail server are separate instances of the stack's simulators. If the baseline shared the stack's
+instances, `verify` would find charges and emails that belong to no order.
 """
 
 import subprocess
@@ -26,28 +26,28 @@ from quicksand.stack import READY_SECONDS, StackError, probes
 from quicksand.topology.management import ManagementError
 from shop.experiments.contrast import workspace
 
-SERVERS = ("postgres", "rabbitmq")  # shared with the stack
+SERVERS = ("postgres", "rabbitmq")  # the baseline uses the stack's instances of these servers
 POLL_SECONDS = 0.05
-QUIET_SECONDS = 5.0  # longer than the broker takes to refresh its statistics
+QUIET_SECONDS = 5.0  # the queues must stay empty this long, which exceeds the broker's statistics interval
 SETTLE_SECONDS = 180.0
 
 
 @cache
 def _ports() -> dict[str, int]:
-    """Reserve ports until this process ends. Its baselines run one at a time, and reuse them."""
+    """Reserve ports until this process ends. The baselines run one at a time, so they all use the same ports."""
     names = (*workspace.SERVICES, "provider", "mailsink", "smtp")
     return {name: port for port, name in enumerate(names, free_base(SPARE_BASE))}
 
 
 class Baseline(ABC):
-    """The processes of a shop without the chassis. `variables` is the environment of each of its services."""
+    """The processes of a shop without the chassis. `variables` holds each service's environment variables."""
 
     title: str
 
     @classmethod
     @contextmanager
     def running(cls, host: stack.Stack, name: str = "contrast") -> Iterator[Self]:
-        """Run the baseline on a native stack's servers during the block. Only its logs remain. Raises `StackError`."""
+        """Run the baseline on a native stack's servers, then delete all but its logs. Raises `StackError`."""
         if not isinstance(host, native.NativeStack):
             raise StackError(
                 f"'{host.name}' runs in containers, and the {cls.title} needs the native runtime: start another"
@@ -140,7 +140,7 @@ class Baseline(ABC):
         """Wait until no order will make further progress."""
 
     def cpu_seconds(self) -> dict[str, float]:
-        """Return the CPU seconds that its processes and the stack's servers have used, by component."""
+        """Return the CPU seconds that the baseline's processes and the stack's servers have used, by component."""
         own = usage.cpu_seconds({name: process.pid for name, process in self._running.items()})
         return own | {name: used for name, used in self._stack.cpu_seconds().items() if name.startswith(SERVERS)}
 
@@ -151,7 +151,7 @@ class Baseline(ABC):
                 env=jobs.environment(self._stack.layout) | self._variables[component],
                 stdout=output,
                 stderr=output,
-                start_new_session=True,  # Ctrl-C is for this process, which then ends them
+                start_new_session=True,  # Ctrl-C must reach only the parent, which then ends its children
             )
 
     def _command(self, component: str) -> list[str | Path]:
@@ -168,14 +168,14 @@ class Baseline(ABC):
 
 
 class DualWrite(Baseline):
-    """The services in `usual`, which commit and then publish."""
+    """The services in the package `usual`, which commit and then publish."""
 
     title = "baseline"
     package = "shop.experiments.contrast.usual"
-    consumers = ("payment", "notification")  # they serve no HTTP
+    consumers = ("payment", "notification")  # the services without an HTTP port
 
     def settle(self) -> None:
-        """Wait until its queues have been empty for a while. An order that is unfinished then will never finish."""
+        """Wait until the queues have been empty for a while. An order that is unfinished by then will never finish."""
         deadline, quiet_since = time.monotonic() + SETTLE_SECONDS, time.monotonic()
         while (now := time.monotonic()) - quiet_since < QUIET_SECONDS:
             if now > deadline:
@@ -185,7 +185,7 @@ class DualWrite(Baseline):
             time.sleep(POLL_SECONDS)
 
     def _has_messages(self) -> bool:
-        """Whether there are messages in its queues, by statistics that may be seconds old."""
+        """Whether the baseline's queues hold messages, according to statistics that may be seconds old."""
         try:
             queues = workspace.management(self._stack).get("queues", self.name)
         except ManagementError:  # the broker is not back yet
@@ -204,12 +204,12 @@ class DualWrite(Baseline):
             return super()._ready(component)
         try:
             return bool(workspace.management(self._stack).get("queues", self.name, component).get("consumers"))
-        except ManagementError:  # it has not declared its queue yet
+        except ManagementError:  # the consumer has not declared its queue yet
             return False
 
 
 class Minimal(Baseline):
-    """The minimal saga. It has a separate Redis, because the stack's admits only the stack's services."""
+    """The minimal saga. It gets a separate Redis, because the stack's Redis admits only the stack's services."""
 
     title = "minimal saga"
     source = CHECKOUT / "docs" / "minimal"

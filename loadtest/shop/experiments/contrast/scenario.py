@@ -4,7 +4,7 @@
 2. The payment service, after half of them, and again right after its next charge.
 3. The broker, right after the next email, while the backlog is in flight through all services.
 
-The kills depend on progress, not on time, so they hit each implementation at the same point on any host.
+The kills depend on progress, not on time, so they hit Quicksand and each baseline at the same point on any host.
 """
 
 import asyncio
@@ -23,7 +23,8 @@ from shop.experiments.contrast.running import Baseline
 from shop.history.client_record import Record
 from shop.invariants.outside import PAGE
 
-COMPONENTS = ("rabbitmq", "order", "payment")  # a baseline's service cannot start without the broker
+# The killed components, in the order in which to wait for them: a baseline's service cannot start without the broker.
+COMPONENTS = ("rabbitmq", "order", "payment")
 POLL_SECONDS = 0.005
 STALL_SECONDS = 0.25
 TIMEOUT_SECONDS = 30.0

@@ -1,4 +1,7 @@
-"""A baseline's temporary databases, vhost and broker user. `verify` and the topology check ignore undeclared ones."""
+"""A baseline's temporary databases, vhost and broker user, on the stack's servers.
+
+They do not disturb `verify` or the topology check, which ignore whatever no service declares.
+"""
 
 from collections.abc import Iterator
 from contextlib import contextmanager
@@ -13,7 +16,7 @@ EVERYTHING = {"configure": ".*", "write": ".*", "read": ".*"}
 
 @contextmanager
 def prepared(stack: NativeStack, name: str) -> Iterator[dict[str, dict[str, str]]]:
-    """Create the workspace, and yield each service's environment. `name` names the vhost and the user."""
+    """Create the databases, and a vhost and a user called `name`. Yield each service's environment variables."""
     remove(stack, name)
     try:
         yield _make(stack, name)
@@ -48,7 +51,7 @@ def _make(stack: NativeStack, name: str) -> dict[str, dict[str, str]]:
     broker.put("permissions", name, name, body=EVERYTHING)
     addresses = stack.addresses
     amqp = {"AMQP_URL": f"amqp://{name}:{password}@{addresses['AMQP_ADDRESS']}/{name}"}
-    # The superuser's socket, because pg_hba.conf has no line for these databases.
+    # Connect as the superuser through the Unix socket, because pg_hba.conf has no line for these databases.
     where = f"host={addresses['PGHOST']}&port={addresses['PGPORT']}"
     return {
         service: {**amqp, "DATABASE_URL": f"postgresql+asyncpg://postgres@/{database(name, service)}?{where}"}

@@ -15,7 +15,8 @@ from shop.experiments.twophase.workspace import PRODUCTS, Databases, connected, 
 
 CUSTOMERS = 16
 TURNS, TURN_SECONDS = 3, 3.0
-IN_DOUBT_SECONDS = 5.0  # the simulated operator's delay; only recovery ends an in-doubt transaction
+# How long the simulated operator waits before recovery. Until then, an in-doubt transaction keeps its locks.
+IN_DOUBT_SECONDS = 5.0
 APPROACHES: dict[str, Approach] = {"two-phase commit": TwoPhaseCommit(), "saga": Saga()}
 FREE = "SELECT count(*) FROM (SELECT FROM products FOR UPDATE SKIP LOCKED) AS free"
 
@@ -24,8 +25,8 @@ FREE = "SELECT count(*) FROM (SELECT FROM products FOR UPDATE SKIP LOCKED) AS fr
 class Outcome:
     """The latencies and throughput of one approach, and the effects of a crash.
 
-    After the crash, `locked` products stayed locked, `waiting` later orders were unfinished when recovery began, and
-    the slowest took `longest_seconds`.
+    `seconds` holds the latencies. After the crash, `locked` products stayed locked, and `waiting` later orders were
+    unfinished when recovery began. The slowest of the later orders took `longest_seconds`.
     """
 
     seconds: list[float]
@@ -55,6 +56,7 @@ async def compare(urls: tuple[str, str]) -> dict[str, Outcome]:
 
 
 async def _orders(approach: Approach, databases: Databases) -> list[float]:
+    """Place orders one after another for `TURN_SECONDS`, and return their latencies."""
     latencies, until = [], time.perf_counter() + TURN_SECONDS
     while time.perf_counter() < until:
         latencies.append(await _order(approach, databases))
@@ -72,7 +74,7 @@ async def _order(approach: Approach, databases: Databases) -> float:
 async def _crash_and_recover(
     approach: Approach, urls: tuple[str, str], databases: Databases, customers: list[Databases]
 ) -> tuple[int, int, float]:
-    """Crash a process mid-order, place more orders, and recover. Return the last three fields of `Outcome`."""
+    """Crash a process mid-order, place more orders, and recover. Return `locked`, `waiting` and `longest_seconds`."""
     lost = [uuid4() for _ in range(PRODUCTS)]
     process = get_context("spawn").Process(target=_crash, args=(approach, urls, lost))
     process.start()

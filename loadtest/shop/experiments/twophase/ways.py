@@ -1,4 +1,4 @@
-"""An order as a two-phase commit and as a saga, on the same tables. A process may crash between the two steps.
+"""An order as a two-phase commit and as a saga, on the same tables. A process may crash between `begin` and `finish`.
 
 `begin` takes the stock and charges the card, and `finish` confirms the order. `recover` ends an order whose process
 crashed in between. Statements that are sent together run as one transaction, in one round trip.
@@ -11,7 +11,7 @@ from shop.experiments.twophase.workspace import PREPARED, Databases
 
 
 class TwoPhaseCommit:
-    """Both databases prepare their part, then both commit it. The commit of the order is the decision."""
+    """Both databases prepare a transaction, then both commit. The commit in the orders database decides the outcome."""
 
     async def begin(self, databases: Databases, order: UUID, sku: int) -> None:
         take, charge = _take_stock(order, sku, "confirmed"), _charge(order)
@@ -25,7 +25,7 @@ class TwoPhaseCommit:
         await databases.payments.execute(f"COMMIT PREPARED 'two_phase/{order}/charge'")
 
     async def recover(self, databases: Databases, order: UUID) -> None:
-        """Resolve it as an operator would: commit the charge if the order has committed, otherwise roll back both."""
+        """Act as an operator would: commit the charge if the order has committed, otherwise roll back both."""
         decided = await databases.orders.fetchval("SELECT EXISTS (SELECT FROM orders WHERE id = $1)", order)
         for connection in databases:
             for (gid,) in await connection.fetch(f"{PREPARED} AND gid LIKE '%{order}%'"):
@@ -33,7 +33,7 @@ class TwoPhaseCommit:
 
 
 class Saga:
-    """Each step is a separate, repeatable transaction. The status `pending` marks an order with work left."""
+    """Each step is a separate transaction that is safe to retry. The status `pending` marks an unfinished order."""
 
     async def begin(self, databases: Databases, order: UUID, sku: int) -> None:
         await databases.orders.execute(_take_stock(order, sku, "pending"))

@@ -20,7 +20,7 @@ PAYMENTS = "CREATE SCHEMA two_phase; CREATE TABLE charges (order_id uuid PRIMARY
 PREPARED = """
     SELECT gid FROM pg_prepared_xacts WHERE database = current_database() AND starts_with(gid, 'two_phase/')
 """
-# Sessions of dead clients would prepare one more transaction once they got the lock that they wait for.
+# Ends the sessions of dead clients. Such a session may be waiting for a lock, and would then prepare a new transaction.
 END_OTHERS = """
     SELECT pg_terminate_backend(pid, 5000) FROM pg_stat_activity
     WHERE application_name = 'two_phase' AND datname = current_database() AND pid <> pg_backend_pid()
@@ -28,7 +28,7 @@ END_OTHERS = """
 SETTINGS = {
     "application_name": "two_phase",
     "search_path": "two_phase",
-    "lock_timeout": "60s",  # the role's own 5 s would end the wait that is measured here
+    "lock_timeout": "60s",  # the role's default of 5 s would cut short the lock wait that is measured here
 }
 
 
@@ -38,7 +38,7 @@ class Databases(NamedTuple):
 
 
 def addresses(stack: Stack) -> tuple[str, str]:
-    """Return the URLs of both databases for their owners, since only they and the superuser may create a schema."""
+    """Return the URLs of both databases, logging in as each database's owner, who may create a schema."""
     first, second = (stack.dsn(f"{name}_owner", SERVICES[name].database) for name in ("order", "payment"))
     return first, second
 

@@ -35,7 +35,7 @@ def main() -> None:
         job, databases = _create(arguments)
     except BackfillError as error:
         raise SystemExit(str(error)) from None
-    signal.signal(signal.SIGINT, signal.default_int_handler)  # a background job inherits "ignore"
+    signal.signal(signal.SIGINT, signal.default_int_handler)  # a shell's background job starts with SIGINT ignored
     signal.signal(signal.SIGTERM, lambda *_: signal.raise_signal(signal.SIGINT))
     try:
         asyncio.run(_run(arguments, job, *databases))

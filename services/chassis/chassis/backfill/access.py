@@ -4,7 +4,7 @@ import importlib
 import json
 import sys
 
-VARIABLE = "BACKFILL_PUBLISHERS"  # the environment variable that passes these lines to a backfill, one per publisher
+VARIABLE = "BACKFILL_PUBLISHERS"  # passes the printed lines to the backfill process, one line per publisher
 
 
 def main() -> None:

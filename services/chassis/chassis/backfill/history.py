@@ -1,4 +1,4 @@
-"""Reads the publishers' outboxes as one stream, in constant memory."""
+"""Reads the publishers' outboxes as one stream of past events for a backfill, in constant memory."""
 
 from collections import deque
 from collections.abc import AsyncIterator, Mapping, Sequence
@@ -17,9 +17,9 @@ from chassis.messaging.publishing import invalid
 from chassis.messaging.publishing.barrier import pass_barrier
 from chassis.schema.tables import INBOX_RETENTION_DAYS, OUTBOX_RETENTION_DAYS
 
-# Only `seq` orders a subject's events, and it has no index. A held cursor sorts once, and keeps no snapshot or lock.
-# Unpublished events are included, because subscribers may handle an event before the relay flags it as published.
-# As in the relay, an invalid event blocks the later events of its subject.
+# Only `seq` gives the sequence of a subject's (an aggregate's) events, and `seq` has no index. So use a held cursor,
+# which sorts once and keeps no snapshot or lock. Include unpublished events, because subscribers may handle an event
+# before the relay flags it as published. As in the relay, an invalid event blocks the later events of its subject.
 DECLARE = f"""
     DECLARE history SCROLL CURSOR WITH HOLD FOR
     SELECT CAST(:source AS text) AS source, id, shard AS partition, type, subject, sequence, CAST(data AS text) AS data,
@@ -29,8 +29,8 @@ DECLARE = f"""
         WHERE published_at IS NULL AND data ? '{invalid.FIELD}') -> CAST(subject AS text) AS bigint)) IS NOT TRUE
     ORDER BY seq
 """  # noqa: S608  a constant
-# Missing daily partitions show what was dropped. The retention setting does not, because it may have been raised since.
-# An inbox may have events of the day before its first migration.
+# Finds the newest missing daily partition. The retention setting cannot tell what was dropped, because it may have been
+# raised since. For the inbox, look one day further back: it may hold events from the day before the first migration.
 COMPLETE_SINCE = text("""
     SELECT CAST(max(current_date - age) + 1 AS timestamp) AT TIME ZONE 'UTC'
     FROM generate_series(CAST(:days AS int) + 1, current_date + CAST(:parent = 'inbox' AS int)
@@ -41,20 +41,20 @@ LEAST_DAYS = {"outbox": OUTBOX_RETENTION_DAYS, "inbox": INBOX_RETENTION_DAYS}
 
 
 async def complete_since(database: Database, table: str) -> datetime | None:
-    """Return the time since which the outbox or inbox is complete, or `None` if it has never dropped a day."""
+    """Return the time since which the outbox or inbox is complete, or `None` if retention has dropped nothing."""
     [row] = await database.fetch(COMPLETE_SINCE, {"parent": table, "days": LEAST_DAYS[table]})
     since: datetime | None = row[0]
     return since
 
 
 class History:
-    """The events that were committed when the cursors were opened. They can be read several times."""
+    """The events that had been committed to the outboxes when the cursors were opened. They can be read repeatedly."""
 
     def __init__(self, cursors: Sequence[AsyncConnection]) -> None:
         self._cursors = cursors
 
     async def batches(self) -> AsyncIterator[list[Row[Any]]]:
-        """Yield each publisher's events in order. Those of different publishers are merged by the time in their ids."""
+        """Yield each publisher's events in order. The publishers are merged by the time in the event ids."""
         ahead = {}
         for cursor in self._cursors:
             await cursor.exec_driver_sql("MOVE ABSOLUTE 0 IN history")
@@ -78,15 +78,17 @@ async def _fetch(cursor: AsyncConnection) -> deque[Row[Any]]:
 async def opened(
     subscriber: Contract, publishers: Mapping[str, Database], since: datetime | None
 ) -> AsyncIterator[History]:
-    """Open the subscriber's history, once no failover can undo its events. Raises `StandbyTimeoutError`."""
+    """Open the subscriber's history, once the standbys have all its events. Raises `StandbyTimeoutError`."""
     async with AsyncExitStack() as stack:
         cursors = []
         for source, database in publishers.items():
             connection = await stack.enter_async_context(database.engines["primary"].connect())
-            stack.push_async_callback(connection.invalidate)  # the cursor ends with its session
+            stack.push_async_callback(connection.invalidate)  # close the session, which also ends the cursor
             types = [type_ for type_, vhost in subscriber.homes.items() if subscriber.owner(vhost) == source]
             await connection.execute(text(DECLARE), {"source": source, "first": first_id(since), "types": types})
-            await connection.commit()  # the commit sorts, which may take longer than the barrier's timeout
+            # The commit runs the cursor's sort, which can be slow. Do it before the wait for the standby, which has a
+            # timeout.
+            await connection.commit()
             async with connection.begin():
                 await pass_barrier(connection)
             cursors.append(await connection.execution_options(isolation_level="AUTOCOMMIT"))

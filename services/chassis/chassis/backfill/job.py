@@ -1,4 +1,8 @@
-"""Runs a backfill: check, pause the consumers, count the events, rebuild if requested, handle missing ones, resume."""
+"""Runs a backfill, in which a subscriber handles past events from the publishers' outboxes.
+
+The steps are: check, pause the consumers, count the events, rebuild if requested, handle the missing events, resume.
+A rebuild empties the subscriber's tables and replays all events. A pause's `holder` is the command that took it.
+"""
 
 import time
 from collections import Counter
@@ -27,7 +31,7 @@ from chassis.messaging.publishing.message import body_of
 from chassis.messaging.publishing.outbox import Declared, emitted
 from chassis.timers.scheduling import Schedule
 
-AWAIT_CONSUMERS = "LOCK TABLE inbox IN SHARE MODE"
+AWAIT_CONSUMERS = "LOCK TABLE inbox IN SHARE MODE"  # this lock waits for all running consumer transactions
 COUNT_PARKED = text("SELECT count(*) FROM parked WHERE id = ANY(CAST(:ids AS uuid[]))")
 
 
@@ -35,7 +39,7 @@ class Backfill:
     """One run of the command `backfill`.
 
     `publishers` maps each publisher that has an outbox to its database. `say` receives each line of output.
-    `routes` names the subscriber's routes that write.
+    `routes` names the subscriber's HTTP routes that write to its database.
     """
 
     progress_seconds = 2.0
@@ -76,7 +80,7 @@ class Backfill:
         paused = None if self._options.dry_run else await self.pause()
         async with history.opened(self._consumer.contract, self._publishers, self._options.since) as events:
             try:
-                await self._check_retention()  # a day may have been dropped meanwhile
+                await self._check_retention()  # retention may have dropped a day of events meanwhile
                 survey = await self._survey(events, must_read=must_empty)
                 if paused is None:
                     return 0
@@ -94,7 +98,7 @@ class Backfill:
         return parked
 
     async def pause(self) -> Pause:
-        """Pause the consumers, or take an unfinished backfill over. Returns when their transactions have ended."""
+        """Pause the consumers, or take over an unfinished backfill. Returns once no consumer is in a transaction."""
         async for attempt in self._database.retrying():
             with attempt:
                 async with self._database.transaction("partitions", serializable=False) as transaction:
@@ -126,6 +130,7 @@ class Backfill:
         self._say(f"{self._service} consumes again")
 
     def _check_holder(self, paused: Pause | None) -> None:
+        """Raise `BackfillError` if a plain backfill would take over an unfinished rebuild."""
         if paused and paused.held.holder != BACKFILL and not self._options.rebuild:
             raise BackfillError(f"a {paused.held.holder} is unfinished: resume it with these options, or use --cancel")
 
@@ -137,6 +142,7 @@ class Backfill:
             )
 
     async def _check_retention(self) -> None:
+        """Raise `BackfillError` if retention has deleted outbox or inbox rows that the backfill needs."""
         limits = [
             (await history.complete_since(database, "outbox"), f"{source} has deleted its events")
             for source, database in self._publishers.items()
@@ -158,9 +164,10 @@ class Backfill:
         contract, options = self._consumer.contract, self._options
         if options.since:
             loss = f"what the events before {format_time(options.since)} have written is lost for good"
-            if any(not each.type.endswith(".erasure_reported.v1") for each in contract.publishes):  # its rows stay
+            # Erasure reports do not count, because a rebuild keeps their rows.
+            if any(not each.type.endswith(".erasure_reported.v1") for each in contract.publishes):
                 warning = f"{self._service} publishes events, whose sequences go backwards after --rebuild --since"
-                if not paused or paused.held.holder == BACKFILL:  # else its versions are already deleted
+                if not paused or paused.held.holder == BACKFILL:  # otherwise the tables are already emptied
                     raise BackfillError(f"{warning}: repair its rows with snapshot events (docs/how-to/backfill.md)")
                 self._say(warning)
             if not options.force:
@@ -183,6 +190,7 @@ class Backfill:
         return tables
 
     def _check_overtaken(self, event: Row[Any] | None) -> None:
+        """Raise `BackfillError` for a missing event whose successor was handled, unless the options allow that."""
         if event and not (self._options.late or self._options.rebuild):
             raise BackfillError(
                 f"{self._service} lacks {event.type} of {event.subject}, but has handled a later event of that subject:"
@@ -190,6 +198,7 @@ class Backfill:
             )
 
     async def _survey(self, events: History, *, must_read: bool) -> Survey:
+        """Count the events by state. With `must_read`, also check that each event to replay can be parsed."""
         survey, complete_from = Survey(), await self._inbox_complete_from()
         async for batch in self._scan(events, "counting"):
             survey.add(batch)
@@ -200,11 +209,14 @@ class Backfill:
         return survey
 
     async def _inbox_complete_from(self) -> UUID:
-        """Return the smallest event id from which on the inbox is complete."""
+        """Return the event id from which the inbox is complete."""
         return first_id(await history.complete_since(self._database, "inbox"))
 
     async def _prepare(self, paused: Pause, survey: Survey, tables: list[str]) -> Pause:
-        """Withdraw parked events, and empty `tables`. The same commit renames the holder, so they are emptied once."""
+        """Withdraw parked events so that they are delivered again, and empty `tables`.
+
+        The same transaction changes the pause's holder, so that a resumed run does not empty the tables again.
+        """
         async with self._database.transaction("parking") as transaction:
             await pause.require(transaction, paused)
             subjects = survey.parked if tables else survey.blocked
@@ -216,7 +228,7 @@ class Backfill:
             return await pause.take(transaction, self._name)
 
     async def _replay(self, events: History, survey: Survey, paused: Pause) -> None:
-        """Replay the events that were handled before. This comes first, because missing events may depend on them."""
+        """Replay the previously handled events. Do this before `_handle`, because missing events may depend on them."""
         complete_from, count = await self._inbox_complete_from(), 0
         async for batch in self._scan(events, "replaying", survey):
             due = await self._envelopes(_to_replay(batch, complete_from, paused.since))
@@ -225,6 +237,7 @@ class Backfill:
         self._say(f"{count} events replayed; suppressed: {self._take_outputs()}")
 
     async def _handle(self, events: History, survey: Survey, paused: Pause) -> int:
+        """Handle the missing events, and return the number of past events that are parked."""
         processor, count, parked = Processor(self._consumer, self._database), 0, 0
         async for batch in self._scan(events, "backfilling", survey):
             self._check_overtaken(next((event for event, found in batch if found.state == "overtaken"), None))
@@ -232,7 +245,7 @@ class Backfill:
             await processor.process(due)
             count += len(due)
             if self._options.late:
-                late = [  # an interrupted run may have handled some without marking them
+                late = [  # includes events that an interrupted run handled but did not mark
                     event.id
                     for event, found in batch
                     if found.state in ("overtaken", "parked") or (found.handled_at and found.handled_at >= paused.since)
@@ -245,6 +258,7 @@ class Backfill:
         return parked
 
     async def _scan(self, events: History, activity: str, survey: Survey | None = None) -> AsyncIterator[Compared]:
+        """Yield each batch of events with their states in the inbox, and report the progress."""
         comparison = Comparison(self._database, in_sequence=bool(survey and survey.is_in_sequence))
         done, reported_at = 0, time.monotonic()
         async for batch in events.batches():
@@ -255,7 +269,7 @@ class Backfill:
                 reported_at = time.monotonic()
 
     async def _envelopes(self, events: Iterable[Row[Any]]) -> list[Envelope]:
-        """Return the events as the broker would deliver them. A malformed one is parked, as by a consumer."""
+        """Return the events as the broker would deliver them. A malformed event is parked, as a consumer would do."""
         envelopes = []
         for event in events:
             body = body_of(event.source, [event])
@@ -271,11 +285,16 @@ class Backfill:
         self._outputs.update(events=len(emitted(changes)), effects=len(changes.state(Requests).all), timers=timers)
 
     def _take_outputs(self) -> str:
+        """Format the counts of what the handlers have produced, and reset the counts."""
         return ", ".join(f"{self._outputs.pop(kind, 0)} {kind}" for kind in ("events", "effects", "timers"))
 
 
 def _to_replay(batch: Compared, complete_from: UUID, emptied_at: datetime | None = None) -> list[Row[Any]]:
-    """Select the events to replay. Overtaken ones count, because a later event may have caused their effects."""
+    """Select the events that a rebuild replays, with their events, effects and timers suppressed.
+
+    Overtaken events (missing, but a later event was handled) are included, because the later event may already have
+    caused their effects. So are events older than `complete_from`, because the inbox cannot tell if they were handled.
+    """
     return [
         event
         for event, found in batch

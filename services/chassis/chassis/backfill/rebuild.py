@@ -1,4 +1,4 @@
-"""Empties a read model, and replays events into it without the events, effects and timers of their handlers."""
+"""Empties a read model and replays events into it, suppressing the events, effects and timers that handlers emit."""
 
 from collections.abc import AsyncIterator, Sequence
 from contextlib import asynccontextmanager
@@ -33,18 +33,19 @@ UNFINISHED_EFFECT = text("""
 HAS_TIMERS = text("SELECT true WHERE to_regclass('timers') IS NOT NULL")
 IS_SIDECAR = text("SELECT true FROM pg_class WHERE relname = 'chassis_intake'")
 PENDING_TIMER = text("SELECT kind FROM timers WHERE NOT kind ^@ 'cron:' LIMIT 1")
+# Deletes the inbox rows from before the rebuild, so that their events no longer count as duplicates.
 FORGET = text("DELETE FROM inbox WHERE id = ANY(CAST(:ids AS uuid[])) AND handled_at < :emptied_at")
 
 
 async def tables_of(database: Database) -> list[str]:
-    """Return all of the service's own tables. If one were kept, a replay would repeat its handlers' writes to it."""
+    """Return all tables of the service but the chassis'. None may be kept, or a replay would write its rows twice."""
     if await database.fetch(IS_SIDECAR):
         raise BackfillError("a sidecar cannot be rebuilt, because the tables are its application's: omit --rebuild")
     return [row.name for row in await database.fetch(ALL_TABLES) if row.name not in CHASSIS_TABLES]
 
 
 async def other_writers(database: Database) -> list[str]:
-    """Return the kinds of code besides event handlers that may have written the tables, as far as is recorded."""
+    """Return which kinds of code, other than event handlers, appear to have written to the tables."""
     return [row[0] for row in await database.fetch(OTHER_WRITERS)]
 
 
@@ -55,7 +56,7 @@ def check_readable(contract: Contract, events: Sequence[Row[Any]]) -> None:
         try:
             envelope = Envelope.parse(body_of(event.source, [event]))
         except MalformedEventError:
-            continue  # it is parked
+            continue  # the backfill will park this event instead of replaying it
         try:
             read(envelope, classes[event.type])
         except MalformedEventError as error:
@@ -67,7 +68,7 @@ def check_readable(contract: Contract, events: Sequence[Row[Any]]) -> None:
 
 
 async def empty(transaction: Transaction, tables: Sequence[str]) -> None:
-    """Delete all rows of the tables, in one statement so that foreign keys hold. A service's role may not truncate."""
+    """Delete all rows, in one statement so that foreign keys hold. The service's role may not use TRUNCATE."""
     fetch = transaction.access.fetch
     if pending := await fetch(UNFINISHED_EFFECT, {}):
         raise BackfillError(
@@ -83,7 +84,7 @@ async def empty(transaction: Transaction, tables: Sequence[str]) -> None:
 
 @asynccontextmanager
 async def deletable(transaction: Transaction, tables: Sequence[str]) -> AsyncIterator[AsyncConnection]:
-    """Yield a connection that can delete all rows of the tables. Raises `BackfillError` if a row policy prevents it."""
+    """Yield a connection that can delete all rows of the tables. Raises `BackfillError` if row security hides rows."""
     try:
         async with all_rows(transaction, tables, "DELETE") as connection:
             yield connection
@@ -92,9 +93,9 @@ async def deletable(transaction: Transaction, tables: Sequence[str]) -> AsyncIte
 
 
 async def replay(database: Database, consumer: Consumer, envelopes: Sequence[Envelope], emptied_at: datetime) -> None:
-    """Handle each event once after `emptied_at`. Its inbox row is replaced, so a redelivery stays a duplicate.
+    """Handle each event exactly once after `emptied_at`. Each gets a new inbox row, so redeliveries are still ignored.
 
-    Raises `BackfillError` at the first event that fails. It is not parked, because a retry would repeat its effects.
+    Raises `BackfillError` at the first failure. The event is not parked, because a retry would not suppress effects.
     """
 
     async def commit(batch: Sequence[Envelope], progress: Progress) -> None:

@@ -1,4 +1,4 @@
-"""Finds a service's routes that write, by inspecting its code: a request may leave no trace in the database."""
+"""Finds a service's routes that write. It inspects the code, because a request may leave no trace in the database."""
 
 import importlib
 import pkgutil
@@ -11,6 +11,7 @@ from fastapi.routing import APIRoute, iter_route_contexts
 
 from chassis.http.dependencies import is_query
 
+# Modules that are not imported here, because importing them has side effects.
 NOT_IMPORTED = {"app", "__main__", "migrations"}
 DECORATOR = re.compile(r"(\s*)@[\w.]+\.(?:post|put|patch|delete|api_route)\(")
 
@@ -30,7 +31,7 @@ def writing(service: str) -> list[str]:
 
 
 def _in_source(service: str) -> Iterator[str]:
-    """Yield `file:line` of the routes that are only created at startup: in `app.py`, or inside a function."""
+    """Yield `file:line` of the routes that importing cannot find: those in `app.py`, or inside a function."""
     for file in sorted(Path(importlib.import_module(service).__path__[0]).rglob("*.py")):
         for number, line in enumerate(file.read_text(encoding="utf-8", errors="replace").splitlines(), 1):
             if (found := DECORATOR.match(line)) and (found[1] or file.stem in NOT_IMPORTED):
@@ -42,6 +43,6 @@ def _routers(service: str) -> Iterator[APIRouter]:
         if NOT_IMPORTED.isdisjoint(found.name.split(".")[1:]):
             try:
                 module = importlib.import_module(found.name)
-            except ImportError:  # it needs a development package, so the running service does not use it
+            except ImportError:  # the module needs a development package, so the running service cannot use it
                 continue
             yield from [each for each in vars(module).values() if isinstance(each, APIRouter)]

@@ -1,4 +1,4 @@
-"""Compares past events with the subscriber's inbox."""
+"""Compares past events with the subscriber's inbox, to find those that a backfill must deliver."""
 
 from collections import Counter, defaultdict
 from collections.abc import Sequence
@@ -10,7 +10,7 @@ from sqlalchemy import Row, text
 
 from chassis.data import Database
 
-# `OFFSET 0` keeps each lookup on its index.
+# `OFFSET 0` stops the planner from turning the subqueries into joins, so that each lookup uses its index.
 RECEIVED = text("""
     SELECT received.handled_at, received.source ~ '/dropped$' AS dropped,
            EXISTS (SELECT FROM parked WHERE parked.id = event.id OFFSET 0) AS parked,
@@ -19,14 +19,15 @@ RECEIVED = text("""
     LEFT JOIN LATERAL (SELECT handled_at, source FROM inbox WHERE inbox.id = event.id OFFSET 0) AS received ON true
     ORDER BY n
 """)
-# A parked event has overtaken nothing, because it has not taken effect.
+# The latest handled sequence of each subject (aggregate id). Parked events do not count: they have not taken effect.
 LATEST = text("""
     SELECT source, subject, (
         SELECT coalesce(max(sequence), 0) FROM inbox WHERE (subject, source) = (stream.subject, stream.source)
           AND NOT EXISTS (SELECT FROM parked WHERE parked.id = inbox.id OFFSET 0)) AS sequence
     FROM unnest(CAST(:sources AS text[]), CAST(:subjects AS uuid[])) AS stream (source, subject)
 """)
-# Event order is checked per source. A separate source keeps an event that `--late` accepted from counting as a fault.
+# Gives the events that `--late` accepted a separate source. `verify` checks event sequences per source, and would
+# otherwise report these events as a violation.
 MARK_LATE = text("""
     UPDATE inbox SET source = 'late:' || source
     WHERE id = ANY(CAST(:ids AS uuid[])) AND EXISTS (
@@ -36,11 +37,11 @@ MARK_LATE = text("""
 
 
 class Found(NamedTuple):
-    """A past event's state in the subscriber. An `overtaken` one is missing, but a later one was handled."""
+    """A past event's state in the subscriber. `overtaken` means missing, although a later event has been handled."""
 
     state: Literal["missing", "handled", "parked", "overtaken"]
-    handled_at: datetime | None  # a dropped event counts as handled, but has no time
-    quarantined: bool
+    handled_at: datetime | None  # `None` also for an event that an operator dropped, which counts as handled
+    quarantined: bool  # whether the subject's events are held back behind a parked event
 
 
 Compared = list[tuple[Row[Any], Found]]
@@ -49,8 +50,8 @@ Compared = list[tuple[Row[Any], Found]]
 class Comparison:
     """Compares batches of events with the inbox, during one pass over the history.
 
-    Each subject's latest handled sequence is cached, because its lookup reads all its events. The pass keeps the order,
-    so the cache stays valid. `in_sequence` means that no event is overtaken, and skips the lookup.
+    Each subject's latest handled sequence is cached, because the lookup reads all of the subject's events. Events come
+    in sequence, so the cache stays valid. Pass `in_sequence` if no event can be overtaken, to skip the lookup.
     """
 
     cached_subjects = 2000
@@ -82,12 +83,12 @@ class Comparison:
 
 
 class Survey:
-    """Counts the past events by state. `blocked` holds the quarantined subjects that lack an event."""
+    """Counts the past events by state. `blocked` holds the quarantined subjects that have a missing event."""
 
     def __init__(self) -> None:
         self.counts: Counter[str] = Counter()
         self.first_overtaken: Row[Any] | None = None
-        self.parked: defaultdict[UUID, list[UUID]] = defaultdict(list)  # by subject
+        self.parked: defaultdict[UUID, list[UUID]] = defaultdict(list)  # event ids, by subject
         self.blocked: set[UUID] = set()
 
     def add(self, compared: Compared) -> None:
@@ -102,7 +103,7 @@ class Survey:
 
     @property
     def is_in_sequence(self) -> bool:
-        """Whether no later pass can find an overtaken event. Retries of a parked event may still cause one."""
+        """Whether later passes will find no overtaken event. A retried parked event could overtake a missing event."""
         return not (self.counts["overtaken"] or self.counts["parked"])
 
     def __str__(self) -> str:

@@ -1,7 +1,7 @@
-"""Withdraws parked events, so that a backfill delivers them again after the earlier events of their subjects.
+"""Withdraws parked (dead-lettered) events, so that a backfill redelivers them after their aggregates' earlier events.
 
-The outbox may drop an event before the backfill reaches it. So the event's row stays in `parked` until the pause ends.
-It gets another id and no subject, so that it blocks nothing.
+Retention may drop an event from the outbox before the backfill reaches the event. So its row stays in `parked` as a
+copy until the backfill ends. The row gets a new id and no subject (aggregate id), so that it blocks no other event.
 """
 
 from collections.abc import Collection, Mapping
@@ -34,20 +34,20 @@ DISCARD = text("DELETE FROM parked WHERE id = :id")
 
 
 async def withdraw(transaction: Transaction, by_subject: Mapping[UUID, Collection[UUID]]) -> None:
-    """Make these parked events count as missing."""
+    """Make these parked events count as missing, and lift the quarantine of their subjects."""
     ids = [id_ for each in by_subject.values() for id_ in each]
     await transaction.access.fetch(WITHDRAW, {"ids": ids, "lethal": POISON_REASON, "reason": REASON})
     await lift(transaction, by_subject)
 
 
 async def restore(database: Database, consumer: Consumer) -> int:
-    """Park the withdrawn events again that the backfill has not delivered, and return their number."""
+    """Re-park the withdrawn events that the backfill has not delivered, and return their number."""
     processor, count = Processor(consumer, database), 0
     for row in await database.fetch(WITHDRAWN, {"reason": REASON}):
         try:
             envelope = Envelope.parse(row.body)
         except MalformedEventError:
-            count += 1  # it stays without a subject, as every malformed event does
+            count += 1  # the row stays parked without a subject, like any malformed event
             continue
         if not await database.fetch(IS_RECEIVED, {"id": envelope.id}):
             await processor.park(envelope, "was parked before a backfill, which has not reached it")

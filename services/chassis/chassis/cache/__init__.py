@@ -1,7 +1,7 @@
 """Cache-aside in Redis. Without Redis, reads are slower but correct.
 
-Declare `CachedRows`, add the part `Cache`, read with `cached()`, and call `invalidate()` for each change. See
-docs/concepts/consistency.md.
+Declare `CachedRows`, add `Cache` to the service's parts, read with `cached()`, and call `invalidate()` for each change.
+See docs/concepts/consistency.md.
 """
 
 from chassis.cache.cache import CachedRows, CacheReader, Row

@@ -1,12 +1,11 @@
-"""A Bloom filter in Redis, which excludes keys that do not exist without a query to the database.
+"""A Bloom filter in Redis, which rules out keys that do not exist, and so saves a database query.
 
-It never excludes an existing key, except between a row's commit and the key's addition by `part.Announcer`. Readers
-with a consistency token therefore skip the filter. Until it is filled, it excludes nothing. With 100,000 keys, 1 in 120
-unknown keys is a false positive (128 KiB, seven bits per key; Bloom, *Space/time trade-offs in hash coding*, 1970).
-1 in 120 unknown keys (128 KiB, seven bits per key; Bloom, *Space/time trade-offs in hash coding*, 1970).
+The filter can wrongly exclude a new key between the row's commit and the moment when `part.Announcer` adds the key.
+Readers with a consistency token therefore skip the filter. An unfilled filter excludes nothing. With 100,000 keys, 1 in
+120 unknown keys is a false positive (128 KiB, seven bits per key; Bloom, *Space/time trade-offs in hash coding*, 1970).
 
-Filling begins with setting a random mark bit. Keys are only added while the mark is set. So if Redis loses the bits
-meanwhile (a restart, an eviction), with keys that were announced, the filter is not marked as filled.
+Redis may lose the bits while `fill` runs (a restart, an eviction). To detect that, `fill` first sets a random mark bit,
+and continues only while that bit is set. So an incomplete filter is never flagged as filled.
 
 The filter expires, and is then filled again. Otherwise it would permanently exclude a key that was inserted without
 `invalidate()`, or that Redis has lost in a failover to an older copy.
@@ -21,10 +20,11 @@ from chassis.cache.redis import Redis, Script
 BITS = 2**20
 HASHES = 7
 FILLED = BITS  # the position of the bit that marks the filter as filled
-MARKS = 2**16  # the number of bits after it, which are for the marks
+MARKS = 2**16  # the number of bits after `FILLED`, from which `fill` picks its mark bit
 KEYS_PER_STEP = 500
 TTL_SECONDS = 600
 
+# Sets the bits ARGV[2..]. If ARGV[1] names a mark bit that is not set, it sets nothing and returns 0.
 SET = Script("""
     if ARGV[1] ~= '' and redis.call('GETBIT', KEYS[1], ARGV[1]) == 0 then return 0 end
     for i = 2, #ARGV do redis.call('SETBIT', KEYS[1], ARGV[i], 1) end
@@ -33,7 +33,7 @@ SET = Script("""
 
 
 class Bloom:
-    """The filter of one cache. All methods raise `RedisAwayError`."""
+    """The filter of one cache. All methods may raise `RedisAwayError`."""
 
     def __init__(self, redis: Redis, name: str) -> None:
         self._redis = redis
@@ -44,7 +44,7 @@ class Bloom:
         """Return whether the key may exist, or `None` if the filter is not filled."""
         bits: list[tuple[str, int | str]] = [("u1", bit) for bit in (FILLED, *_bits(key))]
         filled, *found = await self._redis.call(lambda client: client.bitfield_ro(self._bits, *bits[0], items=bits[1:]))
-        if filled and not self._expires:  # an earlier release may have filled it, without an expiry
+        if filled and not self._expires:  # an earlier release may have filled the filter without setting an expiry
             self._expires = True
             await self._redis.call(lambda client: client.expire(self._bits, TTL_SECONDS, nx=True))
         return all(found) if filled else None

@@ -3,10 +3,9 @@
 Without Redis, reads are slower but correct. A reader with a consistency token never gets data older than its token.
 Other readers may get data that is some milliseconds old, until the entry is invalidated.
 
-Three rules ensure this. An entry is only replaced by a newer one (`entries`). If a load returns a row that is older
-than an announced version, because the replica lags behind, it is repeated on the primary. Concurrent reads of a key
-share one lookup and one load within the process (*single flight*), but not with a reader whose token needs a later
-position.
+Three mechanisms ensure this. An entry is only replaced by a newer entry (see `entries.py`). If a lagging replica
+returns a row that is older than the last invalidation, the load is repeated on the primary. Concurrent reads of a key
+in one process share one lookup and one load (*single flight*), unless a reader's token needs a later WAL position.
 """
 
 import asyncio
@@ -39,10 +38,10 @@ class CachedRows:
     """Declares a cache: its `name`, and how its rows are read from the database.
 
     `load(query, key)` returns one `Row`, or `None` if the key does not exist. `keys(query)` lists all existing keys.
-    They fill a Bloom filter, so that most requests for unknown keys need no query.
+    The keys fill a Bloom filter, so that most requests for unknown keys need no query.
 
-    All callers share the entries and the filter, so neither function may depend on a tenant. A service with SQLAlchemy
-    listeners gets a warning at its start, until `is_public` confirms that.
+    All callers share the entries and the filter, so neither function may depend on a tenant. SQLAlchemy listeners may
+    filter by tenant, so a service with listeners gets a warning at startup. Set `is_public` if all may see the rows.
     """
 
     name: str
@@ -53,7 +52,7 @@ class CachedRows:
 
 @dataclass(frozen=True)
 class Lookup:
-    """A row's body, and its source. The WAL was at least at the given position when the row was read."""
+    """A row's body, and where it came from. The body reflects all changes up to the WAL position `position`."""
 
     body: bytes | None
     served_by: ServedBy
@@ -84,7 +83,7 @@ class CacheReader:
         return found.body
 
     async def announce(self, key: str, version: int, timeline: int) -> None:
-        """Invalidate older entries of a changed row. Raises `RedisAwayError`; then it must be called again."""
+        """Invalidate the older entries of a changed row. If this raises `RedisAwayError`, the caller must retry."""
         await self.entries.put_tombstone(key, version, timeline)
         self._lookups.pop(key, None)
         await self.bloom.add(key)
@@ -113,21 +112,23 @@ class CacheReader:
         return await asyncio.shield(lookup)
 
     async def _cannot_exist(self, key: str) -> bool:
+        """Whether the Bloom filter excludes the key. Starts filling the filter if it is not filled."""
         may_exist = await self.bloom.may_contain(key)
         if may_exist is None and (self._filling is None or self._filling.done()):
             self._filling = asyncio.create_task(self._fill())
         return may_exist is False
 
     async def _load_shared(self, key: str, need: Position, *, without_redis: bool) -> Lookup:
-        """Load the row, or wait for a running load whose position is late enough."""
+        """Load the row, or share the result of a running load if that result is new enough for `need`."""
         if need == PRIMARY_ONLY:
-            return await self._load(key, need, without_redis=without_redis)  # a running load may have read older data
+            return await self._load(key, need, without_redis=without_redis)  # do not share: a running load may be stale
         begun_later = False
         while (flight := self._loads.get(key)) is not None and not flight.done():
             found = await asyncio.shield(flight)
             if found.position >= need or (begun_later and found.served_by == "primary"):
                 return found
-            begun_later = True  # any later load from the primary sees all of the caller's writes
+            # The next load starts after this read did. If it runs on the primary, it sees all of the caller's writes.
+            begun_later = True
         flight = asyncio.create_task(self._load(key, need, without_redis=without_redis), name=f"load {self.name}")
         self._loads[key] = flight
         flight.add_done_callback(partial(_remove_finished, self._loads, key))
@@ -141,7 +142,7 @@ class CacheReader:
         try:
             known = await self.entries.get(key)
             if known is not None and known.serves(need):
-                return Lookup(known.body, "cache", known.position)  # another process has stored it meanwhile
+                return Lookup(known.body, "cache", known.position)  # another process has cached the row meanwhile
         except RedisAwayError:
             return await self._load(key, need, without_redis=True)
         entry, served_by = await self._query(key, need)
@@ -168,8 +169,8 @@ class CacheReader:
             row = await self._cached.load(query, key)
         assert reading.served_by is not None
         if reading.served_by == "primary":
-            # A commit that waits for the standby is in the WAL but not yet visible, and its token may have this
-            # position.
+            # Claim one byte less. A commit that waits for the standby is in the WAL but not yet visible, and its token
+            # may have exactly this position. The entry must not satisfy that token.
             position = Position(position.timeline, max(0, position.lsn - 1))
         return Entry(row.version, position, row.body) if row else Entry(0, position), reading.served_by
 
@@ -199,4 +200,4 @@ def _remove_finished(tasks: dict[str, asyncio.Task[Any]], key: str, done: asynci
     if tasks.get(key) is done:
         del tasks[key]
     if not done.cancelled():
-        done.exception()  # marks it as retrieved, because all waiting callers may be cancelled
+        done.exception()  # mark the exception as retrieved, because all waiting callers may have been cancelled

@@ -1,10 +1,10 @@
 """Cache entries in Redis. An entry is only replaced by a newer one.
 
-An entry states that the row had this `version` and body when the WAL was at least at `position`. Without a body, there
-was no such row (version 0). A tombstone has a timeline and a version, and invalidates all older entries.
+An entry holds a row's `version` and body, and the WAL `position` up to which the entry is current. An entry without a
+body (version 0) says that the row does not exist. A tombstone marks a change, and invalidates all older entries.
 
-Entries are compared by timeline first, because a promotion may have discarded changes of the older timeline. In Redis
-an entry is one string, "timeline version lsn body", so that a script can compare entries.
+Entries are compared by Postgres timeline first, because a failover may have discarded changes of the older timeline.
+In Redis an entry is one string, "timeline version lsn body", so that a script can compare entries.
 """
 
 import random
@@ -14,16 +14,16 @@ from typing import Any
 from chassis.cache.redis import Redis, Script
 from chassis.data.consistency import Position
 
-TTL_SECONDS = 60.0  # times 0.8 to 1.2, so that entries that were loaded together do not expire together
+TTL_SECONDS = 60.0  # multiplied by 0.8 to 1.2, so that entries that were loaded together do not expire together
 ABSENT_SECONDS = 10.0  # the TTL for rows that do not exist
-TOMBSTONE_SECONDS = 60  # longer than a replica may lag (replica.MAX_LAG_SECONDS), and than any load takes
-FORMAT = 2  # part of each key, so that releases with another format do not read the entry
+TOMBSTONE_SECONDS = 60  # must exceed the replica's lag (replica.MAX_LAG_SECONDS) and the duration of any load
+FORMAT = 2  # the format's version; it is in each key, so that releases never read another format
 
 VALUE, ABSENT, TOMBSTONE = b"=", b"-", b"x"
 
 # Stores the entry, unless Redis has a newer one, which the script then returns (read repair). Of two entries with the
-# same version, the one with the later position is kept, because it satisfies more tokens. Lua compares numbers as
-# doubles, which are exact up to 2^53: enough for 8 PiB of WAL.
+# same version, the one with the later position is kept, because it satisfies more consistency tokens. Lua compares
+# numbers as doubles, which are exact up to 2^53: enough for 8 PiB of WAL.
 PUT = Script("""
     local old = redis.call('GET', KEYS[1])
     if old then
@@ -56,12 +56,12 @@ class Entry:
 
     @property
     def sort_key(self) -> tuple[int, int]:
-        """Timeline and version, by which entries are compared."""
+        """The timeline and the version, by which entries are compared."""
         return self.position.timeline, self.version
 
     @property
     def text(self) -> bytes:
-        """The last part of the string in Redis."""
+        """The last field of the string in Redis: a marker for the kind of entry, followed by any body."""
         return TOMBSTONE if self.tombstone else ABSENT if self.body is None else VALUE + self.body
 
     @property
@@ -80,7 +80,7 @@ class Entry:
 
 
 class Entries:
-    """The entries of one cache. All methods raise `RedisAwayError`."""
+    """The entries of one cache. All methods may raise `RedisAwayError`."""
 
     def __init__(self, redis: Redis, name: str) -> None:
         self._redis = redis
@@ -91,7 +91,7 @@ class Entries:
         return None if content is None else Entry.parse(content)
 
     async def put(self, key: str, entry: Entry) -> Entry | None:
-        """Store an entry unless there is a newer one, which is returned."""
+        """Store the entry and return `None`. If Redis has a newer entry, return that entry instead."""
         timeline, lsn = entry.position
         args: list[int | bytes] = [timeline, entry.version, lsn, entry.text, entry.ttl_milliseconds]
         newer = await self._redis.run(PUT, [self._prefix + key], args)

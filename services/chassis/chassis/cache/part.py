@@ -1,10 +1,10 @@
-"""The part that caches rows in Redis, and the invalidation of their entries.
+"""`Cache`, the component (part) of a service that caches rows in Redis, and the invalidation of its entries.
 
-A transaction that changes a cached row also writes a row in the table `invalidations`. After the commit, the
-`Announcer` invalidates the cache entry and deletes the row. If the process dies before that, another instance does it.
+A transaction that changes a cached row also writes a record to the table `invalidations`. After the commit, the
+`Announcer` invalidates the cache entry and deletes the record. If the process dies first, another instance does so.
 
-This is the outbox pattern with a separate table. Only the service's cache needs the change, and an outage of Redis must
-not delay the outbox, whose age makes the service shed load.
+This is the outbox pattern, but with a separate table, for two reasons. No other service needs these records. And a
+Redis outage must not delay the real outbox, because the service sheds load when that outbox falls behind.
 """
 
 from collections.abc import Collection, Mapping
@@ -25,22 +25,24 @@ from chassis.runtime import Loop, Looping, Shared
 from chassis.telemetry import get_logger
 from chassis.telemetry.metrics import age_seconds, preset
 
-POLL_SECONDS = 1.0  # finds changes of processes that died before announcing them
+POLL_SECONDS = 1.0  # polling finds the records of processes that died before announcing them
 BATCH = 100
-PROBE = "!probe"  # a key for a tombstone that is older than every entry, and so invalidates nothing
+# The key of a test write to Redis. The write is a tombstone older than every entry, so it invalidates nothing.
+PROBE = "!probe"
 
 INSERT = text("""
     INSERT INTO invalidations (cache, key, version) VALUES (:cache, :key, :version)
     ON CONFLICT (cache, key) DO UPDATE SET version = excluded.version, created_at = excluded.created_at
 """)
-# Rows of unknown caches are left to the release that declares them. The newest come first, because old entries expire.
+# Skips the records of caches that this release does not declare, and the records that have already failed. The newest
+# records come first, because the entries for old records have probably expired anyway.
 PENDING = text(f"""
     SELECT cache, key, version, created_at, {TIMELINE} AS timeline FROM invalidations
     WHERE cache = ANY(CAST(:known AS text[])) AND (cache, key, version) NOT IN (
         SELECT * FROM unnest(CAST(:caches AS text[]), CAST(:keys AS text[]), CAST(:versions AS bigint[])))
     ORDER BY created_at DESC LIMIT :batch
 """)  # noqa: S608  a constant of the code
-# The deletion does not wait for the standby. If a failover loses it, the entry is merely invalidated twice.
+# The deletion does not wait for the standby. If a failover undoes the deletion, the entry is merely invalidated twice.
 DELETE = text("""
     DELETE FROM invalidations AS noted USING set_config('synchronous_commit', 'off', true),
         unnest(CAST(:caches AS text[]), CAST(:keys AS text[]), CAST(:versions AS bigint[]))
@@ -64,20 +66,20 @@ class Invalidated:
 async def invalidate(session: Transaction, cache: str, key: str, version: int) -> None:
     """Invalidate a row's cache entry after the commit, even if the process crashes in between.
 
-    Call it whenever a row is created, changed or deleted, while the transaction holds the row's lock. `cache` is the
-    name of its `CachedRows`, and `version` is the row's new version.
+    Call this whenever a row is created, changed or deleted, while the transaction holds the row's lock. `cache` is the
+    name of the row's `CachedRows`, and `version` is the row's new version.
     """
     await session.execute(INSERT, {"cache": cache, "key": key, "version": version})
     session.state(Invalidated).any = True
 
 
 class Announcer:
-    """Invalidates the cache entries of changed rows. A change that fails while Redis works is retried last."""
+    """Invalidates the cache entries of changed rows. A key that fails while Redis is up is retried after all others."""
 
     def __init__(self, database: Database, caches: Mapping[str, CacheReader]) -> None:
         self._database = database
         self._caches = caches
-        self._failed: dict[tuple[str, str], Row[Any]] = {}  # by cache and key; the next to be retried is the first
+        self._failed: dict[tuple[str, str], Row[Any]] = {}  # by cache and key, in the sequence of their retries
         self.announcing = Loop("announcing to the cache", self.announce, POLL_SECONDS)
         database.listeners.append(self._wake)
 
@@ -86,14 +88,14 @@ class Announcer:
             self.announcing.wake()
 
     async def announce(self) -> bool:
-        """Invalidate a batch of entries, and return whether there may be more. A `RedisAwayError` loses none."""
+        """Invalidate a batch of entries, and return whether there may be more. Records survive a `RedisAwayError`."""
         failed = [*self._failed.values()]
         new = await self._database.poll(PENDING, {"known": list(self._caches), "batch": BATCH, **_columns(failed)})
         changed = {(row.cache, row.key) for row in new}
         announced = []
         for row in [*new, *(row for row in failed if (row.cache, row.key) not in changed)][:BATCH]:
             if not await self._attempt(row):
-                break  # each failure may cost a timeout, and newer changes may be waiting
+                break  # end the batch, because each failure may cost a timeout while newer changes wait
             announced.append(row)
         if announced:
             async with self._database.transaction("announcer", serializable=False) as transaction:
@@ -101,12 +103,14 @@ class Announcer:
         return len(announced) < len(new) or len(announced) == BATCH
 
     async def _attempt(self, row: Row[Any]) -> bool:
-        """Announce one change, and return whether it succeeded. Raises `RedisAwayError` if another key fails, too."""
+        """Announce one change, and return whether that succeeded. Raises `RedisAwayError` if Redis itself is down."""
         cache, before = self._caches[row.cache], self._failed.pop((row.cache, row.key), None)
         try:
             await cache.announce(row.key, row.version, row.timeline)
         except RedisAwayError as error:
-            await cache.entries.put_tombstone(PROBE, 0, 0)  # its success also keeps the circuit breaker closed
+            # Write another key to test Redis. This raises if Redis is down, and otherwise keeps the circuit breaker
+            # closed.
+            await cache.entries.put_tombstone(PROBE, 0, 0)
             self._failed[row.cache, row.key] = row
             if before is None:
                 fields = {"cache": row.cache, "key": row.key, "error": str(error)}

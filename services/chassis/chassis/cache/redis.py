@@ -1,6 +1,6 @@
 """A Redis client whose calls end within a deadline.
 
-Everything in Redis can be restored from elsewhere. So callers catch `RedisAwayError` and go on without it.
+Everything in Redis can be restored from elsewhere. So callers catch `RedisAwayError` and continue without Redis.
 """
 
 import asyncio
@@ -22,7 +22,7 @@ from chassis.runtime import TlsError, TlsSettings, Variables
 from chassis.telemetry import get_logger
 
 CONNECTIONS = 16  # enough, because a command takes a fraction of a millisecond, and Redis runs one at a time
-WAITING = 1024  # calls that may wait for a connection; further ones fail at once
+WAITING = 1024  # this many calls may wait for a connection; further calls fail at once
 T = TypeVar("T")
 
 
@@ -52,7 +52,7 @@ class Script:
     """A Lua script, which Redis executes atomically.
 
     Services may not run arbitrary scripts (`infra/redis/rights`). So `quicksand generate` turns each script into a
-    function that Redis loads at startup. A Redis without that function is sent the script's text.
+    function that Redis loads at startup. If Redis lacks that function, the client sends the script's text.
     """
 
     def __init__(self, lua: str) -> None:
@@ -62,7 +62,7 @@ class Script:
 
 
 class _Credentials(CredentialProvider):
-    """Provides the current password for each new connection. During a rotation, Redis also accepts the old one."""
+    """Provides the current password for each new connection. During a rotation, Redis also accepts the old password."""
 
     def __init__(self, settings: RedisSettings) -> None:
         self._settings = settings
@@ -75,7 +75,7 @@ class _Credentials(CredentialProvider):
 
 
 class _TlsConnection(SSLConnection):
-    """Reuses the settings' TLS context. Building one for each connection would exceed a call's deadline."""
+    """Reuses the settings' TLS context, because building a context for each connection would exceed the deadline."""
 
     def __init__(self, *, settings: RedisSettings, **options: Any) -> None:
         super().__init__(**options)
@@ -88,7 +88,7 @@ class _TlsConnection(SSLConnection):
             try:
                 await super().connect()  # type: ignore[no-untyped-call]  # the library declares no types for it
             except RedisError as error:
-                if "Connection closed by server" in str(error):  # the library has no class for it
+                if "Connection closed by server" in str(error):  # redis-py has no exception class for this case
                     raise ConnectionResetError from error
                 raise
 
@@ -107,7 +107,7 @@ class Redis:
                 host=settings.host,
                 port=settings.port,
                 credential_provider=_Credentials(settings),
-                socket_timeout=None,  # the guard's deadline covers everything
+                socket_timeout=None,  # `self.guard` enforces one deadline for the whole call
                 socket_connect_timeout=None,
                 retry=Retry(NoBackoff(), 0),
                 protocol=2,
@@ -125,13 +125,14 @@ class Redis:
             return await self.guard.call(lambda: command(self._client))
         except (RefusedError, TimeoutError, OSError, RedisError) as error:
             metrics.REDIS_AWAY_TOTAL.inc()
-            if isinstance(error, TlsError) and str(error) != self._logged_error:  # callers catch it without logging
+            # Log TLS errors here, because callers swallow `RedisAwayError`.
+            if isinstance(error, TlsError) and str(error) != self._logged_error:
                 self._logged_error = str(error)
                 get_logger().warning("going on without Redis", error=self._logged_error)
             raise RedisAwayError(f"{type(error).__name__}: {error}") from error
 
     def _close_idle(self, state: State) -> None:
-        """Close idle connections when the breaker opens, because a probe on a stale one would time out."""
+        """Close idle connections when the breaker opens, because its trial call would time out on a stale socket."""
         if state is not State.OPEN:
             return
         self._closing_idle = asyncio.ensure_future(self._client.connection_pool.disconnect(inuse_connections=False))
@@ -142,7 +143,7 @@ class Redis:
         return await self.call(lambda client: _run(client, script, [*keys, *args], len(keys)))
 
     async def close(self) -> None:
-        """Close all connections. `Cache` and `RateLimit` do this when the service stops."""
+        """Close all connections. The cache and the rate limiter call this when the service stops."""
         await self._client.aclose(close_connection_pool=True)
 
 

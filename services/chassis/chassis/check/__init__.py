@@ -1,4 +1,4 @@
-"""Preflight checks of a service's servers, with the service's own settings and privileges.
+"""Preflight checks of the servers that a service needs (Postgres, RabbitMQ, Redis), using the service's credentials.
 
 `python -m chassis check SERVICE` runs them, and changes no data. It prints a shell script: findings are comments, and
 the commands create what is missing. To add checks, give the service a module `needs` with

@@ -32,7 +32,7 @@ async def check(settings: BrokerSettings, contract: Contract, definitions: str =
 async def check_trials(
     settings: BrokerSettings, trials: list[tuple[str, str, VhostCheck]], definitions: str
 ) -> list[Finding]:
-    """Run each check of a list of (vhost, purpose, check), on a connection to its vhost."""
+    """Run each check in `trials`, a list of (vhost, purpose, check), on a new connection to the vhost."""
     server = f"broker {settings.host}:{settings.port}"
 
     def missing(issue: str) -> Finding:
@@ -87,7 +87,8 @@ async def _check_consume(contract: Contract, link: Link) -> str:
             await channel.get_queue(queue)
         except ChannelNotFoundEntity:
             return f"queue '{queue}' is missing"
-    # The broker checks the permission before it looks up the queue. So an absent queue tests it, and loses nothing.
+    # Test the permission to consume on a queue that does not exist, so that no message is taken. This works because the
+    # broker checks the permission before it looks up the queue.
     absent = await channel.get_queue(contract.queue(rights.NO_PARTITION), ensure=False)
     with suppress(ChannelNotFoundEntity):
         await absent.get(fail=False, timeout=None)
@@ -99,7 +100,8 @@ def repair(settings: BrokerSettings, definitions: str) -> str:
     renamed = f" --vhosts {shlex.quote(settings.vhosts)}" if settings.vhosts else ""
     return (
         "# BROKER_API is the URL of the management API. BROKER_ADMIN is an administrator: curl asks for the password.\n"
-        f"{definitions}{renamed} </dev/null |\n"  # a container would read the rest of the script
+        # Or `definitions`, if run in a container, reads the rest of the script.
+        f"{definitions}{renamed} </dev/null |\n"
         """  curl -sS --fail-with-body -u "${BROKER_ADMIN:?}" -H 'Content-Type: application/json' \\\n"""
         '    --data-binary @- "${BROKER_API:?}/api/definitions"'
     )

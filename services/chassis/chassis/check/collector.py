@@ -16,7 +16,8 @@ from chassis.telemetry import log_export, tracing
 EXPORTERS: dict[str, Callable[[str, requests.Session], Any]] = {"traces": tracing.exporter, "logs": log_export.exporter}
 PREFIX = "OTEL_EXPORTER_OTLP"
 FILES = {"ca_file": "CERTIFICATE", "certificate_file": "CLIENT_CERTIFICATE", "key_file": "CLIENT_KEY"}
-OVERRIDING = ("REQUESTS_CA_BUNDLE", "CURL_CA_BUNDLE")  # the exporter's library prefers them to OpenTelemetry's own
+# `requests` prefers these variables to OpenTelemetry's certificate setting.
+OVERRIDING = ("REQUESTS_CA_BUNDLE", "CURL_CA_BUNDLE")
 
 
 class _Settings(TlsSettings):
@@ -30,7 +31,7 @@ class _StatusError(Exception):
 
 
 class _Session(requests.Session):
-    """Keeps the cause of a failure. The exporter only logs it, after retrying until its timeout."""
+    """Records the cause of a failure, because the exporter would only log the cause, and retry until its timeout."""
 
     failure: Exception | None = None
 
@@ -40,10 +41,10 @@ class _Session(requests.Session):
         except (OSError, ValueError) as error:
             self.failure = error
         else:
-            if response.status_code < HTTPStatus.MULTIPLE_CHOICES:  # the exporter follows no redirect
+            if response.status_code < HTTPStatus.MULTIPLE_CHOICES:  # a redirect counts as a failure
                 return response
             self.failure = _StatusError(response.status_code)
-        raise RuntimeError("the export has failed")  # unlike a connection error, the exporter does not retry this
+        raise RuntimeError("the export has failed")  # the exporter would retry a connection error, but not this error
 
 
 async def check(signal: str, endpoint: str) -> list[Finding]:

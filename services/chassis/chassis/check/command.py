@@ -13,7 +13,10 @@ from chassis.service import ServiceSettings, SidecarSettings
 
 
 def run(service: str, definitions: str | None = None) -> int:
-    """Run the checks. Returns 1 if something is missing. The command `definitions` prints the broker's topology."""
+    """Run the checks, and return 1 if something is missing, else 0.
+
+    `definitions` is a shell command that prints the broker's topology. The printed repair script uses that command.
+    """
     settings = importlib.import_module(f"{service}.settings").Settings.load()
     for library in ("aiormq", "opentelemetry"):  # their logs would duplicate the findings
         logging.getLogger(library).setLevel(logging.CRITICAL)
@@ -31,14 +34,14 @@ async def _findings(service: str, settings: ServiceSettings, definitions: str) -
         postgres = database.check(service, settings.database)
     checks = [postgres, broker.check(settings.broker, contract, definitions)]
     if group := getattr(settings, "redis", None):
-        from chassis.check import redis  # noqa: PLC0415  its client is an extra, which not every service has
+        from chassis.check import redis  # noqa: PLC0415  redis-py is an optional dependency
 
         checks.append(redis.check(service, group))
     if settings.token.issuer:
         checks.append(issuer.check(settings.token, production=settings.environment == "production"))
     endpoints = {"traces": settings.otlp_endpoint, "logs": settings.otlp_logs_endpoint}
     if any(endpoints.values()):
-        from chassis.check import collector  # noqa: PLC0415  it needs the extra for tracing
+        from chassis.check import collector  # noqa: PLC0415  needs the optional tracing packages
 
         checks += [collector.check(signal, endpoint) for signal, endpoint in endpoints.items() if endpoint]
     if importlib.util.find_spec(f"{service}.needs"):

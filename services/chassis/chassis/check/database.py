@@ -23,7 +23,8 @@ from chassis.schema import branches, chassis_migrations, drift, migrations, name
 
 Session: TypeAlias = "asyncpg.Connection[Any]"
 
-# Returns a message for each thing that the service's role or the owner lacks. $1 is the owner, and $2 the schema.
+# Returns a message for each missing privilege of the service's two roles: the current user, which the service runs as,
+# and the owner ($1), which runs the migrations. $2 is the schema.
 PROBLEMS = """
     WITH owner AS (SELECT oid, rolcanlogin FROM pg_roles WHERE rolname = $1),
     home AS (SELECT oid FROM pg_namespace WHERE nspname = $2),
@@ -60,7 +61,7 @@ PROBLEMS = """
     WHERE pronamespace = home.oid AND proowner = owner.oid AND NOT has_function_privilege(pg_proc.oid, 'EXECUTE')
     HAVING count(*) > 0
 """
-# Returns a message for each thing that a read-only role lacks. $1 is the owner.
+# Returns a message for each privilege that a read-only role lacks. $1 is the role that owns the tables.
 READER_PROBLEMS = """
     SELECT format('%s may not use schema public', current_user) WHERE NOT has_schema_privilege('public', 'USAGE')
     UNION ALL
@@ -87,10 +88,10 @@ CONNECTION_LIMIT = """
                  (SELECT nullif(datconnlimit, -1) FROM pg_database WHERE datname = current_database()),
                  CAST(current_setting('max_connections') AS integer))
 """
-REPLAYED = "SELECT pg_last_wal_replay_lsn() - '0/0'"  # the service's own statement needs the migrated schema
+REPLAYED = "SELECT pg_last_wal_replay_lsn() - '0/0'"  # the replica's WAL position; works before any migration has run
 WITHOUT_POSITIONS = "reads after a write go to the primary"
-# Amazon Aurora rejects the WAL functions, so these stubs replace them: position 0 gives no consistency token, and the
-# timeline is always 1. They shadow the functions through the search path, because released migrations call them, too.
+# Amazon Aurora rejects the WAL functions, so stubs replace them. The stubs give timeline 1 and position 0, which turns
+# off consistency tokens. They shadow the real functions through the search path, because migrations call those too.
 NO_WAL = "no_wal_positions"
 WAL_STUBS = {
     "pg_current_wal_lsn() RETURNS pg_lsn": "CAST('0/0' AS pg_lsn)",
@@ -143,6 +144,7 @@ async def _run(checks: "list[_Check]") -> list[Finding]:
 
 
 async def _applied(session: Session, statement: str) -> list[tuple[str, Any]]:
+    """Fetch pairs from a table of the migration history. Return [] if the table does not exist yet."""
     try:
         return [(row[0], row[1]) for row in await session.fetch(statement)]
     except asyncpg.UndefinedTableError:
@@ -150,6 +152,8 @@ async def _applied(session: Session, statement: str) -> list[tuple[str, Any]]:
 
 
 class _Check:
+    """Checks one Postgres node. After `run`, `primary` says whether the node is the primary."""
+
     def __init__(self, service: str, settings: DatabaseSettings, connector: Connector, node: Node) -> None:
         self._service = service
         self._settings = settings
@@ -213,7 +217,7 @@ class _Check:
         return [*(row[0] for row in rows), *await self._wrong_settings(session)]
 
     async def _check_wal_positions(self, session: Session) -> Finding | None:
-        """Check that the node reports its timeline and WAL position. The service reads both after each command."""
+        """Check that the node reports its timeline and WAL position, which the service reads after each write."""
         try:
             await session.fetchrow(STATE)
             lsn = (await written(session)).lsn if self.primary else await session.fetchval(REPLAYED)
@@ -241,7 +245,7 @@ class _Check:
         except POOLER_ERRORS:
             return True
         except (asyncpg.InterfaceError, asyncpg.ConnectionDoesNotExistError) as error:
-            if "pooling mode" in str(error):  # it has closed the connection, too
+            if "pooling mode" in str(error):  # the pooler has rejected the transaction and closed the connection
                 return True
             raise
 
@@ -268,6 +272,7 @@ class _Check:
         return Finding(ok=True, sentence=f"both roles have their privileges in {self._settings.name}, and {state}")
 
     def _repairable(self, problem: str) -> Finding:
+        """Return a failed finding, together with the SQL that fixes the problem."""
         return Finding(ok=False, sentence=f"{problem}: run the SQL below", repair=self._repair())
 
     def _repair(self) -> str:
@@ -294,7 +299,8 @@ class _SidecarCheck(_Check):
 
     async def _check_wal_positions(self, session: Session) -> Finding | None:
         finding = await super()._check_wal_positions(session)
-        if finding and finding.repair:  # the stubs would put `public` first in the search path
+        # Offer no WAL stubs to a sidecar, because they would put `public` first in its search path.
+        if finding and finding.repair:
             return Finding(ok=False, sentence=f"{self._server} does not report WAL positions: set wal_level = logical")
         return finding
 
@@ -320,7 +326,7 @@ class _ReaderCheck(_Check):
             yield Finding(ok=True, sentence=sentence)
 
     def _repair(self) -> str:
-        """Return the command that creates the reader. The service's own repair, which creates the owner, runs first."""
+        """Return the command that creates the read-only role. It must run after `repair` has created the owner."""
         settings = self._settings
         owner, reader, database = map(psql.name, (settings.owner_of(self._service), settings.user, settings.name))
         statements = [
@@ -359,7 +365,7 @@ def repair(service: str, settings: DatabaseSettings) -> str:
         ),
         f"\\connect {database}",
         f"GRANT CONNECT ON DATABASE {database} TO {owner}, {app};",
-        # A database of another owner may have other users, who would be locked out.
+        # Revoke public access only if our role owns the database, because a shared database may have other users.
         psql.unless(
             f"{DATABASE_OWNER} <> {psql.text(roles['owner'])}",
             f"REVOKE ALL ON DATABASE {database} FROM PUBLIC",

@@ -11,7 +11,7 @@ TIMEOUT_SECONDS = 10.0  # the timeout for one server
 
 @dataclass(frozen=True)
 class Finding:
-    """The result of one check. `sentence` is its message, and `repair` an idempotent shell command that fixes it."""
+    """The result of one check. `sentence` is the message. `repair` is an idempotent command that fixes a failure."""
 
     ok: bool
     sentence: str
@@ -32,7 +32,7 @@ def tls_label(settings: TlsSettings) -> str:
 
 
 def lines(service: str, findings: Sequence[Finding]) -> Iterator[str]:
-    """Yield a shell script. A message may quote a server, so it is kept to one line: a second one would be run."""
+    """Yield a shell script. Each message is forced onto one comment line, so that a server's text is never run."""
     for finding in findings:
         yield f"# {'ok' if finding.ok else 'MISSING':<8}{service}: {printable(' '.join(finding.sentence.split()))}"
     for repair in dict.fromkeys(finding.repair for finding in findings if finding.repair):

@@ -1,13 +1,14 @@
-"""Builds the parts of a repair script for psql. Paths of password files are relative to `SECRETS`."""
+"""Builds the pieces of a psql script that creates roles. Password files are relative to the directory `$SECRETS`."""
 
 import re
 from collections.abc import Iterable
 
-# A frozen process must not keep its locks, and no statement may wait long for a lock.
+# Timeouts for a service's roles, so that a frozen process loses its locks, and no statement waits long for a lock.
 TIME_LIMITS = {"idle_in_transaction_session_timeout": "10s", "lock_timeout": "5s"}
 
 
 def login(role: str, file: str) -> list[str]:
+    """Return psql lines that create the role if it is missing, and set its password from the file."""
     return [create_role(role), *password(role, file)]
 
 
@@ -16,6 +17,7 @@ def create_role(role: str) -> str:
 
 
 def password(role: str, file: str) -> list[str]:
+    """Return psql lines that let the role log in, with the password in the file."""
     return [
         f"""\\set password `head -n 1 "$SECRETS/{file}" | tr -d '\\r\\n'`""",
         f"ALTER ROLE {name(role)} LOGIN PASSWORD :'password';",
@@ -23,12 +25,16 @@ def password(role: str, file: str) -> list[str]:
 
 
 def member_of(role: str) -> str:
-    """Return SQL to join the role. `GRANT .. TO CURRENT_USER` would restart Supabase with supautils before 3.2.3."""
+    """Return SQL that makes the current user a member of the role.
+
+    The SQL avoids `GRANT .. TO CURRENT_USER`, which restarts a Supabase server with supautils before 3.2.3.
+    """
     grant = f"format('GRANT %I TO %I', {text(role)}, current_user)"
     return f"SELECT {grant} WHERE NOT pg_has_role({text(role)}, 'USAGE') \\gexec"
 
 
 def command(service: str, files: Iterable[str], statements: list[str]) -> str:
+    """Return a shell command that runs the statements in psql as an administrator. `files` are the password files."""
     own = "POSTGRES_ADMIN_" + re.sub("[^A-Z0-9]", "_", service.upper())
     url = f"${{{own}:-${{POSTGRES_ADMIN:?}}}}"
     return "\n".join(
@@ -36,7 +42,7 @@ def command(service: str, files: Iterable[str], statements: list[str]) -> str:
             "# POSTGRES_ADMIN is the URL of a role with CREATEROLE and CREATEDB. SECRETS is the passwords' directory.",
             f"# If this service has a separate Postgres server, set {own} to such a URL there.",
             f"""SECRETS="${{SECRETS:?}}" psql "{url}" -X -q -v ON_ERROR_STOP=1 <<'SQL'""",
-            # Without this check, a missing file would remove a role's password.
+            # Check the files first, because a missing file would clear a role's password.
             *map(needs_file, files),
             *statements,
             "SQL",
@@ -45,6 +51,7 @@ def command(service: str, files: Iterable[str], statements: list[str]) -> str:
 
 
 def needs_file(file: str) -> str:
+    """Return psql lines that stop the script if the password file is missing or empty."""
     path = f"$SECRETS/{file}"
     return (
         f'\\set there `test -s "{path}" && echo true || echo false`\n'
@@ -53,12 +60,15 @@ def needs_file(file: str) -> str:
 
 
 def unless(condition: str, statement: str) -> str:
+    """Return a psql line that runs the statement only if the condition is false."""
     return f"SELECT {text(statement)} WHERE NOT ({condition}) \\gexec"
 
 
 def name(name: str) -> str:
+    """Quote an SQL identifier."""
     return '"' + name.replace('"', '""') + '"'
 
 
 def text(text: str) -> str:
+    """Quote an SQL string literal."""
     return "'" + text.replace("'", "''") + "'"

@@ -19,11 +19,11 @@ from chassis.check.findings import Finding, tls_label, unreachable
 from chassis.overload.rate_limit import take_shared
 from chassis.runtime import tls
 
-# The ACL of the stack's own Redis, plus EVAL and EVALSHA, because an external Redis lacks our functions.
+# The ACL of the bundled Redis, plus EVAL and EVALSHA, because an external Redis lacks our preloaded Lua functions.
 RIGHTS = "+@read +@write +fcall +@connection +time -@dangerous -scan -randomkey +eval +evalsha"
-CLUSTERED = (ClusterCrossSlotError, ClusterDownError, AskError)  # MOVED is a kind of ASK
+CLUSTERED = (ClusterCrossSlotError, ClusterDownError, AskError)  # `AskError` also covers MOVED replies
 MAX_WAIT_SECONDS = 3.0
-TRIES = 5  # to meet the service's timeout, because this process may be slow itself
+TRIES = 5  # attempts to meet the service's timeout; one slow attempt may be this process's own fault
 
 
 async def check(service: str, settings: RedisSettings) -> list[Finding]:
@@ -59,11 +59,12 @@ async def _failure(service: str, server: str, settings: RedisSettings, cause: Ba
 
 
 async def _probe(settings: RedisSettings) -> None:
-    """Read as the cache does, and write as the rate limiter does. The two test buckets expire after a second."""
+    """Read as the cache does, and write as the rate limiter does. The two written keys expire after a second."""
     redis, caller = Redis(settings), f"check-{uuid4()}"
     try:
         await redis.call(lambda client: client.get(f"{redis.prefix}:{caller}"))
-        # Names that differ in one character are never in the same hash slot of a cluster.
+        # Write two keys in different hash slots, so that a Redis Cluster fails the check. Names that differ in one
+        # character are never in the same slot.
         await take_shared(redis, 1, 1, {f"{caller}-a": 0, f"{caller}-b": 0})
     finally:
         with suppress(OSError):

@@ -1,4 +1,4 @@
-"""Checks what a sidecar and its application need in their database, and writes the script that creates it."""
+"""Checks a sidecar's roles, schema and privileges in its application's database, and writes their setup script."""
 
 import re
 from collections.abc import Iterator
@@ -12,10 +12,10 @@ from chassis.data.driver.pool import PLANNER
 from chassis.schema import migrations, sidecar_grants
 from chassis.schema.namespace import application_reads, application_tables, sidecar_role, sidecar_schema
 
-# The application's database may have other defaults.
+# Settings for the sidecar's roles. They are set explicitly, because the application's database may have other defaults.
 SESSION = psql.TIME_LIMITS | {"default_transaction_isolation": "read committed", "timezone": "UTC"}
 SESSION |= {"synchronous_commit": "on"}
-# $1 is the schema, and $2 the application's role.
+# Returns a message for each problem. $1 is the sidecar's schema, and $2 the application's role.
 PROBLEMS = """
     SELECT format('the schema %s is missing, or not first in the search_path of %s', $1::text, current_user)
     WHERE current_schema() IS DISTINCT FROM $1
@@ -37,12 +37,13 @@ HIDES_ROWS = """
         SELECT FROM pg_policy, unnest(polroles) AS role
         WHERE polrelid = to_regclass($1) AND polpermissive AND role <> 0 AND pg_has_role(role, 'USAGE'))
 """
-# A subscriber of this would stop at the first row of a table that it lacks, and its slot would fill the disk.
+# Finds logical replication of all tables, which would include the sidecar's. The receiving database lacks those tables,
+# so replication would stop, and the replication slot would fill the disk.
 PUBLISHES_ALL = "SELECT pubname FROM pg_publication WHERE puballtables"
 ALL_TABLES_ADVICE = (
     "a publication FOR ALL TABLES would replicate the sidecar's tables: recreate it FOR TABLES IN SCHEMA public"
 )
-THIS_HOST = re.compile(r"localhost|127(\.\d+){3}|\[?::1\]?|host\.docker\.internal|/.*")  # or a socket
+THIS_HOST = re.compile(r"localhost|127(\.\d+){3}|\[?::1\]?|host\.docker\.internal|/.*")  # `/.*` is a Unix socket
 UNREADABLE = """
     SELECT true FROM pg_class JOIN pg_namespace ON pg_namespace.oid = relnamespace
     WHERE nspname = $1 AND relkind IN ('r', 'p', 'S') AND NOT has_table_privilege($2::name, pg_class.oid, 'SELECT')
@@ -57,11 +58,11 @@ OTHER_ENVIRONMENT = (
     " with {2}_QS_DATABASE_OWNER={1}_staging_owner and {2}_QS_DATABASE_USER={1}_staging_app, or replace the other one"
     " with quicksand sidecar-sql {1} --take-over"
 )
-# For a role of version 1.3, whose comment names no database.
+# Whether a role may connect only to other databases. Needed for roles of version 1.3, whose comment names no database.
 CONNECTS_ONLY_ELSEWHERE = """(SELECT NOT bool_or(datname = current_database())
     FROM pg_database, aclexplode(datacl) WHERE grantee = pg_roles.oid)"""
 FOREIGN_SCHEMA = "SELECT FROM pg_namespace WHERE nspname = '{}' AND pg_get_userbyid(nspowner) <> {}"
-# After a restore without privileges, every role could call the functions that run as the owner.
+# Revokes public access to the SECURITY DEFINER functions, which a restore without privileges opens to every role.
 REVOKE_EXECUTE = """SELECT format('REVOKE ALL ON ROUTINE %s FROM PUBLIC', CAST(oid AS regprocedure)) FROM pg_proc
 WHERE pronamespace = CAST('{schema}' AS regnamespace) AND prosecdef AND proowner = CAST({owner} AS regrole)
   AND has_function_privilege('public', oid, 'EXECUTE') \\gexec"""
@@ -70,6 +71,7 @@ WHERE pronamespace = CAST('{schema}' AS regnamespace) AND proname IN ('emit_even
 
 
 async def lacks(session: "asyncpg.Connection[Any]", service: str, application_role: str) -> list[str]:
+    """Return the missing roles, tables and privileges. Unlike `obstacles`, running `script` is the remedy for these."""
     found = [row[0] for row in await session.fetch(PROBLEMS, sidecar_schema(service), application_role)]
     for table, privilege in sidecar_grants.needed(service):
         if (granted := await session.fetchval(HAS_PRIVILEGE, table, privilege)) is None:
@@ -80,7 +82,7 @@ async def lacks(session: "asyncpg.Connection[Any]", service: str, application_ro
 
 
 async def obstacles(session: "asyncpg.Connection[Any]", service: str, role: str) -> list[str]:
-    """Return the problems that only the application's owners may fix. The script does not repair them."""
+    """Return the problems that `script` does not repair, because only the application's owners may change that."""
     found = [ALL_TABLES_ADVICE] if await session.fetchval(PUBLISHES_ALL) else []
     for table in application_tables(service):
         if await session.fetchval(HIDES_ROWS, table):
@@ -90,7 +92,7 @@ async def obstacles(session: "asyncpg.Connection[Any]", service: str, role: str)
 
 
 async def breaks_dumps(session: "asyncpg.Connection[Any]", service: str, application_role: str) -> bool:
-    """Whether the application's role cannot read the whole schema, although the sidecar has not opted out."""
+    """Whether pg_dump would fail for the application's role, which should be able to read the schema but cannot."""
     return application_reads(service) and bool(
         await session.fetchval(UNREADABLE, sidecar_schema(service), application_role)
     )
@@ -112,9 +114,9 @@ def script(
 ) -> list[str]:
     """Return psql lines for one idempotent transaction that creates the sidecar's roles, schema and privileges.
 
-    It fails, and changes nothing, if a role or the schema belongs to something else. With `take_over` it accepts this
-    sidecar's roles of another database or stack. Without `from_any_database`, psql must be in the database of
-    `settings`, or in a maintenance database.
+    The transaction fails, and changes nothing, if a role or the schema does not belong to this sidecar. `take_over`
+    also accepts roles that this sidecar created for another database or stack. Without `from_any_database`, psql must
+    be in the database of `settings`, or in a maintenance database such as `postgres`.
     """
     schema, database, owner_name = sidecar_schema(service), psql.name(settings.name), settings.owner_of(service)
     logins = {
@@ -125,7 +127,8 @@ def script(
     roles = [*logins, sidecar_role(service, owner_name, "emitter")]
     owner, app, reader, emitter = map(psql.name, roles)
     application = psql.name(application_role)
-    # The application's triggers and extensions expect `public`. Migrations and checks must not find its tables.
+    # Only the runtime role gets `public`, which the application's triggers and extensions expect. Migrations and checks
+    # must not find the application's tables.
     paths = {owner: schema, app: f"{schema}, public", reader: schema}
     return [
         *map(psql.needs_file, logins.values()),
@@ -158,8 +161,8 @@ def script(
 def _switch_database(service: str, settings: DatabaseSettings, stack: str, *, from_any: bool) -> list[str]:
     """Return psql lines that switch from a maintenance database to the application's database.
 
-    They fail in any other database, which probably belongs to another environment. A maintenance database's URL does
-    not show which environment was meant, so existing roles must already name this stack.
+    The lines fail in any other database, which probably belongs to another environment. Being in a maintenance database
+    does not show which environment was meant, so the comment on an existing owner role must already name this stack.
     """
     database, owner = psql.text(settings.name), settings.owner_of(service)
     may_leave = "true" if from_any else "current_database() IN ('postgres', 'template1', 'defaultdb')"
@@ -177,10 +180,10 @@ def _switch_database(service: str, settings: DatabaseSettings, stack: str, *, fr
 
 
 def claim(role: str, service: str, database: str, stack: str = "", *, take_over: bool = False) -> Iterator[str]:
-    """Yield SQL that creates the role unless this sidecar has it already, and fails if it belongs to something else.
+    """Yield SQL that creates the role if it is missing, and fails if the role exists but is not this sidecar's.
 
-    Its comment names the sidecar, the database and the stack, so that no password of the application or of another
-    environment is ever replaced. A part that the comment or the caller lacks is not compared.
+    The role's SQL comment names the sidecar, the database and the stack, so that the script never replaces the password
+    of a foreign role. The database and the stack are compared only if both the comment and the caller give them.
     """
     ours, comment, existing = _comment(service), _comment(service, database, stack), _existing(role)
     yield _reject(f"{existing} AND NOT starts_with(comment, {psql.text(ours)})", NOT_OUR_ROLE.format(role))
@@ -195,6 +198,7 @@ def claim(role: str, service: str, database: str, stack: str = "", *, take_over:
 
 
 def _comment(service: str, database: str = "", stack: str = "") -> str:
+    """Return the SQL comment that marks a role as this sidecar's."""
     parts = {"of the Quicksand sidecar": service, "database": database, "stack": stack}
     return " ".join(f"{label} {value};" for label, value in parts.items() if value)
 

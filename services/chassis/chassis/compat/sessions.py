@@ -1,6 +1,6 @@
-"""Lets programs of earlier releases use a transaction or a query as the `AsyncSession` that it was for them.
+"""Lets code written for earlier releases, where a transaction or a query was an `AsyncSession`, keep using that API.
 
-For the same reason, released functions still call their argument `session`: callers may pass it by keyword.
+For the same reason, public functions still name their transaction argument `session`: callers may pass it by keyword.
 """
 
 from collections.abc import Iterator
@@ -12,8 +12,8 @@ from sqlalchemy.ext.asyncio import AsyncSession
 
 from chassis.compat.names import deprecated
 
-# Not deprecated: `Transaction` defines these. Here they only serve a command in a shared transaction, which they make
-# run again on its own.
+# These methods raise no deprecation warning, because `Transaction` defines them itself. The forwarded versions are only
+# reached by a command that shares a transaction, and make that command run again in a separate transaction.
 CURRENT = {"execute", "scalar", "scalars"}
 WRITING = {"add", "add_all", "delete", "merge", "flush", "commit"}
 NAMES = [name for name in (*dir(AsyncSession), "sync_session") if not name.startswith("_")]
@@ -50,6 +50,7 @@ class FormerSession(AsyncSession):
 
     @property
     def interference(self: Any) -> Any:
+        """The earlier name of `rows.error`, the error that has failed the current batch of handlers."""
         return self.rows.error
 
     def end_batch(self: Any) -> None:
@@ -65,6 +66,8 @@ class FormerSession(AsyncSession):
 
 
 def _of_transaction(name: str) -> property:
+    """Return a property that forwards the attribute `name` to the transaction's session."""
+
     def get(transaction: Any) -> Any:
         if name not in CURRENT:
             deprecated(f"`{name}` of a transaction", f"`transaction.session.{name}`")
@@ -89,7 +92,7 @@ def _of_query(query: Any, name: str) -> Any:
 if TYPE_CHECKING:
 
     class FormerQuery:
-        """A base class of `Query`. It is a session at run time only, so that a write stays a type error."""
+        """A base class of `Query`. Type checkers do not see it as an `AsyncSession`, so they still report writes."""
 
 else:
 
@@ -102,10 +105,10 @@ else:
 
 
 class SessionType(type):
-    """The metaclass of `chassis.data.Session`, of which transactions and queries were instances."""
+    """The metaclass of the deprecated `chassis.data.Session`: transactions and queries count as its instances."""
 
     def __subclasscheck__(cls, other: type) -> bool:
-        is_ours = cls.__module__.startswith("chassis.")  # and no subclass in a program
+        is_ours = cls.__module__.startswith("chassis.")  # false for a subclass that a service defines
         return issubclass(other, FormerSession | FormerQuery) if is_ours else super().__subclasscheck__(other)
 
     def __instancecheck__(cls, instance: object) -> bool:
@@ -114,4 +117,4 @@ class SessionType(type):
 
 for _name in NAMES:
     setattr(FormerSession, _name, _of_transaction(_name))
-    setattr(FormerQuery, _name, property())  # reading it fails, which leads to `__getattr__`
+    setattr(FormerQuery, _name, property())  # a property without a getter raises, so `__getattr__` is called

@@ -1,4 +1,4 @@
-"""Converts a locked or created row's values of the wrong type, which earlier releases stored if their text fitted."""
+"""Converts wrongly typed values in a row before it is written, because earlier releases accepted such values."""
 
 from contextlib import suppress
 from datetime import UTC, datetime
@@ -11,6 +11,7 @@ from sqlalchemy.sql import SQLColumnExpression
 
 from chassis.compat.names import deprecated
 
+# The column types for which a string value is parsed.
 PARSED = (BigInteger, Boolean, Date, DateTime, Integer, SmallInteger)
 
 
@@ -19,7 +20,7 @@ def coerce_values(row: Any) -> None:
     values, columns = vars(row), row.__mapper__.columns
     for name, value in values.items():
         if value is not None and name in columns and not isinstance(value, SQLColumnExpression):
-            with suppress(ValueError):  # the driver reports it
+            with suppress(ValueError):  # keep an invalid value: the driver will report the error
                 values[name] = _coerced(value, columns[name].type)
             if values[name] is not value:
                 deprecated(f"this {type(value).__name__} in {type(row).__name__}.{name}", "the column's type")

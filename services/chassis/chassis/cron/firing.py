@@ -13,9 +13,10 @@ class Firing:
 
     def __init__(self, jobs: Mapping[str, Job]) -> None:
         self.jobs = jobs
-        # Jobs are rescheduled once per start, or two versions would keep overwriting each other during a rollout.
+        # The jobs whose stored schedule has matched ours since this process started. These are not rescheduled again,
+        # or two releases would keep overwriting each other's schedule during a rollout.
         self._adopted: set[str] = set()
-        # Jobs that another version has rescheduled since: the row's version, and our next due time.
+        # For each adopted job that another release has rescheduled since: the row's version, and our next due time.
         self._foreign: dict[str, tuple[int, datetime]] = {}
 
     async def create(self, database: Database) -> None:
@@ -25,13 +26,13 @@ class Firing:
                 await self.jobs[stored.kind].create(database, stored.now)
 
     async def step(self, database: Database) -> bool:
-        """Give each due job one transaction. Returns whether there may be more."""
+        """Run each due job for one transaction. Returns whether more work may be due."""
         more = False
         for stored in await database.upkeep.fetch(STORED, {"kinds": [*self.jobs]}):
             job = self.jobs[stored.kind]
-            if stored.next_attempt_at is None:  # its row was deleted
+            if stored.next_attempt_at is None:  # the job's row was deleted
                 await job.create(database, stored.now)
-                more = True  # another version may have created it first
+                more = True  # check again, because another release may have created the row first
                 continue
             if stored.schedule == str(job.schedule):
                 self._adopted.add(job.kind)
@@ -45,10 +46,10 @@ class Firing:
         return more
 
     async def _reclaim(self, database: Database, job: Job, row_version: int, now: datetime) -> bool:
-        """Take the job back from another version, which may be gone, once it is due by this version's schedule.
+        """Restore our schedule once the job is due by it, because the release that changed the schedule may be gone.
 
-        If that happened sooner, an instance that is being replaced would leave a run of its old schedule behind. Any
-        write to the row restarts the wait, because another instance may have done that run.
+        Restoring it sooner would let an instance that is being replaced leave a run of the old schedule behind. Any
+        write to the row restarts the wait, because another instance may have done the run that we wait for.
         """
         if job.kind not in self._foreign or self._foreign[job.kind][0] != row_version:
             self._foreign[job.kind] = row_version, job.schedule.after(now)

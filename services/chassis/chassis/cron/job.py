@@ -1,7 +1,8 @@
 """Runs one job. Its next run is a row of `timers`, which is locked and advanced in the transaction of the job's work.
 
-The row's `next_attempt_at` says when to run. Its `due_at`, which alerts and `verify` read, is the time of the first
-failure, or else `NEVER`. So neither a long run nor the row of a job that was removed from the code counts as overdue.
+The column `next_attempt_at` says when to run. Alerts and `quicksand verify` look for overdue timers by `due_at`, so
+that column holds the time of the job's first failure, or else `NEVER`. Thus neither a long run nor the row of a job
+that was removed from the code counts as overdue.
 """
 
 import asyncio
@@ -24,12 +25,13 @@ from chassis.telemetry.masking import mask_rows
 Work = Callable[[datetime, Transaction], Awaitable[bool | None]]
 Missed = Literal["latest", "all"]
 
-WAIT_SECONDS = 1.0  # a blocking lock would run into the role's lock timeout
+WAIT_SECONDS = 1.0  # `run_now` polls for the row lock, because a blocking wait would exceed the lock timeout
+# The nil UUID, because a job belongs to no aggregate.
 NO_ROW = "'00000000-0000-0000-0000-000000000000'"
-NEVER = "'9999-01-01Z'"  # Postgres before 17 cannot subtract 'infinity'
+NEVER = "'9999-01-01Z'"  # not 'infinity', which Postgres before 17 cannot subtract
 THIS = f"aggregate_id = {NO_ROW} AND kind = :kind"
-# `read_at` is later than every run that the row reflects. `now()` may not be: it is the transaction's start.
-# `version` changes with every write, also if the row gets its earlier content back.
+# `read_at` is later than every run that the row records, unlike `now()`, which is the transaction's start.
+# `version` changes with every write, even one that restores the row's earlier content.
 READ = "now() AS now, clock_timestamp() AS read_at, timers.xmin AS version, next_attempt_at"
 STORED = text(f"""
     SELECT wanted.kind, {READ}, payload ->> 'schedule' AS schedule
@@ -47,13 +49,15 @@ LOCK = text(f"""
 STORE = text(f"""
     UPDATE timers SET payload = CAST(:run AS jsonb), next_attempt_at = :due, due_at = {NEVER}, error = NULL WHERE {THIS}
 """)  # noqa: S608  likewise
-# The backoff is half of the time since the first failure. Another instance may have done the run meanwhile.
+# Back off for half of the time since the first failure. Skip the update if another instance holds the row, or has done
+# the run meanwhile.
 POSTPONE = text(f"""
     UPDATE timers SET error = :error, due_at = least(due_at, now()),
         next_attempt_at = now() + least(greatest((now() - due_at) / 2, INTERVAL '1 second'), INTERVAL '1 minute')
     WHERE {THIS} AND (SELECT next_attempt_at FROM timers WHERE {THIS} FOR UPDATE SKIP LOCKED) <= now()
 """)  # noqa: S608  likewise
-# A job may spend all its time between two statements. If Postgres ended its session, another instance would start it.
+# Extend the idle-in-transaction timeout by the job's timeout, because a job may spend all its time between two
+# statements. If Postgres ended the session, another instance would start the same job.
 EXTEND_IDLE_TIMEOUT = text("""
     SELECT set_config(
         name, CAST(least(CAST(setting AS float) + ceil(1000 * CAST(:seconds AS float)), 2e9) AS text), true)
@@ -88,14 +92,14 @@ class Job:
         await database.fetch(CREATE, self._row(self.schedule.after(now)))
 
     async def reschedule(self, database: Database) -> None:
-        """Move the next run to this version's schedule, unless it is due already."""
+        """Move the next run to the schedule in this release's code, unless the run is due already."""
         async with database.transaction("timers") as transaction:
             for stored in await transaction.access.fetch(LOCK, {"kind": self.kind}):
                 if Run.model_validate_json(stored.run).due > stored.read_at:
                     await transaction.access.fetch(STORE, self._row(self.schedule.after(stored.read_at)))
 
     async def bring_forward(self, database: Database, version: int, due: datetime) -> None:
-        """Move the next run to `due`, if the row still has this version. A run that waits for its retry stays."""
+        """Move the next run to `due`, unless the row's `version` has changed or a failed run awaits its retry."""
         async with database.transaction("timers") as transaction:
             for stored in await transaction.access.fetch(LOCK, {"kind": self.kind}):
                 if stored.version == version and Run.model_validate_json(stored.run).due == stored.next_attempt_at:
@@ -120,8 +124,8 @@ class Job:
     async def run_now(self, database: Database, due: datetime | None = None) -> datetime:
         """Do an additional run with all its batches, and return its due time: by default, the database's time.
 
-        Like a scheduled one, it is a whole second. Each transaction waits for the job's row, and leaves it unchanged.
-        Raises the job's exception, without a retry.
+        The due time is cut to a whole second, as for a scheduled run. Each transaction waits to lock the job's row, but
+        does not change the row. Raises the job's exception, without a retry.
         """
         [stored] = await database.fetch(STORED, {"kinds": [self.kind]})
         if stored.next_attempt_at is None:

@@ -1,4 +1,4 @@
-"""The part that holds a service's scheduled jobs, and runs them when they are due."""
+"""`Cron`, the part (pluggable component) of a service that holds the scheduled jobs, and runs them when due."""
 
 from collections.abc import Callable
 from functools import partial
@@ -39,9 +39,9 @@ class Cron(TimerPart):
     ) -> Callable[[WorkT], WorkT]:
         """Register the decorated function as a job. `schedule` is a cron expression.
 
-        The function takes the due time, in the part's time zone, and a `Transaction`. If it returns `True`, there is
-        more to do: it is called again for the same time, in a new transaction. If it raises, or exceeds
-        `timeout_seconds`, it is rolled back and retried.
+        The function takes the due time, in the time zone of this `Cron`, and a `Transaction`. A function that returns
+        `True` has more to do, and is called again with the same due time, in a new transaction. If the function raises,
+        or exceeds `timeout_seconds`, its transaction is rolled back and retried.
 
         If several times are due, as after downtime, `missed` selects the `"latest"` one, or `"all"` in order. Raises
         `ValueError` for an invalid argument or time zone, or if the name is taken.

@@ -5,9 +5,9 @@ Other code, such as an `Every` job, opens them with `Database`. Models derive fr
 `StateMachine`. See docs/how-to/services.md.
 """
 
-# writing      `changes`, extended by `transaction`; batches in `isolation`; group commit in `group`; the rows in `orm`
-# reading      `query`; the choice of a node in `reading` and `consistency`
-# connecting   `database`, `connect`, `watch`, `cluster`; the statements in `driver`
+# To write: `changes` and `transaction`. `isolation` handles batches, `group` group commit, and `orm` the rows.
+# To read: `query`. `reading` and `consistency` choose between the primary and the replica.
+# To connect: `database`, `connect`, `watch` and `cluster`. `driver` has the pool and runs the statements.
 
 from typing import TYPE_CHECKING
 

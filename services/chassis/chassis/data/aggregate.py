@@ -25,7 +25,8 @@ class Base(DeclarativeBase):
         registries.share(cls)
 
 
-# Set afterwards, because SQLAlchemy needs the default registry to set up the class, and rejects a map beside it.
+# Assigned after the class body, because SQLAlchemy needs a real registry to set up the class, and rejects a class that
+# declares both `registry` and `type_annotation_map`.
 Base.registry = registries.OfService(metadata=False)  # type: ignore[assignment]  # a descriptor of that type
 Base.metadata = registries.OfService(metadata=True)  # type: ignore[assignment]  # likewise
 Base.type_annotation_map = registries.DEFAULT.type_annotation_map
@@ -47,7 +48,7 @@ class Aggregate(Base):
 
     @property
     def subject(self) -> UUID:
-        """The subject of the row's events and effects: its `id`. Override it in a row that belongs to another one."""
+        """The id by which the row's events and effects are ordered. A child row overrides it with its parent's id."""
         return self.id
 
 
@@ -55,7 +56,8 @@ class Aggregate(Base):
 def _compare_versions(mapper: Mapper[Any], _: type) -> None:
     """Turn on optimistic locking: SQLAlchemy writes an unlocked row only if its version is unchanged.
 
-    Otherwise the events of two transactions could get the same version. A model may have its own `__mapper_args__`.
+    Otherwise the events of two transactions could get the same version. This is a listener, so that a model remains
+    free to define `__mapper_args__`.
     """
     if mapper.inherits is None and mapper.version_id_col is None:
         mapper.version_id_col = mapper.local_table.c.version

@@ -1,7 +1,8 @@
 """`Changes`, the unit of work: the rows, events and effects of one command, event or effect outcome.
 
-Handlers and models add to `Changes`, which needs no connection. Their caller, the *boundary*, writes them: a route, the
-consumer or the effect runner. It may write the changes of several commands in one statement (`chassis.data.group`).
+Handlers and models add to `Changes`, which needs no connection. The code that called the handler (a route, the consumer
+or the effect runner) then writes the changes, possibly those of several commands in one statement
+(`chassis.data.group`).
 """
 
 from collections.abc import Awaitable, Callable, Iterable, Mapping, Sequence
@@ -45,7 +46,8 @@ class Cause:
         return cls(correlation_id or uuid7())
 
 
-# Its first argument is the `Transaction`, a subclass of `Changes` that this module does not import.
+# A rule can reject changes before they are written: see `Changes.check`. The rule's first argument is the
+# `Transaction`, typed as `Any` because this module does not import that subclass of `Changes`.
 Rule = Callable[[Any, Sequence["Changes"]], Awaitable[Mapping["Changes", Exception]]]
 Listener = Callable[["Changes"], None]
 
@@ -56,8 +58,8 @@ class Changes(FormerChanges):
     The chassis commits them atomically after the handler returns, and discards them if it raises. A handler may run
     more than once before that commit, so it must change nothing outside the database. To run SQL, take a `Transaction`.
 
-    The attribute `cause` is the `Cause` of these changes. `state`, `defer` and `check` are for set-based work: the
-    handlers of one batch share them.
+    The attribute `cause` is the `Cause` of these changes. The methods `state`, `defer` and `check` let the handlers of
+    one batch gather their work, and then do it in a single statement.
 
     ```python
     @consumer.on(SlotHeld)
@@ -70,8 +72,9 @@ class Changes(FormerChanges):
 
     closed = False
     is_replay = False
-    """Whether a backfill's rebuild is repeating the handler. Its events, effects and timers are then discarded."""
-    needs_own_transaction: NeedsOwnTransactionError | Literal[False] = False  # kept in case the command catches it
+    """Whether a backfill is rerunning the handler to rebuild data. Events, effects and timers are then discarded."""
+    # The error that `unconnected` returned. It is stored, because the command may catch it.
+    needs_own_transaction: NeedsOwnTransactionError | Literal[False] = False
 
     def __init__(self, cause: Cause | None = None, shared: Mapping[type, object] = MappingProxyType({})) -> None:
         self.cause = cause or Cause.new()
@@ -83,8 +86,9 @@ class Changes(FormerChanges):
         self._deferred: dict[Callable[[Any], Awaitable[Write | None]], None] = {}
         self._rules: dict[Rule, None] = {}
         self._validations: dict[Callable[[], None], None] = {}
-        self._undo: list[Callable[[], object] | None] = []  # for savepoints; `None` cannot be undone
-        self._has_hooks = False  # whether the service has added hooks or rules, whose writes are unknown
+        # What a savepoint's rollback calls; `None` marks a change that cannot be undone.
+        self._undo: list[Callable[[], object] | None] = []
+        self._has_hooks = False  # whether the service has called `defer` or `check`, which may write anything
 
     @cached_property
     def _buffer(self) -> Buffer:
@@ -94,14 +98,14 @@ class Changes(FormerChanges):
     def now(self) -> datetime:
         """The database's time, which stays the same during the transaction.
 
-        In handlers, timers, outcomes and idempotent commands it is SQL's `now()`. Elsewhere it is the time of its
-        first use, by the database's clock.
+        In handlers of events, timers and effect outcomes, and in idempotent commands, the value is SQL's `now()`.
+        Elsewhere it is an estimate of the database's clock, taken when this property is first read.
         """
         return self.state(Clock).now()
 
     @property
     def is_ending(self) -> bool:
-        """Whether the commit follows with no further code of the service, so that nothing can undo a write made now."""
+        """Whether no more of the service's code runs before the commit, so that nothing can undo a write made now."""
         return True
 
     def state(self, kind: type[StateT]) -> StateT:
@@ -132,8 +136,8 @@ class Changes(FormerChanges):
     async def locked_or_draft(self, model: type[AggregateT], id_: UUID, **fields: Any) -> AggregateT:
         """Return the locked row or, if it does not exist, an unsaved draft with these `fields`.
 
-        The draft has the partition of the causing event. Only `create`, or its first transition by
-        `StateMachine.apply`, saves it.
+        The draft has the partition of the causing event. The draft is saved only by `create`, or by its first
+        transition in `StateMachine.apply`.
         """
         row = await self.locked(model, id_)
         return model(id=id_, partition=self.cause.partition, **fields) if row is None else row
@@ -151,14 +155,14 @@ class Changes(FormerChanges):
         return self._buffer.has(row)
 
     def holds(self, row: Aggregate) -> bool:
-        """Whether the row is locked or new."""
+        """Whether the row is locked or new. Unlike `has`, this excludes a row that was loaded without a lock."""
         return self._buffer.has(row)
 
     def defer(self, hook: Callable[[Self], Awaitable[Write | None]]) -> None:
         """Await `hook(changes)` before the commit, inside the transaction. A hook that is deferred twice runs once.
 
-        A hook may return a `Write`. All of those are sent in one round trip, together with new aggregates. Do not call
-        `defer` inside a savepoint: if that is rolled back, the transaction raises `RuntimeError`.
+        A hook may return a `Write`. All such writes are sent in one round trip, together with new aggregates. Do not
+        call `defer` inside a savepoint: if the savepoint is rolled back, the transaction raises `RuntimeError`.
         """
         self._add_hook()
         self._deferred[hook] = None
@@ -166,8 +170,8 @@ class Changes(FormerChanges):
     def defer_write(self, write: Write) -> None:
         """Send this statement just before the commit, in the same round trip as the other writes.
 
-        The rules of `check` run first, and a command that they reject writes nothing. As with `defer`, do not call this
-        inside a savepoint.
+        Rules registered with `check` run first, and a command that a rule rejects writes nothing. As with `defer`, do
+        not call this method inside a savepoint.
         """
 
         async def hook(_: Self) -> Write:
@@ -197,9 +201,9 @@ class Changes(FormerChanges):
     def check(self, rule: Rule) -> None:
         """Register a rule that can reject these changes just before they are written.
 
-        `await rule(transaction, changes)` runs once for all commands that share the transaction and have registered it.
-        Its second argument lists their `Changes` in order of arrival. It returns a mapping from each rejected `Changes`
-        to the exception that its command raises.
+        `await rule(transaction, changes)` runs once for all commands that share the transaction and have registered the
+        rule. `changes` lists the `Changes` of those commands in order of arrival. The rule returns a mapping from each
+        rejected `Changes` to the exception that the command should raise.
         """
         self._add_hook()
         self._rules[rule] = None
@@ -210,19 +214,19 @@ class Changes(FormerChanges):
         self._has_hooks = True
 
     async def collect(self) -> tuple[list[Write], Iterable[Rule]]:
-        """Run the deferred hooks. Returns what is left to write, and the rules to apply before that."""
+        """Run the deferred hooks. Returns the remaining writes, and the rules that must be checked before writing."""
         writes: list[Write] = []
         while True:
             hooks, self._deferred = self._deferred, {}
             writes += [write for hook in hooks if (write := await hook(self)) is not None]
             await self._flush()
-            if not self._deferred:  # else a hook, or a listener of the flush, has deferred more
+            if not self._deferred:  # otherwise loop, because a hook or a flush listener has deferred more
                 rules, self._rules = self._rules, {}
                 return [*self._take_writes(), *writes], rules
 
     @property
     def is_pending(self) -> bool:
-        """Whether there is more to write since the last `collect`. Only for changes without a connection."""
+        """Whether there is more to write since the last `collect`. Not valid for a `Transaction`."""
         return bool(self._deferred or self._rules or self._buffer.pending(self._buffer.used))
 
     async def _flush(self) -> None:
@@ -241,13 +245,13 @@ class Changes(FormerChanges):
     def seal(self) -> None:
         """Reject further changes, because the transaction has ended."""
         self.closed = True
-        self._undo.clear()  # its reference cycles would leave every row to the garbage collector
+        self._undo.clear()  # these callbacks form reference cycles, which would delay freeing the rows
 
     def _require_open(self) -> None:
         if self.closed:
             raise ClosedError
 
     def unconnected(self, *, lasting: bool = False) -> Exception:
-        """Return the error for an operation that needs a connection. The route then reruns the command on its own."""
+        """Return the error for an operation that needs a connection. The route then reruns the command unbatched."""
         self.needs_own_transaction = NeedsOwnTransactionError(lasting=lasting)
         return ClosedError() if self.closed else self.needs_own_transaction

@@ -24,11 +24,12 @@ STATE = f"""
 
 @dataclass(frozen=True)
 class State:
-    """The state that a node has reported. `timeline` is the one that it writes on, or 0 for a standby."""
+    """The state that a node has reported. `timeline` is the timeline that the node writes on, or 0 for a standby."""
 
     identifier: int
     timeline: int
-    ahead_seconds: tuple[float, float] = field(default=(0, 0), compare=False)  # bounds of its clock's lead
+    # The lower and upper bound on how far the node's clock is ahead of this host's.
+    ahead_seconds: tuple[float, float] = field(default=(0, 0), compare=False)
 
     @property
     def primary(self) -> bool:
@@ -38,7 +39,7 @@ class State:
 
 @dataclass
 class Clock:
-    """Estimates the primary's time without a query: this host's clock, plus an offset that responses correct."""
+    """Estimates the primary's time without a query: this host's clock, plus an offset that `Cluster.learn` adjusts."""
 
     offset_seconds: float = 0.0
 
@@ -73,14 +74,14 @@ class Cluster:
 async def query_state(connection: "asyncpg.Connection[Any]", seconds: float) -> State:
     """Query a node's state. Terminates the connection if the node does not respond in time.
 
-    Raises `asyncpg.PostgresError` or `asyncpg.InterfaceError`. The driver's timeouts and asyncio's are not used,
-    because they open another connection to send a cancel request, and wait for it.
+    Raises `asyncpg.PostgresError` or `asyncpg.InterfaceError`. The timeouts of asyncpg and asyncio are not used,
+    because they make asyncpg open another connection for a cancel request, and wait for the same hanging node.
     """
     limit, sent_at = FairTimer(seconds, connection.terminate), time.time()
     try:
         row = await connection.fetchrow(STATE)
     except BaseException:
-        connection.terminate()  # the caller does not use it after an error
+        connection.terminate()  # the caller does not use the connection after an error
         raise
     finally:
         limit.cancel()

@@ -37,10 +37,12 @@ from chassis.runtime.settings import authenticated
 Node = tuple[str, int]  # a host, or a Unix socket's directory, and its port
 Role = Literal["primary", "replica"]
 
-PRIMARY_TIMEOUT_SECONDS = 5.0  # for a known primary: after a failover all processes connect to it at the same time
-READER_ON_PRIMARY_SECONDS = 5.0  # then a read pool looks for a replica again; else it would stay on a promoted node
-# These options detect a lost host. Without them the kernel retries for 15 minutes. They do not detect a frozen process,
-# whose kernel still acknowledges packets: `watch` does.
+# The connect timeout for a known primary is longer, because after a failover all processes connect at once.
+PRIMARY_TIMEOUT_SECONDS = 5.0
+# A replica pool drops a connection to the primary after this time, or it would stay on a promoted node for ever.
+READER_ON_PRIMARY_SECONDS = 5.0
+# These options detect a lost host, for which the kernel would otherwise retry for 15 minutes. A frozen server process
+# is not detected, because its kernel still acknowledges packets. `chassis.data.watch` covers that case.
 TCP_OPTIONS = {
     "TCP_USER_TIMEOUT": 10_000,  # ms that sent data may stay unacknowledged; only Linux has it
     "TCP_KEEPIDLE": 5,  # s of silence until the first keep-alive probe
@@ -49,6 +51,7 @@ TCP_OPTIONS = {
     "TCP_KEEPCNT": 3,  # unanswered probes until the connection is closed
 }
 KERNEL_LIMITS = {getattr(socket, name): value for name, value in TCP_OPTIONS.items() if hasattr(socket, name)}
+# The session settings under a debugger, where a transaction may stay idle at a breakpoint.
 AT_BREAKPOINTS = {"idle_in_transaction_session_timeout": "0"}
 # PgBouncer uses one SQLSTATE for all rejections. This maps its messages to the errors that Postgres would have raised.
 POOLER_ERRORS = {
@@ -81,8 +84,8 @@ DENIALS = (
 class Connector:
     """Opens connections to the node that has the wanted role. For the role `replica` it falls back to the primary.
 
-    It keeps track of its connections, so that those to a replaced node can be terminated. It opens one at a time,
-    because concurrent attempts would only add load to a server that is already too slow.
+    The connector tracks its connections, so that it can terminate those to a replaced node. It opens one connection at
+    a time, because concurrent attempts would only add load to a server that is already too slow.
     """
 
     connect_seconds = 1.5  # the timeout for each node
@@ -91,19 +94,19 @@ class Connector:
         self.role = role
         self.cluster = cluster
         self._settings = settings
-        self._nodes = settings.nodes  # the last good one first
-        self.primaries: Sequence[Node] = ()  # the current primary; `watch` sets it
+        self._nodes = settings.nodes  # the node that last accepted a connection comes first
+        self.primaries: Sequence[Node] = ()  # the current primary; `chassis.data.watch` keeps this up to date
         self._opened: dict[Node, WeakSet[asyncpg.Connection[Any]]] = defaultdict(WeakSet)
-        self._poolers: set[Node] = set()  # nodes that reject the planner's settings as startup parameters
+        self._poolers: set[Node] = set()  # nodes behind PgBouncer, which rejects `PLANNER` as startup parameters
         self._connecting = asyncio.Lock()
         self._failed: tuple[float, ConnectError] | None = None
 
     async def connect(self) -> "asyncpg.Connection[Any]":
         """Open a connection to a node of the wanted role.
 
-        Raises `NoNodeError` with every node's error, or `AccessDeniedError` if all nodes deny access. If one error is
-        systemic, the message begins with it. Callers that were waiting while a search failed get its error, without
-        searching again.
+        Raises `NoNodeError` with every node's error, or `AccessDeniedError` if all nodes deny access. An error that
+        needs an operator (a systemic fault) comes first in the message. Callers that were waiting while a search of the
+        nodes failed get the same error, without searching again.
         """
         requested_at = time.monotonic()
         async with self._connecting:
@@ -179,7 +182,7 @@ class Connector:
         try:
             connection = await self._connect(node, password, {} if pooler else parameters)
         except ConnectionError as error:
-            if "rejected SSL upgrade" in str(error):  # the driver has no class for it
+            if "rejected SSL upgrade" in str(error):  # asyncpg has no exception class for this case
                 raise NotOfferedError from error
             raise
         if pooler:
@@ -194,7 +197,7 @@ class Connector:
             timeout=self._timeout(node),
             connection_class=Connection,
             ssl=self._settings.tls_context() or False,
-            target_session_attrs=SessionAttribute.any,  # the role is checked afterwards; ignores PGTARGETSESSIONATTRS
+            target_session_attrs=SessionAttribute.any,  # overrides PGTARGETSESSIONATTRS; `_mismatch` checks the role
             server_settings=parameters,
             database=self._settings.name,
             user=self._settings.user,
@@ -217,9 +220,9 @@ class Connector:
         return None
 
     def disconnect(self, node: Node) -> int:
-        """Terminate all connections to this node, in use or idle, and try it last from now on. Returns their number.
+        """Terminate all connections to this node, and try the node last from now on. Returns the number terminated.
 
-        Their statements are not cancelled: a COMMIT that is cancelled while it waits for the standby is committed on
+        Running statements are not cancelled: a COMMIT that is cancelled while it waits for the standby is committed on
         one node only. Callers that wait for a response get a connection error, and repeat the whole transaction.
         """
         self._nodes.remove(node)
@@ -257,7 +260,7 @@ def _set_tcp_timeouts(connection: Any) -> None:
 
 
 def role_of(connection: Any) -> Role:
-    """The node's role as last reported. The server reports it when a client connects, and when it is promoted."""
+    """Return the node's role, which the server reports when a client connects and again after a promotion."""
     return "replica" if connection.get_settings().in_hot_standby == "on" else "primary"
 
 
@@ -270,7 +273,7 @@ def create_engine(connector: Connector, size: int, name: str) -> AsyncEngine:
             driver.start_recording()
         return driver
 
-    # OpenTelemetry's instrumentor replaces this function in its module, which an imported name would not notice.
+    # Call through the module, because OpenTelemetry patches the function there, and an imported name would miss that.
     engine = sqlalchemy_asyncio.create_async_engine(
         "postgresql+asyncpg://",
         async_creator=connect,
@@ -283,7 +286,8 @@ def create_engine(connector: Connector, size: int, name: str) -> AsyncEngine:
         json_serializer=dump_json,
         hide_parameters=True,  # errors are logged, and parameters may be personal data
     )
-    own_listeners = len(engine.pool.dispatch.connect.listeners)  # SQLAlchemy's
+    # SQLAlchemy's built-in listeners; any more are the service's.
+    own_listeners = len(engine.pool.dispatch.connect.listeners)
     _add_listeners(engine, connector.role)
     event.listen(engine.sync_engine, "do_execute", execute_report)
     return engine

@@ -30,10 +30,10 @@ UNKNOWN = "primary"  # the token for an unknown position; it is malformed on pur
 
 TOKEN = re.compile(r"([0-9a-f]{1,16})-([0-9a-f]{1,8})-([0-9a-f]{1,16})")  # cluster, timeline, byte count
 
-# The insert position would not do, because an idle server may never write it out.
+# Reads the write position, not the insert position: an idle server may never write out the WAL up to the latter.
 WRITTEN = f"SELECT {TIMELINE} AS timeline, (pg_current_wal_lsn() - '0/0')::bigint AS lsn"
-# A standby does not report the timeline that it replays. But the heartbeat row holds the timeline that it was written
-# on. Until the first heartbeat after a promotion, for up to a second, standbys count as behind.
+# A standby does not report the timeline that it replays, so this reads the timeline that the primary has stored in the
+# `heartbeat` row. After a promotion, standbys therefore count as behind until the next heartbeat, for up to a second.
 REPLAYED = f"""
     SELECT CASE WHEN pg_is_in_recovery() THEN coalesce((SELECT timeline FROM heartbeat), 0) ELSE {TIMELINE} END
                AS timeline,
@@ -43,7 +43,7 @@ REPLAYED = f"""
 
 
 def token_of(cluster: int | None, position: Position | None) -> str:
-    if cluster is None or position is None or position.lsn == 0:  # 0: a server without positions (`check/database.py`)
+    if cluster is None or position is None or position.lsn == 0:  # a test database without WAL positions reports 0
         return UNKNOWN
     return f"{cluster:x}-{position.timeline:x}-{position.lsn:x}"
 
@@ -59,10 +59,10 @@ def needed(token: str | None, cluster: int | None) -> Position:
 
 
 async def written(driver: Any) -> Position:
-    """Return the position up to which the primary has written its WAL. Call it after COMMIT, on that connection."""
+    """Query the position up to which the primary has written its WAL. Call it after COMMIT, on the same connection."""
     return Position(*await driver.fetchrow(WRITTEN))
 
 
 async def replayed(driver: Any) -> Position:
-    """Return the position that the node has reached. Call it before a transaction takes its snapshot."""
+    """Query the position that the node has reached. Call it before a transaction takes its snapshot."""
     return Position(*await driver.fetchrow(REPLAYED))

@@ -54,27 +54,31 @@ TransactionT = TypeVar("TransactionT", bound=Transaction)
 Pool = Literal["api", "primary", "replica", "reserve"]
 POOLS: dict[Pool, Role] = {"api": "primary", "primary": "primary", "replica": "replica"}  # each has `pool_size`
 RESERVE_CONNECTIONS = 3
-NO_TRANSACTION = re.compile(r"\s*(vacuum|reindex|cluster|create|alter|drop)\b", re.IGNORECASE)  # some cannot run in one
+# Matches maintenance and DDL statements, some of which cannot run inside a transaction.
+NO_TRANSACTION = re.compile(r"\s*(vacuum|reindex|cluster|create|alter|drop)\b", re.IGNORECASE)
 
 
 class Database:
     """A service's database, with connection pools that follow a failover.
 
-    An `Every` job receives it as its argument, and a `Part` gets it from `Shared`. There are three pools, so that a
-    burst of requests cannot block other work: `"primary"` for background work, `"api"` for HTTP requests on the
-    primary, and `"replica"`, which falls back to the primary. The chassis has a small reserve for itself.
+    A periodic `Every` job receives the database as its argument, and a `Part` gets it with `shared.get(Database)`.
+    There are three pools, so that a burst of requests cannot block other work: `"primary"` for background work, `"api"`
+    for HTTP requests on the primary, and `"replica"`, which falls back to the primary. A small fourth pool,
+    `"reserve"`, is for the chassis' internal work.
     """
 
     retry_seconds = 30.0  # how long requests and migrations are retried: longer than a failover takes
-    systemic_seconds = 3.0  # how long requests are retried on a full or read-only server; the edge waits 10 s
+    systemic_seconds = 3.0  # how long requests are retried on a full or read-only server; below the edge's 10 s timeout
     close_seconds = 2.0  # how long `close` waits for the server to close idle connections
-    patience_seconds = 10.0  # how long a batch of events waits; in a longer outage the worker requeues its deliveries
+    # How long a batch of events is retried in an outage, before the consumer requeues the events.
+    patience_seconds = 10.0
 
     def __init__(self, settings: DatabaseSettings) -> None:
         self._polls = Polls(lambda *statement: Database.fetch(self.upkeep, *statement, reset=False))
         self._is_upkeep = False
         self._serializable = settings.serializable
-        self._contended = WeakKeyDictionary[Any, Contended]()  # by task, from a conflict until its retry
+        # The rows on which a task had a conflict, kept for its retry.
+        self._contended = WeakKeyDictionary[Any, Contended]()
         self.listeners: list[Listener] = [self._polls.forget]
         self.shared: dict[type, object] = {}  # the objects that `Changes.state` returns in every transaction, by class
         self._commits: set[asyncio.Future[None]] = set()  # running COMMITs
@@ -98,14 +102,15 @@ class Database:
     def upkeep(self) -> "Database":
         """A view of this database for the chassis' leases, heartbeats and relay, which must not wait for a connection.
 
-        It uses the reserve while the pool `"primary"` is exhausted. Its `fetch` and `poll` bypass listeners.
+        The view uses the reserve pool while the pool `"primary"` is exhausted. The view's `fetch` and `poll` bypass the
+        service's SQLAlchemy listeners.
         """
         view = copy(self)
         view._is_upkeep = True  # noqa: SLF001  this class
         return view
 
     def engine(self, pool: Pool) -> AsyncEngine:
-        """Return the pool's engine, or the reserve's if this is `upkeep` and the pool is exhausted."""
+        """Return the pool's engine. The `upkeep` view gets the reserve pool's engine while `"primary"` is exhausted."""
         engine: AsyncEngine = self.engines[pool]
         is_exhausted = self._is_upkeep and pool == "primary" and getattr(engine.pool, "is_exhausted", False)
         return self.engines["reserve"] if is_exhausted else engine
@@ -115,10 +120,11 @@ class Database:
 
     @property
     def groups_commands(self) -> bool:
-        """Whether concurrent commands may share a transaction. Listeners and SERIALIZABLE need one for each command."""
+        """Whether concurrent commands may share a transaction: not with SERIALIZABLE or with SQLAlchemy listeners."""
         return not (self._serializable or has_listeners(self.engines["api"]))
 
     def token(self, session: CommandTransaction) -> str:
+        """Return the consistency token with which a client can read what this transaction has committed."""
         return token_of(self.cluster.identifier, session.position)
 
     def transaction(
@@ -126,8 +132,9 @@ class Database:
     ) -> AbstractAsyncContextManager[Transaction]:
         """Open a `Transaction` on the primary. The end of the block commits it, and an exception rolls it back.
 
-        `boundary` is any short name for the calling code. It only names the crash point `NAME.before_commit`. Without a
-        `cause`, the transaction gets a new correlation id. `serializable` overrides `QS_DATABASE_SERIALIZABLE`.
+        `boundary` is any short name for the calling code, and only names the fault-injection point
+        `<boundary>.before_commit`. Without a `cause`, the transaction gets a new correlation id. `serializable`
+        overrides `QS_DATABASE_SERIALIZABLE`.
 
         The block is not retried: `Every` retries a failed job, and other code can use `Database.retrying`. Raises
         SQLAlchemy's errors, or `ConnectError`. If the connection is lost during the commit, its result is unknown.
@@ -164,7 +171,8 @@ class Database:
             transaction.is_final = True
             await transaction.commit()
         except Exception as error:
-            if is_conflict(error) and transaction.has_committed and pool == "api":  # a retry would repeat that part
+            # Do not retry a request that has already committed once, because the retry would repeat the saved changes.
+            if is_conflict(error) and transaction.has_committed and pool == "api":
                 raise DomainError("a concurrent request has changed the data; only a part was saved") from error
             if transient(error):
                 self._contended[task] = transaction.contended
@@ -182,10 +190,12 @@ class Database:
     ) -> Sequence[Row[*tuple[Any, ...]]]:
         """Run one statement in autocommit mode, in one round trip, and return its rows.
 
-        The statement selects columns, not models. If it is a module's constant, this needs less CPU than
-        `Database.query`. A write that is cancelled here may be committed on the primary only, and lost in a failover.
-        `reset=False` promises that it changes no setting, and saves the connection's next user a round trip.
-        If the service has session listeners, as for tenants, they apply, and it costs as much as a query.
+        The statement must select columns, not models. A statement that is a module-level constant needs less CPU here
+        than in `Database.query`. A write that is cancelled here may be committed on the primary only, and lost in a
+        failover. Pass `reset=False` if the statement changes no session setting: the pool then skips the round trip
+        that resets the connection.
+        If the service has SQLAlchemy listeners, for example to set a tenant, the statement runs through
+        `Database.query`.
 
         ```python
         rows = await database.fetch(text("SELECT id FROM bookings WHERE slot = :slot"), {"slot": "a"})
@@ -209,8 +219,8 @@ class Database:
     ) -> Rows:
         """Like `fetch`, for a repeated read: while nothing writes to the database, it returns the previous rows.
 
-        The rows are as current as those of `fetch` if they depend only on the content of tables. If the clock can
-        change a result, such as an age, `ages(rows)` must return true for it. The next call then runs the statement.
+        The rows are as current as those of `fetch` if they depend only on the content of tables. If the passing of time
+        alone can change the rows, as for an age, `ages(rows)` must return true. Those rows are then not cached.
         """
         if self._has_listeners():  # the rows may depend on the tenant
             return await self.fetch(statement, parameters)
@@ -234,7 +244,7 @@ class Database:
         try:
             yield query
         except DRIVER_ERRORS as error:
-            if query.is_lost:  # the driver raises various errors for that
+            if query.is_lost:  # the driver reports a lost connection with various errors, so unify them
                 raise asyncpg.ConnectionDoesNotExistError(f"the connection was lost: {error}") from error
             raise
         finally:
@@ -284,7 +294,7 @@ class Database:
         try:
             async with asyncio.timeout(self.close_seconds):
                 await self._dispose()
-        except TimeoutError:  # a frozen node never closes its end
+        except TimeoutError:  # a frozen node never closes its side of a connection
             for connector in self._connectors.values():
                 for node in self.nodes:
                     connector.disconnect(node)

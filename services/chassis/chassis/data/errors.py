@@ -1,9 +1,10 @@
 """The errors that a service's domain raises, and which errors of the server are transient or systemic.
 
-Each rolls the transaction back. A *transient* error comes from the node or from concurrent work: the transaction is
-retried, and a request finally gets 503. A *systemic* one may come from a broken environment, and then lasts until that
-is repaired (`chassis.data.systemic`). Every other error of the server is about the statement or its data, and a request
-gets 500. After any of them, an event is set aside and retried (`chassis.data.isolation`).
+Every error rolls the transaction back. A *transient* error comes from the node or from concurrent work: the transaction
+is retried, and a request gets 503 if the retries run out. A *systemic* error may come from a broken environment, and
+then lasts until the environment is repaired (`chassis.data.systemic`). Every other error of the server is about the
+statement or its data, and a request gets 500. An event whose handler fails with any of these errors is set aside and
+retried (`chassis.data.isolation`).
 """
 
 from collections.abc import Mapping
@@ -46,7 +47,7 @@ TRANSIENT_STATES = {
 LOCK_NOT_AVAILABLE = "55P03"
 DEFERRED = "40002"  # a deferred constraint is violated: the only permanent error of class 40
 
-# The causes of systemic errors, by SQLSTATE or its class. Some are transient, too: they count if retries do not help.
+# The causes of systemic errors, by SQLSTATE or its class. An error that is also transient is retried first.
 SYSTEMIC = {
     "25006": "read_only",
     "28": "login",  # a wrong password, or a role that may not log in
@@ -60,18 +61,20 @@ SYSTEMIC = {
     "53": "resources",  # no disk or no memory left
     "53300": "connections",
 }
-ROW_POLICY = "ExecWithCheckOptions"  # the server function that rejects a single row, as if a privilege were missing
+# The Postgres function that rejects a row under row-level security. It reports a missing privilege (42501), but the
+# error concerns a single row, so it is not systemic.
+ROW_POLICY = "ExecWithCheckOptions"
 
 
 class ParkError(Exception):
     """Raise it in a handler if no retry can help. The event is parked (dead-lettered) for an operator.
 
-    The handler's changes are rolled back. Later events of the same subject wait behind the parked one.
+    The handler's changes are rolled back. Later events of the same aggregate wait behind the parked event.
     """
 
 
 class NeedsOwnTransactionError(Exception):
-    """A command or handler cannot share its transaction, and is rerun alone. `lasting` means that it never can."""
+    """A command or handler cannot share its transaction, and is rerun alone. If `lasting`, it never shares again."""
 
     def __init__(self, *, lasting: bool = False) -> None:
         super().__init__("this needs a transaction of its own: take a `Transaction` instead of `Changes`")
@@ -102,16 +105,17 @@ class DomainError(Exception):
 class ContentionError(Exception):
     """Concurrent work holds something that this transaction needs, such as an advisory lock that it must not wait for.
 
-    Raise it in a handler or a command, or return it from a rule of `Changes.check`. That work is rolled back and
-    retried, as after a serialization failure. If the retries run out, a request gets 503.
+    Raise it in a handler or a command, or return it from a rule of `Changes.check`. The handler or command is rolled
+    back and retried, as after a serialization failure. If the retries run out, a request gets 503.
     """
 
 
 class RowLockedError(DomainError):
-    """Another transaction holds a row that this work needs (`HotRows`). It is transient, unless it is `lasting`."""
+    """Another transaction holds a row that this work needs (`HotRows`). The work is retried unless `lasting` is set."""
 
     status = 503
-    headers = MappingProxyType({"Retry-After": "2", "X-Unavailable": "row"})  # else the edge would assume overload
+    # `X-Unavailable` tells the edge proxy that this 503 does not mean overload.
+    headers = MappingProxyType({"Retry-After": "2", "X-Unavailable": "row"})
 
     def __init__(self, detail: str, *, lasting: bool) -> None:
         super().__init__(detail)

@@ -6,8 +6,8 @@ from chassis.compat.sessions import SessionType
 from chassis.data.transaction import Transaction
 
 if TYPE_CHECKING:
-    # Calls on a `Session` are checked against the first member. `Any` lets a function that takes one be registered
-    # where the chassis passes `Changes` or a `Transaction`.
+    # Type checkers check calls on a `Session` against `Transaction`. The `Any` in the union lets a function with a
+    # `Session` parameter be registered where the chassis passes `Changes` or a `Transaction`.
     Session: TypeAlias = Transaction | Any
 else:
 

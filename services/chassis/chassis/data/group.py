@@ -1,7 +1,7 @@
 """Group commit: HTTP commands that arrive together share one transaction, as its *members*.
 
-Their concurrent reads are combined in one query, and their writes in one statement at the end. So a rejected command
-has written nothing, and the others continue.
+The members' concurrent reads are combined in one query, and their writes in one statement at the end. So a rejected
+command has written nothing, and the other commands continue.
 """
 
 import asyncio
@@ -33,7 +33,7 @@ class CommandTransaction(Transaction):
     _loader: "Loader"
 
     def members(self, causes: Iterable[Cause]) -> list[Changes]:
-        """Create a member's `Changes` for each cause. `write_members` writes them, and `end_reads` must follow."""
+        """Create a member's `Changes` for each cause. Write them with `write_members`, and always call `end_reads`."""
         loader = self._loader = Loader(self)
         members = [Member(loader, cause, self._state) for cause in causes]
         for member in members:
@@ -50,7 +50,8 @@ class CommandTransaction(Transaction):
     async def write_members(self, members: Sequence[Changes]) -> Rejected:
         """Write the members' changes without a commit. Returns the errors of rejected members, which write nothing.
 
-        It first waits for a read whose commands have timed out, and raises that read's error.
+        A read may still be running for commands that have timed out. This method first waits for such a read, and
+        raises the read's error, if any.
         """
         await self._loader.wait()
         writes: dict[Changes, list[Write]] = {}
@@ -67,7 +68,7 @@ class CommandTransaction(Transaction):
         for rule, concerned in rules.items():
             rejected |= await rule(self, [member for member in concerned if member not in rejected])
         for member in {member for concerned in rules.values() for member in concerned} - rejected.keys():
-            if member.is_pending:  # a rule has changed more
+            if member.is_pending:  # a rule has added changes, which need a separate transaction
                 rejected[member] = member.unconnected()
         self._members = [member for member in members if member not in rejected]
         self.rows.staged = [write for member in self._members for write in writes[member]]
@@ -106,7 +107,7 @@ class Loader:
         self.catalog = transaction.access.catalog
 
     async def find(self, model: type[Base], keys: Iterable[Any]) -> dict[Any, Row[Any]]:
-        """The rows that exist, by key."""
+        """Read rows by primary key, in one query with concurrent callers. Returns the rows that exist, by key."""
         wanted = list(keys)
         self._requested.setdefault(model, set()).update(wanted)
         if self._next is None:
@@ -116,7 +117,7 @@ class Loader:
         return {key: rows[key] for key in wanted if key in rows}
 
     async def wait(self) -> None:
-        """Wait until no read uses the connection. Raises the error of a read that it has waited for."""
+        """Wait until no read uses the connection. Raises the error of a running read that fails."""
         for read in self._reads:
             if not read.done():
                 await read
@@ -144,14 +145,15 @@ class Member(Changes, FormerSession):
         raise self.unconnected(lasting=True)
 
     async def locked(self, model: type[AggregateT], id_: UUID) -> AggregateT | None:
-        """Request a separate transaction: members would overwrite each other's changes, and all wait for the lock."""
+        """Make the command rerun alone: members would overwrite each other's changes, and all wait for the lock."""
         raise self.unconnected()
 
     async def find(self, model: type[Base], keys: Iterable[Any]) -> dict[Any, Row[Any]]:
         """Read rows by primary key, in one query for all commands that read at the same time."""
         self._require_open()
         wanted = list(keys)
-        if any(isinstance(each.type, TypeDecorator) for each in model.__table__.c):  # it may need this context
+        # A custom type may read this command's context variables, which the shared read does not have.
+        if any(isinstance(each.type, TypeDecorator) for each in model.__table__.c):
             raise self.unconnected(lasting=True)
         if self._buffer.affects(model, wanted, self._loader.catalog, self._buffer.used):
             raise self.unconnected()

@@ -1,9 +1,9 @@
 """Locks rows that many transactions change, so that one row that stays locked blocks only the work that needs it.
 
 Commands and events share transactions, so one wait for a row lock delays all of them. The lock timeout is therefore
-short. After a timeout the transaction is retried, and this process stops waiting for the rows involved: it locks each
-if it is free, and otherwise reports it as locked. It waits for a row again once it has locked it, or once another
-transaction has changed it. This is a circuit breaker per row.
+short. After a timeout the transaction is retried, and this process stops waiting for the rows involved, the *suspects*.
+The process locks a suspect only if the row is free, and otherwise reports the row as locked. A row stops being a
+suspect once this process has locked it, or another transaction has changed it. This is a circuit breaker per row.
 """
 
 import time
@@ -23,7 +23,7 @@ from chassis.data.transaction import Transaction
 
 @dataclass
 class LockedRow:
-    """The monotonic times at which a row was first and last found locked, and its last known values."""
+    """The monotonic times at which a row was first and last found locked, and the row's last known values."""
 
     first: float
     last: float
@@ -54,9 +54,9 @@ class HotRows:
     ) -> tuple[dict[Any, Row[Any]], dict[Any, RowLockedError]]:
         """Lock rows by primary key until the commit. Returns the locked rows and the errors of stuck rows, by key.
 
-        Raise such an error for the work that needs its row: it is a `DomainError` with status 503. A key without a row
-        is in neither mapping. The first time that a row is stuck, this raises Postgres' lock timeout, which is
-        transient. That short timeout applies to the rest of the transaction.
+        Raise a stuck row's error in the work that needs the row: the error is a `DomainError` with status 503. A key
+        without a row is in neither mapping. The first time that a row is stuck, this method raises Postgres' lock
+        timeout, which is transient. The short lock timeout stays in force for the rest of the transaction.
         """
         suspects = [key for key in keys if key in self._suspects]
         rows = await self._lock_waiting(transaction, [key for key in keys if key not in self._suspects])
@@ -82,7 +82,7 @@ class HotRows:
         """Record that the row is locked, and return for how many seconds this process has found it locked."""
         now, known = time.monotonic(), self._suspects.pop(key, None)
         if known and known.row and row and known.row != row:
-            return 0  # the row is busy, not stuck: only waiting in its lock queue can get it
+            return 0  # the row has changed, so it is busy and not stuck: wait for its lock again from now on
         first = now if known is None or now - known.last > self.retry_seconds else known.first
         self._suspects[key] = LockedRow(first, now, row)
         return now - first

@@ -1,8 +1,8 @@
 """Commits a batch of independent items, so that an item that fails does not fail or block the others.
 
-An error's class does not tell whether an item or the environment caused it, but its timing does. A transaction first
-does its own bookkeeping, such as writing the inbox, and only then works on the items. An error before that point is
-raised. After it, the failing item is found and set aside.
+An error's class does not tell whether an item or the environment caused the error, but the timing does. A transaction
+first does its own bookkeeping, such as writing the inbox, and only then works on the items. An error during the
+bookkeeping is raised. After a later error, the failing item is found and set aside.
 """
 
 import math
@@ -18,7 +18,8 @@ from chassis.data.orm.rows import LOCK_SECONDS
 from chassis.data.transaction import Transaction
 from chassis.runtime.contexts import in_own_context
 
-ATTEMPTS = 3  # of a batch whose items meet a transient error, such as a deadlock or a lost connection
+ATTEMPTS = 3  # how often a batch is tried if an item meets a transient error, such as a deadlock
+# How often a batch is tried if the error is a conflict with a concurrent change.
 CONFLICT_ATTEMPTS = 6
 
 T = TypeVar("T")
@@ -26,17 +27,17 @@ T = TypeVar("T")
 
 @dataclass
 class Progress:
-    """The progress of one transaction, which tells whether an error belongs to an item, and to which."""
+    """The progress of one transaction, which tells whether an item has caused an error, and which item."""
 
-    lock_seconds: float = LOCK_SECONDS  # how long it may wait for a row lock
+    lock_seconds: float = LOCK_SECONDS  # how long the transaction may wait for a row lock
     at_items: bool = False  # whether the bookkeeping has succeeded
-    position: int | None = None  # of the item whose code has failed
+    position: int | None = None  # the index of the item whose handler has failed
 
 
 class Batcher(Generic[T]):
-    """Divides one boundary's items into batches. `kind_of` identifies an item's handler."""
+    """Divides items, such as events or timers, into batches. `kind_of` identifies an item's handler."""
 
-    alone_seconds = 10.0  # how long a kind stays out of batches, if the reason may be temporary
+    alone_seconds = 10.0  # how long items of a kind run unbatched, if the reason may be temporary
 
     def __init__(self, kind_of: Callable[[T], Hashable] = type) -> None:
         self._kind_of = kind_of
@@ -59,7 +60,7 @@ SetAside = Callable[[T, Exception], Awaitable[None]]
 async def run_batch(
     transaction: Transaction, positions: Collection[int], handler: Callable[[int], Awaitable[None]], progress: Progress
 ) -> None:
-    """Call the handler with each position, as if it had the transaction to itself. Raises the first error."""
+    """Call the handler for each position in the batch, as if each call had its own transaction. Stops at an error."""
     rows = transaction.rows
     rows.is_shared = len(positions) > 1
 
@@ -71,10 +72,12 @@ async def run_batch(
         if index:
             await transaction.end_handler()
         try:
-            # A lone handler keeps the context of its transaction, which the listeners of the commit may need.
+            # In a batch, each handler gets separate context variables. A lone handler shares those of the transaction,
+            # because commit listeners may need the values that the handler sets.
             await (in_own_context(run(position)) if rows.is_shared else run(position))
         except Exception as error:  # noqa: BLE001  it is raised again
-            if rows.error is None or isinstance(rows.error, NeedsOwnTransactionError):  # else a bulk write failed
+            # Blame this item, unless a bulk write has failed: any item of the batch may have caused that.
+            if rows.error is None or isinstance(rows.error, NeedsOwnTransactionError):
                 progress.position = position
             raise rows.error or error  # noqa: B904  each keeps its own cause
     rows.end_batch()
@@ -89,13 +92,13 @@ async def isolating(
     lock_seconds: float = LOCK_SECONDS,
     batcher: Batcher[T] | None = None,
 ) -> None:
-    """Commit the items in order, in as few transactions as possible. Each that fails goes to `set_aside`.
+    """Commit the items in order, in as few transactions as possible. Failing items go to `set_aside`.
 
     If the position of a failure is unknown, the batch is bisected. After a lock timeout each half may wait half as
     long, so that finding one locked row takes at most twice `lock_seconds`.
 
-    Raises the errors of the bookkeeping, and of `set_aside`. An unavailable database is retried for `outage_seconds`;
-    `None` is no limit.
+    Raises the errors of the bookkeeping, and of `set_aside`. An unavailable database is retried for `outage_seconds`,
+    or for ever if that is `None`.
     """
     batcher = batcher or Batcher()
     while items:
@@ -103,7 +106,8 @@ async def isolating(
         if (error := await _failure(batch, commit, progress, outage_seconds)) is None:
             items = items[len(batch) :]
             continue
-        # A batch holds its locks until its commit, so it can deadlock with another where its items alone would not.
+        # After a lock timeout, run the item alone: a batch holds all its locks until the commit, so two batches can
+        # deadlock where single items would not.
         need = NeedsOwnTransactionError() if lock_timed_out(error) else error
         if len(batch) > 1 and progress.position is not None and isinstance(need, NeedsOwnTransactionError):
             batcher.separate(batch[progress.position], lasting=need.lasting)
@@ -124,7 +128,7 @@ async def isolating(
 async def _failure(
     items: Sequence[T], commit: Commit[T], progress: Progress, outage_seconds: float | None
 ) -> Exception | None:
-    """Commit the items. Returns the error if it occurred at the items, and raises it otherwise."""
+    """Commit the items, with retries. Returns an error that an item may have caused, and raises any other."""
     failures = 0
 
     def is_retried(error: BaseException) -> bool:

@@ -1,4 +1,4 @@
-"""Parts for periodic work, and for code that runs after commits."""
+"""Parts (pluggable components of a service) for periodic work, and for code that runs after commits."""
 
 from collections.abc import Awaitable, Callable
 
@@ -12,8 +12,8 @@ from chassis.runtime.contexts import in_own_context
 class Every(Looping):
     """The part that runs a periodic job on every instance: at the start, and then every `seconds`.
 
-    `work` takes the service's `Database`. If it returns `True`, there is more to do, and it is called again at once. An
-    exception is logged under `name`, and the call is retried with exponential backoff of up to 5 s.
+    `work` takes the service's `Database`. If `work` returns `True`, there is more to do, and it is called again at
+    once. An exception is logged under `name`, and the call is retried with exponential backoff of up to 5 s.
 
     Calls have no timeout, and never overlap within an instance. Several instances run the job concurrently, so it must
     lock what it changes. For a job that runs once across all instances, use `Cron`.
@@ -46,8 +46,8 @@ class Every(Looping):
 class OnCommit(Part):
     """The part that calls `listener(changes)` after each commit of this instance, for example to count events.
 
-    The listener is a plain function, and must not block or raise. A crash after the commit skips it, so use an `Effect`
-    for work that must happen.
+    The listener is a plain function, and must not block or raise. A crash just after the commit skips the listener, so
+    use an `Effect` for work that must happen.
     """
 
     def __init__(self, listener: Listener) -> None:

@@ -1,8 +1,8 @@
 """Caches the results of periodic reads while nothing writes to the database, so that an idle service costs little.
 
-A Postgres transaction gets an id when it first writes, or locks a table against readers. While no new id is assigned,
-and all earlier ones have ended, the data stays the same. The polls that are due at the same time check that together,
-in one round trip. If it holds, each returns its previous rows.
+A Postgres transaction gets an id when it first writes, or locks a table against readers. So the data stays the same as
+long as no new id is assigned and all transactions with an id have ended. The polls that are due at the same time check
+this condition together, in one round trip. If the condition holds, each poll returns its previous rows.
 """
 
 import asyncio
@@ -13,17 +13,18 @@ from sqlalchemy import Row, text
 
 from chassis.data.driver.compiled import Statement
 
-GATHER_SECONDS = 0.002  # the timers of one tick (`runtime.ticks`) fire within this time
-MAX_RESULTS = 100  # more are not kept, in case a poll's parameters change with each call
+GATHER_SECONDS = 0.002  # a check waits this long, so that other polls that are due at the same time can share it
+MAX_RESULTS = 100  # the cache is bounded, in case a poll's parameters change with each call
 WAIT_SECONDS = 0.25  # how long to wait for another poll's check, whose connection may hang
-# Returns the next transaction id, or NULL while a transaction with an id is running. It includes the server's start
-# time, because after a failover or a restore another server may reuse the ids.
+# Returns the next transaction id, or NULL while a transaction with an id is running. The result includes the server's
+# start time, because after a failover or a restore another server may reuse the ids.
 SNAPSHOT = text("""
     SELECT CASE WHEN age(CAST(oldest AS xid)) = 0 THEN concat(pg_postmaster_start_time(), ' ', oldest) END
     FROM pg_snapshot_xmin(pg_current_snapshot()) AS oldest
 """)
 
 Rows = Sequence[Row[*tuple[Any, ...]]]
+# Tells whether the passing of time alone can change these rows. Such rows are not cached.
 Ages = Callable[[Rows], bool]
 Fetch = Callable[[Statement, Mapping[str, Any]], Awaitable[Rows]]
 
@@ -34,17 +35,18 @@ class Polls:
     def __init__(self, fetch: Fetch) -> None:
         self._fetch = fetch
         self._snapshot: str | None = None
-        self._results: dict[tuple[Statement, str], Rows] = {}  # each was read after `_snapshot`
-        self._next_check: asyncio.Event | None = None  # of the check that is not sent yet; set when it has ended
+        self._results: dict[tuple[Statement, str], Rows] = {}  # all were read after `_snapshot` was taken
+        # Polls wait on this event to share the upcoming check; it is set when that check ends.
+        self._next_check: asyncio.Event | None = None
 
     def forget(self, _: object = None) -> None:
-        """Drop all results. After a commit of this process, this saves the check."""
-        self._results = {}  # not cleared in place: a read in flight still adds its rows to the old one
+        """Drop all results. Called after each commit of this process, when a check would find a change anyway."""
+        self._results = {}  # a new dict, so that a read in flight adds its stale rows to the old dict
 
     async def rows(
         self, statement: Statement, parameters: Mapping[str, Any], ages: Ages | None, fetch: Fetch | None = None
     ) -> Rows:
-        """Implement `Database.poll`. `fetch` runs the statement, if that needs another pool than the check."""
+        """Implement `Database.poll`. Pass `fetch` to run the statement on another pool than the check."""
         key = statement, repr(parameters)
         if key in self._results:
             await self._check()

@@ -1,4 +1,4 @@
-"""`Query`: read-only access to the database. `emit` and `request` do not accept it, and it has no `create`."""
+"""`Query`: read-only access to the database. A query cannot create rows, emit events or request effects."""
 
 import asyncio
 from collections.abc import Awaitable, Callable, Iterable
@@ -31,6 +31,8 @@ Read = Callable[["Query"], Awaitable[T]]
 
 
 def _of_session(name: str) -> Callable[..., Awaitable[Any]]:
+    """Return a `Query` method that forwards to the session's method of this name."""
+
     async def method(self: "Query", *args: Any, **options: Any) -> Any:
         return await self._read(lambda query: getattr(query.expose(), name)(*args, **options))
 
@@ -55,10 +57,11 @@ class Query(FormerQuery):
         self._driver: Any = None
         self.needs_reset = self._has_listeners = has_listeners  # whether the service's code may have left a setting
         self._busy = asyncio.Lock()
-        self._reads = 0  # in flight, or waiting for the lock
+        self._reads = 0  # the number of reads in flight or waiting for the lock
         self._released = False
         self._closing: asyncio.Task[None] | None = None
-        self.borrow: Callable[[Read[Any]], Awaitable[Any]] | None = None  # runs the reads after `release`
+        # After `release`, runs each read on a borrowed connection.
+        self.borrow: Callable[[Read[Any]], Awaitable[Any]] | None = None
         if TYPE_CHECKING:
             self.execute, self.scalar, self.scalars = session.execute, session.scalar, session.scalars
             self.get_one = session.get_one
@@ -71,7 +74,7 @@ class Query(FormerQuery):
         return await self._read(lambda query: query._get(model, key, options))  # noqa: SLF001  this class
 
     async def exec(self, statement: Any, **options: Any) -> Any:
-        """SQLModel's name for `execute`. For its `select` of one model or column, the result has values, not rows."""
+        """SQLModel's name for `execute`. Returns scalars for SQLModel's `select` of one model or column."""
         return as_in_sqlmodel(statement, await self.execute(statement, **options))
 
     async def _get_one(self, entity: type[RowT], ident: Any, **options: Any) -> RowT:
@@ -91,20 +94,21 @@ class Query(FormerQuery):
         return await self.connect()
 
     async def connect(self) -> Any:
-        """Like `driver`, for the chassis' own statements."""
+        """Like `driver`, but for the chassis' own statements, after which the connection needs no reset."""
         return await self._run(Query._connect)
 
     def expose(self) -> AsyncSession:
+        """Return the session for the service's own SQL, and mark the connection for a reset by the pool."""
         self.needs_reset = True
         return self._session
 
     @property
     def is_lost(self) -> bool:
-        """Whether the driver was used directly, and has lost its connection. SQLAlchemy does not know that."""
+        """Whether the asyncpg connection was used directly and is now closed, which SQLAlchemy does not notice."""
         return self._driver is not None and self._driver.is_closed()
 
     async def release(self) -> None:
-        """Return the connection, even if cancelled. If another task is reading, it is returned after that read."""
+        """Return the connection to the pool, even if cancelled. A read by another task finishes first."""
         self._released = True
         self._closing = asyncio.create_task(self._close())
         if not self._reads:
@@ -118,6 +122,7 @@ class Query(FormerQuery):
             await self._session.close()
 
     async def _read(self, read: Read[T]) -> T:
+        # If the service has `after_begin` listeners, the read needs a transaction for them to run in.
         is_announced = self._session.sync_session.dispatch.after_begin
         return await self._run(partial(Query._in_transaction, read=read) if is_announced else read)
 
@@ -151,6 +156,7 @@ class Query(FormerQuery):
         return result
 
     def require_session(self, name: str) -> None:
+        """Raise if the connection was released, and otherwise mark it for a reset. `name` is for the error message."""
         if self._released:
             raise RuntimeError(CLOSED) if self.borrow is None else NoConnectionError(NO_CONNECTION.format(name=name))
         self.expose()

@@ -4,7 +4,7 @@ If a query fails on the replica, or takes too long, it is retried on the primary
 but causes no errors.
 
 A stream or a background task reads after its endpoint has returned. Each such *late read* borrows a connection for one
-statement, and is retried by itself.
+statement, and is retried separately.
 """
 
 import asyncio
@@ -22,9 +22,9 @@ from chassis.data.consistency import ANYTHING, PRIMARY_ONLY, Position, replayed
 from chassis.data.database import Database, transient
 from chassis.data.query import CLOSED, Query, Read
 
-POLL_SECONDS = 0.001  # between checks of the replica's position
-CANCEL_SECONDS = 0.25  # for the replica to cancel a query that has timed out; then its connection is terminated
-LATE_READS = 4  # at a time, so that streams leave the rest of the pool to requests
+POLL_SECONDS = 0.001  # the interval between checks of the replica's WAL position
+CANCEL_SECONDS = 0.25  # how long the replica gets to cancel a timed-out query, before the connection is terminated
+LATE_READS = 4  # the limit on concurrent late reads, so that streams leave the rest of the pool to requests
 LATE_READS_PER_CALLER = 2
 
 ServedBy = Literal["cache", "replica", "primary"]
@@ -32,9 +32,9 @@ T = TypeVar("T")
 
 
 class Replica(Protocol):
-    """The state of the replica, as queries need it. The optional part `ReplicaReads` provides it."""
+    """The replica's health, as far as queries need it. The service's optional `ReplicaReads` component provides it."""
 
-    avoid: str | None  # the reason for not using it
+    avoid: str | None  # why the replica must not be used now, or `None`
 
     def suspect(self) -> None:
         """Report a failed query."""
@@ -47,7 +47,7 @@ class SlowReplicaError(NoNodeError):
 class Reading:
     """One attempt at a query that must see the WAL up to `need`. `served_by` is set when a query is opened."""
 
-    caller: str | None = None  # the caller whose limit of late reads applies; anonymous callers share one
+    caller: str | None = None  # the client whose limit of late reads applies; all anonymous clients share one limit
 
     def __init__(self, reads: "Reads", need: Position, avoid: str | None, deadline: asyncio.Timeout) -> None:
         self.need = need
@@ -66,7 +66,7 @@ class Reading:
         return self._unconnected(Reading.fresh) if self._late else self._on_primary("primary", "fresh")
 
     def extend(self, query: Query, opener: "Opener") -> None:
-        """Let a query make late reads after its block, until `close`."""
+        """Let a query make late reads after its `async with` block has ended, until `close` is called."""
         query.borrow = partial(self._borrow, opener)
 
     def end_attempt(self) -> None:
@@ -112,7 +112,7 @@ class Reading:
 
     @asynccontextmanager
     async def _on_replica(self) -> AsyncIterator[Query]:
-        """Open a query on the replica. The timeout excludes the cleanup, where a frozen node would cost 2 s more."""
+        """Open a query on the replica. The timeout excludes the cleanup, which is slow to cancel on a frozen node."""
         loop, self.served_by = asyncio.get_running_loop(), "replica"
         deadline = loop.time() + self._reads.replica_seconds
         self._deadline.reschedule(deadline)
@@ -135,7 +135,7 @@ class Reading:
             yield query
 
     async def _unfit(self, query: Query) -> str | None:
-        """Return why this query of the replica pool cannot be used, or `None`. Call it before its transaction."""
+        """Return why this query's node is unusable, or `None`. Call it before the query takes a snapshot."""
         driver = await query.connect()
         if role_of(driver) == "primary":
             return "away"  # the pool found no replica
@@ -160,7 +160,7 @@ class Reads:
 
     def __init__(self, database: Database) -> None:
         self.database = database
-        self.replica: Replica | None = None  # without the part `ReplicaReads` there is none
+        self.replica: Replica | None = None  # `None` unless the service has a `ReplicaReads` component
         self._late_slots = asyncio.Semaphore(LATE_READS)
         self._caller_slots = WeakValueDictionary[str | None, asyncio.Semaphore]()
         self._late: set[asyncio.Task[Any]] = set()

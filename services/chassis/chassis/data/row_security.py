@@ -1,7 +1,8 @@
 """Lets jobs, erasures and rebuilds see the rows of all tenants under row-level security.
 
-A table opts in with a policy on the setting `chassis.all_rows`. Unlike `BYPASSRLS`, that needs no superuser, and
-concerns one table. Postgres hides rows without an error, so the policies are checked before a result is trusted.
+A table opts in with a policy on the setting `chassis.all_rows`. Unlike `BYPASSRLS`, such a policy needs no superuser,
+and affects only one table. Postgres hides rows without an error, so the policies are checked before a result is
+trusted.
 """
 
 from collections.abc import Iterable, Sequence
@@ -17,8 +18,8 @@ SETTING = "chassis.all_rows"
 CONDITION = f"current_setting('{SETTING}', true) = 'on'"
 STORED_CONDITION = f"(current_setting('{SETTING}'::text, true) = 'on'::text)"  # as Postgres prints it
 
-# The tables in $1 whose policies may hide a row from a command in $2.
-# A row is visible if any permissive policy admits it, and every restrictive one.
+# Finds the tables in $1 whose policies may hide a row from an SQL command in $2.
+# A row is visible if at least one permissive policy and all restrictive policies admit the row.
 HIDDEN = f"""
     WITH policies AS (
         SELECT format('%I.%I', schemaname, tablename) AS name, cmd, permissive = 'PERMISSIVE' AS permissive,
@@ -38,8 +39,8 @@ HIDDEN = f"""
 """  # noqa: S608  constants
 FIND_HIDDEN = text(HIDDEN.replace("$1", "(:tables)").replace("$2", "(:commands)"))
 SET = text(f"SELECT set_config('{SETTING}', :value, true)")
-# The secured tables that this transaction has used, by its locks. It has chosen a tenant for a table if a setting that
-# one of the policies reads has a value.
+# Finds the tables under row-level security that this transaction has used, by looking at the transaction's locks.
+# `has_tenant` is true if a setting that one of the table's policies reads has a value.
 USED = text(r"""
     SELECT CAST(CAST(relation AS regclass) AS text) AS name, bool_or(mode = 'RowExclusiveLock') AS is_written, EXISTS (
         SELECT FROM pg_policy,
@@ -48,7 +49,8 @@ USED = text(r"""
     FROM pg_locks WHERE pid = pg_backend_pid() AND row_security_active(relation) GROUP BY relation
 """)
 
-current_job = ContextVar("job", default="")  # the running job's name; a job has no request or event that sets a tenant
+# The running job's name. Jobs are checked for a missing tenant, because no request or event sets one for them.
+current_job = ContextVar("job", default="")
 
 
 class HiddenRowsError(ValueError):
@@ -67,7 +69,7 @@ class HiddenRowsError(ValueError):
 
 
 async def require_visible(access: Access, tables: Sequence[str], *commands: str) -> None:
-    """Raise `HiddenRowsError` unless, with `SETTING`, these SQL commands reach every row of the tables."""
+    """Raise `HiddenRowsError` unless these SQL commands reach every row of the tables while `SETTING` is on."""
     if tables and (hidden := await access.fetch(FIND_HIDDEN, {"tables": tables, "commands": commands})):
         raise HiddenRowsError(hidden)
 

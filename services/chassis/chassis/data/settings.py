@@ -54,7 +54,7 @@ class DatabaseSettings(TlsSettings):
 class MigrationSettings(CheckedSettings):
     """The settings of a migration job, which connects as the schema's owner.
 
-    It reads only those of a service's variables that locate the database, and ignores the others.
+    The job reads only those of the service's environment variables that locate the database, and ignores the others.
     """
 
     database_hosts: Hosts

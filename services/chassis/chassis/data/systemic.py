@@ -1,7 +1,8 @@
 """Systemic faults: the environment is broken, and no single event, outcome or request is the cause.
 
-An error's class is only a hint, because a bug in a rare statement raises the same classes. So an activity pauses only
-if its own bookkeeping fails with such an error. It keeps retrying, and resumes after the repair.
+An error's class is only a hint, because a bug in a rare statement raises the same classes. So an *activity* (the
+consumer, the effect runner, the relay or the HTTP API) pauses only if the chassis' own statements, such as a write to
+the inbox, fail with such an error. The activity keeps retrying, and resumes after the repair.
 """
 
 import asyncio
@@ -25,7 +26,7 @@ CAUSES = ("rights", "schema", "read_only", "resources", "connections", "login", 
 class SystemicError(Exception):
     """Raise it if the environment is broken, for example if a file is missing. The message says what is wrong.
 
-    An event or an effect's outcome is retried, while other subjects continue. A request gets the response 503.
+    An event or an effect's outcome is retried, while those of other aggregates continue. A request gets 503.
     """
 
     cause: ClassVar[str] = "declared"
@@ -42,7 +43,7 @@ def systemic(error: BaseException) -> bool:
 
 
 def _original(error: BaseException) -> BaseException:
-    """Return the server's own error, if this one wraps it."""
+    """Return the Postgres error that this error wraps, or else the error itself."""
     if isinstance(error, DBAPIError) and error.orig is not None:
         return error.orig.__cause__ or error.orig
     return (error.__cause__ if isinstance(error, ConnectError) else None) or error
@@ -63,7 +64,7 @@ class SystemicFault:
         return self.cause and f"{self.cause}: {self._message}"
 
     def report(self, error: BaseException, seconds: float | None = None) -> None:
-        """Record a systemic error. The fault lasts until `end`, or for `seconds`."""
+        """Record a systemic error. The fault lasts until `end` is called, or for `seconds`."""
         cause, self._message = cause_of(error), printable(str(_original(error))).partition("\n")[0]
         if cause != self.cause:
             self._show(cause)
@@ -82,6 +83,7 @@ class SystemicFault:
             self._show(None)
 
     def _show(self, cause: str | None) -> None:
+        """Set the current cause, and update the metric."""
         self.cause = cause
         for each in CAUSES:
             metrics.SYSTEMIC_FAULT.labels(self._activity, each).set(each == cause)

@@ -35,8 +35,8 @@ class Transaction(Changes, FormerSession):
     undoes `Changes.create`, `emit()`, `request()`, `schedule()` and `cancel()`. After the end of the transaction, every
     use raises `RuntimeError`. For the differences from plain SQLAlchemy, see docs/reference/fastapi-and-sqlalchemy.md.
 
-    A commit is never cancelled. If it were cancelled while it waits for the synchronous standby, the transaction would
-    be committed on the primary only, and its retry would be acknowledged without having been replicated.
+    A commit is never cancelled. A commit that is cancelled while it waits for the synchronous standby takes effect on
+    the primary only. A retry would then find the work done, and acknowledge data that was never replicated.
     """
 
     covers_all_tenants: bool
@@ -58,9 +58,9 @@ class Transaction(Changes, FormerSession):
         self._listeners = listeners
         self._commits = commits
         self._ending = False
-        self.is_atomic = False  # whether `commit` is left to the boundary
+        self.is_atomic = False  # whether only the chassis may commit, so that a handler's `commit` just flushes
         self._commit_asked = False  # whether the handler has called `commit` inside `atomic`
-        self.has_committed = self.is_final = False  # the final commit is that of the boundary
+        self.has_committed = self.is_final = False  # `is_final` is set before the chassis' closing commit
         self.contended: Contended = {}
         self.spare_engine: AsyncEngine | None = None
         self._is_batch = self._follows_hooks = False
@@ -70,7 +70,7 @@ class Transaction(Changes, FormerSession):
     def session(self) -> TransactionSession:
         """SQLAlchemy's session, with autoflush, and the rows that this handler has locked or created.
 
-        No other handler shares it. A handler that first asks for it in a batch is run again, in its own transaction.
+        No other handler shares the session. A handler that asks for it in a batch is run again, in its own transaction.
         """
         self._require_open()
         return self.rows.session()
@@ -95,9 +95,9 @@ class Transaction(Changes, FormerSession):
         return await rows.find(await self.reader(model, wanted), model, wanted)
 
     async def reader(self, model: type[Base], keys: Collection[Any]) -> Access:
-        """Return the connection for a statement that reads these rows. It sees all their pending changes."""
+        """Return the connection for a statement that reads these rows, after writing the rows' pending changes."""
         self._require_open()
-        if self._follows_hooks:  # their writes are still missing
+        if self._follows_hooks:  # an earlier handler of the batch has deferred writes, which this read would miss
             self.rows.require_alone(lasting=False)
         return await self.rows.reader(model, keys)
 
@@ -110,7 +110,7 @@ class Transaction(Changes, FormerSession):
         await self.rows.lock(model, set(ids), timeout_seconds)
 
     async def locked(self, model: type[AggregateT], id_: UUID) -> AggregateT | None:
-        """The row with all changes so far, locked until the commit, or `None`."""
+        """Lock the row until the commit, and return it with all changes so far. Returns `None` if it does not exist."""
         self._require_open()
         if not hasattr(model, "id"):
             raise TypeError(f"{model.__name__} is no aggregate: lock it with `session.get(.., with_for_update=True)`")
@@ -129,26 +129,28 @@ class Transaction(Changes, FormerSession):
         return self.rows.has(row)
 
     def holds(self, row: Aggregate) -> bool:
-        """Whether the row is locked or new."""
+        """Whether the row is locked or new. Unlike `has`, this excludes a row that was loaded without a lock."""
         return self.rows.holds(row)
 
     async def cover_all_tenants(self) -> None:
         """Let row-level security show and accept the rows of all tenants, until this transaction commits.
 
-        It is for jobs and scripts. Each table that the transaction uses needs the policy `all_rows`, or the commit
-        raises a `ValueError` that names it. Loader criteria still apply. See docs/how-to/tenants.md.
+        This method is for jobs and scripts. Each table that the transaction uses needs the policy `all_rows`, or the
+        commit raises a `ValueError` that names the table. SQLAlchemy's `with_loader_criteria` filters still apply. See
+        docs/how-to/tenants.md.
         """
         await self.session.execute(row_security.SET, {"value": "on"})
         self._undo.append(partial(setattr, self, "covers_all_tenants", self.covers_all_tenants))
         self.covers_all_tenants = True
 
-    # The rest is for the transaction boundaries: the routes, consumers and runners that call handlers and commit.
+    # The remaining methods are for the chassis' routes, consumers and runners, which call handlers and then commit.
 
     @asynccontextmanager
     async def atomic(self, *, may_roll_back: bool = False) -> AsyncIterator[None]:
-        """Run a handler whose changes must be committed with the boundary's own: an inbox row, an idempotency key.
+        """Wrap a handler whose changes must commit together with the chassis' inbox row or idempotency key.
 
-        Inside, `commit` only flushes. Raises `RuntimeError` if the handler has rolled back, unless it `may_roll_back`.
+        Inside the block, `commit` only flushes. Raises `RuntimeError` if the handler has rolled back, unless
+        `may_roll_back` is set.
         """
         before, self.is_atomic, self._commit_asked = self.rollbacks, True, False
         try:
@@ -202,20 +204,21 @@ class Transaction(Changes, FormerSession):
         return self.rows.take_writes()
 
     async def write(self) -> None:
-        """Write all changes, with the deferred hooks and the rules."""
+        """Run the deferred hooks (`defer`) and the rules (`check`), and write all changes without committing."""
         self._require_open()
         if self.rows.in_session:
-            await self._flush()  # its listeners may emit
+            await self._flush()  # flush first, because the session's listeners may emit events
         if self._deferred:
             self._undo.append(None)
         self.rows.staged, rules = await self.collect()
         for rule in rules:
             for refused in (await rule(self, [self])).values():
                 raise refused
-        if rules and self._is_batch and self.rows.in_session:  # their SQL has not seen the rows of earlier handlers
+        # Fail the batch if a rule has used the session, because the rule's SQL did not see earlier handlers' rows.
+        if rules and self._is_batch and self.rows.in_session:
             raise NeedsOwnTransactionError
         await self.rows.write()
-        if rules:  # they may have changed more
+        if rules:  # the rules may have added changes
             await self.write()
 
     async def prepare(self) -> None:
@@ -225,7 +228,7 @@ class Transaction(Changes, FormerSession):
     async def rollback(self) -> None:
         """Roll the transaction back, with its pending events, effects and timers.
 
-        A handler fails with `RuntimeError` if it calls this. It can raise an exception or use a savepoint instead.
+        A handler that calls this fails with `RuntimeError`. A handler should raise or use a savepoint instead.
         """
         await self.rows.rollback()
         self.rolled_back()
@@ -233,7 +236,8 @@ class Transaction(Changes, FormerSession):
     async def commit(self) -> None:
         """Write all changes and commit. A cancellation takes effect only after the commit has ended.
 
-        Services rarely need this, because the chassis commits. In a handler or an idempotent command it only flushes.
+        Services rarely need this method, because the chassis commits. In a handler or an idempotent command, the method
+        only flushes.
         """
         if self.is_atomic:
             await self.session.flush()
@@ -260,7 +264,7 @@ class Transaction(Changes, FormerSession):
             await row_security.require_all_seen(self.access)
             self.covers_all_tenants = False
         elif row_security.current_job.get() and self.access.driver:
-            await self.access.connect()  # it reads the catalog
+            await self.access.connect()  # loads `access.catalog`
             if self.access.catalog.secured:
                 await row_security.warn_without_tenant(self.access)
 
@@ -280,11 +284,11 @@ class Transaction(Changes, FormerSession):
             except asyncio.CancelledError as error:
                 cancelled = error
         if cancelled is not None:
-            commit.exception()  # marks it as retrieved; the cancellation is raised instead
+            commit.exception()  # silences asyncio's "never retrieved" warning; the cancellation is raised instead
             raise cancelled
         commit.result()
 
     async def end(self) -> None:
-        """Roll back what is not committed, and return the connection. A cancellation does not interrupt that."""
+        """Roll back what is not committed, and return the connection to the pool, even if the task is cancelled."""
         self.seal()
         await self.rows.close()

@@ -1,8 +1,9 @@
 """State machines as literal tables: an entry for every pair of a state and an event.
 
-An event is anything that happens to a row: a message, a deadline, a command, the outcome of a call. Its class is the
-key in the table. The entry is the next state, or a `Verdict`. A state that an event's row omits means `Verdict.PARK`.
-Only an event class without a row is a bug: applying it raises `KeyError`.
+Here, an event is anything that happens to an aggregate: a message, a deadline, a command, the outcome of a call. The
+table is keyed by the state and the event's class. An entry is the next state, or a `Verdict`. A state that is not
+listed for an event class means `Verdict.PARK`. An event class that is not listed at all is a bug, and raises
+`KeyError`.
 """
 
 from collections.abc import Mapping
@@ -24,7 +25,7 @@ class Verdict(Enum):
     """
 
     IGNORE = "ignore"  # expected, maybe late: there is nothing left to do
-    RECORD = "record"  # has the same effect; released state tables use both
+    RECORD = "record"  # the same as IGNORE; kept because the tables of released services use both
     PARK = "park"  # impossible: the event is parked for manual handling
 
 
@@ -63,11 +64,11 @@ class StateMachine(Aggregate):
     status: Mapped[str]
 
     def apply(self, event: object, session: Changes) -> bool:
-        """Apply the table's entry for this event. Returns `True` if the entry is a state, and `False` if it is ignored.
+        """Apply the table's entry for this event. Returns `True` after a transition, `False` for an ignored event.
 
         `event` is any object whose class is in the table: an event, a timer, a command or an outcome. `session` is the
-        handler's `Changes`. Pass it by position, because overrides usually name it `changes`. The first transition of a
-        new row, such as one of `Changes.locked_or_draft`, saves it.
+        handler's `Changes`; pass it by position, because overrides usually name the parameter `changes`. A new row,
+        such as a draft from `Changes.locked_or_draft`, is saved by its first transition.
 
         Raises `ParkError` if the event is illegal in this state, with the event's `reason` if it has one. Raises
         `KeyError` if the table lacks the event's class.

@@ -1,4 +1,4 @@
-"""Finds the primary once a second, so that connections leave a hanging node as soon as another one is promoted.
+"""Finds the primary once a second, so that the pools abandon a hanging node as soon as another node is promoted.
 
 A frozen server keeps its connections open, and its kernel acknowledges data, so clients wait without an error. So each
 node's state is queried over a separate connection, with a timeout. When another node responds as the primary, the
@@ -21,7 +21,8 @@ from chassis.runtime import Loop
 from chassis.telemetry import get_logger
 
 WATCH_SECONDS = 1.0
-MISSED = 2  # missed responses in a row that mark a replica as down; one may be late because this process is busy
+# A replica counts as down after this many missed responses in a row. One is not enough, as this process may be busy.
+MISSED = 2
 
 
 class Watch:
@@ -34,13 +35,14 @@ class Watch:
         self._connectors = connectors
         self._cluster = cluster
         self._probes: dict[Node, asyncpg.Connection[Any]] = {}
-        self._states: dict[Node, State | None] = {}  # the last responses
+        self._states: dict[Node, State | None] = {}  # each node's last response
         self._missed: Counter[Node] = Counter()
         self.loops = [Loop("node watch", partial(self._check_node, node), WATCH_SECONDS) for node in nodes]
         for connector in connectors:
-            metrics.CONNECTIONS_LEFT_TOTAL.labels(connector.role)  # 0 until there are any
+            metrics.CONNECTIONS_LEFT_TOTAL.labels(connector.role)  # exports the series as 0 from the start
 
     async def look(self) -> None:
+        """Check all nodes once."""
         await asyncio.gather(*map(self._check_node, self._nodes))
 
     async def _check_node(self, node: Node) -> None:
@@ -52,7 +54,8 @@ class Watch:
         primaries = [each for each, found in self._states.items() if self._cluster.is_current_primary(found)]
         for connector in self._connectors:
             connector.primaries = primaries
-        if state is not None and primaries:  # without a primary, waiting for a response is the better choice
+        # Keep the connections while no primary is known: a hanging node may recover.
+        if state is not None and primaries:
             self._disconnect_others(primaries)
 
     def _disconnect_others(self, primaries: Sequence[Node]) -> None:

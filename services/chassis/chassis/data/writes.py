@@ -21,13 +21,13 @@ def _ignore(_: Rows) -> None:
 
 @dataclass(frozen=True)
 class Write:
-    """An INSERT or UPDATE that a hook of `Changes.defer` returns. All writes are sent as one statement.
+    """An INSERT or UPDATE, as returned by a function passed to `Changes.defer`. All writes are sent as one statement.
 
     In `sql`, a parameter is written as `:<name>_<parameter>`. Writes with the same `name` are merged by concatenating
     their list parameters. Their SQL and their other parameters must be equal, or the commit raises `ValueError`.
 
-    `returned` is called with all rows of the RETURNING clause, parsed from JSON. If it raises, the transaction is
-    rolled back.
+    `returned` is called with all rows of the RETURNING clause, parsed from JSON. If that callback raises, the
+    transaction is rolled back.
     """
 
     name: str
@@ -37,13 +37,14 @@ class Write:
 
 
 class RowWrite(Write):
-    """The write of a unit of work's new or changed rows."""
+    """A write of new or changed model rows, which the chassis generates."""
 
 
 async def write_all(access: Access, writes: Sequence[Write]) -> None:
-    """Execute all writes as one statement, in which none sees the changes of another.
+    """Execute all writes as one statement, in which no write sees the changes of another.
 
-    A statement can change a row only once. So if another write changes a table of the rows, those are sent before it.
+    A statement can change a row only once. So if a `RowWrite` and another write change the same table, all `RowWrite`s
+    are sent first, in a separate statement.
     """
     rows = [write for write in writes if isinstance(write, RowWrite)]
     others = [write for write in writes if not isinstance(write, RowWrite)]
@@ -57,6 +58,7 @@ async def write_all(access: Access, writes: Sequence[Write]) -> None:
 
 @lru_cache(maxsize=500)
 def _targets(sql: str) -> list[str]:
+    """Return the names of the tables that the SQL writes."""
     return re.findall(r'\b(?:update|into|delete\s+from)\s+(?:\w+\.)?"?(\w+)', sql.lower())
 
 

@@ -1,7 +1,7 @@
 """Effects: durable jobs that call external systems.
 
-A transaction stores an `Effect` with `request()`. After the commit, its `Performer` makes the call, which is retried
-until it has an outcome. The part `Effects` runs the performers. See docs/concepts/effects.md.
+A transaction stores an `Effect` with `request()`. After the commit, the effect's `Performer` makes the call, which is
+retried until there is an outcome. Pass `Effects` to the service to run the performers. See docs/concepts/effects.md.
 """
 
 from chassis.effects.effect import Attempt, Effect

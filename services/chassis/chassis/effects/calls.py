@@ -1,4 +1,4 @@
-"""Runs attempts: each in its own task, with the guard of its dependency."""
+"""Runs each attempt at an effect in a separate task, under the dependency's guard (timeout, bulkhead, breaker)."""
 
 import asyncio
 import inspect
@@ -31,8 +31,9 @@ from chassis.telemetry.tracing import NOTHING, Attributes, span, tracer
 from chassis.telemetry.transient import is_transient
 from chassis.values import printable
 
-UNANSWERED_PER_CALL = 4  # per bulkhead slot: how many calls may wait for a late response without holding a slot
-TAKE_OVER_SECONDS = 60.0  # for this long, only a newly started instance resumes an interrupted long job
+UNANSWERED_PER_CALL = 4  # for each bulkhead slot, this many calls may await a late response without holding a slot
+# A long job that a shutdown has interrupted is reserved for this long, so that a newly started instance resumes it.
+TAKE_OVER_SECONDS = 60.0
 
 
 class Calls:
@@ -58,6 +59,7 @@ class Calls:
         self._lease_seconds = renewals.lease_seconds
         self._durations = {kind: metrics.EFFECT_DURATION.labels(kind) for kind in performers}
         self._blocking = {kind for kind, performer in performers.items() if is_blocking(performer)}
+        # The kinds whose calls may outlast a lease, so that their leases are renewed.
         self._renewed = self._blocking | {
             kind for kind, timeout in timeouts.items() if timeout.is_long or timeout.seconds > self._lease_seconds / 2
         }
@@ -67,7 +69,7 @@ class Calls:
         self.listeners: list[Callable[[], None]] = []
 
     def in_flight(self, dependency: Dependency, lane: Lane = Lane.NEW) -> int:
-        """Count the lane's calls that run or wait for a slot. Those awaiting a late response count above a limit."""
+        """Count the lane's calls that run or wait for a slot. Omits a limited number that await a late response."""
         most = UNANSWERED_PER_CALL * dependency.guard.policy.concurrency
         return self._in_flight[dependency, lane] - min(self._unanswered[dependency, lane], most)
 
@@ -78,7 +80,7 @@ class Calls:
         return [*self._renewals.running, *(attempt.id for attempt in unwritten if attempt.kind in self._renewed)]
 
     def start(self, attempt: Attempt, lane: Lane = Lane.NEW) -> None:
-        """Start a task that performs the effect, or gives it up if its deadline has passed."""
+        """Start a task that performs the effect, or gives the effect up if its deadline has passed."""
         name, context = f"effect {attempt.kind}", self._new_context()
         task = asyncio.create_task(self._perform(attempt, lane), name=name, context=context)
         self.running[task] = attempt
@@ -103,7 +105,7 @@ class Calls:
 
     async def _perform_guarded(self, attempt: Attempt, lane: Lane) -> None:
         dependency, timeout = self._dependencies[attempt.kind], self.timeouts[attempt.kind]
-        # Enough of the lease must remain for the whole call, or for its first renewals.
+        # The call must begin while enough of the lease remains for the whole call, or until the lease is first renewed.
         begin_by = attempt.leased_at + self._lease_seconds - min(timeout.seconds, self._lease_seconds / 2)
         started = None
         try:
@@ -130,7 +132,7 @@ class Calls:
             self._add(await self._wait(attempt, (dependency, lane), unanswered), started)
 
     def _may_begin(self, attempt: Attempt, lane: Lane) -> bool:
-        """Whether the call is still wanted, after it has waited for its slot."""
+        """Whether the call should still be made, after the wait for a bulkhead slot."""
         if attempt.id in self._renewals.running or (self.stopping and self.timeouts[attempt.kind].is_long):
             return False
         return lane is not Lane.NEW or not self._dependencies[attempt.kind].failing.includes(attempt)
@@ -144,7 +146,8 @@ class Calls:
         if isinstance(result.outcome, Unanswered):
             return result.outcome
         self._add(result, started)
-        if invocation.has_thread:  # it has timed out, but its outcome counts unless another attempt has begun
+        # The call has timed out, but its thread still runs. Use the late outcome, unless another attempt has begun.
+        if invocation.has_thread:
             self._renewals.end(attempt)
             late = await result_of(attempt, invocation.join())
             if late.later is None and not (inspect.isawaitable(late.outcome) or isinstance(late.outcome, Unanswered)):
@@ -159,7 +162,7 @@ class Calls:
                 attempt, action, lane, performer.perform_timeout_seconds
             )
         except TimeoutError as error:
-            if invocation.cancelled:  # otherwise it is a timeout of the performer's client
+            if invocation.cancelled:  # otherwise the timeout comes from the performer's client library
                 raise timeout.exceeded() from error
             raise
         timeout.met()
@@ -175,21 +178,21 @@ class Calls:
     async def _wait(self, attempt: Attempt, lane: tuple[Dependency, Lane], unanswered: Unanswered[Any]) -> Result:
         """Extend the lease, and wait for a late response."""
         self._unanswered[lane] += 1
-        self._notify()  # its slot is free
+        self._notify()  # this call no longer holds a slot
         response = asyncio.ensure_future(unanswered.answer)
         try:
             try:
                 await self._renewals.written()
                 await self._results.extend([attempt], unanswered.seconds + self._lease_seconds)
             except asyncio.CancelledError:
-                response.cancel()  # the call must end, too; its own error then says when it may be retried
+                response.cancel()  # cancel the call too, and let the call's own error decide when to retry
             return await result_of(attempt, response)
         finally:
             self._unanswered[lane] -= 1
 
 
 def _cancel_outdated(task: "asyncio.Task[Any] | None", attempt: Attempt, invocation: Invocation) -> None:
-    """Cancel an outdated call. One in a thread cannot be: it keeps its slot, and its result is logged as outdated."""
+    """Cancel an outdated call. A call in a thread cannot be cancelled, so it keeps its slot until it returns."""
     if task and not invocation.has_thread:
         get_logger().warning("cancelled the call of an outdated attempt", **attempt.log_fields)
         task.cancel()

@@ -1,4 +1,4 @@
-"""The runner's state for one external system: how many calls it accepts now, and which calls keep failing."""
+"""The effect runner's state for one external system: how many calls to allow now, and which calls keep failing."""
 
 import asyncio
 import math
@@ -17,9 +17,11 @@ from chassis.resilience import Guard, RefusedError, State
 
 T = TypeVar("T")
 
-LANE_SHARE = 1 / 4  # the share of the bulkhead for each lane other than `Lane.NEW`
+LANE_SHARE = 1 / 4  # the share of the bulkhead for each lane (class of effects) other than first attempts
+# A lane of retries may have this many failing calls per second, or `FAILURES_SHARE` of a rate limit if that is less.
 FAILURES_PER_SECOND = 5.0
-FAILURES_SHARE = 0.05  # the share of a rate limit that may fail, if that is less
+FAILURES_SHARE = 0.05
+# The failure budget can save up this many seconds' worth of tokens.
 RESERVE_SECONDS = 5.0
 TOKENS_PER_SUCCESS = 3.0
 
@@ -32,6 +34,7 @@ class FailureBudget:
         self._tokens, self._refilled_at = 0.0, -math.inf
 
     def room(self, wanted: int) -> int:
+        """Refill the bucket, and return how many of `wanted` calls may begin now."""
         now, rate = time.monotonic(), min(FAILURES_PER_SECOND, FAILURES_SHARE * self._throttle.rate)
         capacity = max(wanted, RESERVE_SECONDS * rate)
         self._tokens, self._refilled_at = min(capacity, self._tokens + rate * (now - self._refilled_at)), now
@@ -76,7 +79,8 @@ class Dependency:
             raise RefusedError(f"{self.guard.name} is at its rate limit")
         began, budget = self.throttle.take(), self.budgets.get(lane)
         self.tenants.take(attempt.tenant, began)
-        # A performer that returns without waiting has made no call, and shows nothing about the dependency.
+        # Detect whether the performer yields to the event loop. If not, it has made no call, and its success says
+        # nothing about the dependency.
         waited: list[bool] = []
         asyncio.get_running_loop().call_soon(waited.append, True)  # noqa: FBT003  an item
         try:
@@ -108,11 +112,13 @@ class Dependency:
                 if attempt.tenant is not None:
                     self.tenants.rejected(attempt.tenant, began, error.pause_seconds)
                 return True
-            if self.failing.is_representative(attempt):  # there are also limits for one object or account
+            # Slow all calls only for a typical call, because some rate limits apply to just one object or account.
+            if self.failing.is_representative(attempt):
                 self.throttle.slow_down(began, error.pause_seconds)
             self.failing.failed(attempt, began, blames_kind=False)
         elif isinstance(error, RetryableError) and error.alive:
-            return self.throttle.active  # such a retry is normal, but uses up a limited rate
+            # A requested retry is normal, so it counts only under a rate limit, which it uses up.
+            return self.throttle.active
         else:
             self.failing.failed(attempt, began)
         return True

@@ -1,4 +1,4 @@
-"""Effects and the attempts to perform them. Each kind is a class, with the parameters of the call as its fields."""
+"""Effects and the attempts to perform them. Each kind of effect is a class whose fields are the call's arguments."""
 
 import time
 from dataclasses import dataclass, field
@@ -34,15 +34,16 @@ Token = tuple[UUID, int]  # an effect's id, and the number of an attempt at it
 class Attempt:
     """One attempt to perform an effect, as its `Performer` receives it.
 
-    `id` is the effect's, and the same in every attempt: send it as the idempotency key. `aggregate_id` and `subject`
-    identify the requesting row. `tenant` and `background` are the arguments of `request()`.
+    `id` is the effect's id, and the same in every attempt: send it as the idempotency key. `aggregate_id` is the id of
+    the requesting row, and `subject` the id by which effects are ordered. `tenant` and `background` are the arguments
+    of `request()`.
 
     `number` counts from 1, and is a fencing token: the outcome is committed only if no later attempt has begun.
     `untried` counts the attempts that ended without a call. `expired` means that the deadline has passed. `leased_at`
-    is the monotonic time just before the lease began, and `age_seconds` the effect's age then.
+    is the monotonic time just before the lease began, and `age_seconds` is the effect's age at that time.
     """
 
-    id: UUID  # of the effect
+    id: UUID
     kind: str
     subject: UUID
     aggregate_id: UUID
@@ -56,7 +57,8 @@ class Attempt:
     expired: bool = False
     leased_at: float = field(default_factory=time.monotonic, compare=False)
     age_seconds: float = field(default=0.0, compare=False)
-    seq: int = field(default=0, compare=False)  # its position among all effects; 0 if it was handed over
+    # The effect's position in the table; 0 if the runner got the effect in memory.
+    seq: int = field(default=0, compare=False)
     tenant: str | None = None
     background: bool = False
 
@@ -71,7 +73,7 @@ class Attempt:
 
     @property
     def cause(self) -> Cause:
-        """The cause of the transaction that writes the result. It is the cause of the effect."""
+        """The `Cause` for the transaction that writes the result: the same as that of the requesting transaction."""
         return Cause(self.correlation_id, self.causation_id, self.partition)
 
     @property

@@ -1,8 +1,8 @@
 """Distinguishes failures of particular effects from failures of the dependency.
 
 Three things can keep failing while a dependency works: one effect, one tenant's effects of a kind, and a whole kind.
-Their failures are *isolated* while other calls succeed that began after they started to fail. In an outage no
-call succeeds, so every failure counts against the dependency.
+Such failures are *isolated*, and do not count against the dependency, if a call that began after the first failure has
+succeeded. In an outage no call succeeds, so every failure counts against the dependency.
 """
 
 import math
@@ -12,20 +12,23 @@ from dataclasses import dataclass
 from chassis.effects.effect import Attempt
 from chassis.resilience.breaker import Clock
 
-# How many first attempts must fail in a row. A tenant needs fewer, so that its failures are not blamed on its kind.
+# A tenant or a kind is failing once this many first attempts have failed in a row. The tenant's threshold is lower, so
+# that one tenant's failures are not blamed on the whole kind.
 TENANT_FAILURES, KIND_FAILURES = 5, 8
-FORGET_SECONDS = 60.0  # after the last of these failures
-# How long a success shows that the dependency works. A whole kind's failures are stronger evidence that it does not.
+FORGET_SECONDS = 60.0  # a streak is forgotten this long after its last failure
+# How long a success counts as proof that the dependency works. The time is shorter when a whole kind fails, because
+# that is stronger evidence of an outage.
 PROOF_SECONDS, KIND_PROOF_SECONDS = 60.0, 10.0
+# How long a failing kind counts as recovering after a success.
 RECOVERY_SECONDS = 3.0
 MAX_STREAKS = 1000
 
-Group = tuple[str, str | None]  # a kind, and one of its tenants or `None` for all
+Group = tuple[str, str | None]  # a kind of effect, and either one tenant or `None` for all tenants
 
 
 @dataclass
 class Streak:
-    """Failures in a row, and the times of the first and the last."""
+    """Consecutive failures, and the times of the first and the last failure."""
 
     since: float
     last: float
@@ -37,7 +40,7 @@ class Failing:
 
     def __init__(self, clock: Clock = time.monotonic) -> None:
         self._clock = clock
-        self._streaks: dict[Group, Streak] = {}  # the latest failure comes last
+        self._streaks: dict[Group, Streak] = {}  # ordered by the time of the last failure, oldest first
         self._success_began = self._recovered_at = -math.inf
 
     @property
@@ -47,11 +50,11 @@ class Failing:
 
     @property
     def recovering(self) -> bool:
-        """Whether a failing kind has just succeeded. Its older effects may still fail."""
+        """Whether a failing kind has just had a success. Older effects of that kind may still fail."""
         return self._clock() - self._recovered_at < RECOVERY_SECONDS
 
     def has(self, kind: str, tenant: str | None = None) -> bool:
-        """Whether this kind keeps failing for this tenant, or for all tenants if that is `None`."""
+        """Whether this kind keeps failing for this tenant, or for all tenants if `tenant` is `None`."""
         return self._since((kind, tenant)) < math.inf
 
     def includes(self, attempt: Attempt) -> bool:
@@ -59,11 +62,11 @@ class Failing:
         return bool(self._streaks) and (self.has(attempt.kind) or self.has(attempt.kind, attempt.tenant))
 
     def is_representative(self, attempt: Attempt) -> bool:
-        """Whether the call's result counts for its whole kind: it is a first attempt, and not of a failing tenant."""
+        """Whether the call's result counts for its whole kind: true for a first attempt, unless its tenant fails."""
         return attempt.tries == 1 and (attempt.tenant is None or not self.has(attempt.kind, attempt.tenant))
 
     def is_isolated(self, attempt: Attempt) -> bool:
-        """Whether another call has succeeded recently, and since this effect, its tenant or its kind began to fail."""
+        """Whether a recent call has succeeded that began after this effect, its tenant or its kind started to fail."""
         own = attempt.leased_at - attempt.age_seconds if attempt.tries > 1 else math.inf
         tenant = math.inf if attempt.tenant is None else self._since((attempt.kind, attempt.tenant))
         age_seconds = self._clock() - self._success_began
@@ -83,7 +86,7 @@ class Failing:
             self._streaks.pop((attempt.kind, attempt.tenant), None)
 
     def failed(self, attempt: Attempt, began: float, *, blames_kind: bool = True) -> None:
-        """Record a failed call. Only first attempts count, so that one effect's retries cannot mark others."""
+        """Record a failed call. Only first attempts count, so that one bad effect cannot mark its kind as failing."""
         if blames_kind and self.is_representative(attempt):
             self._extend((attempt.kind, None), began)
         if attempt.tries == 1 and attempt.tenant is not None:
@@ -96,8 +99,9 @@ class Failing:
     def _extend(self, group: Group, began: float) -> None:
         now, streak = self._clock(), self._streaks.pop(group, None)
         if streak is None or now - streak.last > FORGET_SECONDS:
-            # The streak starts midway through the call. A hanging call has failed long before its timeout, but another
-            # that started with it may have succeeded just before an outage.
+            # Date the streak from the middle of the call. The call's end is too late, because a hanging call has failed
+            # long before its timeout. The start is too early, because a concurrent call may have succeeded just before
+            # an outage.
             streak = Streak(since=(began + now) / 2, last=now)
         streak.last, streak.failures = now, streak.failures + 1
         self._streaks[group] = streak

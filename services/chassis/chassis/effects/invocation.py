@@ -15,7 +15,7 @@ from chassis.telemetry import get_logger
 
 # The messages of the `RuntimeError` that asyncio, AnyIO and sniffio raise in a thread without an event loop.
 NO_LOOP = re.compile(r"no (running|current) event loop|on any asynchronous event loop|not in async context")
-NEEDS_LOOP = "_needs_event_loop"  # marks a performer whose plain `perform` has turned out to need the event loop
+NEEDS_LOOP = "_needs_event_loop"  # the attribute that marks a performer whose non-async `perform` needs the event loop
 
 
 def is_blocking(performer: Performer[Any, Any]) -> bool:
@@ -24,7 +24,7 @@ def is_blocking(performer: Performer[Any, Any]) -> bool:
 
 
 class Invocation:
-    """One call of `perform`. If `run` is cancelled, its thread continues, and `join` waits for that."""
+    """One call of `perform`. A thread continues even if `run` is cancelled, and `join` waits for that thread."""
 
     def __init__(self, performer: Performer[Any, Any], attempt: Attempt, *, blocking: bool) -> None:
         self._performer = performer
@@ -54,7 +54,7 @@ class Invocation:
         name = type(self._performer).__name__
         get_logger().warning("a plain `perform` needs the event loop, and runs there: make it async", performer=name)
         outcome = self._performer.perform(effect, self._attempt)
-        if inspect.isawaitable(outcome):  # so it does not block, and later calls need no thread
+        if inspect.isawaitable(outcome):  # this `perform` does not block, so later calls need no thread
             vars(self._performer)[NEEDS_LOOP] = True
         return outcome
 
@@ -76,6 +76,6 @@ class Invocation:
             with suppress(RuntimeError):  # the event loop has closed
                 loop.call_soon_threadsafe(self._ended.set)
 
-        # An executor's threads would keep the process from exiting while a call hangs.
+        # Use a daemon thread, because an executor's threads would keep the process from exiting while a call hangs.
         Thread(target=copy_context().run, args=(work,), name=f"effect {self._attempt.kind}", daemon=True).start()
         self.has_thread = True

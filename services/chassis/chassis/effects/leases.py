@@ -1,14 +1,15 @@
-"""Leases of effects: they expire by themselves, and fencing tokens reject results of outdated attempts.
+"""Leases on effects. A lease expires by itself, and a fencing token rejects the result of an outdated attempt.
 
 Each lease begins an attempt with a new number. A result is only committed if its attempt is still the latest, so that a
 slow or frozen process cannot overwrite a newer result. Numbers are never reused. Attempts that ended without a call are
 counted in `untried`.
 
-All instances of a service are *competing consumers* of the effects: each takes what is due and free.
+All instances of a service are *competing consumers* of the effects: each instance takes effects that are due and not
+leased.
 
-Effects of one subject are performed in the order of `seq`, which the database assigns. Their ids cannot order them,
-because they come from the clocks of different hosts. A parked effect blocks later ones until it is replayed, dropped or
-superseded.
+Effects with the same subject (the aggregate's id) are performed in the order of `seq`, which the database assigns.
+Effect ids cannot give that order, because they come from the clocks of different hosts. A parked (dead-lettered) effect
+blocks later effects of its subject until it is replayed, dropped or superseded.
 """
 
 import time
@@ -33,17 +34,17 @@ class Lane(Enum):
 
     NEW = auto()  # first attempts
     FAILING_KIND = auto()  # first attempts of a kind that keeps failing
-    BACKGROUND = auto()  # first attempts that yield to all others
+    BACKGROUND = auto()  # first attempts of low-priority effects
     RETRY = auto()  # early retries, which are likely to succeed
     SWEEP = auto()  # all retries, and all effects of a tenant that keeps failing
-    LIMITED = auto()  # all effects of one tenant that has hit its own rate limit
+    LIMITED = auto()  # all effects of one tenant that has hit a per-tenant rate limit
     INTERRUPTED = auto()  # long jobs that a stopping instance has left to the next one that starts
-    EXPIRED = auto()  # past their deadline: they are given up without a call
+    EXPIRED = auto()  # effects past their deadline, which are given up without a call
 
 
 @dataclass(frozen=True)
 class Waiting:
-    """The number of pending effects, and the kinds that have some which are due and not leased."""
+    """The number of pending effects and, for each category, the kinds that have a due effect without a lease."""
 
     pending: int = 0
     new: frozenset[str] = frozenset()
@@ -54,7 +55,7 @@ class Waiting:
 
 @dataclass(frozen=True)
 class Selection:
-    """The filter for a lease: due effects of one lane or of all, with a `seq` below `before`, in order of age.
+    """Selects the due effects to lease: those of one lane or of all lanes, with a `seq` below `before`.
 
     `tenant` selects the tenant for `Lane.LIMITED`. `without_tenants` and `without_ids` exclude effects.
     """
@@ -72,9 +73,9 @@ class Selection:
 OLDEST_FIRST = Selection()
 EARLY_RETRIES = 3
 DUE = "due_at <= now() AND (leased_until IS NULL OR leased_until < now())"
-INTERRUPTED = "interrupted by a shutdown"  # an open effect's `outcome`
-# The subjects of long jobs that run, or move to another instance, and were repeated at most once. Only a renewal makes
-# a leased effect due in the future.
+INTERRUPTED = "interrupted by a shutdown"  # stored in the column `outcome` of an effect that is still open
+# Selects the subjects whose long job is making progress: the job is running or moving to another instance, and has been
+# repeated at most once. A running job is recognized by a lease and a future `due_at`, which only `RENEW` sets together.
 BUSY_SUBJECTS = f"""
     SELECT subject FROM effects
     WHERE open AND due_at > now() AND (leased_until > now() OR outcome = '{INTERRUPTED}') AND attempt - untried <= 2
@@ -93,8 +94,8 @@ IN_LANE = {
     Lane.EXPIRED: "give_up_at <= now()",
     None: "true",
 }
-# Statements that join given effects also filter with `id = ANY(..)`. The planner expects few open effects, and would
-# otherwise scan all of them for the join.
+# Statements that join a list of effects also filter with `id = ANY(..)`. Without that filter the planner, which expects
+# few open effects, would scan all open effects for the join.
 LEASE = """
     UPDATE effects SET attempt = attempt + 1, leased_until = clock_timestamp() + make_interval(secs => :lease),
         give_up_at = least(
@@ -116,7 +117,7 @@ LEASE = """
               causation_id, traceparent, attempt AS number, untried, coalesce(now() >= give_up_at, false) AS expired,
               date_part('epoch', now() - created_at) AS age_seconds, seq, tenant, background
 """
-# It returns no row if no effect is pending.
+# Returns one row for each kind that has pending effects.
 WAITING = text(f"""
     SELECT kind, count(*) AS pending, bool_or(due AND attempt = untried AND NOT background) AS new,
            bool_or(due AND attempt = untried AND background) AS background,
@@ -130,7 +131,7 @@ FINISH = text("""
       AND done_at IS NULL
     RETURNING effects.id, effects.attempt, now() AS now
 """)
-# An interrupted job waits for at most half of the time until its deadline, so that it is still repeated.
+# An interrupted job is postponed by at most half of the time until its deadline, so that there is time to run it again.
 POSTPONE = text(f"""
     UPDATE effects SET leased_until = NULL, outcome = row.outcome,
         give_up_at = least(give_up_at, now() + make_interval(secs => row.retry_for)),
@@ -199,10 +200,11 @@ async def lease(
 ) -> Sequence[Attempt]:
     """Lease up to `room` due effects of these kinds for `seconds`.
 
-    Every selection follows the index on `seq`. Another order would read a whole backlog for each batch.
+    The effects are always sorted by `seq`, which has an index. Any other order would read the whole backlog each time.
 
-    The `performers`, by kind, set the deadlines that are missing: `give_up_seconds` if the requesting process did not
-    know it, and `retry_for_seconds` if a first call has left no result. Both then count from this lease.
+    `performers` maps each kind to its performer, whose limits fill in a missing deadline, counted from this lease.
+    `give_up_seconds` applies if the requesting process set no deadline, and `retry_for_seconds` if an earlier call has
+    left no result.
     """
     parameters = {
         "kinds": kinds,
@@ -231,7 +233,7 @@ def _lease_statement(lane: Lane | None, *, newest_first: bool) -> TextClause:
 
 
 async def finish(transaction: Transaction, outcomes: Sequence[tuple[Attempt, str]]) -> set[Token]:
-    """Mark effects as done. Returns the tokens of the latest attempts; the results of others must be ignored."""
+    """Mark effects as done. Returns the tokens of the attempts that were still current; ignore all other results."""
     return await _fenced(transaction, FINISH, outcomes)
 
 
@@ -266,12 +268,12 @@ async def release(transaction: Transaction, attempts: Sequence[Attempt], *, untr
 
 
 async def extend(transaction: Transaction, attempts: Sequence[Attempt], seconds: float) -> None:
-    """Make these leases last at least `seconds` from now. A locked row is skipped: it cannot be leased either."""
+    """Make these leases last at least `seconds` from now. Skips locked rows, which nobody else can lease either."""
     await transaction.execute(EXTEND, {**_tokens(attempts), "lease": seconds})
 
 
 async def renew(transaction: Transaction, attempts: Sequence[Attempt], seconds: float) -> None:
-    """Like `extend`, for running calls, which do not count as due meanwhile."""
+    """Like `extend`, but for running calls: also moves `due_at` ahead, so that the effects do not count as due."""
     await transaction.execute(RENEW, {**_tokens(attempts), "lease": seconds})
 
 

@@ -1,4 +1,4 @@
-"""The part that performs effects."""
+"""`Effects`, the part (pluggable component) of a service that performs effects."""
 
 import math
 from collections.abc import Sequence
@@ -19,7 +19,7 @@ from chassis.telemetry.metrics import preset
 
 SAMPLE_SECONDS = 2.0
 
-# Effects behind a parked one are excluded: they wait for an operator, and have a separate alert.
+# Effects that wait behind a parked (dead-lettered) one are excluded: they need an operator, and have a separate alert.
 WAITING = text(f"""
     SELECT kind, count(*) AS pending,
            extract(epoch FROM now() - min(created_at) FILTER (WHERE subject NOT IN ({BUSY_SUBJECTS}))) AS age
@@ -30,7 +30,7 @@ WAITING = text(f"""
 
 
 async def sample(database: Database, kinds: Sequence[str]) -> None:
-    """Export the number and age of pending effects. Counters would not do, because all instances share the table."""
+    """Export the number and age of pending effects. They are read from the table, which all instances share."""
     found = {row.kind: row for row in await database.upkeep.poll(WAITING, ages=bool)}
     for kind in kinds:
         metrics.EFFECTS_PENDING.labels(kind).set(found[kind].pending if kind in found else 0)
@@ -38,7 +38,7 @@ async def sample(database: Database, kinds: Sequence[str]) -> None:
 
 
 class Effects(Looping):
-    """The part that performs the service's effects, with one `Performer` for each kind. It needs `Consumers`.
+    """The part that performs the service's effects, with one `Performer` for each kind. Requires the part `Consumers`.
 
     Raises `ValueError` if a performer's `perform_timeout_seconds` or `retry_for_seconds` is not a positive number.
     """
@@ -56,7 +56,7 @@ class Effects(Looping):
         self.performers = performers
 
     def join(self, shared: Shared) -> None:
-        """Create the runner. It needs the part `Consumers`, whose aggregate the results change."""
+        """Create the runner. The part `Consumers` supplies the aggregate model to which outcomes are applied."""
         aggregate = shared.get(Consumer).aggregate
         self._runner = Runner(shared.get(Database), self.performers, aggregate, self._settings, shared.new_context)
         kinds = [performer.kind for performer in self.performers]

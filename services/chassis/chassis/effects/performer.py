@@ -18,7 +18,7 @@ from chassis.messaging.payloads import parse
 from chassis.resilience import BreakerPolicy, Guard, Policy
 from chassis.runtime import SettingsGroup
 
-QUEUED_PER_CALL = 8  # calls that may wait per bulkhead slot; the leases of further ones are released
+QUEUED_PER_CALL = 8  # this many calls may queue for each bulkhead slot; any further call releases its lease
 SLOW_SHARE = 0.8  # a call that takes this share of its timeout counts as slow for the circuit breaker
 MAX_RETRY_AFTER_SECONDS = 24 * 3600.0
 EffectT = TypeVar("EffectT", bound=Effect)
@@ -42,15 +42,15 @@ class EffectSettings(SettingsGroup):
     )
 
     def check_times(self) -> Self:
-        """Deprecated: it checks nothing, because a call may outlast its lease."""
+        """Deprecated, and does nothing."""
         return self
 
 
 class RetryableError(Exception):
     """Raise it in `Performer.perform` if the outcome is unknown, or if the dependency asks for a later retry.
 
-    With `alive`, the dependency itself works, and its circuit breaker counts no failure. `pause_seconds` replaces the
-    backoff before the next attempt.
+    `alive=True` says that the dependency itself works, so the circuit breaker counts no failure. `pause_seconds`
+    replaces the backoff before the next attempt.
     """
 
     def __init__(self, reason: str, *, alive: bool = False, pause_seconds: float | None = None) -> None:
@@ -63,8 +63,8 @@ class RateLimitedError(RetryableError):
     """Raise it in `Performer.perform` if the call exceeds the dependency's rate limit, as with HTTP status 429.
 
     The effect is retried, not before `retry_after_seconds`, which is capped at a day. The circuit breaker counts no
-    failure. All calls to the dependency slow down to the rate that it accepts. With `per_tenant`, only the calls of the
-    effect's `tenant` do, as given to `request()`; an effect without a tenant then slows no other.
+    failure. All calls to the dependency slow down to the rate that the dependency accepts. With `per_tenant`, only the
+    calls for the effect's `tenant` (an argument of `request()`) slow down, and none do if the effect has no tenant.
     """
 
     def __init__(self, reason: str, retry_after_seconds: float | None = None, *, per_tenant: bool = False) -> None:
@@ -78,7 +78,7 @@ class RateLimitedError(RetryableError):
     def from_header(cls, reason: str, retry_after: str | None, *, per_tenant: bool = False) -> Self:
         """Create the error from a `Retry-After` header, in seconds or as a date. An invalid value is ignored."""
         error = cls(reason, _seconds_of(retry_after))
-        error.per_tenant |= per_tenant  # a subclass's constructor may lack the argument
+        error.per_tenant |= per_tenant  # set afterwards, because a subclass's constructor may lack this argument
         return error
 
 
@@ -93,10 +93,10 @@ def _seconds_of(retry_after: str | None) -> float | None:
 
 @dataclass(frozen=True)
 class Unanswered(Generic[OutcomeT]):
-    """Return it from `Performer.perform` if the request has arrived, but the response may outlast the timeout.
+    """Return it from `Performer.perform` if the dependency has the request, but may respond only after the timeout.
 
-    `answer` returns the outcome within `seconds`, or raises as `perform` does. Meanwhile the effect stays leased, and
-    other calls can be made.
+    Awaiting `answer` must give the outcome within `seconds`, or raise as `perform` does. Meanwhile the effect stays
+    leased, and its bulkhead slot is free for other calls.
     """
 
     answer: Awaitable[OutcomeT]
@@ -104,7 +104,7 @@ class Unanswered(Generic[OutcomeT]):
 
 
 def _required(method: MethodT) -> MethodT:
-    """`abstractmethod`, hidden from type checkers, which would reject a subclass that uses the former name."""
+    """`abstractmethod`, hidden from type checkers, which would reject a subclass that defines `settle` instead."""
     return abstractmethod(method)
 
 
@@ -131,19 +131,20 @@ class Performer(ABC, Generic[EffectT, OutcomeT]):
     effect: type[EffectT]
     """The class of the effects that this performer handles."""
     give_up_seconds: float | None = None
-    """The deadline, counted from the effect's request. Then `give_up` runs. `None` means no deadline.
+    """The deadline, counted from the effect's request, after which `give_up` runs. `None` means no deadline.
 
-    For an effect that `parked replay` or `backfill` has requested, it counts from the first attempt.
+    If the command `parked replay` or `backfill` has requested the effect, the time counts from the first attempt.
     """
     retry_for_seconds: float | None = None
-    """How long an effect is retried, counted from its first call. Then `give_up` runs. `None` means no limit.
+    """How long an effect is retried after its first call, before `give_up` runs. `None` means no limit.
 
-    Unlike `give_up_seconds`, it is not used up while the effect waits in a backlog. With both, the earlier end applies.
+    Unlike `give_up_seconds`, this time does not run while the effect waits in a backlog. If both are set, the earlier
+    deadline applies.
     """
     perform_timeout_seconds: float | None = None
-    """The timeout of one call, or `None` for the guard's. A call renews its lease, so it may take minutes or hours."""
+    """The timeout of one call, or `None` for the guard's timeout. It may be hours, because the lease is renewed."""
     outcome_window_seconds = 0.0
-    """How long the service collects further outcomes after writing some, so that they share a transaction.
+    """How long the service waits after writing outcomes, so that further outcomes can share one transaction.
 
     After a crash, the calls of unwritten outcomes are made again. The lowest value among a service's performers
     applies.
@@ -170,13 +171,13 @@ class Performer(ABC, Generic[EffectT, OutcomeT]):
     ) -> Coroutine[Any, Any, OutcomeT | Unanswered[OutcomeT]] | OutcomeT:
         """Make the call, outside any transaction, and return its outcome. A final rejection is an outcome, too.
 
-        After an exception or a timeout, the call is retried with backoff. It may run more than once for the same
-        effect, even concurrently. So it must send an idempotency key, made from the attempt's `id` or `subject`.
+        After an exception or a timeout, the call is retried with backoff. The call may run more than once for the same
+        effect, even concurrently, so it must send an idempotency key, made from the attempt's `id` or `subject`.
 
-        Write it as `async def`, or as a plain `def` if it blocks. That runs in a thread, which a timeout cannot stop:
-        until it ends, it keeps its bulkhead slot, and this process does not retry the effect. Each call starts with
-        the context variables of the service's start. A long async call that is superseded is cancelled at its next
-        lease renewal.
+        Write this method as `async def`, or as a plain `def` if it blocks. A plain `def` runs in a thread, which a
+        timeout cannot stop: until the thread ends, the call keeps its bulkhead slot, and this process does not retry
+        the effect. Each call starts with the context variables that were set when the service started. If a newer
+        effect supersedes this one, a long async call is cancelled at its next lease renewal.
         """
 
     @_required
@@ -192,8 +193,8 @@ class Performer(ABC, Generic[EffectT, OutcomeT]):
     async def give_up(self, attempt: Attempt, session: Transaction) -> None:
         """Handle an effect that has no outcome after `give_up_seconds` or `retry_for_seconds`.
 
-        It runs in a transaction, like `apply_outcome`. An earlier call may have taken effect without a response. The
-        default raises `ParkError`.
+        This method runs in a transaction, like `apply_outcome`. An earlier call may have taken effect without a
+        response. The default raises `ParkError`.
         """
         raise ParkError(f"{attempt.kind} was given up: implement {type(self).__name__}.give_up, then replay it")
 
@@ -204,7 +205,7 @@ Performers: TypeAlias = Sequence[Performer[Any, Any]]
 def effect_guard(name: str, settings: EffectSettings) -> Guard:
     """Return the `Guard` for the performers that call one dependency. `name` is its label in metrics.
 
-    It has a timeout, a bulkhead and a circuit breaker. It does not retry, because the effect itself is retried.
+    The guard has a timeout, a bulkhead and a circuit breaker. It does not retry, because the effect itself is retried.
     """
     policy = Policy(
         timeout_seconds=settings.timeout_seconds,

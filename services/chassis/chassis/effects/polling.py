@@ -1,8 +1,8 @@
-"""Leases the effects that were not handed over in memory, and starts their calls.
+"""Polls the table for effects that no commit has passed to the runner in memory, leases them, and starts the calls.
 
-A dependency's effects wait in lanes (`leases.Lane`), each with its own slots. Work that keeps failing gets only a share
-of the bulkhead, so it cannot delay healthy work. Lanes compete for the probes of a half-open circuit breaker, and under
-a rate limit. They are then served in a fixed order of priority.
+A dependency's effects are divided into lanes (`leases.Lane`), such as first attempts and retries. Each lane has its own
+slots, so work that keeps failing cannot delay healthy work. Lanes compete only when a half-open circuit breaker or a
+rate limit admits few calls, and are then served in a fixed order of priority.
 """
 
 import time
@@ -21,15 +21,15 @@ from chassis.resilience import State
 from chassis.runtime import Loop
 
 POLL_SECONDS = 0.5
-PACED_POLL_SECONDS = 0.1  # while effects wait for a rate limit
+PACED_POLL_SECONDS = 0.1  # the shorter poll interval while effects wait for a rate limit
 GIVEN_UP_PER_POLL = 50
-LIMITED_TENANTS_PER_POLL = 8  # each takes a statement
-ROWS_READ_PER_SECOND = 50_000  # limits the scans for due effects: with more pending effects, they are less frequent
+LIMITED_TENANTS_PER_POLL = 8  # bounded, because each rate-limited tenant costs one statement
+ROWS_READ_PER_SECOND = 50_000  # the budget for scans of pending effects, so that a large backlog is scanned less often
 
 
 @dataclass(frozen=True)
 class Turn:
-    """A lane's share of one poll: lease effects of these kinds until it has `slots` calls in flight."""
+    """A lane's share of one poll: lease effects of these kinds until the lane has `slots` calls in flight."""
 
     lane: Lane
     kinds: Sequence[str]
@@ -38,9 +38,9 @@ class Turn:
 
 
 class Polling:
-    """Leases only as many effects as can be called now. Expired ones need no call, and wait for no slot."""
+    """Leases only as many effects as can be called now. Expired effects need no call, so they wait for no slot."""
 
-    backoff_seconds = RETRY_CAP_SECONDS  # longer backoffs than this continue after the dependency has recovered
+    backoff_seconds = RETRY_CAP_SECONDS  # when a dependency recovers, backoffs up to this long are cut short
 
     def __init__(
         self,
@@ -59,7 +59,7 @@ class Polling:
         self._recovered: set[Dependency] = set()
         self._limited_first = dict.fromkeys(dependencies, False)
         self._more = False
-        # The lanes that had more effects than room, each with the number of calls in flight at which to lease more.
+        # For each lane that had more effects than free slots: lease more when its calls in flight drop to this number.
         self._backlogs: dict[tuple[Dependency, Lane], int] = {}
         self._waiting = Waiting()
         self._read_at = 0.0
@@ -73,7 +73,7 @@ class Polling:
         results.listeners.append(self._after_results)
 
     def expect_more(self) -> None:
-        """Report that effects wait for an earlier effect of their subject, or were not handed over."""
+        """Poll again after the next results are written, because some effects could not be started yet."""
         self._more = True
 
     def has_backlog(self, dependency: Dependency) -> bool:
@@ -108,14 +108,14 @@ class Polling:
             self.loop.wake_within(PACED_POLL_SECONDS)
 
     async def _take_over(self) -> None:
-        """Lease the long jobs that a shutdown has interrupted. A deployment may still stop the older instances."""
+        """Lease long jobs that a shutdown has interrupted. Only new instances do so, as old ones may stop next."""
         for dependency in self._dependencies:
             if kinds := [kind for kind in dependency.kinds if self._calls.timeouts[kind].is_long]:
                 room = dependency.room(dependency.guard.policy.concurrency)
                 await self._start(Lane.INTERRUPTED, kinds, room, Selection(Lane.INTERRUPTED))
 
     async def _read_waiting(self) -> None:
-        """Find out which kinds have due effects. This reads all pending ones, so a backlog makes it less frequent."""
+        """Find out which kinds have due effects. The query reads all pending effects, so it runs less in a backlog."""
         interval_seconds = self.loop.interval_seconds / 2 if self._backlogs else 0
         due_at = self._read_at + max(interval_seconds, self._waiting.pending / ROWS_READ_PER_SECOND)
         if time.monotonic() >= due_at:
@@ -135,13 +135,13 @@ class Polling:
             room = budget.room(slots) if (budget := dependency.budgets.get(lane)) else slots
             return Turn(lane, [kind for kind in kinds if kind in wanted], room, newest_first)
 
-        # Among failing work, the oldest effects are the likeliest to be the bad ones.
+        # Lanes with failing work take the newest effects first, because the oldest are the likeliest to fail again.
         new = turn(Lane.NEW, found.new & healthy, dependency.guard.policy.concurrency, newest_first=failing.recovering)
         failing_kinds = turn(Lane.FAILING_KIND, found.new - healthy, slots)
         retries = turn(Lane.RETRY, found.retries & healthy, slots)
         sweep = turn(Lane.SWEEP, found.retries | of_failing_tenants, slots)
         background = turn(Lane.BACKGROUND, found.background, slots, newest_first=False)
-        if dependency.is_closed:  # retries have waited longest, and their budgets limit those that fail
+        if dependency.is_closed:  # retries go first, because they have waited longest; a budget limits failing ones
             return [retries, sweep, new, failing_kinds, background]
         return [new, failing_kinds, retries, background, sweep]
 
@@ -164,7 +164,7 @@ class Polling:
             self._backlogs.pop(key, None)
             self._exhausted.add(key)
             if self._calls.running:
-                self.expect_more()  # later effects of the running calls' subjects
+                self.expect_more()  # effects may be waiting behind a running call for the same aggregate
         return len(found)
 
     async def _lease_limited(self, dependency: Dependency, kinds: Sequence[str], room: int) -> int:
@@ -185,13 +185,15 @@ class Polling:
             tenants.end_turn(tenant)
             if found < wanted:
                 self._exhausted.add((dependency, tenant))
-        self._backlogs[key] = dependency.lane_slots // 2 if started >= free else -1  # else only time makes room
+        # If the slots are full, poll again when half are free. Otherwise (-1) the rate limit binds, so wait for the
+        # timer.
+        self._backlogs[key] = dependency.lane_slots // 2 if started >= free else -1
         return started
 
     async def _start(self, lane: Lane, kinds: Sequence[str], room: int, selection: Selection) -> Sequence[Attempt]:
         access = DriverAccess(self._database.engine("primary"), autocommit=True)
         try:
-            await access.connect()  # it may have to wait for a connection, which is no part of the lease
+            await access.connect()  # connect first, so that a wait for the pool does not shorten the lease
             found = await lease(access, kinds, room, self._lease_seconds, selection, performers=self._calls.performers)
         finally:
             await access.close()
@@ -200,7 +202,7 @@ class Polling:
         return found
 
     def _selection(self, dependency: Dependency, turn: Turn) -> Selection:
-        """Build a lane's filter. A sweep resumes where it stopped, from new to old, so arrivals cannot prolong it."""
+        """Build a lane's filter. A sweep resumes where it stopped, newest first, so new effects cannot stall it."""
         if turn.lane is Lane.EXPIRED:
             return Selection(turn.lane)
         before = self._swept_to.pop(dependency, Selection.before) if turn.lane is Lane.SWEEP else Selection.before
@@ -225,7 +227,7 @@ class Polling:
     def _refill(self) -> None:
         """Lease a lane's next effects when half of those that were leased together have ended.
 
-        Neither a slow call nor the writing of results delays them, unless unwritten results pile up.
+        So neither a slow call nor the writing of results delays the next effects, unless unwritten results pile up.
         """
         if not self._results.behind and any(self._calls.in_flight(*key) <= few for key, few in self._backlogs.items()):
             self.loop.wake()

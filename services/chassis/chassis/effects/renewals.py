@@ -1,4 +1,4 @@
-"""Renews the leases of running calls and unwritten results. So a lease can be short, even for a long job."""
+"""Renews the leases on effects whose call is running or whose result is unwritten, so that leases can be short."""
 
 import asyncio
 import time
@@ -13,11 +13,11 @@ from chassis.effects.results import Results
 from chassis.runtime import Loop
 
 RENEWALS_PER_LEASE = 5
-MAX_INTERVAL_SECONDS = 2.0  # a renewal also shows monitoring that the effect is not stalled
+MAX_INTERVAL_SECONDS = 2.0  # renew at least this often, because monitoring takes a renewal as a sign of progress
 
 
 class Renewals:
-    """Renews the leases of this process' calls that may outlast one. `running` has the ids of their effects."""
+    """Renews the leases of this process' calls that may outlast a lease. `running` has the ids of their effects."""
 
     def __init__(self, database: Database, lease_seconds: float, results: Results) -> None:
         self._database = database.upkeep
@@ -44,17 +44,18 @@ class Renewals:
             self.running.remove(attempt.id)
 
     def end(self, attempt: Attempt) -> None:
+        """Stop renewing this attempt's lease."""
         self._renewed.pop(attempt.id, None)
 
     async def written(self) -> None:
-        """Wait for a renewal in flight. `leases.extend` would skip the rows that it has locked."""
+        """Wait for any renewal in flight. Call it before `leases.extend`, which skips rows locked by a renewal."""
         async with self._writing:
             pass
 
     async def step(self) -> None:
         recent = time.monotonic() - self.loop.interval_seconds
         calls = [attempt for attempt, _ in self._renewed.values() if attempt.leased_at < recent]
-        # Results wait if calls are faster than their writes, or if the service has taken all its connections.
+        # Results can outlast a lease too, if calls finish faster than results are written, or if the pool is exhausted.
         unwritten = [attempt for attempt in self._results.unwritten if attempt.leased_at < recent]
         if not (calls or unwritten):
             return

@@ -1,8 +1,8 @@
 """Requests for effects: rows that are written in the requesting transaction, and performed after its commit.
 
-The row is retried until there is an outcome. One effect per subject runs at a time. A new effect may supersede a
-pending one. If this process' runner has capacity, the row is written with a lease, and passed to the runner in memory
-after the commit.
+An effect is retried until it has an outcome. For each subject (the aggregate's id), one effect runs at a time. A new
+effect may supersede a pending effect. If this process' effect runner has capacity, the row is written with a lease, and
+*handed over* to the runner in memory after the commit.
 """
 
 from collections.abc import Callable, Mapping
@@ -53,7 +53,8 @@ INSERT = """
 class HandOver:
     """The limits for handing effects to this process' runner in memory. The default hands over nothing.
 
-    `room(attempt)` is the number of such effects that the runner accepts. `give_up_seconds` has the deadlines by kind.
+    `room(attempt)` returns how many more effects of that sort the runner accepts. `give_up_seconds` maps each kind of
+    effect to its deadline.
     """
 
     room: Callable[[Attempt], int] = lambda _: 0
@@ -71,7 +72,7 @@ class Request:
 
 
 class Requests:
-    """The effects that one transaction has requested. This process performs those in `leased` after the commit."""
+    """The effects that one transaction has requested. After the commit, this process performs those in `leased`."""
 
     def __init__(self) -> None:
         self.all: list[Request] = []
@@ -97,11 +98,11 @@ def request(
     tenant: str | None = None,
     background: bool = False,
 ) -> None:
-    """Store an effect in the transaction `session`. It is performed after the commit, in order for each subject.
+    """Store an effect in the unit of work `session`. After the commit, a subject's effects are performed in order.
 
-    `supersedes` cancels the subject's pending or parked effects of that class. `tenant` names whose work this is, such
-    as an account: if one tenant's calls keep failing, they do not delay those of others. A `background` effect, such as
-    a poll, uses only the part of a rate limit that other effects leave.
+    `supersedes` cancels the subject's pending or parked (dead-lettered) effects of that class. `tenant` names whose
+    work this is, such as an account: if one tenant's calls keep failing, they do not delay other tenants' calls. A
+    `background` effect, such as a poll, uses only the share of a rate limit that other effects leave.
 
     ```python
     request(changes, booking, Unlock(door=booking.slot))
@@ -127,14 +128,15 @@ def request(
 
 async def _write(changes: Changes) -> Write | None:
     requests, runner = changes.state(Requests), changes.state(HandOver)
-    if not (new := requests.take_new()):  # a hook requested them, and the same round has written them
+    if not (new := requests.take_new()):  # an earlier call of this function has already taken all requests
         return None
     await _supersede(changes, [request for request in new if request.supersedes])
     attempts = _not_superseded(new)
     parameters = {
         **columns(attempts),
         "give_up": [runner.give_up_seconds.get(attempt.kind) for attempt in attempts],
-        # An earlier write can still be rolled back or superseded, so it is left to polling.
+        # Hand over only in the write just before the commit. Effects written sooner can still be rolled back or
+        # superseded, so they are left to polling.
         "hand_over": [changes.is_ending and runner.room(attempt) > 0 for attempt in attempts],
         "lease": runner.lease_seconds,
     }
@@ -147,7 +149,7 @@ async def _write(changes: Changes) -> Write | None:
 
 
 def _not_superseded(requests: list[Request]) -> list[Attempt]:
-    """Return the attempts of the requests that no later one supersedes."""
+    """Return the attempts of the requests that no later request supersedes."""
     ended: set[tuple[UUID, str | None]] = set()
     kept = []
     for request in reversed(requests):

@@ -1,11 +1,12 @@
-"""Writes the results of attempts: a batch per transaction, protected by fencing tokens.
+"""Writes the results of effect attempts, a batch per transaction. Fencing tokens reject outdated results.
 
-If writing a result fails with a lock timeout, a missing privilege or another temporary error, the result is *held*. It
-stays in memory, keeps its lease, and is retried while other results are written. So it is not parked, and its call is
-not made again.
+If writing a result fails with a lock timeout, a missing privilege or another temporary error, the result is *held*: it
+stays in memory, keeps its lease, and is retried while other results are written. So the effect is not parked
+(dead-lettered), and its call is not made again.
 
-A crash would repeat the calls of held results, so their number is limited for each kind of effect. At the limit, no new
-calls of that kind start if all its outcomes fail. If some succeed, further ones that fail are parked.
+A crash would repeat the calls of held results, so the number of held results is limited for each kind of effect. If a
+kind reaches the limit and none of its results can be written, no new calls of that kind start. If some can be written,
+calls continue, and any further effect whose result fails is parked.
 """
 
 import time
@@ -34,16 +35,17 @@ from chassis.runtime.pacing import Linger
 from chassis.telemetry import bound, get_logger, log_failure, tracing
 
 RETRY_CAP_SECONDS = 10.0
-HOLD_SECONDS = 10.0  # the lease of a held result; each round of retries renews it
-HELD_LOCK_SECONDS = 0.01  # a lock timeout, kept short because new results wait during a retry
+HOLD_SECONDS = 10.0  # how far the lease of a held result is extended before each retry
+HELD_LOCK_SECONDS = 0.01  # the lock timeout for retrying held results; short, because new results wait meanwhile
+# How many held results are retried at first.
 FEWEST_RETRIES = 4
 
-IDLE_SECONDS = 0.5  # between steps without results; a new result wakes the loop
+IDLE_SECONDS = 0.5  # the loop's interval while there are no results; a new result wakes the loop
 
 
 @dataclass(frozen=True)
 class Result:
-    """The result of one attempt: an outcome, a reason to try again later, or neither if the deadline has passed.
+    """The result of one attempt: an `outcome`, a reason to retry (`later`), or neither if the deadline has passed.
 
     `pause_seconds` is the time until the next attempt, or `None` for the usual backoff. `retry_for_seconds` is the
     performer's `retry_for_seconds`, less the duration of this call.
@@ -53,13 +55,13 @@ class Result:
     outcome: Any = None
     later: str | None = None
     pause_seconds: float | None = None
-    traceparent: str | None = None  # of the call
+    traceparent: str | None = None  # the trace context of the call
     retry_for_seconds: float | None = None
     is_long: bool = False  # whether the call could outlast a lease
 
 
 class Results:
-    """Writes results in batches, and calls `listeners` after each. Releases the leases of calls that never began."""
+    """Writes results in batches, calling `listeners` after each batch. Also releases leases of calls never begun."""
 
     results_per_transaction = 100
     max_held = 100
@@ -78,8 +80,8 @@ class Results:
         self.listeners: list[Callable[[], None]] = []
         self._waiting: list[Result] = []
         self._held: dict[Token, Result] = {}
-        self._failures: Counter[str] = Counter()  # by kind: results that were held since its last success
-        self._unwritable = False  # whether a systemic fault prevents writing the table `effects`
+        self._failures: Counter[str] = Counter()  # for each kind, the results held since one was last written
+        self._unwritable = False  # whether an error such as a missing privilege blocks the table `effects`
         self._retry_at = 0.0
         self._to_release: list[Attempt] = []
         window_seconds = min((performer.outcome_window_seconds for performer in performers.values()), default=0)
@@ -105,12 +107,12 @@ class Results:
         self.loop.wake()
 
     def release(self, attempt: Attempt) -> None:
-        """Release the lease of an attempt without a call. It is tried once; if that fails, the lease expires."""
+        """Release the lease of an attempt that made no call. The release is not retried: the lease expires anyway."""
         self._to_release.append(attempt)
         self.loop.wake()
 
     async def extend(self, attempts: Sequence[Attempt], seconds: float) -> None:
-        """Extend these leases. A systemic error is ignored, because it keeps other instances from leasing, too."""
+        """Extend these leases. An error of the environment is ignored, as other instances then cannot lease either."""
         try:
             await self._extend(attempts, seconds)
         except Exception as error:
@@ -140,7 +142,8 @@ class Results:
             await self.extend(self.unwritten, HOLD_SECONDS)
             return 0
         self._unwritable = False
-        self._failures &= Counter(result.attempt.kind for result in self._held.values())  # without those parked since
+        # Cap each count at the number of results that are still held, because some may have been parked.
+        self._failures &= Counter(result.attempt.kind for result in self._held.values())
         if not any(map(self.blocks, self._failures)):
             self.fault.end()
         if batch:
@@ -149,7 +152,7 @@ class Results:
         return len(batch) / self.results_per_transaction
 
     async def _retry_held(self) -> None:
-        """Retry the oldest held results: first a few, then twice as many as have succeeded in the last round."""
+        """Retry the oldest held results: first a few, then twice as many as the previous batch has written."""
         if not self._held or time.monotonic() < self._retry_at:
             return
         await self.extend([result.attempt for result in self._held.values()], HOLD_SECONDS)
@@ -184,7 +187,8 @@ class Results:
 
     async def _commit(self, batch: Sequence[Result], progress: Progress) -> None:
         async with self._database.transaction("effects") as transaction:
-            # Handlers lock an aggregate before its effects, and so must this. The only bookkeeping is to connect.
+            # Lock the aggregates before their effects, in the same order as handlers do, to avoid deadlocks. Once
+            # connected, blame errors on the results (`at_items`) and not on the environment.
             await transaction.access.connect()
             progress.at_items = True
             ids = {result.attempt.aggregate_id for result in batch}
@@ -201,6 +205,7 @@ class Results:
     async def _set_aside(self, result: Result, error: Exception) -> None:
         """Hold a result in memory if its error may be temporary, and park its effect otherwise."""
         attempt, is_new = result.attempt, result.attempt.token not in self._held
+        # How many held results of this kind are older than the kind's last successful write.
         passed_over = (
             sum(each.attempt.kind == attempt.kind for each in self._held.values()) - self._failures[attempt.kind]
         )
@@ -211,7 +216,7 @@ class Results:
             return
         await self._extend([attempt], HOLD_SECONDS)
         self._held.pop(attempt.token, None)
-        self._held[attempt.token] = result  # now the last to be retried
+        self._held[attempt.token] = result  # reinserted, so that it is retried last
         if is_new:
             self._failures[attempt.kind] += 1
             log_failure("an outcome failed, and will be retried", error, error=described(error), **attempt.log_fields)
@@ -220,7 +225,8 @@ class Results:
 
     async def _apply(self, transaction: Transaction, result: Result) -> None:
         attempt, performer = result.attempt, self._performers[result.attempt.kind]
-        if transaction.state(Requests).supersede(attempt):  # by an earlier outcome of this batch
+        # An earlier outcome of this batch has superseded this effect.
+        if transaction.state(Requests).supersede(attempt):
             return
         transaction.cause = attempt.cause
         traceparent = result.traceparent or attempt.traceparent
@@ -241,7 +247,7 @@ class Results:
 
 
 async def _fence(transaction: Transaction, batch: Sequence[Result], retry_base_seconds: float) -> set[Token]:
-    """Finish or postpone the effects whose attempt is still the latest. Returns the tokens of these."""
+    """Finish or postpone the effects whose attempt is still the latest. Returns the tokens of those attempts."""
     final = [(each.attempt, "given up" if each.attempt.expired else "done") for each in batch if each.later is None]
     later = [(each.attempt, each.later) for each in batch if each.later is not None]
     pauses = [

@@ -1,8 +1,8 @@
 """The effect runner: performs a limited number of effects at a time, and writes their results in batches.
 
-Effects of this process' transactions are handed over in memory, already leased. All others are found by polling.
-Polling has separate slots: under constant load, new effects would otherwise take all slots and starve the old ones.
-Strictly oldest first would instead make every effect late.
+Effects that this process' transactions request are handed over in memory, already leased. All other effects are found
+by polling. Polled effects have separate slots, because under constant load new effects would otherwise starve old ones.
+Serving strictly the oldest first is no alternative, because a backlog would then make every effect late.
 """
 
 import asyncio
@@ -26,7 +26,7 @@ WAITING_PER_CALL = 4  # effects that may wait in memory per bulkhead slot
 
 
 class Runner:
-    write_seconds = 5.0  # to write the last results, when the service stops
+    write_seconds = 5.0  # how long a stopping service may take to write the last results
 
     def __init__(
         self,
@@ -55,7 +55,7 @@ class Runner:
         database.listeners.append(self._take)
 
     def _room(self, attempt: Attempt) -> int:
-        """Return how many more effects like this one the process accepts in memory. Polling finds the others."""
+        """Return how many more effects like this one may be handed over in memory. Polling finds the rest."""
         dependency = self._dependencies[attempt.kind]
         if self._stopping or self.results.blocks(attempt.kind):
             return 0
@@ -65,15 +65,17 @@ class Runner:
             or dependency.tenants.limits(attempt.tenant)
         ):
             return 0
-        # Under a rate limit no effect may overtake the backlog: load shedding watches the latency of the fastest work.
+        # Under a rate limit, a new effect must not overtake the backlog. Load shedding watches the latency of the
+        # fastest work, and would not notice the backlog.
         if dependency.throttle.active and (attempt.background or self.polling.has_backlog(dependency)):
             return 0
         slots = dependency.guard.policy.concurrency * (1 if attempt.background else WAITING_PER_CALL)
         return dependency.room(max(0, slots - self.handed_over.in_flight(dependency)))
 
     def _take(self, changes: Changes) -> None:
+        """After a commit, start the effects that the transaction has leased for this process."""
         requests = changes.state(Requests)
-        leased, requests.leased = requests.leased, []  # a transaction may commit more than once
+        leased, requests.leased = requests.leased, []  # clear the list, as a transaction may commit again
         for attempt in leased:
             self.handed_over.start(attempt)
         if len(leased) < len(requests.all):

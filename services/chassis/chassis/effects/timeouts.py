@@ -1,4 +1,4 @@
-"""The timeout of a kind of effect, and the warning that is logged if all its calls time out."""
+"""The timeout for one kind of effect, and the warning that is logged if all calls of that kind time out."""
 
 import math
 import time
@@ -7,14 +7,15 @@ from typing import Any
 from chassis.effects.performer import Performer
 from chassis.telemetry import get_logger
 
+# An effect with a longer timeout than this counts as a long job.
 LONG_JOB_SECONDS = 10.0
-FIRST_WARNING, WARNING_EVERY = 3, 100  # timeouts in a row
-QUIET_SECONDS = 30.0  # a more recent outcome shows that only some calls time out
-TIMED_OUT = "the call has exceeded its timeout"  # `quicksand doctor` looks for it in the table
+FIRST_WARNING, WARNING_EVERY = 3, 100  # warn at the 3rd timeout in a row, and then after every 100 more
+QUIET_SECONDS = 30.0  # timeouts are not counted while a call has succeeded this recently
+TIMED_OUT = "the call has exceeded its timeout"  # `quicksand doctor` searches the table `effects` for this text
 
 
 class Timeout:
-    """A performer's timeout, and the number of its calls in a row that have exceeded it."""
+    """A performer's timeout, and the number of consecutive calls that have exceeded the timeout."""
 
     def __init__(self, performer: Performer[Any, Any]) -> None:
         self.seconds = performer.perform_timeout_seconds or performer.guard.policy.timeout_seconds

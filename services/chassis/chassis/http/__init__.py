@@ -1,8 +1,8 @@
 """The HTTP API, on FastAPI: commands run in a transaction, queries may read a replica.
 
-Give each router `route_class=ServiceRoute`, and pass it to the part `Http`. An endpoint declares what it needs by its
-parameters' types, such as `CallerId`, `CurrentQuery` and `CurrentChanges`. For the clients' view, see
-docs/reference/http-api.md.
+Give each router `route_class=ServiceRoute`, and pass the routers to `Http`, the service's HTTP component. An endpoint
+declares what it needs by its parameters' types, such as `CallerId`, `CurrentQuery` and `CurrentChanges`. For the
+clients' view, see docs/reference/http-api.md.
 """
 
 from typing import TYPE_CHECKING

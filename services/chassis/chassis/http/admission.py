@@ -9,10 +9,11 @@ from chassis.http.authentication import Caller
 
 
 class Admission:
-    """The service's admission checks. Optional parts (rate limit, load shedding) register here.
+    """The service's admission checks. Optional components, such as rate limiting and load shedding, register here.
 
-    `checks` are called in order, with the caller and whether the request begins new work. Each may raise `ProblemError`
-    (429, 503). `slots` limits the concurrent transactions of commands that begin new work.
+    Each function in `checks` is called in order, with the caller and whether the request begins new work (has an
+    `@idempotent` route). A check may raise `ProblemError` (429, 503). `slots` limits the concurrent transactions of
+    such requests.
     """
 
     def __init__(self) -> None:
@@ -21,6 +22,6 @@ class Admission:
         self.slots: AbstractAsyncContextManager[None] = nullcontext()
 
     async def admit(self, caller: Caller, *, begins_work: bool) -> None:
-        """Run all checks. Raises the `ProblemError` of the first that rejects the request."""
+        """Run all checks. Raises the `ProblemError` of the first check that rejects the request."""
         for check in self.checks:
             await check(caller, begins_work)

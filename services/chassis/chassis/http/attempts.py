@@ -1,8 +1,8 @@
-"""Runs one attempt of a command or a query, and closes its dependencies with `yield`.
+"""Runs one attempt of a command or a query, and closes the attempt's FastAPI dependencies that use `yield`.
 
-The route class owns the transaction, with an exit stack for each attempt. A FastAPI dependency with `yield` would
-commit too late: after the response, so that a failed commit returns 200, or outside the route, where it cannot be
-retried.
+The route class owns the transaction, and uses a new exit stack for each attempt. The transaction is not a FastAPI
+dependency with `yield`, because that would commit too late: either after the response, so that a failed commit returns
+200, or outside the route, where the transaction cannot be retried.
 """
 
 from collections.abc import AsyncIterator, Callable, Coroutine
@@ -21,7 +21,7 @@ from chassis.http.dependencies import FUNCTION_STACK, REQUEST_STACK, identity_of
 from chassis.http.idempotency import Key, once
 
 SERVED_BY_HEADER = "X-Served-By"
-# Keys of the ASGI scope: an attempt's transient error, and the error that a dependency has raised in its place.
+# The ASGI scope's keys for an attempt's transient error, and for the error that a dependency has raised instead.
 TRANSIENT, TRANSLATED = "quicksand.transient", "quicksand.translated"
 SWALLOWED = "a dependency with `yield` has caught the endpoint's error, so there is no response: raise it again"
 
@@ -31,7 +31,7 @@ Attempts = Callable[[JsonRequest], Coroutine[Any, Any, Response]]
 
 @asynccontextmanager
 async def own_dependencies(request: Request) -> AsyncIterator[None]:
-    """Close an attempt's dependencies with `yield`: after an error before the retry, else with the request."""
+    """Give an attempt its own exit stack. After an error it closes before the retry, and otherwise with the request."""
     outer: AsyncExitStack = request.scope[REQUEST_STACK]
     stack = request.scope[REQUEST_STACK] = AsyncExitStack()
     try:
@@ -42,6 +42,7 @@ async def own_dependencies(request: Request) -> AsyncIterator[None]:
             await stack.__aexit__(type(error), error, error.__traceback__)
             raise
         except Exception as raised:
+            # If a dependency has replaced a transient error, raise the original, so that the attempt is retried.
             if transient(raised) or not transient(original):
                 raise
             request.scope[TRANSLATED] = original, raised
@@ -53,7 +54,7 @@ async def own_dependencies(request: Request) -> AsyncIterator[None]:
 
 
 async def record_transient(endpoint: Endpoint, request: Request) -> Response:
-    """Call the endpoint, and record a transient error before a dependency of the scope `function` can replace it."""
+    """Call the endpoint, and record a transient error before a dependency with `scope="function"` can replace it."""
     try:
         return await endpoint(request)
     except Exception as error:
@@ -63,7 +64,7 @@ async def record_transient(endpoint: Endpoint, request: Request) -> Response:
 
 
 async def translate_last_error(attempts: Attempts, request: JsonRequest) -> Response:
-    """Run the attempts. If a dependency has translated the last one's transient error, raise its translation."""
+    """Run the attempts. If the last attempt fails, raise the error that a dependency raised in its place, if any."""
     try:
         return await attempts(request)
     except Exception as error:
@@ -83,6 +84,7 @@ async def run_command(request: JsonRequest, endpoint: Endpoint, changes: Changes
 
 
 async def run_alone(request: JsonRequest, endpoint: Endpoint, cause: Cause, key: Key | None) -> Response:
+    """Run a command in a transaction that no other command shares."""
     database = shared_of(request).get(Database)
     async with database.command(cause) as transaction:
         run = partial(run_command, request, endpoint, transaction)

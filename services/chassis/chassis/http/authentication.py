@@ -20,9 +20,10 @@ from chassis.http.problems import ProblemError
 
 HEADER = "Authorization"
 ADMIN = "admin"
-MAX_TOKEN_LENGTH = 16_384  # issuers list a user's roles and groups in it
+MAX_TOKEN_LENGTH = 16_384  # generous, because issuers list a user's roles and groups in the token
 MAX_PRINCIPAL_LENGTH = 255  # OpenID Connect Core 1.0, section 2
-PRINCIPAL = re.compile(rf"[^\x00-\x1f\ud800-\udfff]{{1,{MAX_PRINCIPAL_LENGTH}}}")  # what columns and log lines can hold
+# Excludes the characters that a database column or a log line cannot hold.
+PRINCIPAL = re.compile(rf"[^\x00-\x1f\ud800-\udfff]{{1,{MAX_PRINCIPAL_LENGTH}}}")
 
 ERROR_MESSAGES: dict[type[Exception], str] = {
     jwt.ExpiredSignatureError: "has expired; get a new one",
@@ -37,8 +38,8 @@ ERROR_MESSAGES: dict[type[Exception], str] = {
 class Caller:
     """The authenticated caller of a request. A route gets it as `CurrentCaller`.
 
-    For a bearer token, `principal` is its subject, and `claims` are its verified claims. `expires_at` is the Unix time
-    from which the credential is rejected; the caller's event streams end then.
+    For a bearer token, `principal` is the claim `sub`, and `claims` are the verified claims. `expires_at` is the Unix
+    time from which the credential is rejected, and at which the caller's event streams end.
 
     Only a service's own authentication sets `tenant`: see `authenticated_by()`. Idempotency keys, the rate limit and
     the limit of streams are scoped to the principal and the tenant.
@@ -66,7 +67,7 @@ class Caller:
 
 
 class _Source(NamedTuple):
-    """A source of keys, and the claims from which its tokens' audience and scopes are read."""
+    """A source of keys, and the names of the claims that hold the audience and the scopes in that source's tokens."""
 
     keys: KeyFile | Issuer
     audiences: list[str]
@@ -75,7 +76,7 @@ class _Source(NamedTuple):
 
 
 class _Checked(NamedTuple):
-    """A token's caller, valid until the token expires or its key is replaced."""
+    """A cached caller, which is valid until its token expires or the signing key is replaced."""
 
     caller: Caller
     keys: KeyFile | Issuer
@@ -86,11 +87,11 @@ class _Checked(NamedTuple):
 class Authenticator:
     """Checks tokens and returns their callers. If there is an `issuer`, the calling code must run `issuer.run()`.
 
-    With an issuer, the settings for algorithms and claims describe the issuer's tokens. The key file's tokens are then
-    read with the defaults, as the stack's tools sign them.
+    With an issuer, the settings for algorithms and claims apply only to the issuer's tokens. Tokens signed with a key
+    from the key file are then read with the default settings, because Quicksand's own tools create them that way.
     """
 
-    known_tokens = 2_000  # checked tokens that are cached, because checking a signature is expensive
+    known_tokens = 2_000  # how many verified tokens are cached, because checking a signature is expensive
 
     def __init__(self, settings: TokenSettings, *, production: bool) -> None:
         """Raises `SettingsError` if the key file or the issuer's settings cannot be used."""
@@ -108,12 +109,12 @@ class Authenticator:
             self._file = _Source(KeyFile(settings.keys_file, production=production), [AUDIENCE])
 
     async def caller(self, header: str | None) -> Caller:
-        """Return the caller of an `Authorization` header. It has no claims, because requests share cached callers.
+        """Return the caller of an `Authorization` header. `claims` is left empty, as requests share cached callers.
 
         Raises `ProblemError`: 401 with the cause, or 503 if the token's key is unknown and the issuer is unavailable.
         """
         scheme, _, token = (header or "").partition(" ")
-        token = token.lstrip()  # RFC 9110, 11.4: one blank or more
+        token = token.lstrip()  # RFC 9110, 11.4 allows several spaces after the scheme
         if not token or scheme.lower() != "bearer":
             raise _unauthorized(f"{HEADER}: send a bearer token", invalid=False)
         if len(token) > MAX_TOKEN_LENGTH:
@@ -144,7 +145,8 @@ class Authenticator:
         if head["alg"] not in self._algorithms:
             raise self._other_algorithm()
         if self.issuer:
-            # Before the signature, so that another issuer's tokens cause no fetch. The signature covers this claim.
+            # Check `iss` before the signature, so that another issuer's tokens cause no fetch of keys. The signature
+            # check that follows also covers this claim.
             if jwt.decode(token, options={"verify_signature": False}).get("iss") != self.issuer.url:
                 raise _rejected(f"is not from the issuer {self.issuer.url}")
             if key := await self.issuer.look_up(kid):
@@ -174,7 +176,7 @@ class Authenticator:
 
 
 def _claim(claims: Mapping[str, Any], name: str) -> object:
-    """Return the claim of this name, which may be a URL, or else the value at this dotted path."""
+    """Return the claim with exactly this name (a URL has dots too), or else treat the name as a dotted path."""
     if name in claims:
         return claims[name]
     found: object = claims

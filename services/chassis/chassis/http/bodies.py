@@ -1,6 +1,7 @@
-"""Strict parsing of JSON bodies: every parser would read the same data, and a rejection names its cause.
+"""Parses JSON bodies strictly: accepts only JSON that all parsers read alike, and names the cause of a rejection.
 
-The rules are those of I-JSON (RFC 7493): UTF-8, no member twice, numbers that a double can hold.
+The rules are those of I-JSON (RFC 7493): UTF-8 only, no duplicate member names, and only numbers that a double can
+hold.
 """
 
 import json
@@ -17,13 +18,13 @@ from starlette.types import Receive, Scope
 from chassis.http.problems import shortened
 from chassis.http.spool import Spool
 
-MAX_INTEGER = 2**53 - 1  # larger ones are rounded by readers that have only doubles (RFC 8259, section 6)
-SAFE_DIGITS = 16  # integers with fewer characters are within the limit, those with two more are not
-MAX_DEPTH = 128  # of arrays and objects; validation, the idempotency fingerprint and error responses all recurse
+MAX_INTEGER = 2**53 - 1  # parsers that have only doubles round larger integers (RFC 8259, section 6)
+SAFE_DIGITS = 16  # the digits of `MAX_INTEGER`; any shorter integer is within the limit
+MAX_DEPTH = 128  # nesting is limited, because validation, request hashing and error responses all recurse
 TOO_DEEP = f"the body is nested too deeply: at most {MAX_DEPTH} levels of arrays and objects are accepted"
 UNPARSED = object()
-NO_POSITION = -1  # the position of an error whose position is unknown
-UTF_8 = ("", "utf-8", "utf8", "us-ascii")  # the accepted charsets; the empty one is a body that declares none
+NO_POSITION = -1  # marks a `JSONDecodeError` whose position is unknown
+UTF_8 = ("", "utf-8", "utf8", "us-ascii")  # the accepted charsets; "" means that the request declares none
 
 
 class UnreadableError(HTTPException):
@@ -31,18 +32,18 @@ class UnreadableError(HTTPException):
 
 
 class JsonRequest(Request):
-    """A request that can be read again for a retry. Its JSON follows the rules above, and `1.0` is an integer."""
+    """A request that can be read again for a retry. Its JSON is parsed strictly, and `1.0` becomes an integer."""
 
     def __init__(self, scope: Scope, receive: Receive = empty_receive, spool: Spool | None = None) -> None:
         super().__init__(scope, receive)
         self.spool = spool or Spool(Request(scope, receive), limit_bytes=None)
-        self.parameters: QueryParams | None = None  # replaces those of the URL
+        self.parameters: QueryParams | None = None  # if set, `query_params` returns these instead of the URL's
         self._document: Any = UNPARSED
         self._attempted = False
         self._retry: JsonRequest | None = None
 
     async def attempt(self) -> "JsonRequest":
-        """Return the request for the next attempt. A retry gets a copy, as the last may have consumed or changed it."""
+        """Return the request for the next attempt. A retry gets a copy, as attempts may consume or change a request."""
         if not self._attempted:
             self._attempted = True
             return self

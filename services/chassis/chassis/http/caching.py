@@ -12,8 +12,8 @@ from chassis.http.problems import JSON
 def cacheable(request: Request, body: bytes, seconds: int) -> Response:
     """Return the JSON `body` with an ETag, for shared caches to keep for `seconds`. Use it only for public data.
 
-    The response is 304 if `If-None-Match` matches. It is private if the request has a consistency token, because shared
-    caches do not know about tokens.
+    The response is 304 if `If-None-Match` matches. If the request has a consistency token (the client wants to read its
+    own write), the response is marked private, because shared caches ignore that token.
     """
     etag = f'"{hashlib.blake2b(body, digest_size=12).hexdigest()}"'
     own = HEADER in request.headers

@@ -53,11 +53,12 @@ def authenticated_by(authenticate: Callable[..., Any]) -> Any:
 
     `authenticate` is an async FastAPI dependency that returns a `Caller`, or `None` for 401. It can take headers,
     cookies, path parameters, security schemes, the `Request`, `provided()` objects and a `FreshQuery`. To accept bearer
-    tokens too, it calls `bearer_caller()`. Different users must have different principals, even in different tenants.
+    tokens too, call `bearer_caller()` in it. Different users must have different principals, even in different tenants.
 
-    It runs first for each request, also for a replay, and outside a command's transaction. It is retried like a query.
-    Context variables that it sets last until the request ends. If a route has several entries, the innermost applies.
-    Raises `TypeError` for a function that is not async. See docs/how-to/tenants.md.
+    `authenticate` runs first for each request, also before a stored response is replayed. It runs outside a command's
+    transaction, and is retried like a query. Context variables that it sets last until the request ends. If a route has
+    several such entries, the innermost applies. Raises `TypeError` for a function that is not async. See
+    docs/how-to/tenants.md.
     """
     if not (_is_coroutine_callable(authenticate) or _is_async_gen_callable(authenticate)):
         raise TypeError("`authenticated_by` needs an `async def` function: a thread would lose its context variables")
@@ -72,7 +73,7 @@ def authentication_for(route: Dependant) -> Callable[[JsonRequest], Awaitable[Ca
 
 
 def _as_query(authenticate: Callable[..., Any], path: str) -> Callable[[JsonRequest], Awaitable[Caller]]:
-    """Wrap this dependency so that it runs as a query before the route. Raises `TypeError` if it cannot."""
+    """Wrap the dependency to run as a query before the route. Raises `TypeError` if it needs the route's inputs."""
 
     async def keep(request: Request, caller: Annotated[object, Depends(authenticate)]) -> Response:
         request.state.caller = _checked(caller)
@@ -92,13 +93,14 @@ def _as_query(authenticate: Callable[..., Any], path: str) -> Callable[[JsonRequ
         await run_query(endpoint, request.copy(), yields=yields, late=late)
 
     async def run(request: JsonRequest) -> Caller:
-        # The authentication may check a signature of the body, and must hold no connection while the body arrives. An
-        # upload is received only if the authentication reads it, or else anybody could fill the disk.
+        # `authenticate` may check a signature of the body, but must hold no database connection while the body arrives.
+        # So a small body is received first. A large upload is not, because unauthenticated clients could fill the disk;
+        # instead, `late` makes each database read borrow a connection briefly.
         length = request.headers.get("Content-Length", 0)
         is_upload = "Transfer-Encoding" in request.headers or int(length) > MAX_BODY_BYTES
         try:
             await attempt(request, late=is_upload)
-        except NoConnectionError:  # it uses the query's session or driver directly
+        except NoConnectionError:  # `authenticate` needs a lasting connection, so receive the body first after all
             await attempt(request, late=False)
         del request.state.reading
         caller: Caller = request.state.caller
@@ -108,6 +110,7 @@ def _as_query(authenticate: Callable[..., Any], path: str) -> Callable[[JsonRequ
 
 
 def _needs_route(dependant: Dependant) -> bool:
+    """Whether the dependency takes something that exists only once the route runs."""
     if needs_caller(dependant) or depends_on(dependant, *WRITING, command_id_of):
         return True
     return any(one.body_params or one.response_param_name or one.background_tasks_param_name for one in walk(dependant))
@@ -124,5 +127,5 @@ def _checked(caller: object) -> Caller:
         if not PRINCIPAL.fullmatch(value):
             detail = f"the caller's {name} has control characters, or not 1 to {MAX_PRINCIPAL_LENGTH} characters"
             raise ProblemError(401, detail, headers=CHALLENGE)
-    scopes: Any = caller.scopes  # in a string, `in` would find "admin" in "billing:admin"
+    scopes: Any = caller.scopes  # a string must be split, or `in` would find "admin" in "billing:admin"
     return replace(caller, scopes=frozenset(scopes.split() if isinstance(scopes, str) else scopes))

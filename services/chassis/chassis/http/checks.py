@@ -1,4 +1,4 @@
-"""Rejects at startup the routes and handlers that FastAPI accepts, but a service could not serve."""
+"""Rejects at startup the routes and exception handlers that FastAPI accepts, but that cannot work in a service."""
 
 from collections.abc import Collection, Iterable, Sequence
 
@@ -16,7 +16,7 @@ UNAUTHENTICATED = (
 
 
 def check_routes(routes: Sequence[BaseRoute], *, mounted: bool = False) -> None:
-    """Raises `TypeError` for the first route that could only fail."""
+    """Raise `TypeError` for the first route that cannot work."""
     for route in iter_route_contexts(routes):
         own = route.original_route
         if isinstance(own, WebSocketRoute):
@@ -34,7 +34,7 @@ def check_routes(routes: Sequence[BaseRoute], *, mounted: bool = False) -> None:
 
 
 def unauthenticated(routes: Iterable[RouteContext]) -> list[str]:
-    """The methods and paths of plain routes that are not marked as public. Webhooks check their own signatures."""
+    """List the plain routes that are not marked as public. Webhooks (`OWN_BODY_LIMIT`) check signatures instead."""
     return [
         f"{method} {route.path}"
         for route in routes
@@ -45,7 +45,7 @@ def unauthenticated(routes: Iterable[RouteContext]) -> list[str]:
 
 
 def check_handlers(handled: Collection[object]) -> None:
-    """Raises `TypeError` for a handler of all errors, which Starlette would never call here."""
+    """Raise `TypeError` for a catch-all exception handler, which would never be called."""
     if Exception in handled or 500 in handled:
         raise TypeError(
             "`exception_handlers` has a handler for `Exception` or 500, but the chassis responds to unexpected errors:"

@@ -1,4 +1,4 @@
-"""The `Query` of a command, so that one dependency can read the database for both kinds of route."""
+"""The `Query` that a command gets, so that one FastAPI dependency can read the database in commands and queries."""
 
 import asyncio
 from collections.abc import Awaitable, Callable
@@ -9,15 +9,17 @@ from chassis.data import Query, Transaction
 
 
 def _of_transaction(name: str) -> Callable[..., Awaitable[Any]]:
+    """Return a method that forwards to this attribute path of the command's transaction."""
+
     async def method(self: "CommandQuery", *args: Any, **options: Any) -> Any:
-        async with self._busy:  # a query allows concurrent reads, and a transaction does not
+        async with self._busy:  # serialize reads, because a `Query` allows concurrent ones and a transaction does not
             return await attrgetter(name)(self._transaction)(*args, **options)
 
     return method
 
 
 class CommandQuery(Query):
-    """Reads in the command's transaction. It sees the command's changes, and its rows belong to the same session."""
+    """Reads in the command's transaction, so it sees the command's changes, and loads rows into the same session."""
 
     def __init__(self, transaction: Transaction) -> None:
         self._transaction = transaction

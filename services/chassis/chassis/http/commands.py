@@ -1,16 +1,16 @@
-"""Commands with an idempotency key that arrive together share one transaction, because most of its cost is per commit.
+"""Commands with an idempotency key that arrive together share one transaction, because the commit is the main cost.
 
-A command that finds no transaction in flight starts at once. Commands that arrive meanwhile share the next one. Under
-load that is delayed, so that more commands can share it (`DutyCycle`). A shared transaction has three steps:
+A command that finds no transaction in flight starts at once. Commands that arrive meanwhile share the next transaction,
+which `DutyCycle` delays under load so that more commands can join. A shared transaction has three steps:
 
 1. All keys are claimed in one statement. Two requests with the same key are never in one transaction. If another
-   instance is processing a key, only the command with this key waits for it.
+   instance is processing a key, only the command with that key waits.
 2. The endpoints of all new commands run at the same time, each in the context (log, trace) of its request. Each has
    its own `Changes` (`chassis.data.group`).
 3. All their changes are written in one statement, and committed.
 
-A command that is rejected or fails has written nothing, and its key is released; the others are committed. A command
-continues if its client disconnects. If the transaction fails, each request retries its command, as it would alone.
+A command that is rejected or fails has written nothing, and its key is released; the other commands are committed. A
+command continues if its client disconnects. If the whole transaction fails, each request retries its own command.
 """
 
 import asyncio
@@ -33,10 +33,11 @@ from chassis.runtime import Shared
 from chassis.runtime.contexts import in_own_context
 from chassis.runtime.pacing import DutyCycle
 
-BATCH = 32  # commands in one transaction; more save little, and their endpoints would occupy the event loop for long
-BUSY_SECONDS = 0.05  # between attempts to claim a key that another instance is processing
-MAX_BUSY_SECONDS = 5.0  # the `lock_timeout` of the database's roles
-ENDPOINT_SECONDS = 5.0  # the other commands wait for it, and the server ends an idle transaction after 10 s
+BATCH = 32  # the most commands in one transaction; more would save little, and hog the event loop
+BUSY_SECONDS = 0.05  # the interval between attempts to claim a key that another instance is processing
+MAX_BUSY_SECONDS = 5.0  # how long a command waits for such a key; equal to the database's `lock_timeout`
+# The timeout of one endpoint. The other commands wait meanwhile, and Postgres ends an idle transaction after 10 s.
+ENDPOINT_SECONDS = 5.0
 
 Endpoint = Callable[[Changes], Coroutine[Any, Any, Response]]
 Outcome = Response | BaseException
@@ -53,7 +54,7 @@ class Command:
 
     @property
     def is_waiting(self) -> bool:
-        """Whether its request still waits for the response."""
+        """Whether the HTTP request still waits for the response."""
         return not self.response.done()
 
     def fail_if_expired(self) -> bool:
@@ -72,7 +73,7 @@ class Command:
         return response
 
     def end(self, outcome: Outcome) -> None:
-        """Pass the outcome to the request, if it still waits."""
+        """Pass the outcome to the HTTP request, if that request still waits."""
         if not self.is_waiting:
             return
         if isinstance(outcome, Response):
@@ -87,12 +88,12 @@ class Commands:
     def __init__(self, shared: Shared) -> None:
         self._shared = shared
         self._waiting: deque[Command] = deque()
-        self._alone: set[str] = set()  # the routes that have needed the session, and so never share
+        self._alone: set[str] = set()  # the routes whose commands always need a separate transaction
         self.pacing = DutyCycle(BATCH)
         self._working: asyncio.Task[None] | None = None
 
     async def answer(self, command: Command) -> Response:
-        """Run the command, and return its response after the commit. Raises its error, or that of its transaction.
+        """Run the command, and return its response after the commit. Raises if the command or the transaction fails.
 
         After `NeedsOwnTransactionError`, the route runs the command alone.
         """
@@ -118,7 +119,8 @@ class Commands:
                 async with self._shared.get(Admission).slots:
                     commands = self._take()
                     work = transact(self._shared.get(Database), commands)
-                    busy = await in_own_context(work, self._shared.new_context())  # it runs the commands' rules
+                    # Use the service's startup context, because the transaction runs service code (`Changes.check`).
+                    busy = await in_own_context(work, self._shared.new_context())
                 self.pacing.end(len(commands))
                 for command in busy:
                     if not command.fail_if_expired():
@@ -141,9 +143,9 @@ class Commands:
 
 
 async def transact(database: Database, commands: Sequence[Command]) -> list[Command]:
-    """Run these commands in one transaction, and pass each its outcome. Returns those whose keys are in use.
+    """Run the commands in one transaction, and deliver their outcomes. Returns the commands whose keys are in use.
 
-    If one of them fails the transaction, and it is not known which, each is rerun in a separate transaction.
+    If the transaction fails and the command at fault is unknown, each command is rerun in a separate transaction.
     """
     if not commands:
         return []
@@ -182,6 +184,7 @@ async def _commit(database: Database, commands: Sequence[Command]) -> dict[Comma
 
 
 def _stored(key: Key, claimed: Row[Any]) -> Outcome | None:
+    """Return the key's stored response, the error for a reused key, or `None` for a new key."""
     try:
         return key.answer(claimed)
     except ProblemError as error:
@@ -189,7 +192,7 @@ def _stored(key: Key, claimed: Row[Any]) -> Outcome | None:
 
 
 async def _run(members: Mapping[Command, Changes], rows: Mapping[Command, Row[Any]]) -> dict[Command, Outcome]:
-    """Call the endpoints of these commands. Raises the error of a read, because the transaction has ended with it."""
+    """Call the endpoints of these commands. A database error is raised, because it has aborted the transaction."""
     tasks = [asyncio.create_task(each.run(members[each], rows[each]), context=each.context) for each in members]
     outcomes = dict(zip(members, await asyncio.gather(*tasks, return_exceptions=True), strict=True))
     for outcome in outcomes.values():

@@ -22,16 +22,17 @@ def idempotent(
 def idempotent(
     endpoint: EndpointT | None = None, *, alone: bool = False, meaning: Callable[[str], str] | None = None
 ) -> Any:
-    """Decorate a command so that it takes effect once for each `Idempotency-Key`, a header that it then requires.
+    """Decorate a command so that it requires the header `Idempotency-Key`, and takes effect once for each key.
 
-    Put it below the router's decorator. A retry gets the stored response. The same key with another path, body or
-    declared query parameter gets 422. `meaning` normalizes the JSON body's strings for that comparison. Keys are scoped
-    to the caller, its tenant and the route.
+    Put this decorator below the router's decorator. A retry gets the stored response. The same key with another path,
+    body or declared query parameter gets 422. `meaning` is a function that normalizes each string of the JSON body for
+    that comparison. Keys are scoped to the caller, the caller's tenant and the route.
 
     A retry is authenticated again, and must pass the required scopes and the `dependencies` of the route and its
-    routers. Their 401 or 403 replaces the stored response, any other 4xx is ignored, and their writes are rolled back.
-    If one of them fails, the retry gets 503. The endpoint and its parameters' other dependencies do not run.
-    **So a replay skips a permission check that is a parameter of the endpoint**: list it in `dependencies=[..]`, too.
+    routers. A 401 or 403 from these checks replaces the stored response, any other 4xx is ignored, and a server error
+    gives 503. Whatever the checks write is rolled back. The endpoint and its parameters' other dependencies do not run.
+    **So a retry skips a permission check that is a parameter of the endpoint**: list the check in `dependencies=[..]`,
+    too.
 
     Concurrent commands share a commit, unless they take a `CurrentTransaction` or a query, lock a row, or have a
     dependency with `yield`. `alone` is deprecated: take a `CurrentTransaction`.
@@ -51,8 +52,8 @@ def idempotent(
 def anonymous(endpoint: EndpointT) -> EndpointT:
     """Decorate an endpoint that needs no bearer token. Put it below the router's decorator.
 
-    The endpoint has no caller, so it cannot use `idempotent()`, `CallerId` or scopes. On a plain `APIRouter`, which
-    checks no token, it marks the route as public, and so ends the warning about it.
+    The endpoint has no caller, so it cannot use `idempotent()`, `CallerId` or scopes. A plain `APIRouter` checks no
+    token anyway. There, this decorator only silences the startup warning about unauthenticated routes.
     """
     setattr(endpoint, ANONYMOUS, True)
     return endpoint

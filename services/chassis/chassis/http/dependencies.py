@@ -17,9 +17,9 @@ from chassis.http.command_query import CommandQuery
 from chassis.http.decorators import KEYED
 from chassis.runtime import Shared
 
-# Where FastAPI keeps the exit stacks of dependencies with `yield`, by their scope.
+# The ASGI scope's keys for FastAPI's exit stacks, which close the dependencies that use `yield`.
 FUNCTION_STACK, REQUEST_STACK = "fastapi_function_astack", "fastapi_inner_astack"
-OUTER_STACK = "fastapi_middleware_astack"  # it ends after the exception handlers
+OUTER_STACK = "fastapi_middleware_astack"  # this stack closes last, after the exception handlers
 
 T = TypeVar("T")
 
@@ -32,8 +32,8 @@ def shared_of(request: Request) -> Shared:
 def provided(kind: type[T]) -> Any:
     """Return a FastAPI dependency for the service's object of this type, such as its settings or a client.
 
-    Declare the parameter as `settings: Annotated[Settings, provided(Settings)]`. If `Shared` has no such object, the
-    request fails with 500.
+    Declare the parameter as `settings: Annotated[Settings, provided(Settings)]`. If the service's registry of objects
+    (`Shared`) has no such object, the request fails with 500.
     """
 
     async def find(request: Request) -> T:
@@ -56,7 +56,7 @@ def _of_request(name: str) -> Callable[[Request], Any]:
 
 
 def _query_of(opener: Opener) -> Callable[[Request], Any]:
-    """Return a FastAPI dependency for a query, which the attempt releases. Using `yield` would cost 10 % more CPU."""
+    """Return a FastAPI dependency that opens a query on the attempt's exit stack. `yield` would cost 10 % more CPU."""
 
     async def find(request: Request) -> Query:
         if (transaction := request.scope["state"].get("changes")) is not None:
@@ -109,7 +109,7 @@ def require_scopes(*scopes: str) -> Any:
 
 @dataclass(eq=False)
 class Authentication:
-    """Marks routes with their authentication. It is a dependency so that routers pass it on to their routes."""
+    """Records a route's authentication function. It is a dependency so that routes inherit it from their routers."""
 
     authenticate: Callable[..., Any]
 
@@ -124,7 +124,7 @@ READING = (reading_of, _query, _fresh_query)
 
 
 def walk(dependant: Dependant) -> Iterator[Dependant]:
-    """Yield the dependant and all its direct and indirect dependencies. Those of outer routers come first."""
+    """Yield the dependant and all its direct and indirect dependencies, beginning with those of outer routers."""
     yield dependant
     for each in dependant.dependencies:
         yield from walk(each)
@@ -176,15 +176,16 @@ def has_yield(dependant: Dependant) -> bool:
 
 
 CurrentReading = Annotated[Reading, Depends(reading_of)]
-"""A parameter type: the consistency requirement of a query, to pass to `CacheReader.read`."""
+"""A parameter type: how fresh the request's data must be. Pass it to `CacheReader.read` to read through the cache."""
 CurrentChanges = Annotated[Changes, Depends(_changes)]
 """A parameter type: the `Changes` of a command, which may share its commit with other commands."""
 CurrentTransaction = Annotated[Transaction, Depends(transaction_of)]
 """A parameter type: the `Transaction` of a command that runs SQL or locks rows. No other command shares it."""
 CurrentQuery = Annotated[Query, Depends(_query)]
-"""A parameter type: a `Query` that the replica may serve, once it has replayed the request's consistency token.
+"""A parameter type: a `Query` that the replica may serve, once the replica has the client's earlier writes.
 
-In a command, it reads in the command's transaction, and changes to its rows are committed. So does `FreshQuery`.
+In a command, this query and `FreshQuery` read in the command's transaction, and changes to the loaded rows are
+committed.
 """
 FreshQuery = Annotated[Query, Depends(_fresh_query)]
 """A parameter type: a `Query` on the primary, for data that must be current."""

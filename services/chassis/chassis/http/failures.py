@@ -1,7 +1,7 @@
-"""Decides from its recent responses whether this instance is faulty, like Envoy's detection of consecutive 5xx.
+"""Decides from recent responses whether this instance is faulty, like Envoy's detection of consecutive 5xx.
 
-One error proves nothing: a request that reaches a bug in a rare branch gets the same errors as one that lacks a
-privilege. So an instance is faulty only if several different requests in a row fail on one route.
+One error proves nothing, because a bug in a rare branch can raise the same errors as a broken environment, such as a
+missing privilege. So an instance is faulty only if several different requests in a row fail on one route.
 """
 
 import math
@@ -18,25 +18,26 @@ from chassis.http.problems import SYSTEMIC_ERROR
 from chassis.runtime import Shared
 from chassis.telemetry import get_logger
 
-CONSECUTIVE = 5  # failed requests that make an instance faulty
-FAULT_SECONDS = 15.0  # how long it stays faulty after the last of them; then the edge sends it requests again
+CONSECUTIVE = 5  # this many failed requests in a row make an instance faulty
+FAULT_SECONDS = 15.0  # how long the instance stays faulty after the last failure; then the edge proxy uses it again
 RECENT_SECONDS = 60.0  # failures that are further apart do not add up
-RETRY_KEY = "retry_key"  # in a request's state, in place of an idempotency key: failures with the same one count once
+# A route without idempotency keys can identify retries by this entry of the request's state, so that they count once.
+RETRY_KEY = "retry_key"
 
 
 @dataclass
 class Streak:
-    """The failures of one route since its last success. Retries of a command have one key, and count once."""
+    """The failures of one route since its last success. Retries with the same idempotency key count once."""
 
     requests: set[object] = field(default_factory=set)
     last: float = -math.inf
 
 
 class Failures:
-    """Tracks each route's consecutive failures: responses with status 500, or with a systemic error.
+    """Tracks each route's consecutive failures: status 500, or a 503 caused by a broken environment (systemic).
 
-    A 4xx or another 503 neither counts nor ends a streak. Those are mostly sent before the route's own code runs, or
-    mean overload, which ejecting the instance would make worse.
+    A 4xx or any other 503 neither counts nor ends a streak. Such responses are mostly sent before the route's own code
+    runs, or mean overload, which taking the instance out of rotation would make worse.
     """
 
     def __init__(self, shared: Shared, clock: Callable[[], float] = time.monotonic) -> None:
@@ -69,7 +70,7 @@ class Failures:
         return f"responds 500 to {', '.join(failing)}" if failing else None
 
     def _extend(self, route: tuple[str, str], request: object) -> bool:
-        """Add a failure. Returns whether the streak is long enough."""
+        """Add a failure to the route's streak. Returns whether the streak now makes the instance faulty."""
         streak, now = self._streaks.setdefault(route, Streak()), self._clock()
         if now - streak.last > RECENT_SECONDS:
             streak.requests.clear()

@@ -1,4 +1,4 @@
-"""Hashes of a request's body, by which an idempotency key tells a retry from another request."""
+"""Hashes a request, so that a retry can be told from a different request that reuses the idempotency key."""
 
 import asyncio
 import hashlib
@@ -16,7 +16,7 @@ BOUNDARY = re.compile(r'multipart/.*;\s*boundary="?([^";]+)', re.IGNORECASE)
 
 
 async def fingerprints(request: Request, query: str | None, meaning: Callable[[str], str] | None) -> list[bytes]:
-    """Return the request's hash, followed by those that other releases may have stored for it.
+    """Return the request's hash, followed by the hashes that other releases may have stored for the same request.
 
     JSON is hashed in canonical form (RFC 8785), after `meaning` has normalized its strings. A multipart form is hashed
     without its boundary, which may differ in a retry. A large body is loaded only if it is declared as JSON.
@@ -36,7 +36,7 @@ async def fingerprints(request: Request, query: str | None, meaning: Callable[[s
             await asyncio.to_thread(hash_parts, raw, separator) if spool else hash_parts(raw, separator)
         ]
     texts = [(path, normalized), (path, plain), (path, raw)]
-    # Both forms are accepted, because another release of the route may declare parameters, or none.
+    # Hash both with and without the query string, because another release of the route may declare other parameters.
     texts.insert(len(texts) if query is None else 0, (path + b"?" + (query or "").encode(), normalized))
     hashes = (_hash(*text) for text in texts)
     return await asyncio.to_thread(list, hashes) if spool else list(hashes)
@@ -52,7 +52,7 @@ def hash_parts(chunks: Iterable[bytes], separator: bytes) -> bytes:
             digests += current.digest()
             current = hashlib.sha256()
         current.update(rest[: -len(separator)])
-        rest = rest[-len(separator) :]  # a separator may begin in it
+        rest = rest[-len(separator) :]  # keep the tail, because a separator may span two chunks
     current.update(rest)
     return bytes(digests + current.digest())
 

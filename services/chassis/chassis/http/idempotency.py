@@ -4,11 +4,13 @@ A key is unique for a caller and a route. It is inserted at the start of the com
 duplicate waits for the first request. Only committed responses are stored: a rejected or failed request can be retried
 with the same key. This follows the IETF draft *The Idempotency-Key HTTP Header Field*.
 
-A duplicate also writes (`seen`), so that its response waits until the first commit has reached the standby.
+A duplicate also updates the row (`seen`). The duplicate's commit then waits for the standby, so a response is never
+replayed before the first commit has been replicated.
 
-A key is also scoped to its caller's tenant. During a rollout, the first request or its retry may reach an instance that
-knows no tenants. So the first tenant that uses a key gets the row that such an instance would use, and marks it as its
-own. Any other tenant's key is *qualified*: the tenant is appended to it. The lock on the first row guards them all.
+A key is also scoped to the caller's tenant. During a rollout, the first request or its retry may reach an older
+instance that knows no tenants. So the first tenant that uses a key gets the same row as that instance would use, and
+the row is marked with the tenant. Any other tenant's key is *qualified*: the tenant is appended to the key. The lock on
+the unqualified row also protects the qualified rows.
 """
 
 import hashlib
@@ -30,10 +32,11 @@ from chassis.telemetry import get_logger
 
 HEADER = "Idempotency-Key"
 REPLAYED = "Idempotent-Replayed"
-TENANT = "x-idempotency-scope"  # the stored header that marks a row's tenant; hashed, as earlier releases send it
+# The stored header that marks a row's tenant. The value is a hash, because earlier releases replay it to clients.
+TENANT = "x-idempotency-scope"
 MEANING = "__meaning__"  # the endpoint's attribute for the function that normalizes the body's strings
 MAX_LENGTH = 255
-NOT_STORED = ("content-length", "set-cookie")  # a cookie is often a credential
+NOT_STORED = ("content-length", "set-cookie")  # cookies are not stored, because they are often credentials
 STREAMED = "an `@idempotent` command stores its response, so it cannot send a stream or a file: serve that from a GET"
 
 LOCK = "hashtextextended(key, hashtextextended(caller || ' ' || route, 0))"
@@ -59,7 +62,7 @@ RELEASE = text("""
         AS refused (caller, route, key)
     WHERE (idempotency.caller, idempotency.route, idempotency.key) = (refused.caller, refused.route, refused.key)
 """)
-# A lateral join reads the primary key, whatever the statistics say.
+# The lateral join forces a lookup by primary key, whatever the planner's statistics say.
 EXISTING = text("""
     SELECT caller, route, key FROM unnest(CAST(:caller AS text[]), CAST(:route AS text[]), CAST(:key AS text[]))
         AS wanted (caller, route, key), LATERAL (
@@ -70,26 +73,26 @@ Rows = dict[tuple[str, str, str], Row[Any]]
 
 
 class KeyReusedError(ProblemError):
-    """The key has the response to a different request."""
+    """The key was already used for a different request."""
 
 
 @dataclass(frozen=True)
 class Key:
-    """A caller's key for a route, with the id of the command that has it, and a hash of the request."""
+    """A caller's key for a route, with the id of the command that claims the key, and a hash of the request."""
 
     caller: str
     route: str
     key: str
     command_id: UUID
     request_hash: bytes
-    other_hashes: Collection[bytes] = ()  # of the same request, as earlier releases have stored it
-    tenant: str | None = None  # as a hash
+    other_hashes: Collection[bytes] = ()  # the hashes that earlier releases would store for the same request
+    tenant: str | None = None  # a hash of the tenant
 
     @classmethod
     async def of(
         cls, request: Request, caller: str, command_id: UUID, query: str | None = None, tenant: str | None = None
     ) -> "Key":
-        """Return the request's key. Raises `ProblemError` (400) if it is missing, duplicate or too long.
+        """Return the request's key. Raises `ProblemError` (400) if the header is missing, repeated or too long.
 
         `query` has the request's parameters in canonical form, if its route takes any.
         """
@@ -111,7 +114,7 @@ class Key:
 
     @property
     def qualified(self) -> "Key":
-        """The key with its tenant appended. No client can send it, because a header has no line break."""
+        """The key with its tenant appended. No client can forge such a key, as a header cannot contain a line break."""
         return replace(self, key=f"{self.key}\n{self.tenant}")
 
     def answer(self, claimed: Row[Any]) -> Response | None:
@@ -154,22 +157,22 @@ async def once(transaction: Transaction, key: Key, command: Callable[[], Awaitab
         return stored
     async with transaction.atomic(may_roll_back=True):
         response = await command()
-    # A rollback has released the key, so a duplicate may have been faster.
+    # If the command has rolled back, the key was released. Claim it again, because a duplicate may have finished since.
     if transaction.rollbacks and (stored := key.answer(claimed := await claim(transaction, key))) is not None:
         await transaction.rollback()
-        await claim(transaction, key)  # a commit without a write would not wait for the standby
+        await claim(transaction, key)  # write again, so that the commit waits for the standby
         return stored
     key.store(transaction, response, claimed)
     return response
 
 
 async def claim(transaction: Transaction, key: Key) -> Row[Any]:
-    """Insert this key into the transaction. Waits while another transaction has it. Returns its row."""
+    """Insert this key in the transaction, and return its row. Waits while another transaction holds the key."""
     return (await _claim(transaction, [key], waits=True))[key.identity]
 
 
 async def claim_free(transaction: Transaction, keys: Sequence[Key]) -> list[Row[Any] | None]:
-    """Insert these keys into the transaction. Returns their rows; `None` for a key that another transaction has.
+    """Insert these keys in the transaction. Returns their rows, with `None` for a key that another transaction holds.
 
     The keys must be distinct. An advisory lock on each key detects other transactions without waiting.
     """
@@ -178,11 +181,12 @@ async def claim_free(transaction: Transaction, keys: Sequence[Key]) -> list[Row[
 
 
 async def _claim(transaction: Transaction, keys: Sequence[Key], *, waits: bool) -> Rows:
-    """Claim the keys, and return the rows by identity. A tenant that is not a key's first gets its qualified row."""
+    """Claim the keys, and return the rows by identity. If another tenant owns a key's row, claim the qualified key."""
     rows = await _insert(transaction, keys, waits=waits)
     scoped = [(key, rows[key.identity]) for key in keys if key.tenant and key.identity in rows]
     other_tenants = [key for key, row in scoped if (row.headers or {}).get(TENANT, key.tenant) != key.tenant]
-    # The first tenant's row expires before another tenant's, and may have been inserted again since.
+    # An unmarked row may be new only because the first tenant's row has expired. So prefer a qualified row that still
+    # exists.
     if unmarked := [key for key, row in scoped if TENANT not in (row.headers or {})]:
         found = await transaction.access.fetch(EXISTING, _columns([key.qualified for key in unmarked]))
         existing = {(row.caller, row.route, row.key) for row in found}

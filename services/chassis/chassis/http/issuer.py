@@ -1,9 +1,10 @@
 """The keys of an OpenID Connect issuer: found by discovery, cached, and fetched again in the background.
 
-Requests never call the issuer themselves. A token with an unknown `kid` wakes the one loop that does, and waits for
-it. While the issuer is down or responds with garbage, the last good keys stay valid.
+Requests never call the issuer themselves: a single background loop does. A request whose token has an unknown `kid`
+(key id) wakes that loop, and waits for the fetch. While the issuer is down or responds with garbage, the last good keys
+stay valid.
 
-PyJWT's `PyJWKClient` would block the event loop, and has no discovery.
+PyJWT's `PyJWKClient` is not used, because it would block the event loop, and has no discovery.
 """
 
 import asyncio
@@ -23,7 +24,7 @@ from chassis.telemetry import get_logger
 
 DISCOVERY = "/.well-known/openid-configuration"
 MAX_DOCUMENT_BYTES = 256 * 1024
-UNAVAILABLE = {**LATER, "X-Unavailable": "issuer"}  # else the edge would assume overload
+UNAVAILABLE = {**LATER, "X-Unavailable": "issuer"}  # tells the edge proxy that this 503 does not mean overload
 
 
 class IssuerError(Exception):
@@ -31,13 +32,14 @@ class IssuerError(Exception):
 
 
 class Issuer:
-    """The keys of one issuer, by `kid`. They are fetched while `run` runs."""
+    """The keys of one issuer, by `kid`. The keys are fetched only while `run` is running."""
 
-    timeout_seconds = 5.0  # for discovery and keys together
-    min_interval_seconds = 1.0  # between fetches, however many unknown keys are requested
-    retry_seconds = 5.0  # after a failed fetch
+    timeout_seconds = 5.0  # the timeout for discovery and the key fetch together
+    min_interval_seconds = 1.0  # the minimum time between fetches, however many unknown keys are requested
+    retry_seconds = 5.0  # the delay after a failed fetch
     wait_seconds = 3.0  # how long a request waits for a fetch
-    max_waiting = 32  # waiting requests: anybody can send an unknown `kid`, and must not fill the concurrency limit
+    # How many requests may wait for a fetch. Anybody can send an unknown `kid`, so waiters must not use up the server.
+    max_waiting = 32
 
     def __init__(self, settings: TokenSettings, *, production: bool) -> None:
         """Raises `SettingsError` for a URL without TLS in production, and for an unusable CA file."""
@@ -56,7 +58,7 @@ class Issuer:
         self._keys: Keys = {}
         self._keys_url = settings.keys_url
         self._discovery_due = 0.0
-        self._begun = self._ended = self._waiting = 0  # fetches, and requests that wait for one
+        self._begun = self._ended = self._waiting = 0  # counts of fetches begun and ended, and of waiting requests
         self._fetched = asyncio.Condition()
         self._loop = Loop(
             "fetching the issuer's keys", self._step, settings.refresh_seconds, window_seconds=self.min_interval_seconds
@@ -75,16 +77,16 @@ class Issuer:
         return self._keys.get(kid)
 
     async def look_up(self, kid: str) -> jwt.PyJWK | None:
-        """Return the key with this `kid`, fetching it if needed; `None` if the issuer does not publish it.
+        """Return the key with this `kid`, or `None` if the issuer has none. Unlike `find`, this fetches an unknown key.
 
-        Raises `ProblemError` (503) if that cannot be found out now. A 401 would make a client drop a valid token.
+        Raises `ProblemError` (503) if the keys cannot be fetched now. A 401 would make a client drop a valid token.
         """
         if kid in self._keys:
             return self._keys[kid]
         self._loop.wake()
         if self.failure or self._waiting >= self.max_waiting:
             raise _unavailable()
-        next_fetch = self._begun + 1  # the running one may have begun before the key was published
+        next_fetch = self._begun + 1  # wait for a new fetch, as the running fetch may predate the key
         self._waiting += 1
         try:
             async with asyncio.timeout(self.wait_seconds), self._fetched:
@@ -146,7 +148,7 @@ class Issuer:
             self._fetched.notify_all()
 
     def _kept(self, kid: str, key: jwt.PyJWK) -> jwt.PyJWK:
-        """Return the cached object of an unchanged key. A new one evicts its tokens, and anybody can cause a fetch."""
+        """Return the cached key object if the key is unchanged, as a new object would invalidate all cached tokens."""
         known = self._keys.get(kid)
         return known if known and (known.algorithm_name, known.key) == (key.algorithm_name, key.key) else key
 

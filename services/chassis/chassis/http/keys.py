@@ -1,4 +1,4 @@
-"""The settings and public keys for checking tokens: a JWKS (RFC 7517), and a file with one that is reloaded.
+"""The settings and public keys for checking tokens. The keys are a JWKS (RFC 7517), and a key file is reloaded.
 
 Keys can be rotated without a restart: add the new key, wait a second, sign tokens with it, and remove the old key when
 its last token has expired.
@@ -19,10 +19,11 @@ from chassis.runtime import SettingsError, SettingsGroup
 from chassis.runtime.settings import DEV_SECRET_MARK, secrets_directory
 from chassis.telemetry import get_logger
 
-ALGORITHM = "ES256"  # of the stack's own key
+ALGORITHM = "ES256"  # the algorithm of the key that Quicksand generates
 AUDIENCE = "quicksand"
 LEEWAY_SECONDS = 5
-# The `kty` and `crv` of each algorithm's keys. With an HMAC, every service could issue tokens.
+# The `kty` and `crv` of each algorithm's keys. HMAC is excluded, because its shared key would let any service issue
+# tokens.
 KEY_TYPES = {"RS256": ("RSA", None), "PS256": ("RSA", None), "ES256": ("EC", "P-256"), "EdDSA": ("OKP", "Ed25519")}
 ALGORITHMS = tuple(KEY_TYPES)
 Keys = dict[str, jwt.PyJWK]
@@ -100,7 +101,7 @@ class KeySetError(ValueError):
 class KeyFile:
     """The keys by `kid`. If the file becomes unreadable or invalid, the old keys stay valid, and an error is logged."""
 
-    check_seconds = 1.0  # between checks whether the file has changed
+    check_seconds = 1.0  # the interval between checks of the file for changes
 
     def __init__(self, path: Path, *, production: bool = False, algorithms: Sequence[str] = ALGORITHMS) -> None:
         """Read the file. Raises `SettingsError` if it cannot be used."""
@@ -125,7 +126,7 @@ class KeyFile:
         try:
             if (stamp := self._stamp()) != self._loaded_stamp:
                 self._keys = self._read()
-                self._loaded_stamp = stamp  # after the read, so that a failed read is retried
+                self._loaded_stamp = stamp  # only after a successful read, so that a failed read is retried
                 get_logger().info("reloaded the token keys", kids=sorted(self._keys))
         except (OSError, KeySetError) as error:
             get_logger().error(
@@ -144,9 +145,9 @@ class KeyFile:
 
 
 def parse(text: str | bytes, algorithms: Sequence[str]) -> Keys:
-    """Parse the signature keys of a JWKS for these algorithms, by `kid`. Others are skipped (RFC 7517, section 5).
+    """Parse a JWKS, and return its signature keys for these algorithms, by `kid`. Skips other keys (RFC 7517, 5).
 
-    Raises `KeySetError` if no key is left, or if one is private.
+    Raises `KeySetError` if there is no usable key, or if any key is private.
     """
     try:
         documents = [each for each in json.loads(text)["keys"] if isinstance(each, dict)]
@@ -164,7 +165,7 @@ def parse(text: str | bytes, algorithms: Sequence[str]) -> Keys:
 
 
 def _usable(document: dict[str, Any], algorithms: Sequence[str]) -> jwt.PyJWK | None:
-    """Return the key if it is usable. It serves one algorithm (RFC 8725, 3.1): its `alg`, or the first that fits."""
+    """Return the key if usable, bound to one algorithm (RFC 8725, 3.1): its `alg`, or else the first that fits."""
     kind = document.get("kty"), document.get("crv")
     fitting = [name for name in algorithms if KEY_TYPES[name] == kind and document.get("alg", name) == name]
     try:

@@ -43,5 +43,5 @@ TRANSACTION_RETRIES = Counter(
 
 
 def method(name: str) -> str:
-    """A request's method as a label: an unknown one is `other`."""
+    """Return the metric label for an HTTP method. Any unknown method becomes `other`."""
     return name if name in METHODS else OTHER

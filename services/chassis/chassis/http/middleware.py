@@ -1,6 +1,7 @@
-"""Middleware for every request: correlation id, metrics, a span, a log line for an error, and the limit of the body.
+"""Middleware for every request: a correlation id, metrics, a trace span, error logging, and the body size limit.
 
-It is a plain ASGI middleware, because Starlette's base class starts a task and two streams for each request.
+These are plain ASGI middlewares, because Starlette's `BaseHTTPMiddleware` starts a task and two streams for each
+request.
 """
 
 import asyncio
@@ -34,7 +35,7 @@ STOPPING = "this instance is stopping; try again"
 
 
 class StartContext:
-    """Gives each request the context variables of the service's startup. `Server` starts a request with none."""
+    """Gives each request the context variables of the service's startup, as the server starts with an empty context."""
 
     def __init__(self, app: ASGIApp, new_context: Callable[[], Context]) -> None:
         self._app = app
@@ -61,11 +62,12 @@ class Telemetry:
             try:
                 await self._app(scope, exchange.receive, exchange.send)
             except asyncio.CancelledError:
-                if not exchange.status:  # the server cancels requests that outlast its drain, and would respond 500
+                if not exchange.status:  # the server cancels requests at shutdown; respond with 503 instead of its 500
                     await problem(503, STOPPING, headers=LATER)(scope, receive, exchange.send)
                 raise
             except Exception as error:
-                if exchange.responded:  # the server would close the connection, which may serve another request by now
+                # Do not raise, because the server would close the connection, which may serve another request by now.
+                if exchange.responded:
                     get_logger().error("a request failed after its response was sent", exc_info=error)
                 elif exchange.status and not exchange.disconnected:
                     raise
@@ -76,7 +78,7 @@ class Telemetry:
 
 
 class Exchange:
-    """A request and its response. It is measured when the response begins, so that streams do not count as slow."""
+    """A request and its response. The duration ends when the response begins, so that streams do not count as slow."""
 
     def __init__(self, scope: Scope, receive: Receive, send: Send, correlation_id: UUID, failures: Failures) -> None:
         self.method = metrics.method(scope["method"])
@@ -107,7 +109,7 @@ class Exchange:
         self.responded = message["type"] == "http.response.body" and not message.get("more_body", False)
 
     def end(self) -> None:
-        """Describe the request in its span. Measure it, if there was no response."""
+        """Annotate the request's span. Also record the request's metrics, if no response was sent."""
         if not self.status:
             self._measure(0)
         found: tracing.Attributes = {"http.route": self._route, "http.response.status_code": self.status}
@@ -126,7 +128,7 @@ class Exchange:
 
 
 def _template(scope: Scope) -> str:
-    """Return the route's path. Only FastAPI's part of the scope has the prefixes of `include_router`."""
+    """Return the route's path template. FastAPI's entry is preferred, as it has the prefixes of `include_router`."""
     route = scope.get("fastapi", {}).get("effective_route_context") or scope.get("route")
     return getattr(route, "path", "unmatched")
 
@@ -164,10 +166,10 @@ class BodyTooLargeError(HTTPException):
 
 
 class BodyLimit:
-    """Responds with 413 if a body exceeds the limit. If its declared size is too large, it is not read at all.
+    """Responds with 413 if a body exceeds the limit. A body whose declared size is too large is not read at all.
 
-    A POST to one of the paths in `exempt` is left to its endpoint's own limit. FastAPI's `max_body_size` of one of
-    the `routes` replaces the default limit.
+    A POST to a path in `exempt` is not limited here, because its endpoint has its own limit. If a route in `routes`
+    sets FastAPI's `max_body_size`, that value replaces the default limit.
     """
 
     def __init__(self, app: ASGIApp, exempt: Collection[str] = (), routes: Sequence[RouteContext] = ()) -> None:
@@ -194,7 +196,10 @@ class BodyLimit:
 
 
 class OuterBodyLimit(BodyLimit):
-    """The limit for a service's own middleware. It acts only on a read, so that other 413s get CORS headers."""
+    """Limits the body that a service's own middleware reads.
+
+    Unlike `BodyLimit`, it ignores the declared size, so that the inner limit's 413 passes the CORS middleware.
+    """
 
     async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
         if scope["path"] in self._exempt and scope["method"] == "POST":
@@ -222,7 +227,7 @@ def _limited(receive: Receive, limit: int) -> Receive:
         nonlocal read
         try:
             message = await receive()
-        except ExceptionGroup as group:  # `BaseHTTPMiddleware` wraps the outer limit's error
+        except ExceptionGroup as group:  # `BaseHTTPMiddleware` wraps the error of `OuterBodyLimit` in a group
             if group.subgroup(BodyTooLargeError):
                 raise BodyTooLargeError(limit) from None
             raise

@@ -1,7 +1,8 @@
 """Validates query parameters. Unknown ones are ignored, unless the client probably expects them to have an effect.
 
-`/things?state=lost` must not list all things. So a route rejects the usual names for filtering, sorting and paging, the
-names of its response's members, and misspellings of its own parameters. Anything else is ignored (`utm_source`, `_`).
+For example, `/things?state=lost` must not silently list all things. So a route rejects these undeclared parameters: the
+usual names for filtering, sorting and paging, the names of the response's fields, and misspellings of the declared
+parameters. Any other parameter, such as `utm_source`, is ignored.
 """
 
 import inspect
@@ -20,7 +21,7 @@ from starlette.requests import Request
 
 from chassis.http.problems import shortened
 
-# Names with the same meaning, in lower case and without punctuation: `pageSize`, `page_size` and `page-size` are one.
+# Sets of synonyms, in lower case and without punctuation, so that `pageSize` and `page_size` both match `pagesize`.
 SYNONYMS = (
     {"status", "state"},
     {"cursor", "page", "pagenumber", "pagetoken", "offset", "skip", "start", "after", "before"},
@@ -30,11 +31,11 @@ SYNONYMS = (
     {"since", "until"},
     {"dryrun"},
 )
-MISSPELT_LETTERS = range(4, 40)  # the lengths of names that are checked for typos; shorter ones are too similar
+MISSPELT_LETTERS = range(4, 40)  # only names of these lengths are checked for typos; short names are too alike
 
 
 class Parameters:
-    """The query parameters of a route. They are found once, when the route is made."""
+    """Checks requests against a route's query parameters, which are collected once, when the route is created."""
 
     def __init__(self, dependant: Dependant, response_model: Any) -> None:
         self._lists = {name: _is_list(info.annotation) for name, info in _fields(dependant)}
@@ -100,7 +101,7 @@ def _typo_variants(name: str) -> Iterator[str]:
 
 
 def _fields(dependant: Dependant) -> Iterator[tuple[str, FieldInfo]]:
-    """Yield the declared parameters with their names, including those that a model groups."""
+    """Yield the name and the field of each declared parameter, including those grouped in a pydantic model."""
     for field in dependant.query_params:
         grouped = [each for model in _models(field.field_info.annotation) for each in model.model_fields.items()]
         for name, info in grouped or [(field.name, field.field_info)]:
@@ -138,7 +139,7 @@ def _is_list(annotation: Any) -> bool:
 
 
 def _members(response_model: Any) -> Iterator[str]:
-    """Yield the names of all members of the response, including nested ones. A model without a schema has none."""
+    """Yield the names of all fields of the response, including nested fields. Yields none without a JSON schema."""
     if response_model is not None:
         with suppress(PydanticUserError):
             schema = TypeAdapter(response_model).json_schema(mode="serialization")

@@ -1,4 +1,4 @@
-"""The part that serves the HTTP API."""
+"""`Http`, the part (pluggable component) of a service that serves the HTTP API."""
 
 import asyncio
 from collections.abc import AsyncIterator, Callable, Mapping, Sequence
@@ -27,18 +27,19 @@ from chassis.telemetry.metrics import preset
 
 ERROR_STATUSES = (429, 500, 503)  # each route's metric starts at 0 for these statuses, and for its success status
 
-Handlers = Mapping[Any, Callable[..., Any]]  # by class of exception or by status
+Handlers = Mapping[Any, Callable[..., Any]]  # keyed by exception class or by status
 
 
 class Http(Part):
     """The part that serves FastAPI routers. Each route is a `ServiceRoute`, or comes from `webhook_router()`.
 
-    `middleware` and `exception_handlers` are those of `FastAPI(..)`. The middleware runs after load shedding, and
-    before authentication. `max_streams` limits the open streamed responses of an instance; one caller gets a quarter.
+    `middleware` and `exception_handlers` work as in `FastAPI(..)`. The middleware runs after load shedding, and before
+    authentication. `max_streams` limits the open streamed responses of an instance, and one caller may use a quarter of
+    that limit.
     """
 
     stage = Stage.TRAFFIC
-    grace_seconds = 10.0  # the server waits `server.DRAIN_SECONDS` for running requests
+    grace_seconds = 10.0  # the time allowed for stopping; running requests get `server.DRAIN_SECONDS` of it
 
     def __init__(
         self,
@@ -73,7 +74,7 @@ class Http(Part):
         _preset(self._routers)
 
     async def open(self) -> None:
-        """Create the application. All parts have joined by now, so that their checks and middleware are known."""
+        """Create the application. This runs after every part's `join`, so all checks and middleware are registered."""
         settings = self._shared.get(BaseProcessSettings)
         if routes := unauthenticated(_routes(self._routers)):
             get_logger().warning(UNAUTHENTICATED, routes=routes)
@@ -131,7 +132,7 @@ def create_api(
             Middleware(Telemetry, failures),
             *shared.get(Admission).middleware,
             *([Middleware(OuterBodyLimit, exempt, routes), *middleware] if middleware else []),
-            Middleware(BodyLimit, exempt, routes),  # inside, so that the service's middleware sees its 413
+            Middleware(BodyLimit, exempt, routes),  # after the service's middleware, which thus sees the 413
             Middleware(Streaming, streams),
             Middleware(HeadAsGet),
         ],
@@ -146,12 +147,13 @@ def create_api(
 
 
 def _preset(routers: Sequence[APIRouter]) -> None:
+    """Create the metric series, so that they are exported as 0 from the start."""
     metrics.TRANSACTION_RETRIES.labels("http")
     preset(metrics.TOKEN_KEY_FETCHES, ("ok", "failed"))
     preset(metrics.STREAMS_TOTAL, metrics.STREAM_OUTCOMES)
     QUERIES_TOTAL.labels("primary", "primary", "fresh")
     for route in _routes(routers):
-        methods = (route.methods or set()) - {"HEAD"}  # too rare for 16 series each
+        methods = (route.methods or set()) - {"HEAD"}  # HEAD is too rare to justify a histogram for each status
         for method, status in product(methods, (route.status_code or 200, *ERROR_STATUSES)):
             metrics.HTTP_DURATION.labels(route.path, method, status)
             metrics.ROUTE_FAILING.labels(route.path, method)

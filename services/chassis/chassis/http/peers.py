@@ -1,6 +1,6 @@
-"""HTTP queries to other services during a request, with the caller's token and a guard for each service.
+"""HTTP queries to other services, with the caller's token, and a timeout and circuit breaker for each service.
 
-They are for reading only. Services change each other's state through events.
+These calls only read. Services change each other's state through events.
 """
 
 from collections.abc import Awaitable, Callable, Mapping
@@ -17,8 +17,8 @@ from chassis.telemetry import tracing
 
 CORRELATION_HEADER = "X-Correlation-Id"
 
-KEEPALIVE_SECONDS = 10.0  # keep-alive of idle connections: after the peer's outage, each stale one fails a call
-# A response takes milliseconds. There are two attempts, because one of several instances may have just stopped.
+KEEPALIVE_SECONDS = 10.0  # idle connections close soon, because each stale one fails a call after a peer's outage
+# Timeouts are short, as a response takes milliseconds. A second attempt covers an instance that has just stopped.
 POLICY = Policy(
     timeout_seconds=0.3,
     deadline_seconds=0.5,
@@ -36,13 +36,14 @@ class PeerError(aiohttp.ClientError):
 
 
 class Peer:
-    """A client for queries to another service, made on behalf of a request. Register it with `Clients`.
+    """A client for queries to another service, made on behalf of a request. Pass it to the service's `Clients`.
 
     `url` is the service's base URL, and `name` its label in metrics. A call has two attempts of up to 0.3 s, a deadline
     of 0.5 s, and a circuit breaker. To change another service's state, emit an event.
     """
 
-    # Replaces the network where all services run in one process. It takes the peer's name, the path and the headers.
+    # A simulation that runs all services in one process sets this function to replace the network. The function takes
+    # the peer's name, the path and the headers.
     transport: ClassVar[Callable[[str, str, Mapping[str, str]], Awaitable[Any]] | None] = None
 
     def __init__(self, name: str, url: str) -> None:
@@ -62,7 +63,7 @@ class Peer:
         await self._http.close()
 
     async def get(self, path: str, request: Request) -> Any:
-        """GET `path`, and return its JSON. It forwards the bearer token, correlation id and consistency token.
+        """GET `path`, and return the JSON. Forwards the request's bearer token, correlation id and consistency token.
 
         Raises `RefusedError` or `TimeoutError`, or `aiohttp.ClientError` for a network error or a status other than
         200.

@@ -24,12 +24,12 @@ MEDIA_TYPE = "application/problem+json"
 LATER = {"Retry-After": "2"}  # the headers of a response after which the same request may succeed
 SYSTEMIC_ERROR = "systemic_error"  # the key in a request's state under which `chassis.http.failures` finds the error
 JSON = "application/json"
-MAX_ERRORS = 20  # validation errors that one response lists
-MAX_MESSAGE = 500  # characters
-MAX_SHOWN = 100  # characters of a name or a value that the client has sent
+MAX_ERRORS = 20  # the most validation errors that one response lists
+MAX_MESSAGE = 500  # the most characters of one error message
+MAX_SHOWN = 100  # the most characters of a client's input that a message quotes
 METHODS = ("GET", "HEAD", "POST", "PUT", "PATCH", "DELETE")
 TITLES = {status.value: status.phrase for status in http.HTTPStatus}
-# By SQLSTATE, the constraints that depend on other rows, so that no validation of a request can replace them.
+# The 409 message for each SQLSTATE of a constraint that depends on other rows, which request validation cannot check.
 # A violated CHECK or NOT NULL stays a 500: the service has let a wrong value pass, which is a bug.
 CONFLICTS = {
     "23001": "other records still refer to this one; remove those first",
@@ -75,7 +75,7 @@ async def _handle_domain_error(_: Request, error: Exception) -> JSONResponse:
 
 
 async def _handle_integrity_error(_: Request, error: Exception) -> JSONResponse:
-    """Respond with 409 to a violated constraint. Postgres' message has another row's values, so it is omitted."""
+    """Respond with 409 to a violated constraint. Postgres' message is omitted, as it reveals another row's values."""
     assert isinstance(error, IntegrityError)
     if (detail := CONFLICTS.get(getattr(error.orig, "sqlstate", ""))) is None:
         raise error
@@ -155,7 +155,7 @@ async def _handle_unavailable(request: Request, error: Exception) -> JSONRespons
 
 
 async def unexpected_error_response(request: Request, error: Exception) -> JSONResponse:
-    """Respond to an unexpected error: 503 if the database is unavailable or the fault is systemic, else 500."""
+    """Respond to an unexpected error: 503 if the database is unavailable or the environment is broken, else 500."""
     if systemic(error):
         return _systemic_response(request, error)
     if lock_timed_out(error):

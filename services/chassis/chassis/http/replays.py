@@ -1,8 +1,9 @@
-"""Authorizes the replay of a stored response, because its caller may have lost a permission since the first request.
+"""Authorizes a retry before the stored response is replayed, because the caller may have lost a permission.
 
-The route's *checks* are its required scopes, and the `dependencies=[..]` of the route and its routers. They run before
-the stored response is sent, in a transaction that is rolled back. Their 401 or 403 replaces the response. Any other
-4xx, as for a quota that the first request has used up, is ignored: a committed command would seem to have failed.
+The route's *checks* are its required scopes, and the `dependencies=[..]` of the route and its routers. The checks run
+before the stored response is sent, in a transaction that is rolled back. A check's 401 or 403 replaces the response.
+Any other 4xx, such as for a quota that the first request has used up, is ignored, because that status would make a
+committed command look failed.
 """
 
 from contextlib import AsyncExitStack, suppress
@@ -36,7 +37,7 @@ class _RollbackError(Exception):
 
 
 class Replays:
-    """The checks of one route. `route` is an `APIRoute`, or FastAPI's context of an included one."""
+    """The checks of one route. `route` is an `APIRoute`, or FastAPI's wrapper for a route of an included router."""
 
     def __init__(self, route: Any) -> None:
         self._route = route
@@ -46,7 +47,7 @@ class Replays:
         self.checks: list[Dependant] = [each for each in checks if not isinstance(each.call, Authentication)]
 
     async def authorized(self, attempts: Attempts, request: JsonRequest) -> Response:
-        """Run the command, and return its response. If its key was used before, the checks must pass, too."""
+        """Run the command, and return its response. If the idempotency key is not new, the checks must pass, too."""
         try:
             response = await attempts(request)
         except KeyReusedError:
@@ -71,7 +72,8 @@ class Replays:
                 if status >= 500:
                     get_logger().error("a replay could not be authorized", exc_info=error)
                     raise _UndecidedError(503, f"{UNDECIDED}; try again with the same key", headers=LATER) from error
-                # A later check may still deny. All start again, because the error has ended their transaction.
+                # Ignore this 4xx, but a later check may still deny. Rerun all other checks, because the error has ended
+                # their transaction.
                 checks.remove(started[-1])
             else:
                 return
@@ -106,10 +108,11 @@ class Replays:
                 embed_body_fields=self._route._embed_body_fields,  # noqa: SLF001  FastAPI has no public name for it
                 **body,
             )
-            if solved.errors:  # FastAPI has skipped the check, so a client could evade it by omitting a header
+            if solved.errors:  # FastAPI has skipped the check; reject, or omitting a header would evade the check
                 location = solved.errors[0]["loc"]
                 name = shortened(".".join(map(str, location)))
-                if location[0] not in ("header", "cookie"):  # the client has sent the same as before
+                # The input equals the first request's, so the client is not at fault.
+                if location[0] not in ("header", "cookie"):
                     raise _UndecidedError(503, f"{UNDECIDED}: {name} is no longer valid")
                 raise ProblemError(403, f"{name} is missing or invalid: a retry needs it to be authorized")
 
@@ -128,7 +131,7 @@ class Replays:
 async def _status(request: JsonRequest, error: Exception) -> int:
     """Return the status with which the application's exception handlers would respond to this error."""
     handlers = request.app.exception_handlers
-    with suppress(Exception):  # there is no handler, or it passes the error on
+    with suppress(Exception):  # there is no handler, or the handler raises
         response = next(handlers[kind] for kind in type(error).__mro__ if kind in handlers)(request, error)
         return int((await response if isawaitable(response) else response).status_code)
     return 500

@@ -1,8 +1,8 @@
-"""The HTTP boundary: a command is one transaction, which is committed before the response is sent.
+"""The route class: an HTTP command is one transaction, which is committed before the response is sent.
 
 After a transient error the whole command is retried. A query that fails on the replica is retried on the primary. The
-response to a command has a consistency token; a query with this token sees at least the command's changes
-(`consistency`). Separating commands from queries is CQRS; both use the same tables.
+response to a command has a consistency token, and a query with this token sees at least the command's changes
+(`chassis.data.consistency`). This separation of commands from queries is CQRS, with the same tables for both.
 """
 
 from collections.abc import AsyncGenerator, Callable, Collection
@@ -71,7 +71,7 @@ from chassis.http.replays import Replays
 from chassis.http.spool import Spool
 from chassis.http.streams import COMMITTED, Streams
 
-# Programs of earlier releases import all these from here.
+# These names are re-exported, because code written for earlier releases imports them from this module.
 __all__ = [
     "ALONE",
     "ANONYMOUS",
@@ -133,7 +133,8 @@ class ServiceRoute(APIRoute):
         keyed = getattr(self.endpoint, KEYED, False)
         yields = has_yield(dependant)
         endpoint = partial(record_transient, endpoint) if yields else endpoint
-        # A shared command runs in another task, and a dependency with `yield` must end in the task that began it.
+        # A command with a `yield` dependency cannot share a transaction: shared commands run in another task, and such
+        # a dependency must end in the task that began it.
         alone = getattr(self.endpoint, ALONE, False) or yields or depends_on(dependant, transaction_of, *READING)
         shares = keyed and not alone
         anonymous_ = getattr(self.endpoint, ANONYMOUS, False)
@@ -166,7 +167,8 @@ class ServiceRoute(APIRoute):
         attempts = partial(_limit_streams, attempts) if is_generator(dependant) and not reads_only else attempts
         replays = Replays(included)
         attempts = partial(replays.authorized, attempts) if keyed and replays.checks else attempts
-        subclassed = type(self) is not ServiceRoute  # it may read or decode any body, before or after this handler
+        # A subclass may read or decode the body of any request, so the body is then always received into memory.
+        subclassed = type(self) is not ServiceRoute
 
         async def handle(received: Request) -> Response:
             spool = Spool(received, None if subclassed else included.max_body_size)
@@ -178,7 +180,8 @@ class ServiceRoute(APIRoute):
             if request.scope["query_string"]:
                 request.parameters = parameters.checked(request.query_params)
             if subclassed or request.method != "GET":
-                # Every attempt needs the body, and none should hold a connection while it arrives.
+                # Receive the whole body now, so that every attempt can read it, and no attempt holds a database
+                # connection while the body arrives.
                 await spool.fill()
             response = await attempts(request)
             if isinstance(response, StreamingResponse):
@@ -222,7 +225,7 @@ class ServiceRoute(APIRoute):
 
 
 async def _limit_streams(attempts: Attempts, request: JsonRequest) -> Response:
-    """Check the limit of streams before a streaming command runs. After its commit it cannot be rejected."""
+    """Check the stream limit before a streaming command runs, as the command cannot be rejected after its commit."""
     streams: Streams = request.app.state.streams
     if rejection := streams.rejection(identity_of(request)):
         metrics.STREAMS_TOTAL.labels("rejected").inc()

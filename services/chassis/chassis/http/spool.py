@@ -13,19 +13,19 @@ from chassis.http.problems import LATER, ProblemError
 from chassis.telemetry import get_logger
 
 MEMORY_BYTES = 1024**2  # the largest body that stays in memory, and the size of a read or write
-DISK_BYTES = 1024**3  # for all bodies of a process together; a single body may exceed it
-UNAVAILABLE = {**LATER, "X-Unavailable": "uploads"}  # else the edge would assume overload
+DISK_BYTES = 1024**3  # the disk budget for all bodies of a process together; a lone body may exceed it
+UNAVAILABLE = {**LATER, "X-Unavailable": "uploads"}  # tells the edge proxy that this 503 does not mean overload
 
 
 class Spool:
-    """The buffered body of one request. Its file has no name, so a crash leaves nothing behind."""
+    """The buffered body of one request. The temporary file has no name, so a crash leaves nothing behind."""
 
     _total_bytes: ClassVar[int] = 0
 
     def __init__(self, request: Request, limit_bytes: int | None) -> None:
-        """`limit_bytes` is the route's `max_body_size`. Without one, the body stays in memory."""
+        """`limit_bytes` is the route's `max_body_size`. If that is `None`, the body stays in memory."""
         self._request, self._limit_bytes = request, limit_bytes
-        self.content: bytes | None = None  # a complete body that is in memory
+        self.content: bytes | None = None  # the complete body, if it is in memory
         self._file: IO[bytes] | None = None
         self._size = 0
         self._has_begun = self._is_complete = False
@@ -35,7 +35,7 @@ class Spool:
         return self._file is not None
 
     async def fill(self) -> None:
-        """Receive the body, unless that was done. Raises `ProblemError` (503) if there is no room for it."""
+        """Receive the body, unless already received. Raises `ProblemError` (503) if the disk has no room for it."""
         if self._is_complete:
             return
         if self._has_begun:
@@ -46,7 +46,7 @@ class Spool:
 
     async def _receive(self) -> None:
         if not self._limit_bytes or int(self._request.headers.get("Content-Length", self._limit_bytes)) <= MEMORY_BYTES:
-            self.content = await self._request.body()  # that request keeps it, for the exception handlers
+            self.content = await self._request.body()  # this also caches the body on the request for exception handlers
             return
         buffer = bytearray()
         async for chunk in self._request.stream():
@@ -58,14 +58,14 @@ class Spool:
             await self._write(buffer)
         else:
             self.content = bytes(buffer)
-        vars(self._request)["stream"] = self.stream  # the exception handlers get that request
+        vars(self._request)["stream"] = self.stream  # lets exception handlers reread the body from the original request
 
     async def stream(self) -> AsyncGenerator[bytes, None]:
         """Yield the body as Starlette's `Request.stream` does. It can be called more than once."""
         await self.fill()
         async for chunk in self:
             yield chunk
-        yield b""  # Starlette's form parser ends on it
+        yield b""  # Starlette's form parser needs an empty chunk to finish
 
     async def _write(self, data: bytearray) -> None:
         self._size += len(data)
@@ -81,7 +81,7 @@ class Spool:
             raise ProblemError(503, "the upload could not be stored; try again", headers=UNAVAILABLE) from None
 
     def __iter__(self) -> Iterator[bytes]:
-        """Read the body from its start. Readers are independent. It blocks while it reads the file."""
+        """Read the body from its start, independently of other readers. Reading from the file blocks."""
         if self._file:
             for offset in range(0, self._size, MEMORY_BYTES):
                 yield os.pread(self._file.fileno(), MEMORY_BYTES, offset)
@@ -96,5 +96,5 @@ class Spool:
     def close(self) -> None:
         Spool._total_bytes -= self._size
         if self._file:
-            with suppress(OSError):  # on a full disk, it tries to flush again
+            with suppress(OSError):  # `close` flushes, which fails again on a full disk
                 self._file.close()

@@ -1,7 +1,7 @@
-"""Streamed responses, which have no `Content-Length`: their limit, their heartbeat, and how they end.
+"""Limits the streamed responses (those without `Content-Length`), sends their heartbeats, and ends them.
 
-Nothing here cancels a route. A stream is ended by completing its response or by aborting its connection. After either,
-the server reports a disconnect, and Starlette stops the generator as it does when a client leaves.
+This module never cancels a route. It ends a stream by completing the response or by aborting the connection. In both
+cases the server reports a disconnect, and Starlette stops the generator as it does when a client leaves.
 """
 
 import asyncio
@@ -22,16 +22,18 @@ from chassis.runtime.requests import ABORT
 from chassis.runtime.server import DRAIN_SECONDS
 
 MAX_STREAMS = 200  # half of the connections that the edge opens to an instance
-CALLER_SHARE = 0.25  # of the limit, for one caller
-COMMITTED = "quicksand.committed"  # in the scope of a command that may have changed something
+CALLER_SHARE = 0.25  # the share of the limit that one caller may use
+COMMITTED = "quicksand.committed"  # the ASGI scope's key that marks a command that has already committed
 PING = b": ping\n\n"
 EVENT_ENDS = (b"\n\n", b"\r\r", b"\n\r\n")
 WITHOUT_BODY = (HTTPStatus.NO_CONTENT, HTTPStatus.NOT_MODIFIED)
 
 
 class Streams:
-    heartbeat_seconds = 3.0  # the edge closes a connection after 10 s of silence
-    drain_seconds = DRAIN_SECONDS - 0.5  # for a download to complete, before the server would cancel it
+    """The open streams of this instance, and the limits on them."""
+
+    heartbeat_seconds = 3.0  # keeps a stream open, as the edge proxy closes a connection after 10 s of silence
+    drain_seconds = DRAIN_SECONDS - 0.5  # how long a download may continue at shutdown, before it is aborted
 
     def __init__(self, limit: int = MAX_STREAMS) -> None:
         self._limit = limit
@@ -63,7 +65,7 @@ class Streams:
             metrics.STREAMS_ACTIVE.dec()
 
     def stop(self) -> None:
-        """End event streams now, so that their clients reconnect. Abort the others after `drain_seconds`."""
+        """End server-sent event streams now, so that clients reconnect. Abort other streams after `drain_seconds`."""
         self.stopping.set()
         asyncio.get_running_loop().call_later(self.drain_seconds, self._abort_all)
 
@@ -73,7 +75,7 @@ class Streams:
 
 
 class Stream:
-    """One streamed response. Once it has an outcome, the route's further messages are dropped."""
+    """One streamed response. Once the stream has ended, the route's further messages are dropped."""
 
     def __init__(self, streams: Streams, scope: Scope, send: Send) -> None:
         caller = scope["state"].get("caller")
@@ -88,7 +90,7 @@ class Stream:
         self._heartbeat: asyncio.Task[None] | None = None
 
     async def start(self, message: Message, receive: Receive) -> None:
-        """Send the headers, or a rejection. A command that has run is never rejected: its client would retry."""
+        """Send the headers, or a rejection. A committed command is never rejected, because its client would retry."""
         if COMMITTED not in self._scope and (rejection := self._streams.rejection(self.caller)):
             self._outcome = "rejected"
             await rejection(self._scope, receive, self._send)
@@ -109,9 +111,9 @@ class Stream:
                 await self._send(message)
                 if not message.get("more_body", False):
                     self._outcome = self._outcome or "completed"
-                    self._streams.discard(self)  # the route may go on with background tasks
+                    self._streams.discard(self)  # free the slot now, as the route may still run background tasks
                     return
-        await asyncio.sleep(0)  # a generator that never waits would block the event loop, also after a disconnect
+        await asyncio.sleep(0)  # yield, or a generator that never awaits would block the event loop
 
     def abort(self, outcome: str) -> None:
         """Close the connection without the last chunk, so that the client sees that the body is incomplete."""
@@ -133,7 +135,7 @@ class Stream:
         self._outcome = outcome
 
     async def _beat(self) -> None:
-        """Send heartbeat comments between events. End a GET, which reconnects, at shutdown and at token expiry."""
+        """Send heartbeats between events. End a GET stream at shutdown or token expiry, since its client reconnects."""
         reconnects = self._scope["method"] == "GET"
         stopping = self._streams.stopping if reconnects else asyncio.Event()
         while True:
@@ -175,7 +177,8 @@ class Streaming:
             if stream is None:
                 raise
             left = _is_unread_event(error)
-            stream.abort("disconnected" if left else "failed")  # a service's middleware might complete the response
+            # Abort, or a service's middleware might complete the response, and the client would miss the failure.
+            stream.abort("disconnected" if left else "failed")
             if not left:
                 raise
         finally:

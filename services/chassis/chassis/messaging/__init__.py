@@ -1,4 +1,4 @@
-"""Events between services. Each committed event is published, and handled once or parked by every subscriber.
+"""Events between services. Each committed event is published. Each subscriber handles it once, or dead-letters it.
 
 Declare each `Event` in the service's `Contract`, publish it with `emit()`, and handle it with `Consumer.on`. See
 docs/concepts/outbox.md and docs/concepts/consumers.md.

@@ -1,8 +1,8 @@
 """Connections to RabbitMQ. A service publishes into its own vhost, and consumes from its own queues in other vhosts.
 
 Services declare nothing: the topology job declares exchanges and queues. A service whose exchange or queue is missing
-at the start waits for it. Publishing and consuming use separate connections, so that a blocked publisher does
-not stop deliveries.
+at startup waits until the topology is declared. Publishing and consuming use separate connections, so that a blocked
+publisher does not stop deliveries.
 """
 
 import asyncio
@@ -109,16 +109,17 @@ def starting(settings: BrokerSettings) -> Iterator[None]:
 class Publisher:
     """Publishes events into the exchange of the service's own vhost, with publisher confirms.
 
-    It has one connection at a time. `ready` replaces a connection that was closed, that was blocked for too long, or on
-    which a publish failed.
+    The publisher has one connection at a time. `ready` replaces the connection if it was closed, if it was blocked for
+    too long, or if a publish failed.
 
-    RabbitMQ rejects a message for its permission or size by closing the channel, which fails all messages in flight. So
-    a large message is *isolated*: it is alone on its channel. For a while after such a rejection, every message is.
+    RabbitMQ rejects a forbidden or oversized message by closing the channel, which fails all messages in flight. So a
+    large message is *isolated*: it is sent alone on a channel. For a while after such a rejection, all messages are
+    isolated.
     """
 
-    unblock_seconds = 5.0  # how long the relay waits at a time while the broker blocks publishers
-    blocked_seconds = 15.0  # then the connection is replaced, because it may have missed the end of the block
-    isolate_seconds = 120.0  # longer than the backoff of a rejected event
+    unblock_seconds = 5.0  # how long one call of `ready` waits while the broker blocks publishers
+    blocked_seconds = 15.0  # a connection that is blocked for this long is replaced: it may have missed the unblock
+    isolate_seconds = 120.0  # how long all messages are isolated; longer than the backoff of a rejected event
 
     def __init__(self, settings: BrokerSettings, vhost: str) -> None:
         self._settings = settings
@@ -134,7 +135,7 @@ class Publisher:
 
     async def open(self) -> None:
         """Connect for the first time. Raises `NoBrokerError`, or `TopologyError` if the exchange is missing."""
-        await self.close()  # the connection of an earlier attempt to start
+        await self.close()  # an earlier attempt to start may have left a connection open
         try:
             await self._use(await connect(self._settings, self._vhost, "publish"))
         except MissingError as error:
@@ -149,7 +150,7 @@ class Publisher:
         if self._link is not None and not self._link.over.is_set():
             await self._wait_until_unblocked(self._link)
             if self._failed:
-                self._link.end("unanswered")  # events that were cancelled on its channel could still be confirmed
+                self._link.end("unanswered")  # otherwise late confirms of cancelled publishes could still arrive
         if self._link is None or self._link.over.is_set():
             await self.close()
             await self._use(await Link.opened(self._settings, self._vhost, "publish"))
@@ -157,7 +158,8 @@ class Publisher:
     async def check(self) -> None:
         """Raise `BlockedError` if the broker blocks this connection.
 
-        The broker reports a block only after the first publish during an alarm, and does not confirm that one.
+        The broker reports a block only after the first publish during a resource alarm, and does not confirm that
+        publish.
         """
         if self._link is not None and await self._link.blocked():
             raise BlockedError(BLOCKED)
@@ -170,7 +172,7 @@ class Publisher:
         """
         assert self._link is not None, "open() comes first"
         assert self._channel is not None, "open() comes first"
-        await self._link.ready()  # the broker may have blocked it in the middle of a batch
+        await self._link.ready()  # the broker may have blocked the connection in the middle of a batch
         key = routing_key or message.routing_key
         isolated = len(message.body) > MESSAGE_BYTES or time.monotonic() < self._isolate_until
         try:
@@ -188,7 +190,7 @@ class Publisher:
             raise
 
     async def permits(self, routing_key: str) -> bool:
-        """Whether the broker accepts an empty message with this routing key, to which no queue may be bound."""
+        """Whether the broker accepts an empty message with this routing key. Pass a key that no queue is bound to."""
         assert self._link is not None, "open() comes first"
         try:
             async with self._own_channel(self._link) as channel:
@@ -200,6 +202,7 @@ class Publisher:
 
     @asynccontextmanager
     async def _own_channel(self, link: Link) -> AsyncIterator[AbstractChannel]:
+        """Lend a channel that carries no other message meanwhile."""
         async with self._isolated:
             spare = self._spare_channels
             channel = spare.pop() if spare else await link.channel(confirms=True, expendable=True)
@@ -229,6 +232,7 @@ class Publisher:
             await self._link.close()
 
     async def _use(self, link: Link) -> None:
+        """Make `link` the current connection, open its channel, and check that the exchange exists."""
         self._link, self._failed, self._blocked_since = link, False, None
         self._spare_channels = []
         try:
@@ -242,7 +246,7 @@ class Publisher:
             raise
 
     async def _wait_until_unblocked(self, link: Link) -> None:
-        """Raise `BlockedError` after `unblock_seconds`. After `blocked_seconds`, end the connection instead."""
+        """Wait up to `unblock_seconds`, then raise `BlockedError`. A block of `blocked_seconds` ends the connection."""
         if await link.unblocked(self.unblock_seconds) or link.over.is_set():
             self._blocked_since = None
             return
@@ -265,7 +269,7 @@ async def _publish(channel: AbstractChannel, message: Message, routing_key: str,
 
 
 async def _until_sent(publishing: Coroutine[Any, Any, object]) -> None:
-    """Send an event, and reach the crash point before its confirm can have been read."""
+    """Send an event, and reach the crash point (where tests kill the process) before the confirm is read."""
     task = asyncio.ensure_future(publishing)
     for _ in range(10):  # the event loop writes the frames in a few iterations; a confirm takes longer
         await asyncio.sleep(0)

@@ -3,7 +3,7 @@
 Each service has its own copy of an event class. The publisher's copy has all fields; a consumer's copy has only the
 fields that it reads (a *tolerant reader*). Within a version, changes are additive. A breaking change needs a new type.
 
-An event that only tells that something happened is an *event notification*. One that carries what its consumers need is
+An event may only report that something happened (*event notification*), or carry the data that its consumers need:
 *event-carried state transfer*. `causationid` names the cause of an event, for *causal ordering*.
 """
 
@@ -20,7 +20,7 @@ from chassis.data import Cause
 from chassis.data.aggregate import Aggregate
 from chassis.messaging.payloads import MODEL, parse, read_keys
 
-PLAIN = r"^[^\x00-\x1f]+$"  # without control characters, so that columns, log lines and labels can hold it
+PLAIN = r"^[^\x00-\x1f]+$"  # text without control characters, which is safe in columns, log lines and labels
 
 
 class MalformedEventError(Exception):
@@ -28,7 +28,7 @@ class MalformedEventError(Exception):
 
 
 class Event(BaseModel):
-    """A fact about one subject, as a pydantic model. Each subclass names its `type`.
+    """A fact about one entity, as a pydantic model. Each subclass names its `type`.
 
     `subject` is the id of what the event is about. The events that one service emits for a subject are handled in
     order. A subscriber declares its own copy of the class, with only the fields that it reads. See
@@ -43,7 +43,7 @@ class Event(BaseModel):
     model_config = MODEL
 
     type: ClassVar[str]
-    # Excluded from the data, because the envelope has it.
+    # Excluded from the data, because the envelope carries the subject.
     subject: UUID = Field(exclude=True, description="the id of what the event is about")
 
     def __init_subclass__(cls, *, type: str) -> None:  # noqa: A002  the CloudEvents name
@@ -52,7 +52,7 @@ class Event(BaseModel):
 
     @classmethod
     def of(cls, aggregate: Aggregate, **others: object) -> Self:
-        """Create the event for a row. Fields that are not in `others` come from the row's attributes of that name."""
+        """Create the event for a row. Each field that is not in `others` is copied from the row's attribute."""
         fields: dict[str, Any] = dict(others)
         for name, info in cls.model_fields.items():
             if name not in others and not (info.validation_alias and others.keys() & read_keys(name, info)):
@@ -122,9 +122,9 @@ def read(envelope: Envelope, event_type: type[EventT]) -> EventT:
 class Contract:
     """The events that a service publishes and consumes. Queues, permissions and AsyncAPI are generated from it.
 
-    `publishes` lists the events that `service` publishes in its RabbitMQ `vhost`. Those that no service consumes must
-    also be in `without_subscribers`. `consumes` lists the events that it handles, by their vhost. `owners` names the
-    only service that may publish in each foreign vhost. Raises `ValueError` if an owner is missing.
+    `publishes` lists the events that `service` publishes in its RabbitMQ `vhost`. Events that no service consumes must
+    also be in `without_subscribers`. `consumes` lists the events that the service handles, keyed by vhost. `owners`
+    names the only service that may publish in each foreign vhost. Raises `ValueError` if an owner is missing.
 
     ```python
     CONTRACT = Contract(
@@ -158,7 +158,7 @@ class Contract:
         return self.service if vhost == self.vhost else self.owners[vhost]
 
     def queue(self, partition: int) -> str:
-        """The name of this service's queue for a partition. It is the same in every vhost that it consumes from."""
+        """The name of this service's queue for a partition. The name is the same in every vhost."""
         return f"{self.service}.p{partition:02d}"
 
     @property

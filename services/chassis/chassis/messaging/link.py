@@ -1,8 +1,8 @@
-"""One connection to the broker. When it ends, its owner replaces it; it never reconnects by itself.
+"""One connection to the broker. The connection never reconnects by itself: its owner opens a new one.
 
 aio-pika's `connect_robust` is not used, because it can wait for ever: after a resource alarm and a restart of the
 broker, it waits for the `connection.unblocked` of the lost connection. So publishers and consumers own a `Link`, check
-whether it is over, and open another. Every wait for the broker has a timeout.
+whether the link has ended, and open another. Every wait for the broker has a timeout.
 """
 
 import asyncio
@@ -22,7 +22,7 @@ from chassis.runtime import TlsSettings, Variables
 from chassis.runtime.settings import authenticated
 
 ANSWER_SECONDS = 5.0  # the timeout for connecting, and for each response
-CLOSE_SECONDS = 1.0  # for a clean close
+CLOSE_SECONDS = 1.0  # the timeout for a clean close
 BROKER_ERRORS = CONNECTION_EXCEPTIONS  # raised while the broker is unavailable; includes timeouts
 REASONS = ("unreachable", "closed", "channel", "cancelled", "unanswered", "blocked")
 T = TypeVar("T")
@@ -65,10 +65,10 @@ def _renamed(vhosts: str) -> dict[str, str]:
 
 
 class Link:
-    """One connection to a vhost. `purpose` (publish, consume) is part of its name in the broker's lists.
+    """One connection to a vhost. `purpose` (publish, consume) is part of the name that the broker shows for it.
 
-    `over` is set when it can no longer be used: the connection or one of its channels was closed, the broker cancelled
-    a consumer, or its owner called `end`.
+    The event `over` is set when the link can no longer be used: the connection or one of its channels was closed, the
+    broker cancelled a consumer, or the link's owner called `end`.
     """
 
     def __init__(self, settings: BrokerSettings, vhost: str, purpose: str, password: str) -> None:
@@ -144,7 +144,7 @@ class Link:
         return over
 
     async def unblocked(self, seconds: float) -> bool:
-        """Wait up to `seconds` until the broker does not block this connection. Returns whether it may publish."""
+        """Wait up to `seconds` for the broker to unblock this connection. Returns whether publishing may go on."""
         if self.over.is_set():
             return False
         if not await self.blocked():  # the usual case, which needs no tasks
@@ -162,7 +162,7 @@ class Link:
 
     async def ready(self) -> None:
         """Wait until the connection may publish. Never returns if the connection ends before that."""
-        if transport := self._connection.transport:  # the connection's own `ready` ignores a block
+        if transport := self._connection.transport:  # aio-pika's `Connection.ready` does not wait while blocked
             await transport.ready()
 
     async def close(self) -> None:
@@ -179,8 +179,8 @@ class Link:
 async def bounded(seconds: float, action: Awaitable[T]) -> T:
     """Await the action. Raises `TimeoutError` after `seconds`, and `ConnectionError` if the library cancels it.
 
-    The action runs in its own task. The library cancels tasks that wait for a stuck connection, and their cleanup may
-    wait for the broker again. This function does not wait for the cleanup.
+    The action runs in its own task. aio-pika cancels tasks that wait for a stuck connection, and the cleanup of such a
+    task may wait for the broker again. This function does not wait for the cleanup.
     """
     task = asyncio.ensure_future(action)
     task.add_done_callback(_retrieve)

@@ -1,4 +1,4 @@
-"""Metrics of published and consumed events. `chassis.messaging.saga` has those of sagas."""
+"""Metrics of published and consumed events. `chassis.messaging.saga` has the metrics of sagas."""
 
 from datetime import datetime
 
@@ -6,7 +6,7 @@ from prometheus_client import Counter, Gauge, Histogram
 
 from chassis.telemetry.metrics import AGE_BUCKETS, OTHER, age_seconds, child
 
-PARKED_LABELS: set[tuple[str, str]] = set()  # (source, type), filled when the parts join
+PARKED_LABELS: set[tuple[str, str]] = set()  # the (source, type) pairs that `declare_parked` has registered
 
 PUBLISHED_TOTAL = Counter(
     "messages_published_total",
@@ -91,12 +91,12 @@ def processed(vhost: str, type_: str, partition: int, result: str, emitted_at: d
 
 
 def declare_parked(source: str, type_: str) -> None:
-    """Declare a source and type that this service may park, so that the counter has these labels and starts at 0."""
+    """Declare a source and type that this service may park (dead-letter), so that their counter starts at 0."""
     PARKED_LABELS.add((source, type_))
     PARKED_TOTAL.labels(source, type_)
 
 
 def parked(source: str, type_: str) -> None:
-    """Count a parked event or effect. Undeclared sources and types are counted as `other`."""
+    """Count a parked event or effect (durable job). Undeclared sources and types are counted as `other`."""
     known = (source, type_) in PARKED_LABELS
     PARKED_TOTAL.labels(*((source, type_) if known else (OTHER, OTHER))).inc()

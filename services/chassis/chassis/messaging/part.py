@@ -1,4 +1,4 @@
-"""The parts that publish and consume events."""
+"""The parts (components that a service starts and stops) that publish and consume events."""
 
 import asyncio
 import socket
@@ -30,7 +30,7 @@ class Publishing(Part):
     """Publishes the events of the service's transactions. Every service has this part."""
 
     stage = Stage.OUTBOX
-    grace_seconds = 60.0  # the relay's running batch ends in bounded time
+    grace_seconds = 60.0  # the time allowed for stopping; enough for the relay to finish its running batch
 
     def join(self, shared: Shared) -> None:
         self._contract = shared.get(Contract)
@@ -58,7 +58,7 @@ class Publishing(Part):
     async def stop(self) -> None:
         """Publish the remaining events for at most `DRAIN_SECONDS`.
 
-        The others wait in the outbox for the next start.
+        Events that are still unpublished then wait in the outbox for the next start.
         """
         await self._relay.loop.end()
         await self._relay.drain(DRAIN_SECONDS)
@@ -79,13 +79,13 @@ class Consumers(Part):
     """The part that receives events, and calls the handlers of `consumer`. The instances share the partitions."""
 
     stage = Stage.TRAFFIC
-    grace_seconds = 60.0  # a batch waits up to 10 s for the database, and is then requeued
+    grace_seconds = 60.0  # the time allowed for stopping; a running batch may wait up to 10 s for the database
 
     def __init__(self, consumer: Consumer) -> None:
         """Raises `ValueError` that names the consumed events without a handler."""
         consumer.check()
         self._consumer = consumer
-        self._opened = 0  # receivers
+        self._opened = 0  # how many receivers are open, so that a retry of `open` continues with the next one
 
     def join(self, shared: Shared) -> None:
         shared.put(self._consumer)
@@ -127,6 +127,7 @@ class Consumers(Part):
         await asyncio.gather(*(receiver.pause() for receiver in self._receivers))
 
     def _receiver(self, settings: BrokerSettings, vhost: str) -> Receiver:
+        """Create a vhost's receiver, with only the dead-letter queue. The rebalancer adds the partitions' queues."""
         dead = Subscription(vhost, self._consumer.contract.dead_letter_queue, dead=True)
         return Receiver(settings, vhost, [dead], self._worker.enqueue)
 

@@ -1,7 +1,8 @@
-"""Writes and reads the JSON of events, effects and timers, so that a field arrives as it was sent.
+"""Writes and reads the JSON of events, effects (durable jobs) and timers, so that a field arrives as it was sent.
 
-The format is that of `model_dump_json`, except for secrets and floats, which it would lose. Whether other fields
-survive depends on their values. So a payload is read back when written, unless it is *plain*: known to survive.
+The format is that of `model_dump_json`, except for secrets and some floats, which that method would lose. Whether other
+fields survive depends on their values. So each payload is parsed again right after writing, as a check. The check is
+skipped for a *plain* payload: one whose types and values are known to survive.
 """
 
 import math
@@ -27,7 +28,7 @@ from pydantic_core import from_json, to_json, to_jsonable_python
 MODEL = ConfigDict(frozen=True, extra="ignore", hide_input_in_errors=True, validate_by_name=True)
 PLAIN = (str, int, bool, NoneType, UUID, Decimal, datetime, date, time, timedelta, Literal)
 PLAIN_CONFIG = {*MODEL, "validate_by_alias", "populate_by_name", "from_attributes", "title", "json_schema_extra"}
-MAX_PLAIN_FLOAT = 1e15  # larger ones may be written with an exponent
+MAX_PLAIN_FLOAT = 1e15  # larger floats may be written with an exponent
 SECRETS = (pydantic.Secret, pydantic.SecretStr, pydantic.SecretBytes)
 SERIALIZERS = (pydantic.PlainSerializer, pydantic.WrapSerializer)
 SEQUENCES = (list, tuple, deque)
@@ -47,7 +48,7 @@ def written_keys(model: type[BaseModel]) -> list[str]:
 
 
 def read_keys(name: str, field: FieldInfo) -> list[str]:
-    """Return the keys from which this field is read. The first that is present counts."""
+    """Return the keys from which this field is read. The first key that is present is used."""
     alias = field.validation_alias
     choices = alias.choices if isinstance(alias, AliasChoices) else [alias] if alias else []
     keys = [str(each.path[0]) if isinstance(each, AliasPath) else each for each in choices]
@@ -57,8 +58,8 @@ def read_keys(name: str, field: FieldInfo) -> list[str]:
 def dump(payload: BaseModel) -> str:
     """Serialize the payload as JSON for a `jsonb` column, with secrets in clear text.
 
-    Raises `ValueError` that names a field which cannot be stored, or which an effect or a timer cannot parse. A field
-    that its class would read as another value gives a `RuntimeWarning`.
+    Raises `ValueError` that names a field which cannot be stored, or which an effect or a timer cannot parse. Issues a
+    `RuntimeWarning` if a field would be read back with a different value.
     """
     model, plain = type(payload), _is_plain(payload)
     try:
@@ -78,7 +79,7 @@ def dump(payload: BaseModel) -> str:
 
 
 def parse(model: type[ModelT], data: str | dict[str, Any]) -> ModelT:
-    """Read a payload from JSON, or from what was parsed from it. Raises `ValidationError`."""
+    """Read a payload from JSON, given as text or as a dict. Raises `ValidationError`."""
     try:
         if isinstance(data, str):
             return model.model_validate_json(data, by_name=True)
@@ -88,11 +89,11 @@ def parse(model: type[ModelT], data: str | dict[str, Any]) -> ModelT:
         own = {key for each in nested_models(model) for key in written_keys(each)}
         for each in error.errors():
             parent, key = _locate(mended, each["loc"])
-            if each["type"] == "extra_forbidden" and key == each["loc"][-1] and key in own:  # a computed field
+            if each["type"] == "extra_forbidden" and key == each["loc"][-1] and key in own:  # drop computed fields
                 del parent[key]
             elif each["type"] == "json_type" and key is not None:  # a `Json` field is written as its parsed value
                 parent[key] = to_json(each["input"]).decode()
-    return model.model_validate_json(to_json(mended), by_name=True)  # a strict field takes a time only from JSON
+    return model.model_validate_json(to_json(mended), by_name=True)  # strict fields accept time strings only in JSON
 
 
 def _locate(data: Any, location: tuple[int | str, ...]) -> tuple[Any, int | str | None]:
@@ -108,7 +109,7 @@ def _write(payload: BaseModel, *, plain: bool, **options: Any) -> str:
     text = payload.model_dump_json(**options)
     if not plain:
         text = to_json(_restore(payload, from_json(text), MODEL), inf_nan_mode="strings").decode()
-        # `jsonb` would return 1e30 as an integer.
+        # Write large floats without an exponent, because `jsonb` would return 1e30 as an integer.
         text = STRING_OR_LARGE_FLOAT.sub(lambda found: f"{Decimal(found[1]):.1f}" if found[1] else found[0], text)
     if "\\u0000" in text and NUL.search(text):
         raise ValueError("Postgres rejects the character U+0000")
@@ -130,7 +131,8 @@ def _restore(value: Any, data: Any, config: ConfigDict) -> Any:
         for name, item in (_members(value) or {}).items():
             field = _fields(value).get(name)
             key = field.serialization_alias if field and name not in data else name
-            if key in data and not (field and _has_field_serializer(value.__class__, name)):  # it may mask on purpose
+            # A custom serializer may mask on purpose.
+            if key in data and not (field and _has_field_serializer(value.__class__, name)):
                 data[key] = _restore(item, data[key], config)
     return data
 
@@ -160,7 +162,7 @@ def _text(value: Any) -> str:
 
 
 def _read_back(payload: BaseModel, text: str) -> Iterator[str]:
-    """Yield a message for each field that its own class reads differently. Raises `ValueError` as `dump` does."""
+    """Yield a message for each field that changes when `text` is parsed. Raises `ValueError` as `dump` does."""
     model, stored = type(payload), isinstance(payload, StoredPayload)
     try:
         got = parse(model, text if stored else {**from_json(text), "subject": vars(payload)["subject"]})
@@ -170,11 +172,12 @@ def _read_back(payload: BaseModel, text: str) -> Iterator[str]:
         unreadable = f"{path} cannot be read back from its JSON ({first['msg']}): change its type or its value"
         if stored:
             raise ValueError(unreadable) from None
-        # An event's fields may be excluded, renamed or serialized for its consumers' classes.
+        # Consumers read an event with their own classes. So do not warn if a field is missing or has a custom
+        # serializer: the producer may have shaped the JSON for those classes.
         if not (first["type"] == "missing" or any(map(_has_serializers, nested_models(model)))):
             yield unreadable
     except Exception as error:
-        if stored:  # an event's validators need to accept only what its producer passes
+        if stored:  # events are exempt: the producer's validators never see the JSON
             raise ValueError(
                 f"{model.__name__} cannot be read back from its JSON ({type(error).__name__}):"
                 " its validators must also accept what it writes"
@@ -205,7 +208,8 @@ def _losses(sent: Any, got: Any, path: str, annotation: Any) -> Iterator[str]:  
     elif isinstance(sent, SEQUENCES) and isinstance(got, SEQUENCES) and len(sent) == len(got):
         for item, read in zip(sent, got, strict=True):
             yield from _losses(item, read, path, annotation)
-    # An untyped value arrives as its JSON. NaN, and a time in DST's repeated hour, do not equal their own copy.
+    # Report only values of the same type, because an untyped value is expected to arrive as plain JSON. Compare the
+    # JSON too, because NaN, and a time in DST's repeated hour, do not equal their own copy.
     elif type(sent) is type(got) and (sent != got) is True and _text(sent) != _text(got):
         yield f"{path} would arrive with another value: its validators and aliases must not change what was written"
 
@@ -219,6 +223,7 @@ def _parts(annotation: Any) -> Iterator[Any]:
 
 
 def _is_choice(annotation: Any) -> bool:
+    """Whether the annotation is a union of several types, not counting `None`."""
     members = get_args(annotation) if get_origin(annotation) in (Union, UnionType) else ()
     return sum(each is not NoneType for each in members) > 1
 
@@ -265,7 +270,7 @@ def _is_plain(payload: BaseModel) -> bool:
 
 @cache
 def _checks(model: type[BaseModel]) -> dict[str, Check] | None:
-    """Return a check for each field of which only some values are plain; `None` if no instance is plain."""
+    """Return a check for each field that is plain only for some values; `None` if the model is never plain."""
     config, declared = model.model_config, model.model_fields
     if config.keys() - PLAIN_CONFIG or config.get("extra") == "allow" or model.model_computed_fields:
         return None
@@ -312,14 +317,14 @@ def _is_json(value: Any) -> bool:
 
 
 class StoredPayload(BaseModel):
-    """The base of payloads that their own class reads back. A field that can never be read raises `TypeError`."""
+    """The base of payloads that one class both writes and reads. Declaring an unreadable field raises `TypeError`."""
 
     model_config = MODEL
 
     @classmethod
     def __pydantic_on_complete__(cls) -> None:
         if any(_has_validators(model) or _has_serializers(model) for model in nested_models(cls)):
-            return  # they may supply or rename a field, which only `dump` can tell
+            return  # custom code may supply or rename a field, so leave the check to `dump`
         for model in nested_models(cls):
             written = written_keys(model)
             for name, field in model.model_fields.items():

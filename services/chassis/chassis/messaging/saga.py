@@ -1,4 +1,4 @@
-"""Metrics of sagas. A step begins with an event, and ends with the event that it causes."""
+"""Metrics of sagas. A step begins with an event, and ends with the event that the first one causes."""
 
 from prometheus_client import Counter, Histogram
 
@@ -20,7 +20,7 @@ COMPENSATIONS_TOTAL = Counter("saga_compensations_total", "Compensating actions 
 
 
 def count_steps(session: Changes) -> None:
-    """Measure the steps that end with this commit. It is a listener of commits."""
+    """Record the duration of each step that this transaction ends. Called after every commit."""
     for emission in emitted(session):
         if emission.causation_id is not None:
             child(STEP_DURATION, emission.type).observe(age_of(emission.causation_id))

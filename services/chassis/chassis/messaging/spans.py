@@ -1,4 +1,4 @@
-"""The spans of events, with attributes named as in OpenTelemetry's semantic conventions.
+"""The tracing spans of events, with attributes named as in OpenTelemetry's semantic conventions.
 
 These functions are on the hot path. While tracing is off they return at once.
 """
@@ -17,17 +17,17 @@ from chassis.telemetry.tracing import NOTHING, Attributes, context_of, span, tra
 
 
 class Batch:
-    """The spans of events that share a transaction or a message. They end after its commit or its confirm."""
+    """The spans of events that share a transaction or a message. The spans end after the commit or the confirm."""
 
     def __init__(self, spans: Sequence[Span] = ()) -> None:
         self._spans = spans
 
     def message(self, position: int) -> AbstractContextManager[Any]:
-        """Make the message's span current while it is handled."""
+        """Return a context in which the span of the event at `position` is the current span."""
         return use_span(self._spans[position]) if self._spans else NOTHING
 
     def set_results(self, results: Sequence[str]) -> None:
-        """Record each message's result: ok, duplicate or parked."""
+        """Record each message's result: ok, duplicate, retry or parked (dead-lettered)."""
         for one, result in zip(self._spans, results, strict=False):
             one.set_attribute("quicksand.result", result)
 
@@ -92,9 +92,10 @@ def _message(operation: str, type_: str, id_: str, subject: str) -> dict[str, st
 
 
 def deadline_span(what: str, subject: UUID, begun: str | None) -> AbstractContextManager[Any]:
-    """Return a tracing span named `what`, for a job that handles a subject's missed deadline.
+    """Return a tracing span named `what`, for a job that handles a missed deadline of the aggregate `subject`.
 
-    The span continues the trace `begun`, which `first_traceparents()` returns. It does nothing while tracing is off.
+    The span continues the aggregate's trace: `begun` is the traceparent of its first event, from
+    `chassis.messaging.first_traceparents()`. While tracing is off, no span is created.
     """
     if tracer() is None:
         return NOTHING

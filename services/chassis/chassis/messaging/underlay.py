@@ -1,7 +1,7 @@
 """The chassis' extensions of aio-pika, built on aiormq and pamqp. They affect only the chassis' own connections.
 
-Each part says what aio-pika lacks. `test_chassis_underlay.py` shows these reasons, and fails when a part has become
-unnecessary, or when a library has changed what it relies on.
+Each extension's docstring says what aio-pika lacks. `test_chassis_underlay.py` demonstrates each gap, and fails when an
+extension has become unnecessary, or when a library has changed something that an extension relies on.
 """
 
 import asyncio
@@ -24,7 +24,7 @@ from yarl import URL
 
 __all__ = ["UNDECODABLE", "ChannelAccessRefused", "Connection", "on_consumer_cancel", "publish_pipelined"]
 
-UNDECODABLE = "x-undecodable"  # a header that replaces all others; its value is the error
+UNDECODABLE = "x-undecodable"  # the only header left on a message with undecodable properties; its value is the error
 FRAME_START = struct.Struct(">BHI")  # type, channel, size of the payload; one more byte follows the payload
 CONTENT_HEADER = 2  # the type of the frame with a message's properties
 _ours = ContextVar("chassis_amqp", default=False)  # true in the tasks of a `Connection`
@@ -78,7 +78,7 @@ class Connection(aio_pika.Connection):
         """Drop the socket, without waiting. `close` waits for the broker, which may be frozen."""
         self._socket.abort()
         self.transport = None
-        await self.close()  # only marks it as closed, so that aio-pika's finalizer starts no task
+        await self.close()  # only marks the connection as closed, so that aio-pika's finalizer starts no task
 
     async def _report_close(self, closing: "asyncio.Future[Any]") -> None:
         self.connected.clear()
@@ -86,7 +86,8 @@ class Connection(aio_pika.Connection):
 
 
 class _Buffered(aiormq.Connection):
-    # Messages that can wait to be written; the default is 10. Each further one takes an iteration of the event loop.
+    # How many messages can wait to be written; the default is 10. Each message beyond this limit takes an extra
+    # iteration of the event loop.
     FRAME_BUFFER_SIZE = 1000
 
 
@@ -121,10 +122,12 @@ class _Socket(aiormq.TransportFactory):
 
 
 class _FrameFilter(asyncio.StreamReaderProtocol):
-    """Passes on whole frames, and replaces message properties that the libraries cannot decode. They have no hook.
+    """Passes on whole frames, and replaces message properties that the libraries cannot decode.
 
-    For a timestamp in nanoseconds, aiormq would close the connection at each delivery, which blocks all its queues.
-    For an unknown delivery mode, aio-pika would skip the message, and the next acknowledgement would delete it.
+    The libraries have no extension point for this.
+    For a timestamp in nanoseconds, aiormq would close the connection at each delivery, which blocks all queues.
+    For an unknown delivery mode, aio-pika would skip the message, and the next acknowledgement would delete that
+    message.
     """
 
     def __init__(self, reader: asyncio.StreamReader) -> None:
@@ -165,7 +168,8 @@ def _decodable(frame: bytes, channel: int) -> bytes:
 def _filter_log(record: logging.LogRecord) -> bool:
     """Filter aiormq's log, so that an unavailable broker is not logged as an error of this process.
 
-    A failed connect is dropped, because it is also raised and logged by the caller. A close becomes a warning.
+    The record of a failed connect is dropped, because the caller gets the exception and logs it. The record of an
+    unexpected close is lowered to a warning.
     """
     if not _ours.get():
         return True

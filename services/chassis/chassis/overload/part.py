@@ -1,6 +1,7 @@
-"""The parts for overload protection and their settings: a rate limit for each caller, and load shedding.
+"""The parts (service components) that protect against overload: a rate limit for each caller, and load shedding.
 
-The outbox's age signals *back-pressure* from the broker: new work is shed while accepted work cannot be published.
+The age of the oldest unpublished event in the outbox signals *back-pressure* from the broker: new work is shed while
+accepted work cannot be published.
 """
 
 import math
@@ -25,7 +26,7 @@ from chassis.runtime import Loop, Looping, Part, SettingsGroup, Shared
 from chassis.schema.maintenance import Maintenance
 from chassis.telemetry.metrics import preset
 
-SAMPLE_SECONDS = 1.0  # between checks for a standing queue
+SAMPLE_SECONDS = 1.0  # the interval between checks for a standing queue (a backlog that does not drain)
 
 
 class RateSettings(SettingsGroup):
@@ -55,7 +56,7 @@ class SheddingSettings(SettingsGroup):
 class RateLimit(Part):
     """The part that limits each authenticated caller's request rate. Excess requests get 429 with `Retry-After`.
 
-    It needs `Http`. The instances share their token buckets through Redis.
+    The service must also have the part `Http`. The instances share their token buckets through Redis.
     """
 
     def __init__(self, redis: Redis, settings: RateSettings) -> None:
@@ -70,7 +71,7 @@ class RateLimit(Part):
         await self._limiter.shared()
         await self._redis.close()
 
-    async def _check(self, caller: Caller, _: bool) -> None:  # noqa: FBT001  `Admission.checks`
+    async def _check(self, caller: Caller, _: bool) -> None:  # noqa: FBT001  called positionally
         if wait := self._limiter.wait_seconds(caller.identity):
             metrics.REFUSED_TOTAL.labels("rate").inc()
             raise ProblemError(
@@ -79,11 +80,11 @@ class RateLimit(Part):
 
 
 class LoadShedding(Looping):
-    """The part that responds with 503 at once while the service is overloaded. It needs `Http`.
+    """The part that responds with 503 at once while the service is overloaded. The service must also have `Http`.
 
-    An adaptive concurrency limit keeps the mean latency near the settings' `target_seconds`. Idempotent commands, which
-    start new work, are also shed while the outbox is older than `max_backlog_seconds`, or while the optional
-    `StandingQueue` detects a backlog.
+    An adaptive concurrency limit keeps the mean latency near the settings' `target_seconds`. Commands that take an
+    idempotency key start new work. They are also shed while the outbox is older than `max_backlog_seconds`, or while
+    the optional `StandingQueue` detects a backlog.
     """
 
     def __init__(self, settings: SheddingSettings, queue: StandingQueue | None = None) -> None:
@@ -101,7 +102,7 @@ class LoadShedding(Looping):
             self.loops = [Loop("standing queue", lambda: queue.sample(database), SAMPLE_SECONDS)]
         preset(metrics.REFUSED_TOTAL, ("overload", "backlog", "pending"))
 
-    async def _check(self, caller: Caller, begins_work: bool) -> None:  # noqa: FBT001  `Admission.checks`
+    async def _check(self, caller: Caller, begins_work: bool) -> None:  # noqa: FBT001  called positionally
         if begins_work and self._backlog_seconds() > self._settings.max_backlog_seconds:
             raise _shed("backlog", "events of accepted requests are not published yet; try again")
         if begins_work and self._queue is not None and self._queue.sheds(caller.principal):

@@ -1,9 +1,9 @@
 """The rate limit: a token bucket for each caller, which permits short bursts.
 
-Each instance decides locally, so that no request waits for Redis. In the background it subtracts the tokens that it has
-used from the shared buckets in Redis, and so learns what the other instances have used. A caller who sends requests to
-all instances at once gets a burst from each, and has to wait longer afterwards. While Redis is unavailable, a caller's
-limit is multiplied by the number of instances at most.
+Each instance decides locally, so that no request waits for Redis. In the background, the instance subtracts the tokens
+it has used from the shared buckets in Redis, and so learns what the other instances have used. A caller who sends
+requests to all instances at once gets a burst from each instance, and has to wait longer afterwards. While Redis is
+unavailable, a caller's limit is multiplied by the number of instances at most.
 """
 
 import asyncio
@@ -17,10 +17,10 @@ from chassis.cache import Redis
 from chassis.cache.redis import RedisAwayError, Script
 from chassis.overload import metrics
 
-LOCAL_BUCKETS = 10_000  # buckets of the most recent callers
-SHARE_SECONDS = 0.05  # between calls to Redis, which cost far more than a token
+LOCAL_BUCKETS = 10_000  # how many buckets a process keeps; the least recently used one is evicted
+SHARE_SECONDS = 0.05  # the interval between calls to Redis; a call per request would cost too much
 
-# For each key, adds the tokens for the time since the last call, and subtracts those that were used. Returns what is
+# For each key, adds the tokens for the time since the last call, and subtracts the used tokens. Returns what is
 # left, which is negative if several instances have used the same tokens.
 TAKE = Script("""
 local rate, burst = tonumber(ARGV[1]), tonumber(ARGV[2])
@@ -97,11 +97,12 @@ class RateLimiter:
         return 0
 
     async def shared(self) -> None:
-        """Wait until Redis knows of all tokens that were taken."""
+        """Wait until the background task has reported all used tokens to Redis."""
         if self._sharing is not None:
             await self._sharing
 
     async def _share(self) -> None:
+        """Report the used tokens to Redis, and copy the shared balances into the local buckets."""
         while self._used:
             await asyncio.sleep(SHARE_SECONDS)
             used, self._used = self._used, Counter()

@@ -1,8 +1,8 @@
 """The adaptive concurrency limit: requests that could not be served in time are rejected before any work is done.
 
 While the mean latency is below the target, the limit grows; above it, the limit shrinks (additive increase,
-multiplicative decrease, as in TCP; Chiu and Jain, 1989). Queries are shed first: a fifth of the limit is reserved for
-commands.
+multiplicative decrease, as in TCP; Chiu and Jain, 1989). Reads are shed first: a fifth of the limit is reserved for
+commands (requests that write).
 """
 
 import time
@@ -35,7 +35,7 @@ class AdaptiveLimit:
         self._since, self._responses, self._seconds, self._peak = clock(), 0, 0.0, 0
 
     def begin(self, *, reading: bool) -> bool:
-        """Try to admit a request. If this returns `True`, `end` must be called for it."""
+        """Try to admit a request. If this returns `True`, the caller must call `end` later."""
         if self.in_flight >= self.limit * (READING_SHARE if reading else 1):
             return False
         self.in_flight += 1
@@ -43,7 +43,7 @@ class AdaptiveLimit:
         return True
 
     def end(self, began: float) -> None:
-        """Record the end of a request that began at this time of the clock."""
+        """Record the end of a request whose start time is `began`."""
         self.in_flight -= 1
         now = self._clock()
         self._responses += 1
@@ -63,7 +63,8 @@ class AdaptiveLimit:
 class Shedding:
     """The middleware that responds with 503 above the limit, without reading the body or changing the limit.
 
-    A request counts until its response begins. A stream, a slow download or a background task is no sign of overload.
+    A request counts as in flight only until its response begins, because a stream, a slow download or a background task
+    is no sign of overload.
     """
 
     def __init__(self, app: ASGIApp, target_seconds: float) -> None:

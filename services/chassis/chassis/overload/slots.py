@@ -1,16 +1,16 @@
-"""Limits the concurrent transactions of commands, so that accepted work has priority.
+"""Limits the concurrent transactions of commands (HTTP requests that write), so that accepted work has priority.
 
-Commands that begin new work lock rows that the consumer needs, too. Row locks are granted in order of arrival, so that
-a batch of events would wait behind all waiting commands. So only a few of their transactions run at a time, and only
-one while the consumer is behind. The others wait in memory, in order of arrival, before their transactions begin.
+Commands that begin new work lock rows that the event consumer needs, too. Row locks are granted in order of arrival, so
+that a batch of events would wait behind all waiting commands. Therefore only a few commands run at a time, and only one
+while the consumer is behind. The other commands wait in memory, in order of arrival, before their transactions begin.
 """
 
 import asyncio
 from collections import deque
 from collections.abc import Callable
 
-# Enough to use one CPU, because a command spends most of its time computing. With 20 slots the service accepts no more
-# commands, and the consumer completes only a fifth of them in the same time.
+# Four slots are enough to fill one CPU, because a command spends most of its time computing. With 20 slots, the service
+# accepts commands no faster, and the consumer keeps up with only a fifth of the accepted work.
 SLOTS = 4
 
 
@@ -32,7 +32,7 @@ class CommandSlots:
             await turn
         except asyncio.CancelledError:
             if not turn.cancelled():
-                self._leave()  # the slot was assigned at the same moment
+                self._leave()  # a slot was granted just as the task was cancelled, so pass the slot on
             raise
 
     async def __aexit__(self, *_: object) -> None:

@@ -1,6 +1,6 @@
-"""Personal data: mark it once, and erase a user's in all services with one request.
+"""Personal data: mark a column once, and erase a user's data in all services with one request.
 
-docs/how-to/personal-data.md has the steps, and says what remains.
+docs/how-to/personal-data.md has the steps, and says which data an erasure leaves.
 """
 
 from chassis.personal.api import erasure_router

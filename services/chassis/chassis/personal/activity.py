@@ -1,8 +1,8 @@
-"""Finds out whether sagas have ended in all services (*termination detection*).
+"""Finds out whether a user's sagas have ended in all services (*termination detection*), before an erasure.
 
 Each service reports its unfinished work, and the events that it has sent and received, from one snapshot. The snapshots
-are taken at different times. The sagas have ended if no service had work, every reported sent event is reported as
-received, and every received one as sent.
+are taken at different times. The sagas have ended if no service had work, and the reports agree: every sent event was
+received, and every received event was sent.
 """
 
 from collections.abc import Iterator, Mapping
@@ -16,13 +16,13 @@ from chassis.data import Transaction
 from chassis.data.ids import first_id
 from chassis.personal.events import ErasureRequested, Report
 
-# A service may have another table that is called `timers`.
+# The chassis' table `timers` is recognized by its columns, because a service may have an unrelated table of that name.
 SERVICE = text("""
     SELECT (SELECT min(applied_at) FROM applied_migrations) AS created_at, count(*) = 2 AS has_timers,
            to_regclass('chassis_intake') IS NOT NULL AS has_intake
     FROM pg_attribute WHERE attrelid = to_regclass('timers') AND attname IN ('aggregate_id', 'next_attempt_at')
 """)
-# An event of a sidecar has an old id if it has waited for long.
+# Recent events are selected by UUIDv7 id or by timestamp, because a sidecar's event that has waited long has an old id.
 ACTIVITY = text("""
     SELECT 'sent' AS kind, id, type AS name FROM outbox
         WHERE subject = ANY(CAST(:ids AS uuid[])) AND (id >= :since OR created_at >= :since_at)
@@ -37,7 +37,8 @@ ACTIVITY = text("""
 TIMERS = text("""
     SELECT 'pending', aggregate_id, 'the timer ' || kind FROM timers WHERE aggregate_id = ANY(CAST(:ids AS uuid[]))
 """)
-# An earlier event of any subject may begin a saga of the user, which no service knows yet.
+# `chassis_intake` holds the events of a sidecar's application until they reach the outbox. Any earlier event there
+# counts as unfinished work, because it may begin a saga of the user that no service knows yet.
 INTAKE = text("""
     (SELECT 'unpublished', subject, type FROM chassis_intake
      WHERE committed_at <= :before OR subject = ANY(CAST(:ids AS uuid[])) LIMIT 1)
@@ -52,6 +53,7 @@ def _statement(*, has_timers: bool, has_intake: bool) -> TextClause:
 
 
 async def read(transaction: Transaction, request: ErasureRequested) -> Report:
+    """Return this service's report on the sagas in `request.subjects`."""
     [service] = await transaction.access.fetch(SERVICE, {})
     report = Report(joined=first_id(service.created_at))
     since_at = datetime.fromtimestamp((request.since.int >> 80) / 1000, UTC)
@@ -68,7 +70,7 @@ async def read(transaction: Transaction, request: ErasureRequested) -> Report:
 
 
 def unfinished(reports: Mapping[str, Report], since: UUID) -> Iterator[str]:
-    """Yield the reasons why the sagas may not have ended, from all reports. Events before `since` may be gone."""
+    """Yield the reasons why the sagas may not have ended, from all reports. Outboxes may lack events before `since`."""
     for service, report in sorted(reports.items()):
         yield from (f"{service}: {each}" for each in report.unfinished)
     for service, report in sorted(reports.items()):

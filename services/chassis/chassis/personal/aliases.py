@@ -1,4 +1,4 @@
-"""Finds all names that a field has in Python and in JSON, so that marking one as personal covers the others."""
+"""Finds all names that a field has in Python and in JSON, so that marking one name as personal covers them all."""
 
 from collections.abc import Collection, Iterable, Iterator, Mapping
 from dataclasses import dataclass
@@ -10,7 +10,7 @@ from pydantic import BaseModel
 from chassis.messaging import Event
 from chassis.personal.events import ErasureReported, ErasureRequested
 
-Fields = Mapping[str, Any]  # personal fields: each name, with its replacement as JSON
+Fields = Mapping[str, Any]  # maps the name of each personal field to the JSON value that replaces it in an erasure
 
 
 @dataclass(frozen=True)
@@ -29,13 +29,13 @@ class EventField:
 
     @property
     def sources(self) -> list[str]:
-        """The field's names, and those of the fields that contain it."""
+        """The field's names, and the names of the fields that enclose it."""
         return [*self.names, *sorted({step for path in self.paths for step in path.split(".")})]
 
 
 @cache
 def fields_of(*events: type[Event]) -> list[EventField]:
-    """Return the events' fields. Pydantic's core schema also covers dataclasses, typed dicts and generated aliases."""
+    """Return the events' fields, from Pydantic's core schema, which covers dataclasses and generated aliases too."""
     found: list[EventField] = []
     for event in (each for each in events if not issubclass(each, ErasureRequested | ErasureReported)):
         schema: Mapping[str, Any] = event.__pydantic_core_schema__
@@ -44,6 +44,7 @@ def fields_of(*events: type[Event]) -> list[EventField]:
 
 
 def _walk(type_: str, schema: Any, definitions: Mapping[str, Any], prefixes: list[str]) -> Iterator[EventField]:
+    """Yield every field in a core schema, recursively. `prefixes` are the spellings of the path to `schema`."""
     if isinstance(schema, list | tuple):
         for each in schema:
             yield from _walk(type_, each, definitions, prefixes)

@@ -1,4 +1,4 @@
-"""The routes with which staff request an erasure, and see whether it is complete."""
+"""The routes with which staff request the erasure of a user's personal data, and see whether it is complete."""
 
 from datetime import datetime
 from typing import Annotated, Literal, Self
@@ -70,7 +70,8 @@ class ErasurePage(BaseModel):
 def erasure_router() -> APIRouter:
     """`POST /erasures`, `GET /erasures` and `GET /erasures/{id}`, for the scope `admin`.
 
-    Assign it to a variable outside of `app.py`, pass it to `Http`, and add the path to `service.toml`.
+    Assign the router to a variable outside of `app.py`, pass that variable to `Http`, and add the path to
+    `service.toml`.
     """
     router = APIRouter(prefix="/erasures", route_class=ServiceRoute)
     router.post("", status_code=202)(request_erasure)

@@ -1,8 +1,10 @@
-"""Runs an erasure as an orchestrated saga, in batches of the user's subjects. It has no compensation.
+"""Erases a user's personal data in all services, as an orchestrated saga without compensation.
 
-In each *round* the coordinator emits a request, and every service reports. Once a round shows that the batch's sagas
-have ended, the next round erases. The batch is done after a round in which the sagas have ended and no service has
-found personal data. So an event that carries personal data past an erasing round only causes another round.
+The user's sagas are processed in batches, each saga identified by its *subject* (the aggregate's id). In each *round*
+the coordinator emits a request about one batch, and every participating service replies with a report. Once a round
+shows that the batch's sagas have ended, the next round erases. The batch is done after a round in which the sagas have
+ended and no service has found personal data. So if an event in flight delivers personal data after an erasing round,
+the next round finds that data.
 """
 
 from collections.abc import Collection, Sequence
@@ -34,10 +36,10 @@ from chassis.telemetry.transient import is_transient
 POLL_SECONDS = 1.0
 PAUSE_SHARE = 0.2  # the pause between rounds, as a share of the time that the batch has taken so far
 MIN_PAUSE, MAX_PAUSE = timedelta(seconds=0.5), timedelta(hours=1)
-WINDOW = timedelta(days=OUTBOX_RETENTION_DAYS - 1)  # every outbox and inbox has all events of this time
+WINDOW = timedelta(days=OUTBOX_RETENTION_DAYS - 1)  # every outbox and inbox is complete this far back
 MAX_REASONS = 10
 
-# Few at a time, so that a backlog of erasures does not crowd the participants' other events out.
+# Selects only a few erasures at a time, so that a backlog of erasures does not delay the participants' other events.
 NEXT = text("""
     SELECT id, due_at <= now() AS due, now() - min(requested_at) OVER () AS oldest_age
     FROM chassis_erasures WHERE due_at IS NOT NULL ORDER BY due_at, id LIMIT 10
@@ -49,19 +51,20 @@ class Batch(BaseModel):
 
     before: datetime  # when the batch began
     fields: dict[str, Any]
-    subjects: list[UUID] = []  # the first batch has none: its reports name the next
+    subjects: list[UUID] = []  # empty in the first batch, whose reports name the subjects of the next batch
     after: UUID = UUID(int=0)
     last: bool = False
     erase: bool = False
-    found: bool | None = None  # whether any batch has found data; a coordinator of version 1.2 does not record it
+    found: bool | None = None  # whether any batch has found data; `None` in erasures begun by version 1.2
 
 
 class ErasureCoordinator(Looping):
-    """Erases users in this service and in each whose `erasure_report` it consumes. A project has one coordinator.
+    """Erases users in this service and in each service whose `erasure_report` it consumes. One per project.
 
-    Assign it to a variable in `handlers.py`, and pass it to `Service`. The aggregates that a column in `users` finds
-    are the user's sagas. In a sidecar, so are the rows of a model that names the entity of its events, as in
-    `__entity__ = "loan"`. The arguments are those of `ErasureParticipant`.
+    Assign the coordinator to a variable in `handlers.py`, and pass it to `Service`. `users` lists the columns that hold
+    a user's id. Each aggregate with the user's id in such a column is one of the user's sagas. In a sidecar, the same
+    goes for the rows of a model that names the entity of its events, as in `__entity__ = "loan"`. The arguments are
+    those of `ErasureParticipant`.
 
     Raises `ValueError` if there are participants, and the contract does not publish `ErasureRequested`.
     """
@@ -94,9 +97,9 @@ class ErasureCoordinator(Looping):
         self.loops = [Loop("erasures", partial(self._run_due, shared.get(Database)), POLL_SECONDS)]
 
     async def start(self, transaction: Transaction, user: str, *, requested_by: str) -> UUID:
-        """Request a user's erasure in this transaction, and return its id. It continues after any crash.
+        """Request a user's erasure in this transaction, and return the erasure's id. The erasure survives crashes.
 
-        It covers the sagas that exist now. It is safe to erase a user again, or an unknown one.
+        The erasure covers the sagas that exist now. It is safe to erase a user again, or to erase an unknown user.
         """
         erasure = StoredErasure(id=uuid7(), partition=0, user_id=user, requested_by=requested_by, waiting_for=[])
         erasure.requested_at = erasure.due_at = transaction.now
@@ -121,7 +124,7 @@ class ErasureCoordinator(Looping):
                 await self._postpone(database, id_, error)
 
     async def _postpone(self, database: Database, id_: UUID, error: Exception) -> None:
-        reason = described(error).partition("\n")[0]  # Postgres' details would quote the row
+        reason = described(error).partition("\n")[0]  # only the first line: Postgres' details would quote personal data
         logged = error if is_transient(error) else RuntimeError(reason).with_traceback(error.__traceback__)
         log_failure("a round of an erasure failed, and will be retried", logged, subject=id_, error=reason)
         async with database.transaction("erasures") as transaction:
@@ -133,7 +136,7 @@ class ErasureCoordinator(Looping):
         if {*self.participants} - erasure.reports.keys():  # a new participant has missed the earlier batches
             erasure.batch = self._first_batch(transaction.now, found=erasure.batch.get("found"))
         erasure.reports = dict.fromkeys([self._service, *self.participants])
-        erasure.due_at = transaction.now + MAX_PAUSE  # if a report never comes, as from a service that was removed
+        erasure.due_at = transaction.now + MAX_PAUSE  # retry then if a report never comes, as from a removed service
         since = first_id(transaction.now - WINDOW)
         request = ErasureRequested.of(erasure, user=erasure.user_id, since=since, **erasure.batch)
         erasure.batch = {**erasure.batch, "erase": False}
@@ -148,14 +151,14 @@ class ErasureCoordinator(Looping):
             await self._store(transaction, erasure, service, event.report)
 
     async def _store(self, transaction: Transaction, erasure: StoredErasure, service: str, report: Report) -> None:
-        """Store a report. The last one of a round decides what follows."""
+        """Store a report. After the last report of a round, schedule the next round or complete the erasure."""
         erasure.reports = {**erasure.reports, service: report.model_dump(mode="json")}
         if None in erasure.reports.values():
             return
         reports = {name: Report.model_validate(each) for name, each in erasure.reports.items()}
         batch = Batch.model_validate(erasure.batch)
         fields = {name: value for each in reports.values() for name, value in each.fields.items()} | batch.fields
-        if fields != batch.fields:  # the other services must learn of these, and the earlier batches have missed them
+        if fields != batch.fields:  # new personal fields were reported: start over, as earlier batches missed them
             first = Batch(before=transaction.now, fields=fields, found=batch.found)
             erasure.due_at, erasure.batch = transaction.now + MIN_PAUSE, first.model_dump(mode="json")
         elif reasons := [*islice(activity.unfinished(reports, first_id(transaction.now - WINDOW)), MAX_REASONS)]:
@@ -186,6 +189,7 @@ async def _due(transaction: Transaction, id_: UUID) -> StoredErasure | None:
 
 
 def _wait(erasure: StoredErasure, now: datetime, reasons: list[str]) -> None:
+    """Schedule another round after a backoff, and record the `reasons` for waiting."""
     pause = (now - Batch.model_validate(erasure.batch).before) * PAUSE_SHARE
     erasure.due_at, erasure.waiting_for = now + min(max(pause, MIN_PAUSE), MAX_PAUSE), reasons
     erasure.batch = {**erasure.batch, "erase": False}

@@ -1,6 +1,7 @@
-"""Erases the copies of personal data in the chassis' tables: events, finished effects and stored responses.
+"""Erases the copies of personal data in the chassis' tables: events, finished effects and stored HTTP responses.
 
-Pending effects, timers and parked events are not changed, because the erasure waits for them.
+Pending effects (durable jobs), timers and dead-lettered events are not changed, because the erasure waits until they
+are gone. `subjects` are the ids of the user's aggregates.
 """
 
 import json
@@ -15,20 +16,22 @@ from chassis.personal.aliases import Fields, in_responses
 from chassis.personal.events import ErasureRequested
 from chassis.personal.redaction import Redaction, redact_response
 
-MAX_RESPONSES = 200  # of the user, in one round
+MAX_RESPONSES = 200  # how many of the user's stored responses one transaction redacts
 
 EVENTS = text("SELECT id, data FROM outbox WHERE subject = ANY(CAST(:ids AS uuid[]))")
 REWRITE_EVENTS = text("""
     UPDATE outbox SET data = data || CAST((CAST(:changes AS text[]))[array_position(CAST(:ids AS uuid[]), id)] AS jsonb)
     WHERE id = ANY(CAST(:ids AS uuid[]))
 """)
-# A call's parameters may have personal data in any form, and nothing needs them afterwards.
+# A finished effect's payload is cleared entirely, because it may hold personal data in any form and is no longer
+# needed.
 EFFECTS = text("""
     SELECT id FROM effects WHERE subject = ANY(CAST(:ids AS uuid[])) AND done_at IS NOT NULL AND payload <> '{}'
 """)
 CLEAR_EFFECTS = text("UPDATE effects SET payload = '{}' WHERE id = ANY(CAST(:ids AS uuid[]))")
-# The idempotency keys stay, or a retry would run its command again. Another caller's command is found by the time of
-# its transaction, which its events share.
+# Selects the responses to the user's own requests, and to other callers' requests about the user's aggregates. The
+# latter are matched by `created_at`, which is equal for a response and the events of the same transaction. The rows are
+# redacted and not deleted, because without its idempotency key a retried request would run again.
 RESPONSES = text("""
     (SELECT caller, route, key, body FROM idempotency
      WHERE caller = :user AND created_at <= :before AND NOT headers ? 'x-erased' LIMIT :batch)
@@ -54,7 +57,7 @@ async def read_events(transaction: Transaction, subjects: list[UUID]) -> Sequenc
 async def redact_events(
     transaction: Transaction, events: Sequence[Row[Any]], redaction: Redaction, *, write: bool
 ) -> int:
-    """Return how many events have personal data, and redact them if `write` is set. The next two work alike."""
+    """Return how many events have personal data, and redact them if `write` is set."""
     changes = {}
     for event in events:
         if new := {name: value for name, value in redaction.event(event.data).items() if value != event.data[name]}:
@@ -65,6 +68,7 @@ async def redact_events(
 
 
 async def redact_effects(transaction: Transaction, subjects: list[UUID], *, write: bool) -> int:
+    """Return how many finished effects have a payload, and clear the payloads if `write` is set."""
     ids = [row.id for row in await transaction.access.fetch(EFFECTS, {"ids": subjects})]
     if ids and write:
         await transaction.access.fetch(CLEAR_EFFECTS, {"ids": ids})
@@ -74,6 +78,7 @@ async def redact_effects(transaction: Transaction, subjects: list[UUID], *, writ
 async def redact_responses(
     transaction: Transaction, subjects: list[UUID], request: ErasureRequested, fields: Fields, *, write: bool
 ) -> int:
+    """Return how many stored responses are not redacted yet, and redact them if `write` is set."""
     own = {"user": request.user, "before": request.before, "batch": MAX_RESPONSES if request.last else 0}
     rows = await transaction.access.fetch(RESPONSES, {"ids": subjects, **own})
     if rows and write:
@@ -84,7 +89,7 @@ async def redact_responses(
 
 
 def _body(body: bytes, fields: Fields) -> bytes:
-    """Redact a stored response's body. One that is not JSON is emptied."""
+    """Redact a stored response's body. A body that is not JSON is emptied."""
     try:
         old = json.loads(body)
     except ValueError:

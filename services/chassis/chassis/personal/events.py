@@ -1,4 +1,8 @@
-"""The two events of an erasure's round: the coordinator's request, and each service's report."""
+"""The two events with which a user's personal data is erased across services.
+
+An erasure runs in *rounds*. In each round, the coordinating service emits a request about a *batch* of the user's
+sagas, and each participating service replies with a report. A saga's *subject* is the id of its aggregate.
+"""
 
 from datetime import datetime
 from functools import cache
@@ -45,7 +49,7 @@ class ErasureReported(Event, type=""):
 
 @cache
 def erasure_report(service: str) -> type[ErasureReported]:
-    """The event `<service>.erasure_reported.v1`. That participant publishes it, and the coordinator consumes it."""
+    """The event `<service>.erasure_reported.v1`. The named service publishes it for the coordinator."""
     return create_model(
         f"{service.title().replace('_', '')}ErasureReported",
         __base__=ErasureReported,

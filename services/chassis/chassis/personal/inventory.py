@@ -1,4 +1,8 @@
-"""The inventory of a service's personal data: its fields and columns, and how their rows are found."""
+"""The inventory of a service's personal data: the personal fields and columns, and how a user's rows are found.
+
+A column is *marked* if its model declares it with `personal()`. During an erasure, services report their personal
+fields to each other. The parameter `of_others` holds the fields that other services have reported.
+"""
 
 import json
 import sys
@@ -21,15 +25,16 @@ from chassis.personal.aliases import EventField, Fields, fields_of, with_synonym
 from chassis.personal.marks import ERASED, MARK, replacement_of
 
 Columns = Sequence[QueryableAttribute[Any]]
-# A subscriber's mark reaches the publisher among the reported fields, as this prefix and JSON: the event's type, the
-# field's name and its aliases. A plain name would also mark unrelated fields in all other services.
+# If a subscriber marks a field that it reads from an event, the event's publisher must erase that field too. The
+# subscriber reports such a field under a special key: this prefix, then a JSON list of the event's type, the field's
+# name and its aliases. A plain name would also mark unrelated fields in all other services.
 READ_FROM = "read from "
 ONE_USER = "list only the user whose data a row has, and store the other user's in a table without `subjects`"
 
 
 @dataclass(frozen=True)
 class Inventory:
-    """Holds the arguments of `ErasureParticipant`. `of_others` is the personal fields that other services report."""
+    """Derives a service's personal fields and columns from the arguments of `ErasureParticipant`."""
 
     consumer: Consumer
     subjects: Columns
@@ -45,7 +50,11 @@ class Inventory:
 
     @property
     def declared_tables(self) -> list[Table]:
-        """The service's tables. Those of another base count only if listed or marked: they may be elsewhere."""
+        """The service's tables.
+
+        A table of another declarative base may be in another database. So such a table counts only if it has a marked
+        column, or a column in `subjects` or `users`.
+        """
         others = other_bases.tables(self._package)
         used = (
             one for one in others.values() if quoted(one) in self.tables or any(MARK in each.info for each in one.c)
@@ -54,7 +63,7 @@ class Inventory:
 
     @property
     def is_sidecar(self) -> bool:
-        """Whether the service is a sidecar. Its aggregate is the chassis' `Subject`, not one of its own models."""
+        """Whether the service is a sidecar. A sidecar's aggregate is a model of the chassis."""
         return self.consumer.aggregate.__module__.startswith("chassis.sidecar")
 
     @property
@@ -74,7 +83,7 @@ class Inventory:
 
     @property
     def kept_paths(self) -> set[str]:
-        """The strings in `keep`, and these paths under the aliases of the published events."""
+        """The strings in `keep`, plus every other spelling of those paths in the published events."""
         kept = {each for each in self.keep if isinstance(each, str)}
         return kept.union(*(each.paths for each in fields_of(*self.consumer.contract.publishes) if each.paths & kept))
 
@@ -88,7 +97,7 @@ class Inventory:
         return self.under_all_names(nested | self.fields(of_others))
 
     def reported(self, of_others: Fields) -> dict[str, Any]:
-        """Return the fields to report to other services: their names, and the events that its own ones come from."""
+        """Return the fields to report to other services: plain names, and `READ_FROM` keys for publishers."""
         own = self._own(of_others)
         return self.in_events(of_others) | {
             READ_FROM + json.dumps([each.type, *each.names]): own[each.name]
@@ -142,6 +151,7 @@ class Inventory:
         return found
 
     def _check_owners(self, with_personal_data: set[Any]) -> None:
+        """Raise `ValueError` if the columns in `users` do not tie each row to one user and one key."""
         for table in (column_of(each).table for each in self.users if entity_of(each)):
             if len(table.primary_key) > 1:
                 raise ValueError(f"{table.name} has an `__entity__`: make the key of its events its only primary key")
@@ -158,7 +168,8 @@ class Inventory:
     def _columns(self) -> dict[Column[Any], list[str]]:
         """Return the service's columns, each with its own name and the names of its attributes.
 
-        A library's models are in every service's metadata. They count only if they are listed or marked.
+        A library's models are in every service's metadata. Their columns count only if marked, or if the table has a
+        column in `subjects` or `users`.
         """
         package = self._package
         mappers = self._mappers | other_bases.mappers(package)
@@ -173,7 +184,10 @@ class Inventory:
 
 
 def read_fields(contract: Contract, fields: Fields, *, nested: bool = False) -> dict[str, Any]:
-    """Return those of `fields` that a service reads from events, by its own names. `nested`: from inner models."""
+    """Return the `fields` that a service reads from events, keyed by the service's own names for them.
+
+    With `nested`, only fields of models inside the events are considered; without it, only top-level fields.
+    """
     return {
         field.name: fields[name]
         for field in _consumed(contract)
@@ -214,12 +228,12 @@ def aggregate_of(attribute: QueryableAttribute[Any]) -> type[Aggregate] | None:
 
 
 def entity_of(attribute: QueryableAttribute[Any]) -> str | None:
-    """Return the `__entity__` of a sidecar's model: the first word of the events that are keyed by its rows."""
+    """Return the `__entity__` of a sidecar's model: the first word of the event types about that model's rows."""
     return getattr(attribute.parent.class_, "__entity__", None)
 
 
 def subject_of(attribute: QueryableAttribute[Any]) -> ColumnElement[Any] | None:
-    """Return SQL for the subject of each row of this attribute's model; `None` if its rows are not sagas."""
+    """Return SQL for each row's subject (its id in events); `None` if the attribute's model has no events."""
     table = column_of(attribute).table
     if entity := entity_of(attribute):
         [key] = table.primary_key

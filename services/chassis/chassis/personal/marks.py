@@ -1,11 +1,11 @@
-"""Marks a column as personal, and says what replaces its values."""
+"""Marks a column as personal, and determines the value that an erasure writes into the column."""
 
 from typing import Any
 
 from sqlalchemy import Column, Enum, String, TypeDecorator, UniqueConstraint
 
 ERASED = "[erased]"
-"""The text that replaces an erased text, unless its mark names another replacement."""
+"""The text that replaces an erased text, unless `personal()` was given another replacement."""
 
 MARK = "chassis.personal"
 
@@ -14,15 +14,15 @@ def personal(replacement: object = ...) -> dict[str, object]:
     """Mark a column as personal data: `phone: Mapped[str] = mapped_column(info=personal())`.
 
     The mark covers the names of the attribute and of the column, and their aliases, in events and stored responses.
-    It follows such a field to the services that read it, and to the one that publishes it. An erasure writes
-    `replacement`. By default that is `ERASED` for text, and `NULL` for a unique column and for other types. A value
-    that is `NULL` stays so. A mark needs no migration.
+    The mark also applies in the services that read such an event field, and in the service that publishes it. An
+    erasure writes `replacement`. The default is `ERASED` for text, and `NULL` for a unique column and for other types.
+    A value that is `NULL` stays `NULL`. A mark needs no migration.
     """
     return {MARK: replacement}
 
 
 def replacement_of(column: Column[Any], inherited: object = ERASED) -> object:
-    """Return a personal column's replacement, or raise `ValueError`. `inherited` is that of its marked source."""
+    """Return a personal column's replacement, or raise `ValueError`. `inherited` is the default replacement text."""
     name = f"{column.table.name}.{column.name}"
     if column.primary_key:
         raise ValueError(f"{name} is personal and a primary key: give the table a key that identifies nobody")
@@ -39,6 +39,7 @@ def replacement_of(column: Column[Any], inherited: object = ERASED) -> object:
 
 
 def _holds(column: Column[Any], text: str) -> bool:
+    """Whether the column can store this text."""
     kind = column.type
     if isinstance(kind, TypeDecorator) and type(kind).__name__ == "AutoString":  # SQLModel's `str`
         kind = kind.impl_instance

@@ -1,4 +1,8 @@
-"""A service's step in each round of an erasure: one transaction that examines, perhaps erases, and reports."""
+"""A service's share in erasing a user's personal data.
+
+One service coordinates the erasure in *rounds*, with one request per round about a *batch* of the user's sagas. For
+each request, a participant runs one transaction that examines the data, perhaps erases it, and reports.
+"""
 
 from collections.abc import Mapping, Sequence
 from contextlib import AsyncExitStack
@@ -21,17 +25,18 @@ from chassis.schema.row_security import all_rows
 
 
 class ErasureParticipant:
-    """Lets a service take part in erasures. Assign one to a variable in `handlers.py`: it adds its own handler.
+    """Lets a service take part in erasures. Assign an instance to a variable in `handlers.py`; it adds a handler.
 
-    Each aggregate, and each other table with personal data, needs a column in one of two lists: `subjects` hold the id
-    of a user's aggregate in any service, and `users` hold the user's id. Index these columns. Prefer `subjects`: a row
-    with a random id that is created during an erasure may escape `users`.
+    Each aggregate, and each other table with personal data, needs a column in one of two lists. The columns in
+    `subjects` hold the id of a user's aggregate in any service. The columns in `users` hold the user's id. Index these
+    columns. Prefer `subjects`, because a search by `users` may miss a row with a random id that is created during an
+    erasure.
 
     A row has the personal data of one user, so a table has at most one column in `users`.
 
-    `also` has further names under which the service publishes or stores personal text, or did so earlier. `keep` has
-    what is not personal: columns, paths in events such as `"doctor.name"`, `"table.column"` where there is no model,
-    and the `id` of an aggregate that belongs to no user. The erasure waits while a row meets a condition in
+    `also` lists further names under which the service publishes or stores personal text, or did so earlier. `keep`
+    lists what is not personal: columns, paths in events such as `"doctor.name"`, `"table.column"` where there is no
+    model, and the `id` of an aggregate that belongs to no user. The erasure waits while a row meets a condition in
     `unfinished`, such as `Booking.status == "pending"`.
 
     Raises `ValueError` unless the contract consumes `ErasureRequested` and publishes the service's `erasure_report`.
@@ -66,12 +71,12 @@ class ErasureParticipant:
 async def run_round(
     transaction: Transaction, inventory: Inventory, request: ErasureRequested, until: UUID = ANY_ID
 ) -> Report:
-    """Examine the batch. Erase it if that is requested, and this service has no unfinished work on it."""
+    """Examine the batch. Erase its data if the request says so and this service has no unfinished work on the batch."""
     fields: dict[str, Any] = {}
     async with AsyncExitStack() as stack:
         try:
             fields = inventory.reported(request.fields)
-            inventory.replacements(request.fields)
+            inventory.replacements(request.fields)  # called only to validate the inventory
             connection = await stack.enter_async_context(all_rows(transaction, inventory.tables, "SELECT", "UPDATE"))
             extra = await unmapped.find(connection, inventory, request.fields)
         except ValueError as error:
@@ -92,7 +97,7 @@ async def _examine(
     ids = request.subjects
     earlier = await rows.read(connection, inventory, request, extra)
     report = await activity.read(transaction, request)
-    tables = await rows.read(connection, inventory, request, extra)  # again, for events that were handled in between
+    tables = await rows.read(connection, inventory, request, extra)  # events may have been handled meanwhile
     report.related = sorted({id_ for table in tables for id_ in table.ids} - {*ids})
     report.unfinished += sorted({each for table in (*earlier, *tables) for each in table.unfinished})
     report.consumes = sorted(inventory.consumer.contract.homes)

@@ -10,12 +10,13 @@ from chassis.telemetry.masking import ADDRESS
 
 
 class Redaction:
-    """Replaces one user's personal data in events and in unmarked columns.
+    """Replaces one user's personal data in events and in columns that are not marked as personal.
 
     `values` are the known values of the user's personal fields. `keep` lists paths in events that are not personal.
 
-    Only an address is recognized under any name and inside a text. Another value, such as the name "EUR", may equal
-    something that must stay. The user's id always stays, even if it is an address.
+    Only addresses (`name@domain`) are replaced wherever they occur, even inside a text. Other values are replaced only
+    in personal fields, because a user named "EUR" must not cause every "EUR" to be erased. The user's id is never
+    replaced, even if it is an address.
     """
 
     def __init__(self, fields: Fields, values: Iterable[Any], user: str, keep: Collection[str]) -> None:
@@ -26,7 +27,7 @@ class Redaction:
         self._quoted = re.compile(rf"(?<![\w.+-])(?:{choices})(?![\w-]|\.\w)", re.IGNORECASE)
 
     def event(self, value: Any, path: str = "") -> Any:
-        """Redact an event's data. A field at any depth is matched by name only, because its value may be an old one."""
+        """Redact an event's data. A field at any depth is matched by name only, as its value may be outdated."""
         if value is None or path in self._keep:
             return value
         if (name := path.rpartition(".")[2]) in self._fields:
@@ -36,7 +37,7 @@ class Redaction:
         return [self.event(each, path) for each in value] if isinstance(value, list) else self.value(value)
 
     def value(self, value: Any) -> Any:
-        """Redact an unmarked column. Its data is permanent, so a field inside must match by both name and value."""
+        """Redact an unmarked column. To spare permanent data, a field inside must match by both name and value."""
         if isinstance(value, dict):
             return {
                 name: self._fields[name] if name in self._fields and each in self._values else self.value(each)
@@ -48,7 +49,7 @@ class Redaction:
 
 
 def redact_response(value: Any, fields: Fields) -> Any:
-    """Remove all addresses, and personal fields at any depth, from a stored response. Only a late retry reads it."""
+    """Remove all `name@domain` addresses, and personal fields at any depth, from a stored HTTP response."""
     if isinstance(value, dict):
         return {name: fields[name] if name in fields else redact_response(each, fields) for name, each in value.items()}
     if isinstance(value, list):

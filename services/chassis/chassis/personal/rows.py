@@ -1,4 +1,8 @@
-"""Finds and erases a user's personal data in the service's own tables."""
+"""Finds and erases a user's personal data in the service's own tables.
+
+Each `ErasureRequested` names a *batch* of the user's sagas, by their aggregates' ids (`subjects`). The `last` request
+instead covers the rows that belong to the user but to no saga.
+"""
 
 from collections import defaultdict
 from collections.abc import Iterator, Mapping, Sequence
@@ -14,14 +18,14 @@ from chassis.personal.events import ErasureRequested
 from chassis.personal.inventory import ONE_USER, Columns, Inventory, aggregate_of, column_of, entity_of, subject_of
 from chassis.personal.redaction import Redaction
 
-MAX_ROWS = 200  # of a table that is searched by user, in one round
+MAX_ROWS = 200  # how many rows per table the `last` request reads at a time
 UNFINISHED = "chassis_unfinished"
-FOREIGN = "chassis_foreign"  # whether the row names another user
+FOREIGN = "chassis_foreign"  # the label of a computed column: whether the row belongs to another user
 
 
 @dataclass(frozen=True)
 class Rows:
-    """A batch's rows in one table. `ids` is set if they are aggregates. `unmapped` columns are in no model."""
+    """A batch's rows in one table. Only aggregates have `ids`. `unmapped` names columns that no model declares."""
 
     table: Table
     replacements: Mapping[Column[Any], object]
@@ -31,6 +35,7 @@ class Rows:
 
     @property
     def unfinished(self) -> list[str]:
+        """The reasons why these rows cannot be erased yet."""
         reasons = []
         for row in self.rows:
             name = " ".join(map(str, (self.table.name, *self._key(row))))
@@ -49,7 +54,7 @@ class Rows:
         return [to_jsonable_python(each, serialize_unknown=True, bytes_mode="base64") for each in values]
 
     async def redact(self, connection: AsyncConnection, redaction: Redaction, *, write: bool) -> int:
-        """Count the rows with personal data, and redact them if `write` is set. Equal changes share a statement."""
+        """Count the rows with personal data, and redact them if `write` is set. Equal changes share one UPDATE."""
         changed, keys = {}, defaultdict(list)
         for row in self.rows:
             if changes := self._changes(row, redaction):
@@ -88,7 +93,7 @@ class Rows:
 async def read(
     connection: AsyncConnection, inventory: Inventory, request: ErasureRequested, unmapped: Mapping[Table, list[str]]
 ) -> list[Rows]:
-    """Read the rows of the request's batch. They are locked if they are to be erased."""
+    """Read the rows of the request's batch. The rows are locked if the request is to erase them."""
     replacements, found = inventory.replacements(request.fields), []
     links = (*inventory.subjects, *inventory.users)
     for table, is_aggregate in {column_of(each).table: bool(aggregate_of(each)) for each in links}.items():
@@ -114,7 +119,7 @@ async def read(
 
 
 def _emitting(inventory: Inventory, table: Table, request: ErasureRequested) -> Iterator[ColumnElement[bool]]:
-    """Yield the conditions for the rows of a sidecar's application that have emitted the batch's events."""
+    """In a sidecar, yield conditions that select the application's rows which the batch's events are about."""
     for each in inventory.users:
         if entity_of(each) and column_of(each).table is table and (subject := subject_of(each)) is not None:
             yield has_id(column_of(each), request.user) & subject.in_(request.subjects)
@@ -133,7 +138,7 @@ def _is_another(owner: Column[Any], user: str) -> ColumnElement[bool]:
 
 
 def _stored(column: Column[Any], id_: UUID | str) -> Any:
-    """Convert an id to the column's type: text, a UUID or a number. Returns `None` if it does not fit."""
+    """Convert an id to the column's type: text, a UUID or a number. Returns `None` if the id does not fit that type."""
     try:
         return column.type.python_type(str(id_))
     except NotImplementedError:  # a custom type
@@ -143,4 +148,5 @@ def _stored(column: Column[Any], id_: UUID | str) -> Any:
 
 
 def _is_left(column: Column[Any], replacement: object) -> ColumnElement[bool]:
+    """Return the SQL condition that the column is not erased yet."""
     return column.is_not(None) if replacement is None else column != replacement

@@ -1,4 +1,7 @@
-"""Finds a user's sagas: the aggregates that have the user's id in a column listed in `users`."""
+"""Finds a user's sagas: the aggregates that have the user's id in a column listed in `Inventory.users`.
+
+An erasure of personal data works through these aggregates in batches, sorted by their ids (*subjects*).
+"""
 
 from uuid import UUID
 
@@ -12,9 +15,10 @@ from chassis.personal.rows import has_id
 from chassis.schema.row_security import HiddenRowsError, all_rows
 
 ANY_ID = UUID(int=2**128 - 1)
-BATCH = 25  # subjects; a participant erases them within the timeout of one handler
+BATCH = 25  # subjects per batch; few enough for a service to erase them within one handler's timeout
 
-# For rows that were deleted since: a command's id is usually that of the aggregate that it has created.
+# Finds aggregates whose rows were deleted, through the user's stored HTTP commands: a command's id is usually also the
+# id of the aggregate that the command has created.
 CREATED = text("""
     SELECT command_id FROM idempotency WHERE caller = :user AND command_id > :after AND command_id < :erasure
        AND EXISTS (SELECT FROM outbox, unnest(CAST(:owners AS text[])) AS owner
@@ -30,7 +34,7 @@ async def highest(transaction: Transaction, inventory: Inventory, user: str) -> 
         async with all_rows(transaction, inventory.tables, "SELECT") as connection:
             return max([id_ for query in queries for id_ in await connection.scalars(query)], default=None)
     except HiddenRowsError:
-        return ANY_ID  # the rounds report the error, and wait for the policy
+        return ANY_ID  # row-level security hides rows; the erasure reports that later, and waits for a fix
 
 
 async def upcoming(
@@ -48,6 +52,7 @@ async def upcoming(
 
 
 def _queries(inventory: Inventory, user: str) -> list[tuple[str, Select[UUID]]]:
+    """For each column in `users` that identifies sagas, return its name and a query for the user's subjects."""
     owners = ((column_of(each), subject_of(each)) for each in inventory.users)
     return [
         (owner.name, select(id_.label("id")).where(has_id(owner, user))) for owner, id_ in owners if id_ is not None

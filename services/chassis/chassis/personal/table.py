@@ -1,4 +1,9 @@
-"""The table `chassis_erasures`. A participant's rows record only the last round that it has reported on."""
+"""The table `chassis_erasures`, with one row for each erasure of a user's personal data.
+
+An erasure runs in *rounds*: the coordinating service sends a request about a `batch` of the user's sagas, and each
+other service reports. Only the coordinator fills all columns. The other services record the last round that they
+answered.
+"""
 
 from datetime import datetime
 from typing import Any
@@ -18,8 +23,9 @@ class StoredErasure(Aggregate):
     requested_by: Mapped[str | None]
     requested_at: Mapped[datetime | None]
     completed_at: Mapped[datetime | None]
-    due_at: Mapped[datetime | None]  # of the next round
-    last_subject: Mapped[UUID | None]  # the user's highest id at the request, so that new sagas do not prolong it
+    due_at: Mapped[datetime | None]  # when the next round begins
+    last_subject: Mapped[UUID | None]  # the highest saga id that the erasure covers; newer sagas are left out
     batch: Mapped[dict[str, Any]] = mapped_column(JSONB, default=dict)
-    reports: Mapped[dict[str, Any]] = mapped_column(JSONB, default=dict)  # by service; null until it has reported
+    # Keyed by service; a value is null until that service has reported.
+    reports: Mapped[dict[str, Any]] = mapped_column(JSONB, default=dict)
     waiting_for: Mapped[list[str]] = mapped_column(JSONB, default=list)

@@ -19,7 +19,11 @@ COLUMNS = text(f"""
 
 
 async def find(connection: AsyncConnection, inventory: Inventory, of_others: Fields) -> dict[Table, list[str]]:
-    """Return the unmapped columns that an erasure sets to NULL. Raises `ValueError` for others not in `keep`."""
+    """Return the unmapped columns that an erasure sets to NULL, keyed by table.
+
+    `of_others` holds the personal fields that other services have reported. Raises `ValueError` for an unmapped column
+    that cannot be set to NULL, unless the service lists the column in `keep` as not personal.
+    """
     fields, found = inventory.fields(of_others), defaultdict(list)
     tables = {quoted(each): each for each in inventory.declared_tables}
     for column in await connection.execute(COLUMNS, {"models": [*tables], "names": [*fields, *of_others]}):

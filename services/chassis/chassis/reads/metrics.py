@@ -1,4 +1,4 @@
-"""Metrics of the replica."""
+"""Metrics of the Postgres read replica."""
 
 from prometheus_client import Gauge
 

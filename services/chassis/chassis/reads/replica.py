@@ -1,8 +1,8 @@
 """Checks whether the replica can be used, by comparing the heartbeat row on the primary and on the replica.
 
 While the replica has not replayed all WAL, one of the instances updates the row once a second. The lag is the
-difference between the two timestamps, which both come from the primary's clock. A replica that has everything needs no
-heartbeat, so that an idle database writes no WAL.
+difference between the two timestamps, which both come from the primary's clock. No heartbeat is written while the
+replica is up to date, so that an idle database writes no WAL.
 """
 
 import asyncio
@@ -27,7 +27,7 @@ T = TypeVar("T")
 
 BEAT_SECONDS = 1.0
 TIMEOUT_SECONDS = 1.0
-MAX_LAG_SECONDS = 5.0  # above this lag the replica is not used, even without a token
+MAX_LAG_SECONDS = 5.0  # above this lag the replica is not used, even for requests that need no read-your-writes
 
 # The heartbeat, and the position that the node has written (primary) or replayed (replica).
 HEARTBEAT_AND_POSITION = """
@@ -36,8 +36,9 @@ HEARTBEAT_AND_POSITION = """
     FROM heartbeat
 """
 REPLAYED = text(f"{HEARTBEAT_AND_POSITION} WHERE pg_is_in_recovery()")
-# One of the instances updates the row. The others do not wait for its lock, and it does not wait for the standby.
-# After a promotion it is always updated, because it tells a standby its timeline. Returns the row as it was before.
+# One of the instances updates the row. The other instances skip the locked row, and the commit does not wait for the
+# standby. After a promotion the row is always updated, so that its column `timeline` shows whether a standby follows
+# the new primary. Returns the row as it was before the update.
 BEAT = text(f"""
     WITH due AS (
         SELECT id FROM heartbeat, set_config('synchronous_commit', 'off', true)
@@ -53,16 +54,16 @@ NOT_FROM_REPLICA = ("token", "behind", "lagging", "away", "failed")
 
 
 class ReplicaReads(Looping):
-    """The part that lets the replica serve `CurrentQuery`. Without it, the primary serves every query.
+    """Lets the replica serve endpoints' `CurrentQuery`. Without this component, the primary serves every query.
 
-    A query falls back to the primary if the replica is down, lags by more than 5 s, or has not replayed the request's
-    consistency token. The replica's health is checked once a second.
+    A query falls back to the primary if the replica is down, lags by more than 5 s, or has not reached the WAL position
+    in the request's consistency token. The replica's health is checked once a second.
     """
 
     def __init__(self) -> None:
         self._suspected = 0.0
         self._caught_up = -math.inf
-        self._lagging = False  # at the last check to which both nodes responded
+        self._lagging = False  # the result of the last check to which both nodes responded
         self.avoid: str | None = None
         self.loops = [Loop("replica watch", self._watch, BEAT_SECONDS)]
 
@@ -87,7 +88,8 @@ class ReplicaReads(Looping):
         elif primary is not None:
             if primary.position == replica.position:
                 self._caught_up = began
-            # The heartbeat before the first one after an idle time is old, but the replica was not behind meanwhile.
+            # Cap the lag at the time since the replica was last up to date. No heartbeats are written while the
+            # database is idle, so afterwards the two timestamps are far apart without any real lag.
             lag = max(0.0, min((primary.at - replica.at).total_seconds(), began - self._caught_up))
             metrics.REPLICA_LAG.set(lag)
             metrics.REPLICA_LAG_BYTES.set(max(0, primary.position - replica.position))
@@ -103,7 +105,7 @@ class ReplicaReads(Looping):
         metrics.REPLICA_USABLE.set(avoid is None if len(self._database.nodes) > 1 else math.nan)
 
     async def _update_heartbeat(self, replica: Row[Any] | None) -> Row[Any] | None:
-        """Update the heartbeat unless the replica has all WAL. Returns the previous one with the primary's position."""
+        """Update the heartbeat unless the replica has all WAL. Returns the old heartbeat and the primary's position."""
         values = {"seconds": 0.9 * BEAT_SECONDS, "replayed": None if replica is None else replica.position}
         return next(iter(await self._database.fetch(BEAT, values, reset=False)), None)
 

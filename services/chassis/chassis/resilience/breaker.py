@@ -1,7 +1,7 @@
 """The circuit breaker: calls to a failing dependency are rejected until a few probes succeed.
 
 Closed: all calls pass, and their results are counted. Open: no call passes. Half-open: exactly `probes` calls pass. If
-all succeed, the breaker closes; if one fails, it opens again. After Nygard, *Release It!* (2007).
+all succeed, the breaker closes; if a probe fails, the breaker opens again. After Nygard, *Release It!* (2007).
 """
 
 import time
@@ -66,7 +66,7 @@ class State(StrEnum):
 
 @dataclass(frozen=True)
 class Permit:
-    """An admitted call. Its result counts only in the `epoch` of its admission: until the next change of state."""
+    """An admitted call. `epoch` numbers the breaker's state changes; a result from an earlier epoch is ignored."""
 
     epoch: int
     began: float
@@ -122,11 +122,11 @@ class Breaker:
         isolated: bool = False,
         slow_seconds: float | None = None,
     ) -> None:
-        """Record the result of an admitted call. It is ignored if the state has changed since the admission.
+        """Record the result of an admitted call. The result is ignored if the state has changed since the admission.
 
-        `lag_seconds` is the event loop's lag during the call, which is deducted from its duration. An `isolated` call
-        is known to fail while the dependency works, so it counts only if it succeeds. `slow_seconds` replaces the
-        policy's for this call.
+        `lag_seconds` is the event loop's lag during the call, and is deducted from the call's duration. Set `isolated`
+        for a call that is known to fail even while the dependency is healthy: such a call counts only if it succeeds.
+        `slow_seconds` overrides the policy's threshold for this call.
         """
         if permit.epoch != self._epoch:
             return

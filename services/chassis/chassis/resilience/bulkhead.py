@@ -1,4 +1,4 @@
-"""The bulkhead limits the concurrent calls to a dependency, so that a hanging one cannot block the whole process.
+"""The bulkhead limits the concurrent calls to a dependency, so that a hanging dependency cannot block the process.
 
 A limited number of calls run, a limited number wait in order of arrival, and all others are rejected at once. After
 Nygard, *Release It!* (2007).
@@ -28,7 +28,7 @@ class Bulkhead:
 
     @asynccontextmanager
     async def slot(self, until: float = math.inf) -> AsyncIterator[None]:
-        """Hold a slot for the block. Raises `FullError` if the queue is full, or at `until` (event loop time)."""
+        """Hold a slot for the block. Raises `FullError` if the queue is full, or the loop time `until` passes."""
         await self._take(until)
         try:
             yield
@@ -38,7 +38,7 @@ class Bulkhead:
 
     async def _take(self, until: float) -> None:
         if not self._slots.locked():
-            await self._slots.acquire()  # at once
+            await self._slots.acquire()  # a slot is free, so this does not wait
         elif self.waiting < self.queue:
             await self._wait(until)
         else:

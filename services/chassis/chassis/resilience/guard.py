@@ -27,14 +27,15 @@ RETRY_RESERVE = 10.0  # the budget's initial and maximum tokens, so that a servi
 T = TypeVar("T")
 Judge = Callable[[Exception], bool]
 RETRY_CAP_SECONDS = 1.0
-MIN_BLAMED_SHARE = 0.5  # an attempt that had less than this share of its timeout is not blamed on the dependency
+# A timeout is not blamed on the dependency if the deadline left the attempt less than this share of its normal time.
+MIN_BLAMED_SHARE = 0.5
 
 
 class RetryBudget:
-    """Limits retries to a tenth of the calls, so that they do not multiply a failing dependency's load.
+    """Limits retries to a tenth of the calls, so that retries do not multiply a failing dependency's load.
 
-    It is a token bucket: calls add tokens, retries take them. After the SRE book's *Handling Overload* and Finagle's
-    `RetryBudget`.
+    The budget is a token bucket: calls add tokens, retries take them. After the SRE book's *Handling Overload* and
+    Finagle's `RetryBudget`.
     """
 
     def __init__(self) -> None:
@@ -54,8 +55,8 @@ class RetryBudget:
 class Guard:
     """Applies a `Policy` to the calls to one dependency. All callers of that dependency must share its guard.
 
-    `name` is its label in metrics. `blames(error)` decides whether an error is a failure of the dependency. Other
-    errors are raised without a retry, and the circuit breaker counts them as successes.
+    `name` is the dependency's label in metrics. `blames(error)` decides whether an error is a failure of the
+    dependency. Other errors are raised without a retry, and the circuit breaker counts them as successes.
 
     ```python
     guard = Guard("maps", Policy(timeout_seconds=1, concurrency=8, breaker=BreakerPolicy(slow_seconds=0.8)))
@@ -98,10 +99,11 @@ class Guard:
     ) -> T:
         """Make one attempt. The caller must have a slot of the bulkhead. Raises as `call` does.
 
-        It ends at `until` (event loop time), or after the policy's timeout. Both count as a failure of the dependency,
-        unless most of the time was lost before the attempt, in this process. Callers must not use a timeout of their
-        own, because that would count as a cancellation. `isolated()` is passed to `Breaker.report` after the call.
-        `timeout_seconds` replaces the policy's timeout, and scales the breaker's `slow_seconds` with it.
+        The attempt ends at `until` (event loop time), or after the policy's timeout. Either counts as a failure of the
+        dependency, unless `until` left the attempt less than half of the timeout. Callers must not add a timeout of
+        their own, because the breaker would see a cancellation and no failure. If `isolated()` is true after the call,
+        the call is known to fail even while the dependency is healthy, and the breaker ignores its failure.
+        `timeout_seconds` replaces the policy's timeout, and scales the breaker's `slow_seconds` in proportion.
         """
         timeout = timeout_seconds or self.policy.timeout_seconds
         slow = timeout_seconds and self.breaker.policy.slow_seconds * timeout / self.policy.timeout_seconds
@@ -150,7 +152,7 @@ class Guard:
         )
 
     def _should_retry(self, error: BaseException) -> bool:
-        """Whether to retry a failed call. It also takes a token after the last permitted attempt."""
+        """Whether to retry a failed call. Takes a token from the budget, even if no attempt is left."""
         if not isinstance(error, Exception) or isinstance(error, RefusedError) or not self._blames(error):
             return False
         if self._budget.withdraw():

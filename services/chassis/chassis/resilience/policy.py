@@ -40,8 +40,9 @@ class Policy:
     `timeout_seconds` limits one attempt. `deadline_seconds` limits the whole call, with queueing and retries; by
     default it equals the timeout. `concurrency` calls may run, and `queue` more may wait.
 
-    A call has at most `attempts`, with exponential backoff from `retry_base_seconds`. The retry budget limits retries
-    to about a tenth of all calls. `rate_per_second` applies only to effects; 0 means no limit.
+    A call makes at most `attempts` attempts, with exponential backoff from `retry_base_seconds`. The retry budget
+    limits retries to about a tenth of all calls. `rate_per_second` applies only to effects (durable jobs for external
+    calls); 0 means no limit.
     """
 
     timeout_seconds: float

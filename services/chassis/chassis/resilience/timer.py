@@ -9,9 +9,9 @@ TICKS = 10
 class FairTimer:
     """Calls `expire` after `seconds`, not counting the time in which the event loop was late.
 
-    A lagging process reads a response late, which is no failure of the server. So the time is counted in ticks. A tick
-    counts once, however late it comes, and data that has arrived meanwhile is read before the next tick. `lag_seconds`
-    is the total delay of all ticks.
+    A lagging process reads a response late, which is not the server's fault. So the time is counted in ticks. A tick
+    counts as a tenth of `seconds`, however late the tick fires, and data that has arrived meanwhile is read before the
+    next tick. `lag_seconds` is the total delay of all ticks.
     """
 
     def __init__(self, seconds: float, expire: Callable[[], object]) -> None:

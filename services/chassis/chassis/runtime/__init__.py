@@ -1,4 +1,4 @@
-"""Building blocks of a process: validated settings, custom parts, background loops, TLS and an HTTP server.
+"""Building blocks of a process: validated settings, custom components, background loops, TLS and an HTTP server.
 
 Most services need only `SettingsGroup`. Derive from `Part` or `Looping` to add a component with its own lifecycle.
 """

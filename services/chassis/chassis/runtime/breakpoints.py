@@ -8,9 +8,11 @@ PAUSE_SECONDS = 0.25
 
 
 class PausingLoop(asyncio.SelectorEventLoop):
-    """An event loop whose clock skips pauses: a gap of `PAUSE_SECONDS` between two ticks is left out.
+    """An event loop whose clock skips pauses: a gap of `PAUSE_SECONDS` or more between two readings is left out.
 
-    A handler that awaits something for too long still times out. uvloop's clock cannot be replaced.
+    A timer reads the clock every `TICK_SECONDS`, so such a gap means that the process was stopped. A handler that
+    awaits something for too long still times out. The base is asyncio's loop, because uvloop's clock cannot be
+    replaced.
     """
 
     def __init__(self) -> None:

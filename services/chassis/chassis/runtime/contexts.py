@@ -10,7 +10,7 @@ T = TypeVar("T")
 
 
 def copy_of(context: Context) -> Context:
-    """Copy a context, and its decimal context too, because `decimal.getcontext().prec = 2` changes that in place."""
+    """Copy a context. The decimal context is copied too, because `decimal.getcontext().prec = 2` mutates it."""
     copy = context.copy()
     copy.run(_copy_decimal_context)
     return copy
@@ -22,7 +22,10 @@ def _copy_decimal_context() -> None:
 
 @types.coroutine
 def in_own_context(work: Awaitable[T], context: Context | None = None) -> Generator[Any, Any, T]:
-    """Await `work` in this context, or in a copy of the current one. A task would cost two loop iterations."""
+    """Await `work` in `context`, or in a copy of the current context.
+
+    The coroutine is driven by hand, because running it as a task would cost two iterations of the event loop.
+    """
     context, steps = copy_of(copy_context()) if context is None else context, work.__await__()
     resume: Callable[[Any], Any] = steps.send
     value = None
@@ -34,5 +37,5 @@ def in_own_context(work: Awaitable[T], context: Context | None = None) -> Genera
             return result
         try:
             resume, value = steps.send, (yield future)
-        except BaseException as error:  # noqa: BLE001  it is raised inside `work`
+        except BaseException as error:  # noqa: BLE001  the error is passed on into `work`
             resume, value = steps.throw, error

@@ -1,7 +1,8 @@
 """Crash points: named places where a process can be killed or frozen, so that tests can prove it recovers.
 
 `FAULT=crash:<point>:<n>` kills the process (SIGKILL) the n-th time it reaches the point; `freeze:` stops it (SIGSTOP).
-Production does not start with `FAULT`. Without it, a point costs one comparison. The idea is FreeBSD's *failpoints*.
+In production, a service refuses to start if `FAULT` is set. Without `FAULT`, a point costs one comparison. The idea is
+FreeBSD's *failpoints*.
 """
 
 import os
@@ -57,7 +58,7 @@ class Fault:
 
 
 class SimulatedCrash(BaseException):
-    """Ends the running work as a kill would: no `except Exception` sees it, and its transaction is rolled back."""
+    """Ends the running work as a kill would: `except Exception` misses it, and the transaction is rolled back."""
 
 
 class _BeforeCommit(Fault):
@@ -87,7 +88,7 @@ def arm(text: str | None) -> None:
 
 
 def armed_at(point: str) -> bool:
-    """Whether the fault is set for this point. For points that need extra code to be reached."""
+    """Whether the fault is set for this point. Use it to skip code that only serves to reach the point."""
     return _armed is not None and _armed.point == point
 
 

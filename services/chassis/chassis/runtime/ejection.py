@@ -1,8 +1,8 @@
-"""Outlier ejection: lets the edge avoid a faulty instance, but never leaves it without instances.
+"""Outlier ejection: lets the edge (HAProxy) avoid a faulty instance, as long as enough other instances remain.
 
 HAProxy reports in each health check how many instances it uses (`http-check send-state`). An instance whose requests
-keep failing (`http.failures`) fails that check, but only while enough others serve. If all have the fault, some stay
-and serve what they can. This follows Envoy's *outlier detection*, with its limit of ejected hosts.
+keep failing fails that check on purpose, but only while enough other instances serve. If all instances have the fault,
+some stay and serve what they can. This follows Envoy's *outlier detection*, with its limit of ejected hosts.
 """
 
 import re
@@ -10,8 +10,9 @@ import time
 from collections.abc import Callable
 
 HEADER = "X-Haproxy-Server-State"
-STATE = re.compile(r"(?P<state>\w+).*; weight=(?P<own>\d{1,9})/(?P<all>\d{1,9})")  # all: of the instances that are up
-USUAL_SECONDS = 300.0  # after this time with fewer instances, their number is the usual one
+# `own` is this instance's weight, and `all` is the total weight of the instances that are up.
+STATE = re.compile(r"(?P<state>\w+).*; weight=(?P<own>\d{1,9})/(?P<all>\d{1,9})")
+USUAL_SECONDS = 300.0  # a lower number of instances becomes the new normal after this time
 
 
 class Ejection:
@@ -19,7 +20,7 @@ class Ejection:
 
     def __init__(self, clock: Callable[[], float] = time.monotonic) -> None:
         self._clock = clock
-        self._usual = 0  # the total weight of all instances, while this one was healthy
+        self._usual = 0  # the total weight of all instances in normal operation
         self._usual_at = clock()
 
     def ejects(self, header: str, *, faulty: bool) -> bool:

@@ -1,4 +1,4 @@
-"""HEAD for routes that declare only GET, as FastAPI's plain routes do. RFC 9110, 9.1, requires both."""
+"""Serves HEAD on routes that declare only GET, as FastAPI's routes do. RFC 9110, 9.1, requires both methods."""
 
 import asyncio
 from http import HTTPStatus
@@ -9,7 +9,7 @@ from starlette.types import ASGIApp, Message, Receive, Scope, Send
 class HeadAsGet:
     """ASGI middleware: a HEAD that the application rejects with 405 gets the status and headers of a GET.
 
-    A streamed response ends after its headers. The server drops any other body.
+    A streamed response is cut off after its headers. Other bodies are passed on, and the ASGI server discards them.
     """
 
     def __init__(self, app: ASGIApp) -> None:
@@ -34,10 +34,10 @@ class HeadAsGet:
                 await asyncio.sleep(0)  # lets Starlette cancel a generator that never waits
                 return
             if message["type"] == "http.response.start":
-                scope.update(as_get, method="HEAD")  # outer middleware reads the matched route there
+                scope.update(as_get, method="HEAD")  # outer middleware reads the matched route from `scope`
                 streamed = b"content-length" not in dict(message.get("headers", ()))
             await send(message)
-            if streamed:  # the server then reports a disconnect, which stops the generator
+            if streamed:  # end the response: the server then reports a disconnect, which stops the body's generator
                 await send({"type": "http.response.body", "body": b""})
 
         await self._app(scope, receive, send_unless_rejected)

@@ -1,13 +1,13 @@
-"""The internal port: liveness, readiness, metrics. The edge does not expose it.
+"""The internal port: liveness, readiness, metrics. The edge (the reverse proxy) does not expose this port.
 
 `/healthz` responds as long as the event loop runs. The edge sends requests only to instances whose `/readyz` succeeds.
-Its body has these fields:
+The body of `/readyz` has these fields:
 
-- `missing`: what every request needs. This makes the check fail.
-- `degraded`: what a service can do without for a while. This does not make it fail, or else all instances would be
-  unready at once, and the edge would reject requests that can wait.
-- `faults`: lasting faults. If one fails requests, the edge prefers other instances (`ejection`).
-- `waiting`: what a starting service waits for. The check fails until it has started.
+- `missing`: unavailable dependencies that every request needs. Any entry makes the check fail.
+- `degraded`: unavailable dependencies that the service can do without for a while. The check still passes, because
+  otherwise all instances would be unready at once, and the edge would reject requests that can wait.
+- `faults`: lasting faults. If a fault makes requests fail, the edge prefers other instances (ejection.py).
+- `waiting`: what a starting service waits for. The check fails until the service has started.
 """
 
 import time
@@ -27,7 +27,7 @@ from chassis.telemetry import get_logger, tracing
 from chassis.telemetry.exposition import OPENMETRICS, Exposition
 
 Check = Callable[[], bool]
-# The gauges of parts that do not run yet are 0, which would raise alerts about the wrong causes.
+# The only metrics exported during startup. The other gauges are still 0, and would raise misleading alerts.
 WHILE_STARTING = ("startup_waiting", "build_info", "log_problems_total")
 
 
@@ -40,7 +40,7 @@ class Startup:
         self._since = 0.0
 
     def waits(self, dependency: str, reason: str) -> None:
-        """Record a failed attempt to start. It is logged only if the reason is new."""
+        """Record a failed attempt to start. The attempt is logged only if the reason is new."""
         if dependency != self._dependency:
             self._since = time.monotonic()
             STARTUP_WAITING.clear()
@@ -63,7 +63,7 @@ class Startup:
 
 
 class Health(Part):
-    """Serves the internal port while the process runs. Parts add checks with `shared.get(Health).needs(..)`."""
+    """Serves the internal port while the process runs. Components add checks with `shared.get(Health).needs(..)`."""
 
     stage = Stage.CONNECTIONS
 
@@ -92,7 +92,7 @@ class Health(Part):
         CHECK_PASSING.labels(name, "no").set_function(holds)
 
     def reports(self, name: str, fault: Callable[[], str | None], *, ejects: bool = False) -> None:
-        """Add a function that describes a fault while there is one. If it `ejects`, the edge prefers others then."""
+        """Add a function that describes a current fault. With `ejects`, a fault makes the edge avoid this instance."""
         self._faults[name] = fault
         if ejects:
             self._ejecting.add(name)

@@ -13,10 +13,10 @@ from chassis.telemetry import log_failure
 
 
 def cancellation_is_ours() -> bool:
-    """Whether the current task was asked to end. If not, a `CancelledError` in it is an ordinary failure.
+    """Whether the current task was asked to end. If not, a `CancelledError` is an ordinary failure.
 
-    The AMQP client cancels the tasks that wait for a connection when it finds the connection stuck. A task that treats
-    this as its own cancellation ends silently, because a task group ignores cancelled tasks.
+    The AMQP client cancels the tasks that wait for a connection when that connection is stuck. A task that mistakes
+    such a cancellation for a request to end ends silently, because a task group ignores cancelled tasks.
     """
     task = asyncio.current_task()
     return task is None or task.cancelling() > 0
@@ -24,7 +24,7 @@ def cancellation_is_ours() -> bool:
 
 @contextlib.contextmanager
 def failing_on_foreign_cancellation() -> Iterator[None]:
-    """Wrap a service's own code. If it awaits a task that was cancelled, raise a `RuntimeError`."""
+    """Raise `RuntimeError` instead of `CancelledError` if the block awaits another task that was cancelled."""
     try:
         yield
     except asyncio.CancelledError as error:
@@ -106,6 +106,7 @@ class Loop:
         self.ended.set()
 
     async def _once(self) -> float:
+        """Run one step, and return how full its batch was. After an error, back off and return 1 to retry at once."""
         try:
             filled = await self.step()
         except (Exception, asyncio.CancelledError) as error:  # no error of a step may end the loop

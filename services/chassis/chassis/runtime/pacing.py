@@ -1,10 +1,12 @@
-"""Adaptive batching. A stage takes what has arrived while it was busy, and delays a batch only under load.
+"""Adaptive batching. A stage takes the items that arrived while it was busy, and delays a batch only under load.
 
-Most of a stage's cost is per batch. Without any delay, each of the stages of a saga would start a small batch as soon
-as the last one ends. Together they would use all CPUs at a moderate load, and wait for each other. So the first stage
-forms the batches (`DutyCycle`), and the later ones keep them together (`Linger`).
+A *stage* is a step of the pipeline that works in batches, such as an event consumer. Most of a stage's cost is per
+batch. Without any delay, each of the stages of a saga would start a small batch as soon as its previous batch ends.
+Together the stages would use all CPUs at a moderate load, and wait for each other. So the first stage forms the batches
+(`DutyCycle`), and the later stages keep each batch together (`Linger`).
 
-All delays are multiples of the stage's own recent batch durations. So they follow the host's speed and CPU limits.
+All delays are multiples of the stage's own recent batch durations. So the delays adapt to the host's speed and CPU
+limits.
 """
 
 import asyncio
@@ -28,7 +30,9 @@ class Pacing(ABC):
         self._full = False
         self._average_items = 1.0
         self._average_seconds = self._seconds = 0.005  # `_seconds` is the duration of the last batch
-        self._backlog = 0.0  # the items that arrive during a batch; unlike its size, a delay does not increase that
+        # How many items arrive while a batch runs. This measures load better than the batch size, which also grows with
+        # the delay.
+        self._backlog = 0.0
 
     @property
     def delay_seconds(self) -> float:
@@ -58,10 +62,11 @@ class Pacing(ABC):
 
 
 class DutyCycle(Pacing):
-    """Paces the first stage, where work enters: it is busy for at most `share` of the time, apart from bursts.
+    """Paces the first stage, where work enters: the stage is busy for at most `share` of the time, apart from bursts.
 
-    Below that load nothing waits. Above it, batches grow until the share holds. The fuller they are, the more of the
-    time the stage may use, so its throughput is not limited. It is a token bucket of busy time.
+    Below that load nothing waits. Above that load, batches are delayed, and so grow until the stage is within its
+    share. The fuller the batches are, the more of the time the stage may use, so throughput is not limited. The
+    implementation is a token bucket of busy time.
     """
 
     share = 0.2
@@ -86,16 +91,17 @@ class DutyCycle(Pacing):
 
 
 class Linger(Pacing):
-    """Paces a later stage: while items come in groups, it waits briefly for the rest, like Kafka's `linger.ms`.
+    """Paces a later stage: while items come in groups, wait briefly for the rest of a group, like Kafka's `linger.ms`.
 
-    One batch of the stage before arrives in parts: in a message for each partition, or as the responses to calls. If
-    many items arrive during a batch, the system is near saturation. Then it waits longer, which gains throughput.
+    A batch from the previous stage arrives in pieces: in a message for each partition, or as the responses to calls. If
+    many items arrive during a batch, the system is near saturation. Then the stage waits longer, which gains
+    throughput.
     """
 
-    share = 0.4  # of a batch's duration
+    share = 0.4  # the basic delay, as a share of a batch's duration
     from_items = 1.5  # the average batch size from which items count as coming in groups
-    saturated_backlog = 6  # above this many items, each further `backlog_per_share` add one batch duration
-    backlog_per_share = 3
+    saturated_backlog = 6  # the delay grows if more items than this arrive during a batch
+    backlog_per_share = 3  # this many further items add one batch duration to the delay
     max_share = 5
 
     def _delay_seconds(self) -> float:

@@ -1,7 +1,7 @@
 """Parts: the components of a service. Each is one argument of `Service`. Most are optional.
 
-The life of a part: `join` when the service is constructed, `open` when it starts, `run`, `leave`, `stop` stage by
-stage, `close`. Parts find each other through `Shared`, by type, so that the type checker knows the result.
+The service calls a part's `join` at construction, and `open` and `run` at startup. At shutdown it calls `leave`, then
+`stop` stage by stage, then `close`. Parts look each other up in `Shared` by type, so that lookups are type-checked.
 """
 
 import asyncio
@@ -17,10 +17,10 @@ T = TypeVar("T")
 
 
 class Stage(IntEnum):
-    """The order in which parts stop. They open in reverse order.
+    """The order in which parts stop. Parts open in reverse order.
 
-    Parts that accept new work stop first, then periodic jobs, effects, the outbox relay, and monitoring. The
-    connections that all of them use close last.
+    Parts that accept new work stop first, then periodic jobs, effects (durable jobs), the outbox relay, and monitoring.
+    The connections that all of them use close last.
     """
 
     TRAFFIC = 1  # accepts new work: HTTP, consumers
@@ -44,15 +44,16 @@ class NotYetError(SystemExit):
 class Shared:
     """The registry of the objects that a service's parts and endpoints share, by type.
 
-    It always has the service's settings, `Database`, `Contract` and `Partitions`. Endpoints read it with `provided()`.
+    The registry always has the service's settings, `Database`, `Contract` and `Partitions`. Endpoints get an object
+    with `provided()`.
     """
 
     def __init__(self) -> None:
         self._objects: dict[type[Any], Any] = {}
-        self.start_context = copy_context()  # `Service.run` renews it
+        self.start_context = copy_context()  # `Service.run` replaces this with a fresh copy
 
     def new_context(self) -> Context:
-        """Return the context variables for a unit of work: a copy of those from before any part or lifespan ran."""
+        """Return a context for one unit of work: a copy of the context variables as they were before startup."""
         return copy_of(self.start_context)
 
     def put(self, found: object, *kinds: type[Any]) -> None:
@@ -88,8 +89,8 @@ class Part:
     async def open(self) -> None:
         """Open connections. Raises `SystemExit` with a one-line message if the service can never start.
 
-        After a `NotYetError`, or an error of an unavailable database, it is called again, without a `close` in between.
-        It is cancelled if the service stops meanwhile.
+        After a `NotYetError`, or an error of an unavailable database, `open` is called again, without a `close` in
+        between. The call is cancelled if the service stops meanwhile.
         """
 
     async def run(self) -> None:
@@ -106,7 +107,7 @@ class Part:
 
 
 class Looping(Part):
-    """A part that runs each `Loop` in `loops` until the service stops. Set them in the constructor or in `join`."""
+    """A part that runs each `Loop` in `loops` until the service stops. Set `loops` in the constructor or in `join`."""
 
     loops: Sequence[Loop] = ()
 

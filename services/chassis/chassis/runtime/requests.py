@@ -1,4 +1,4 @@
-"""Normalizes HTTP requests for every server: it ignores trailing whitespace in headers, and a trailing slash."""
+"""Normalizes HTTP requests: trailing whitespace in header values, and a trailing slash in the path, are ignored."""
 
 import asyncio
 
@@ -6,15 +6,15 @@ from starlette.routing import Router
 from starlette.types import Receive, Scope, Send
 from uvicorn.protocols.http.httptools_impl import HttpToolsProtocol
 
-ABORT = "quicksand.abort"  # in a request's state: the function that closes its connection at once
-SLASH_RETRIED = "quicksand.slash"  # in the scope of a request whose path was tried both ways
+ABORT = "quicksand.abort"  # a key in a request's state; the value is a function that closes the connection at once
+SLASH_RETRIED = "quicksand.slash"  # a key in the ASGI scope, set once the path is retried with or without a slash
 
 
 class Connection(HttpToolsProtocol):
-    """The HTTP protocol of `Server`: uvicorn's, except that it strips trailing whitespace from header values."""
+    """uvicorn's HTTP protocol, extended to strip trailing whitespace from header values and to allow aborts."""
 
     def connection_made(self, transport: asyncio.Transport) -> None:  # type: ignore[override]  # as uvicorn's
-        """Let requests abort their connection, for which ASGI has no message."""
+        """Give requests a function to abort their connection, because ASGI has no message for aborting."""
         super().connection_made(transport)
         self.app_state = {**self.app_state, ABORT: transport.abort}
 
@@ -33,7 +33,7 @@ def ignore_trailing_slash(router: Router) -> None:
     async def try_other(scope: Scope, receive: Receive, send: Send) -> None:
         path: str = scope.get("path", "")
         slash = path.endswith("/")
-        encoded = slash and not scope.get("raw_path", b"/").endswith(b"/")  # `%2F` is a part of a name
+        encoded = slash and not scope.get("raw_path", b"/").endswith(b"/")  # a trailing `%2F` is data, not a separator
         if scope["type"] != "http" or SLASH_RETRIED in scope or encoded or path == "/":
             return await unknown(scope, receive, send)
         scope[SLASH_RETRIED] = True

@@ -15,6 +15,7 @@ from chassis.runtime.requests import Connection, ignore_trailing_slash
 DRAIN_SECONDS = 5
 # The event loop accepts one connection per listening socket and iteration, and an iteration takes milliseconds under
 # load. A spike of new connections would wait in the kernel, where load shedding cannot reject them.
+# So the listening socket is duplicated this many times.
 ACCEPTED_AT_ONCE = 32
 
 
@@ -35,10 +36,10 @@ class Server(uvicorn.Server):
                 lifespan="off",
                 access_log=False,
                 proxy_headers=False,  # no service uses the client's address
-                reset_contextvars=True,  # else a request can inherit those of the previous one on its connection
+                reset_contextvars=True,  # else a request can inherit context variables from the previous request
                 log_config=None,
                 timeout_graceful_shutdown=DRAIN_SECONDS,
-                timeout_keep_alive=75,  # longer than the edge keeps idle connections, which it may reuse
+                timeout_keep_alive=75,  # longer than the reverse proxy keeps idle connections for reuse
                 server_header=False,
             )
         )

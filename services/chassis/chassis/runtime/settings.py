@@ -2,10 +2,11 @@
 
 A variable is named `QS_` plus the field's name. For a field of a group, the group's name comes first:
 `database.pool_size` is `QS_DATABASE_POOL_SIZE`. A secret may also be a file in `QS_SECRETS_DIR` that is named like its
-field (`database_password`). A missing, malformed or unknown variable prevents the start; the message names it.
+field (`database_password`). A missing, malformed or unknown variable prevents the start; the error message names the
+variable.
 
-Settings never change, except for a secret in a file: each new connection reads it again, so that a password can be
-rotated without a restart. Until the server has the new password, the file holds the old one in a second line.
+Settings never change, except for a secret in a file: each new connection reads the file again, so that a password can
+be rotated without a restart. Until the server has the new password, the file holds the old password in a second line.
 """
 
 import codecs
@@ -60,14 +61,14 @@ class SecretFile(SecretStr):
     def candidates(self) -> list[str]:
         """The passwords to try, in order: the current one, the previous ones, and the current one again.
 
-        The current one is repeated because the server may switch to it between two attempts.
+        The current password is tried again because the server may switch to the new password between two attempts.
         """
         known = dict.fromkeys([*self._lines, *filter(None, [self.accepted])])
         return [*known, next(iter(known))] if len(known) > 1 else [*known]
 
 
 async def authenticated(secret: SecretStr, refusal: type[Exception], connect: Callable[[str], Awaitable[T]]) -> T:
-    """Connect with the password that the server accepts now. Raises `refusal` if it accepts none."""
+    """Connect with the password that the server accepts now. Raises `refusal` if the server accepts none."""
     if not isinstance(secret, SecretFile):
         return await connect(secret.get_secret_value())
     *others, last = secret.candidates
@@ -84,8 +85,8 @@ async def authenticated(secret: SecretStr, refusal: type[Exception], connect: Ca
 class SettingsGroup(BaseModel):
     """The base of a group of settings, as a frozen pydantic model.
 
-    The field that holds the group must have a one-word name, which is part of its variables: with
-    `redis: RedisSettings`, the field `host` is `QS_REDIS_HOST`.
+    The field that holds the group must have a one-word name, because that name becomes part of the variables' names:
+    with `redis: RedisSettings`, the field `host` is `QS_REDIS_HOST`.
     """
 
     model_config = ConfigDict(frozen=True, extra="forbid")
@@ -152,7 +153,7 @@ class BaseProcessSettings(CheckedSettings):
     def load(cls) -> Self:
         """Read and validate all settings. Raises `SettingsError` that names each wrong, missing or unknown variable."""
         known = {_variable(cls, path) for path, _ in _fields(cls)} | {f"{PREFIX}SECRETS_DIR"}
-        known.add(f"{PREFIX}CORS_ORIGINS")  # the edge reads it, and a shell that has it may also run a service
+        known.add(f"{PREFIX}CORS_ORIGINS")  # the reverse proxy's variable, which a service may inherit from the shell
         if unknown := sorted(name for name in os.environ if name.startswith(PREFIX) and name not in known):
             raise SettingsError(f"unknown setting {', '.join(unknown)}: remove it or correct its spelling")
         return super().load()
@@ -177,8 +178,8 @@ def _variable(cls: type[BaseSettings], path: tuple[str, ...]) -> str:
 def _secret_files(cls: type[BaseSettings], directory: Path) -> dict[str, Any]:
     """Read the secrets that are in files. A variable in the environment takes precedence over a file.
 
-    pydantic-settings' `NestedSecretsSettingsSource` would not do. It keeps a file's text and forgets its path, so that
-    a password could not be replaced without a restart. It also lets a file set any field, not only a secret.
+    pydantic-settings' `NestedSecretsSettingsSource` is not used, because it keeps a file's text and forgets its path,
+    so that a password could not be replaced without a restart. It also lets a file set any field, not only a secret.
     """
     found: dict[str, Any] = {}
     for path, info in _fields(cls):
@@ -198,7 +199,7 @@ def _secret_files(cls: type[BaseSettings], directory: Path) -> dict[str, Any]:
 
 
 def format_errors(cls: type[BaseSettings], error: ValidationError, group: str = "") -> str:
-    """Format a validation error by variable. `group` is the name of the group, if that was validated alone."""
+    """Describe a validation error, naming each wrong variable. Pass `group` if only that group was validated."""
     secrets = {path for path, info in _fields(cls) if info.annotation is SecretStr}
     problems = []
     for problem in error.errors():

@@ -1,20 +1,21 @@
 """Timer coalescing: the periodic work of a process is due at the same moments.
 
-A process that wakes up has cold CPU caches. So ten polls in a row cost much less than ten polls at different times.
+Due times are rounded down to *ticks*, which are `TICK_SECONDS` apart. A process that wakes up has cold CPU caches. So
+ten polls in a row cost much less than ten polls at different times.
 """
 
 import math
 import time
 
 TICK_SECONDS = 0.5
-EARLY_SECONDS = 0.01  # a timer may fire just before its tick, which then counts as reached
+EARLY_SECONDS = 0.01  # a timer that fires this much before its tick still counts as having reached the tick
 ORIGIN = time.monotonic()  # differs between processes, so that they do not all wake at once
 
 
 def due(interval_seconds: float, now: float) -> float:
     """Return the monotonic time at which to repeat work that has ended `now`: the last tick within the interval.
 
-    An interval of whole seconds uses every second tick. One that is shorter than a tick stays as it is.
+    An interval of whole seconds uses only every other tick. An interval shorter than a tick is not rounded.
     """
     if not TICK_SECONDS <= interval_seconds < math.inf:
         return now + interval_seconds
@@ -23,6 +24,6 @@ def due(interval_seconds: float, now: float) -> float:
 
 
 def pause(interval_seconds: float) -> float:
-    """Seconds from now until `due`."""
+    """Return the seconds from now until work with this interval is due again."""
     now = time.monotonic()
     return due(interval_seconds, now) - now

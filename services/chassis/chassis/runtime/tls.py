@@ -1,4 +1,4 @@
-"""TLS to a server: its settings, and an error message for each way in which it can fail.
+"""TLS to a server: the settings, and an error message for each way in which TLS can fail.
 
 The server's certificate and host name are always verified: no setting turns that off. Each new connection uses the
 current files, so that a certificate can be renewed without a restart.
@@ -18,7 +18,7 @@ from chassis.telemetry import get_logger
 
 # OpenSSL's results of checking a certificate (x509_vfy.h).
 NOT_YET_VALID, EXPIRED = 9, 10
-OTHER_NAME = (62, 64)  # of a host, of an address
+OTHER_NAME = (62, 64)  # the host name, or the IP address, does not match
 UNKNOWN_ISSUER = (2, 18, 19, 20, 21)
 # OpenSSL's reason codes: first for a response that is not TLS, then for the server's alerts.
 PLAIN = ("WRONG_VERSION_NUMBER", "RECORD_LAYER_FAILURE", "UNKNOWN_PROTOCOL", "PACKET_LENGTH_TOO_LONG")
@@ -48,7 +48,7 @@ class Variables(NamedTuple):
 
 
 class TlsSettings(SettingsGroup):
-    """The base of the settings for a server that may use TLS. Its certificate and host name are always verified.
+    """The base of the settings for a server that may use TLS. Certificate and host name are always verified.
 
     Validation fails if a file cannot be loaded, or is set while `tls` is off. A subclass sets `variables`.
     """
@@ -71,7 +71,7 @@ class TlsSettings(SettingsGroup):
 
     @model_validator(mode="after")
     def check_contents(self) -> Self:
-        """Load the files, so that a wrong one stops the start, and no connection waits for that."""
+        """Load the files, so that an invalid file stops the start, and the first connection need not load them."""
         if self.key_file and not self.certificate_file:
             raise ValueError(f"has a key without a certificate: set {self.variables.certificate_file}, too")
         self.tls_context()
@@ -93,7 +93,7 @@ class TlsSettings(SettingsGroup):
 
 
 class _Files:
-    """Caches an SSL context until a file changes: building one takes up to 50 ms, and checking microseconds."""
+    """Caches an SSL context until a file changes: building a context takes up to 50 ms."""
 
     def __init__(self, ca_file: str, certificate_file: str, key_file: str) -> None:
         self._paths = ca_file, certificate_file, key_file
@@ -101,7 +101,7 @@ class _Files:
         self._context = _load(*self._paths)
 
     def context(self) -> ssl.SSLContext:
-        # A renewal replaces one file after the other. Until they fit together again, the former ones are used.
+        # A renewal replaces one file after the other. Until the files match again, keep the old context.
         try:
             if (stamps := self._stamps()) != self._loaded_stamps:
                 self._context = _load(*self._paths)
@@ -118,11 +118,11 @@ _files = cache(_Files)
 
 
 def _load(ca_file: str, certificate_file: str, key_file: str) -> ssl.SSLContext:
-    """Build an SSL context from the files. Raises `ValueError` that names the invalid one."""
-    context = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)  # it checks certificate and name, and needs TLS 1.2
+    """Build an SSL context from the files. Raises `ValueError` that names the invalid file."""
+    context = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)  # verifies certificate and host name; requires TLS 1.2 or newer
     try:
         if certificate_file:
-            context.load_cert_chain(certificate_file, key_file or None, password="")  # else OpenSSL asks the terminal
+            context.load_cert_chain(certificate_file, key_file or None, password="")  # never prompt for a password
     except OSError:
         raise ValueError(
             f"has no certificate in '{certificate_file}' with its key in '{key_file or certificate_file}':"
@@ -132,7 +132,7 @@ def _load(ca_file: str, certificate_file: str, key_file: str) -> ssl.SSLContext:
         if ca_file:
             context.load_verify_locations(ca_file)
         else:
-            context.load_default_certs()  # last, because it is slow, and a load that fails is repeated
+            context.load_default_certs()  # this slow step comes last, because a failing load is retried often
     except OSError:
         raise ValueError(f"has no certificate in '{ca_file}': put the authority's there, in PEM") from None
     return context
@@ -143,7 +143,7 @@ def _causes(error: BaseException | None) -> Iterator[BaseException]:
     while error is not None and id(error) not in seen:
         seen.add(id(error))
         yield error
-        wrapped = (each for each in error.args if isinstance(each, BaseException))  # as urllib3 keeps a cause
+        wrapped = (each for each in error.args if isinstance(each, BaseException))  # urllib3 keeps the cause in `args`
         error = error.__cause__ or error.__context__ or next(wrapped, None)
 
 
@@ -179,6 +179,7 @@ def _handshake_failed(reason: str, variables: Variables) -> str:
 
 
 def plain(variables: Variables) -> str:
+    """Return the message for a server that does not speak TLS."""
     return f"does not speak TLS: use its port for TLS, turn TLS on there, or change {variables.tls}"
 
 
@@ -187,7 +188,7 @@ def wants_certificate(variables: Variables) -> str:
 
 
 def _closed_early(variables: Variables) -> str:
-    """Return the message for a closed socket. Closing at once may discard the server's alert with the reason."""
+    """Return the message for a closed socket. The cause is unknown, because the server's TLS alert may be lost."""
     return (
         "has closed the connection while TLS began: see that it is up and speaks TLS on this port,"
         f" and whether it wants a client certificate in {variables.certificate_file}"

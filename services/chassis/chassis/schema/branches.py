@@ -1,7 +1,8 @@
-"""Finds migrations that Alembic would skip after a merge or a change of branch, because it knows only their numbers.
+"""Finds migrations that Alembic would skip after a merge or a change of branch, because Alembic compares only numbers.
 
-`applied_migrations` records each file's name and checksum. A file is the applied migration if either is the same, so
-it may be renamed or reformatted. Migrations that were applied without this record are not compared.
+`applied_migrations` records each file's name and checksum. A file counts as the applied migration if the name or the
+checksum matches, so a file may be renamed or reformatted. Migrations that were applied without this record are not
+compared.
 """
 
 import ast
@@ -13,7 +14,7 @@ from alembic.script import Script
 from alembic.util import to_tuple
 from sqlalchemy import Connection, text
 
-# As JSON, because a database lacks the columns until its migration job has run.
+# The row is read as JSON, because the columns `file` and `checksum` do not exist until the migration job has run.
 FILES = text("""
     SELECT revision, ARRAY[fields ->> 'file', fields ->> 'checksum']
     FROM public.applied_migrations AS applied, to_jsonb(applied) AS fields WHERE fields ->> 'file' IS NOT NULL
@@ -21,7 +22,7 @@ FILES = text("""
 RECORD = text("UPDATE applied_migrations SET file = :file, checksum = :checksum WHERE revision = :revision")
 RENUMBER = "give the one that is not deployed the next free number, and set its `down_revision` to the last migration"
 
-Files = Mapping[str, list[str]]  # name and checksum, by revision
+Files = Mapping[str, list[str]]  # maps a revision to its file's name and checksum
 
 
 def duplicate(scripts: Iterable[Script]) -> str | None:
@@ -34,7 +35,7 @@ def duplicate(scripts: Iterable[Script]) -> str | None:
 
 
 def conflict(service: str, scripts: Iterable[Script], applied: Collection[str], files: Files) -> str | None:
-    """Return an error message if one of the code's migrations would count as applied, and is not."""
+    """Return an error message if one of the code's migrations would count as applied although it never ran."""
     known = {*applied, *files}  # a migration job may have committed between the two reads
     for script in (each for each in scripts if each.revision in files):
         name, checksum = files[script.revision]

@@ -1,4 +1,4 @@
-"""Lists a service's tables from Postgres' catalogue, because a table or a column may have no model."""
+"""Lists a service's tables from Postgres' catalogue, which includes tables that have no SQLAlchemy model."""
 
 import re
 
@@ -7,7 +7,7 @@ from sqlalchemy import text
 from chassis.schema.tables import TABLES
 
 CHASSIS_TABLES = {*re.findall(r"CREATE TABLE (\w+)", TABLES), "timers", "applied_migrations", "alembic_version"}
-# The names are quoted where necessary.
+# Lists ordinary tables, without partitions, system tables and `chassis_*`. The names are quoted where necessary.
 ALL_TABLES = text("""
     SELECT oid, name FROM pg_class, CAST(CAST(oid AS regclass) AS text) AS name
     WHERE relkind IN ('r', 'p') AND NOT relispartition AND relname !~ '^chassis_'

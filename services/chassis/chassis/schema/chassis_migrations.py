@@ -1,7 +1,7 @@
 """Applies the migrations in `chassis.schema.versions`, which change what `create_chassis_tables` has created.
 
-They are no part of a service's Alembic history, so a new chassis needs no new file in the service. The table
-`chassis_migrations` records them.
+These migrations are not part of a service's Alembic history, so a new chassis needs no new file in the service. The
+table `chassis_migrations` records them.
 """
 
 import importlib
@@ -24,17 +24,20 @@ APPLIED_TABLE = """
 APPLIED = text("SELECT name, compatible_from FROM public.chassis_migrations ORDER BY name")
 RECORD = text("INSERT INTO chassis_migrations (name, compatible_from) VALUES (:name, :compatible_from)")
 
-Applied = Mapping[str, str | None]  # `compatible_from` by name
+Applied = Mapping[str, str | None]  # maps an applied migration's name to its `compatible_from`
 
 
 @dataclass(frozen=True)
 class Migration:
-    """A migration of the chassis' tables. Code needs the migration `compatible_from`, if set, to work with it."""
+    """A migration of the chassis' tables.
+
+    If `compatible_from` is set, the migrated schema works only with code that includes the migration of that name.
+    """
 
     name: str
     statements: tuple[str, ...]
     compatible_from: str | None = None
-    sidecars_only: bool = False  # other services only record it
+    sidecars_only: bool = False  # if set, services that are not sidecars record the migration without running it
 
     @property
     def sql(self) -> str:
@@ -63,12 +66,12 @@ def needs_newer_code(applied: Applied) -> str | None:
 
 
 def needs_downtime(applied: Applied) -> str | None:
-    """The first pending migration with which the code of the applied ones could not work."""
+    """The first pending migration that would break the running code, which has only the applied migrations."""
     return next((each.name for each in pending(applied) if each.compatible_from not in {None, *applied}), None)
 
 
 def applied_in(connection: Connection, schema: str = PUBLIC) -> Applied:
-    """The database's migrations. Creates their table if it is missing."""
+    """Return the applied migrations. Creates the table `chassis_migrations` if it is missing."""
     connection.execute(text(APPLIED_TABLE))
     return {row.name: row.compatible_from for row in connection.execute(text(relocated(APPLIED.text, schema)))}
 

@@ -1,9 +1,9 @@
 """Creates and drops the daily partitions of `outbox` and `inbox` without blocking writers for long.
 
-Adding or dropping a partition needs an ACCESS EXCLUSIVE lock on its table, and all other transactions wait behind a
-request for such a lock. So each day has its own transaction, which waits briefly for the lock and is repeated. While it
-holds the lock, it does not wait for the standby. `DETACH PARTITION CONCURRENTLY` does not work with a default
-partition.
+Adding or dropping a partition needs an ACCESS EXCLUSIVE lock on the parent table, and all other transactions wait
+behind a request for such a lock. So each day has its own transaction, which waits briefly for the lock and is retried.
+The commit does not wait for the standby, so that the lock is released quickly. `DETACH PARTITION CONCURRENTLY` is not
+used, because it does not work with a default partition.
 """
 
 from typing import Any
@@ -20,12 +20,12 @@ DAYS_AHEAD = 8
 TRIES, PAUSE_SECONDS = 5, 0.5
 LOCK_MILLISECONDS = 100  # how long one attempt may block writers
 
-# Wait until no other instance does this, then set the short timeout for the table's lock.
+# Begins `make_day` and `drop_day`: wait until no other instance runs either, then set a short lock timeout.
 BEGIN = f"""
     PERFORM pg_advisory_xact_lock(hashtext('days'));
     PERFORM set_config('synchronous_commit', 'off', true), set_config('lock_timeout', '{LOCK_MILLISECONDS}ms', true);
 """
-# As the first migration creates them. `chassis.schema.versions` replaces `drop_day`.
+# The functions as the first migration creates them. A migration in `chassis.schema.versions` replaces `drop_day`.
 FUNCTIONS = (
     """
 CREATE FUNCTION day_floor(day date) RETURNS uuid LANGUAGE sql IMMUTABLE AS $$
@@ -94,7 +94,8 @@ OLD = text("""
 """)
 MAKE_DAY = text("SELECT make_day(:parent, :day)")
 DROP_DAY = text("SELECT drop_day(:parent, :day)")
-# The default partitions have the rows whose day was missing, and in the inbox those whose id is no UUIDv7.
+# The default partitions hold rows whose daily partition was missing, and inbox rows whose id is not a UUIDv7. These
+# stray rows are deleted in batches.
 FIRST_KEPT = "current_date - CAST(:days AS int)"
 DROP_STRAYS = (
     deletion("outbox_default", f"id < day_floor({FIRST_KEPT}) AND published_at < {FIRST_KEPT}"),
@@ -108,10 +109,11 @@ DROP_STRAYS = (
 async def rotate_days(database: Database, *, outbox: int, inbox: int) -> None:
     """Create the partitions of the next days, and drop those older than the retention, which is given in days.
 
-    A day is dropped as a whole, once all its events were published or handled that long ago, and none is parked.
+    A day is dropped as a whole, once all its events were published or handled longer ago than the retention, and none
+    is dead-lettered.
 
-    Every instance calls this. A step does nothing if another instance was first. If a table is too busy, its day is
-    skipped until the next call.
+    Every instance calls this function. A step does nothing if another instance has done it. If a table is too busy,
+    that day is skipped until the next call.
     """
     ages = {"outbox": outbox, "inbox": inbox}
     await _each_day(database, MISSING, {"days": DAYS_AHEAD}, MAKE_DAY, "made a day")

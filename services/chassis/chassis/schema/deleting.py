@@ -4,13 +4,13 @@ from sqlalchemy import TextClause, text
 
 from chassis.data import Database
 
-BATCH = 2000  # rows
+BATCH = 2000  # rows per transaction
 
 
 def deletion(table: str, condition: str) -> TextClause:
-    """Return a statement that deletes one batch, and returns its size. `condition` has the parameter `days`.
+    """Return a statement that deletes one batch and counts the deleted rows. `condition` may use `:days`.
 
-    The lock makes Postgres check the condition again for a row that has changed meanwhile.
+    `FOR UPDATE` makes Postgres check the condition again for a row that has changed meanwhile.
     """
     return text(f"""
         WITH deleted AS (

@@ -1,6 +1,6 @@
-"""Finds a forgotten migration: the tables and columns that a service's models have, and its database lacks.
+"""Finds *drift* from a forgotten migration: tables and columns that a service's models have and its database lacks.
 
-Only names are compared. What the database has beyond the models is no drift, so older code runs on a newer schema.
+Only names are compared. Extra tables and columns in the database are not drift, so older code runs on a newer schema.
 """
 
 import importlib
@@ -15,7 +15,7 @@ from chassis.data.driver.internals import is_temporary
 from chassis.data.orm import other_bases
 from chassis.data.orm.registries import registry_of
 
-# Each table and view by its qualified name, and by its plain one if the search path finds it.
+# Lists the columns of each table and view, under the qualified name, and also the plain name if on the search path.
 CATALOG = text("""
     SELECT name, ARRAY(SELECT CAST(attname AS text) FROM pg_attribute WHERE attrelid = pg_class.oid)
     FROM pg_class JOIN pg_namespace ON pg_namespace.oid = relnamespace, unnest(ARRAY[
@@ -28,20 +28,20 @@ Catalog = Mapping[str, Sequence[str]]
 
 
 def is_enforced(service: str) -> bool:
-    """Whether drift is an error. A service opts in, because one with an unused model works despite drift."""
+    """Whether drift is an error. This is opt-in, because drift in an unused model does no harm."""
     return bool(_setting(service))
 
 
 def _setting(service: str) -> object:
-    """Return `CHECK_MODELS`: `True` checks the chassis' `Base`; "all" adds other bases, maybe of another database."""
+    """Return the service's `CHECK_MODELS`: `True` checks models of the chassis' `Base`, and "all" those of any base."""
     return getattr(importlib.import_module(f"{service}.migrations"), "CHECK_MODELS", False)
 
 
 def import_models(service: str) -> None:
-    """Import the service's models if drift is enforced. If that fails, the service's own startup does the check."""
+    """Import the service's models if drift is enforced. Errors are ignored: the service checks again at startup."""
     if not is_enforced(service):
         return
-    with suppress(Exception, SystemExit), redirect_stdout(sys.stderr):  # a job's output is its result
+    with suppress(Exception, SystemExit), redirect_stdout(sys.stderr):  # stdout is reserved for the job's result
         importlib.import_module(f"{service}.models")
 
 
@@ -63,7 +63,8 @@ def find(service: str, catalog: Catalog, exempt_sql: str = "") -> str | None:
 
 def _missing(service: str, catalog: Catalog) -> Iterator[tuple[Table, str | None]]:
     registry = registry_of(importlib.import_module(service).__path__[0])
-    # A library may declare tables that this service does not use, as the chassis does with `timers`.
+    # Report a missing table only if the service declares it, or if it references a table that the service declares. A
+    # library may declare tables that this service does not use.
     own = {each.local_table for each in registry.mappers if each.class_.__module__.partition(".")[0] == service}
     others = {} if _setting(service) is True else other_bases.tables(service)
     own_names = {table.fullname for table in own if isinstance(table, Table)} | others.keys()

@@ -1,7 +1,8 @@
 """Converts a database of the first released format to the schema that migration 0001 creates today.
 
 Such a database has no table `applied_migrations`, and its migrations have since been squashed into 0001. Only the
-chassis' tables differ. A service names the last of those migrations in its package: `migrations.FIRST_FORMAT = "0003"`.
+chassis' tables differ. A service declares the last revision before the squash, as in
+`migrations.FIRST_FORMAT = "0003"`.
 """
 
 import importlib
@@ -13,7 +14,7 @@ from chassis.data.cluster import TIMELINE
 from chassis.schema.days import FUNCTIONS
 from chassis.schema.tables import PARTITIONS
 
-# Effects are performed in the order of `seq`. In the first format that was the order of their ids.
+# Effects (durable jobs) now run in the order of `seq`. The first format ran them by id, so `seq` is filled in id order.
 STATEMENTS = f"""
 ALTER TABLE effects ADD COLUMN seq bigint;
 UPDATE effects SET seq = numbered.seq
@@ -52,7 +53,7 @@ DROP FUNCTION day_floor(date), make_days(date, integer), drop_days(text, date);
 
 
 def last_migration(service: str) -> tuple[str, ...]:
-    """Return the revision that the service's databases of the first format have, if it declares one."""
+    """Return the service's `FIRST_FORMAT` revision as a tuple like Alembic's heads; empty if none is declared."""
     revision = getattr(importlib.import_module(f"{service}.migrations"), "FIRST_FORMAT", None)
     return (revision,) if revision else ()
 

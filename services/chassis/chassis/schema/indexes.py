@@ -21,7 +21,7 @@ REMOVE = re.compile(r"\b(?:DROP|RENAME|USING INDEX)\b", re.IGNORECASE)
 WHOLE = re.compile(r"DROP TABLE|ALTER TABLE .* RENAME TO", re.IGNORECASE)
 COLUMN = re.compile(r'\b(?:DROP|RENAME) (?!NOT NULL)(?:COLUMN )?(?:IF EXISTS )?"?(\w+)', re.IGNORECASE)
 
-# A migration that this code does not have may have dropped an index on purpose.
+# Reports nothing if the database has migrations that this code does not know: those may drop an index on purpose.
 MISSING = text("""
     SELECT name FROM unnest(CAST(:names AS text[])) AS name
     WHERE NOT EXISTS (SELECT FROM pg_index WHERE indexrelid = to_regclass(name) AND indisvalid)
@@ -32,7 +32,7 @@ MISSING = text("""
 
 @dataclass(frozen=True)
 class Index:
-    """An index of a migration. `statement` recreates it. `words` follow the table's name, and include its columns."""
+    """An index that a migration creates with `statement`. `words` are the words after the table name: its columns."""
 
     name: str
     table: str
@@ -72,7 +72,7 @@ def _words(sql: str) -> frozenset[str]:
 
 
 class Indexes(Looping):
-    """Exports for each index of the service's migrations whether it is missing."""
+    """Exports a gauge for each index that the service's migrations create: 1 while the index is missing."""
 
     interval_seconds = 10.0
 
@@ -87,7 +87,7 @@ class Indexes(Looping):
         self._database = shared.get(Database)
 
     async def open(self) -> None:
-        """Read the migrations. If one of them needs a database to run, no index is compared."""
+        """Read the migrations. If a migration cannot be rendered without a database, no index is compared."""
         try:
             sql, self._revision = rendered(self._service)
         except Exception as error:  # noqa: BLE001  a migration is the service's own code, and may raise anything

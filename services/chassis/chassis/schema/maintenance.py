@@ -19,7 +19,7 @@ from chassis.telemetry import get_logger
 SAMPLE_SECONDS = 2.0
 MAINTENANCE_SECONDS = 3600.0
 
-# `OFFSET 0` prevents a join, whose plan from when nothing was blocked would take quadratic time.
+# `OFFSET 0` prevents a join. A join that was planned while `outbox_blocked` was empty would later take quadratic time.
 SAMPLE = text("""
     WITH subjects AS (SELECT count(*) AS events, bool_and(state <> 'dead') AS retried FROM parked GROUP BY subject)
     SELECT (SELECT count(*) FROM outbox WHERE published_at IS NULL) AS outbox_pending,
@@ -38,8 +38,9 @@ SAMPLE = text("""
 """)
 SAMPLE_DRAINED = text(SAMPLE.text.replace("published_at IS NULL", "false"))
 # If a process freezes between two messages of a statement (the driver flushes after "parse"), its session counts as
-# active. idle_in_transaction_session_timeout does not end it, and its locks stay. So other instances end it.
-# The oldest snapshot is read here, because `SAMPLE` is skipped while nothing writes.
+# active. idle_in_transaction_session_timeout does not end such a session, and the locks stay. So other instances end
+# the session.
+# This statement also reads the oldest snapshot, because `SAMPLE` is skipped while the database has no writes.
 END_FROZEN = text(f"""
     SELECT count(pg_terminate_backend(pid)), ({OLDEST_XMIN}) FROM pg_stat_activity
     WHERE usename = current_user AND datname = current_database() AND state = 'active' AND wait_event = 'ClientRead'
@@ -50,8 +51,8 @@ OLD_ID = f"CAST(rpad(lpad(to_hex(CAST(extract(epoch FROM {OLD}) * 1000 AS bigint
 DROP_KEYS = deletion("idempotency", f"created_at < {OLD}")
 DROP_SUSPECTS = deletion("suspects", f"tried_at < {OLD}")
 DROP_MEMBERS = deletion("members", f"expires_at < {OLD}")
-# `done_at` has no index. But an effect's UUIDv7 is older than its end, so the primary key finds the candidates.
-# The effects of parked rows are kept, because a replay needs them.
+# `done_at` has no index, so the primary key finds the candidates: the UUIDv7 of an effect (a durable job) is always
+# older than its `done_at`. Dead-lettered (parked) effects are kept, because a replay needs them.
 DROP_EFFECTS = deletion(
     "effects",
     f"id < {OLD_ID} AND done_at < {OLD} AND NOT EXISTS (SELECT FROM parked WHERE parked.id = effects.id)",
@@ -62,14 +63,18 @@ DROPPED_AFTER_DAYS = {DROP_KEYS: 7, DROP_SUSPECTS: 1, DROP_MEMBERS: 1, DROP_EFFE
 class DrainedOutbox:
     """A flag in a sidecar's `Database.shared`: all events are published, so the outbox need not be polled.
 
-    `Database.poll` cannot spare a sidecar these reads, because its application keeps writing.
+    Other services skip polls while their database has no writes. A sidecar needs this flag instead, because it shares
+    the database with an application that keeps writing.
     """
 
 
 class Maintenance(Looping):
-    """Samples metrics and deletes old data. `backlog_seconds` is the oldest unblocked, unpublished event's age."""
+    """Samples metrics and deletes old data.
 
-    unreachable_seconds = 7.0  # longer than a planned switchover (2 s) with a sample before and after it
+    `backlog_seconds` is the age of the oldest unpublished event, ignoring events that a broker's rejection holds up.
+    """
+
+    unreachable_seconds = 7.0  # exceeds a planned switchover (2 s) plus the sampling intervals before and after
     frozen_seconds = 7.0  # a running process never takes this long between the messages "parse" and "execute"
 
     def __init__(self, retention_days: int = OUTBOX_RETENTION_DAYS) -> None:
@@ -77,7 +82,8 @@ class Maintenance(Looping):
         self._responded_at = -math.inf
         self._snapshot_age = SnapshotAge()
         self.backlog_seconds = 0.0
-        # Returns the number of events that have yet to reach the outbox, and the age of the oldest in seconds.
+        # A sidecar sets this callback. It returns the number of events that have yet to reach the outbox, and the age
+        # of the oldest in seconds.
         self.before_outbox: Callable[[], Awaitable[tuple[int, float]]] | None = None
         self.loops = [
             Loop("sample", self._sample, SAMPLE_SECONDS),
@@ -92,8 +98,8 @@ class Maintenance(Looping):
     def reachable(self) -> bool:
         """Whether the database has responded recently.
 
-        A service does not become unready at once, because all instances would do so at the same time. Then the edge
-        would reject commands that can wait for a failover.
+        A short outage is tolerated, because otherwise all instances would become unready at the same time, and the edge
+        (the reverse proxy) would reject requests that can wait for a failover.
         """
         return time.monotonic() - self._responded_at < self.unreachable_seconds
 

@@ -1,4 +1,7 @@
-"""Metrics of what the chassis' tables contain."""
+"""Metrics of what the chassis' tables contain.
+
+A *subject* is the id of the aggregate that an event is about. An *effect* is a durable job for an external call.
+"""
 
 import math
 
@@ -18,7 +21,7 @@ CONNECTION_LIMIT = Gauge(
     "database_connection_limit",
     "Connections that all instances together may open: the least of the role's, the database's and the server's limit.",
 )
-CONNECTION_LIMIT.set(math.nan)  # until the database has responded, because 0 is a valid limit
+CONNECTION_LIMIT.set(math.nan)  # NaN means not read yet; the default of 0 would look like a real limit
 SNAPSHOT_AGE = Gauge(
     "database_snapshot_age_seconds",
     "How long this instance has seen one snapshot, on the primary or a standby, stay 100 or more transactions behind.",

@@ -1,10 +1,11 @@
 """Migrations: a job for each service, run as the schema's owner before a new release starts, while the old one runs.
 
 Each migration declares the oldest code that works with it, by that code's last migration: `compatible_from = "0003"`. A
-migration that only adds something (*expand*) names an old one. Then releases can be rolled out instance by instance,
-and rolled back. A migration that removes something (*contract*) declares nothing: only code that has it works with it.
-The table `applied_migrations` holds these declarations for older code, which lacks the migration's file.
-The same job applies the chassis' own migrations (`chassis.schema.chassis_migrations`).
+migration that only adds something (*expand*) names an earlier migration. Then releases can be rolled out instance by
+instance, and rolled back. A migration that removes something (*contract*) declares nothing: the resulting schema works
+only with code that includes this migration. The table `applied_migrations` holds these declarations for older code,
+which lacks the migration's file. The same job applies the chassis' own migrations
+(`chassis.schema.chassis_migrations`).
 """
 
 import asyncio
@@ -38,8 +39,8 @@ from chassis.telemetry import get_logger
 
 LOCK_NOT_AVAILABLE = "55P03"
 UNDEFINED_TABLE = "42P01"
-CHECK_SECONDS = 15.0  # for one check of the schema: a frozen server keeps its connections, and never responds
-LOCK_TIMEOUT = "1s"  # short, because other transactions wait behind a migration's lock request; it is retried
+CHECK_SECONDS = 15.0  # the timeout of a schema check; a frozen server keeps connections open, and never responds
+LOCK_TIMEOUT = "1s"  # short, because other transactions wait behind a migration's lock request; a timeout is retried
 SIDECAR_ADVICE = "If it belongs to another application, use quicksand new-sidecar"
 APPLIED_TABLE = """
     CREATE TABLE IF NOT EXISTS applied_migrations (
@@ -49,7 +50,7 @@ APPLIED_TABLE = """
         applied_at timestamptz NOT NULL DEFAULT now()
     )
 """
-# Qualified, because the search path silently skips a schema that the user may not use.
+# The table name is qualified, because the search path silently skips a schema that the user may not use.
 APPLIED = text("SELECT revision, compatible_from FROM public.applied_migrations ORDER BY position")
 RECORD = text("""
     INSERT INTO applied_migrations (revision, compatible_from) VALUES (:revision, :compatible_from)
@@ -65,8 +66,8 @@ TABLES = text("""
       AND NOT EXISTS (SELECT FROM pg_depend WHERE objid = pg_class.oid AND deptype = 'e')  -- an extension's own
     ORDER BY relname
 """)
-# Detects a truncated dump. A dump creates all keys after all data, and grants privileges last. `suspects` is the last
-# of the tables that every service has.
+# Detects a truncated dump. A dump creates all keys after all data, and grants privileges last. So check the key and
+# privileges of `suspects`, which is dumped last of the tables that every service has.
 IS_TRUNCATED = text("""
     SELECT NOT EXISTS (SELECT FROM pg_index WHERE indrelid = pg_class.oid AND indisprimary)
         OR (relacl IS NULL AND EXISTS (SELECT FROM pg_default_acl WHERE defaclobjtype = 'r'))
@@ -104,14 +105,14 @@ class NoExtensionError(NotYetError):
 
 
 class UnreadableError(NotYetError):
-    """The service's user cannot read which migrations the database has. Usually it lacks a privilege."""
+    """The service's user cannot read which migrations the database has. Usually a privilege is missing."""
 
     dependency = "database"
 
 
 def _scripts(service: str) -> ScriptDirectory:
     folder = Path(import_module(f"{service}.migrations").__path__[0])
-    # Loaded here, because Alembic keeps only one file of each revision.
+    # Load the files here to detect duplicate revisions, because Alembic would keep only one of the duplicates.
     files = [_load(file) for file in sorted(folder.glob("[!.]*.py")) if file.stem != "__init__"]
     if problem := branches.duplicate(files):
         raise NotMigratedError(problem)
@@ -140,7 +141,7 @@ def as_sql(scripts: Iterable[Script]) -> str:
         dialect_opts={"paramstyle": "named"},  # the default would double every %
         opts={"as_sql": True, "output_buffer": sql},
     )
-    with Operations.context(context), redirect_stdout(sys.stderr):  # a job's output is its result
+    with Operations.context(context), redirect_stdout(sys.stderr):  # stdout is reserved for the job's result
         for script in scripts:
             script.module.upgrade()
     return sql.getvalue()
@@ -149,9 +150,9 @@ def as_sql(scripts: Iterable[Script]) -> str:
 def migrate(service: str, *, while_serving: bool = False, wait_seconds: float = 0) -> None:
     """Apply the service's missing migrations. Raises `NotMigratedError` if the schema is too new for this code.
 
-    With `while_serving`, if the running code could not work with a migration, only that migration's name is printed.
-    `NoDatabaseError` and `NoExtensionError` are retried for `wait_seconds`, because a database that is being created
-    has no roles or extensions at first.
+    `while_serving` says that the old release is still running. If a migration would break that release, nothing is
+    applied, and the migration's name is printed. `NoDatabaseError` and `NoExtensionError` are retried for
+    `wait_seconds`, because a database that is being created has no roles or extensions at first.
     """
     for attempt in Retrying(
         retry=retry_if_exception_type((NoDatabaseError, NoExtensionError)),
@@ -186,9 +187,11 @@ def database_of(service: str) -> str:
 
 
 def upgrade(service: str, database: Database, *, while_serving: bool = False, check_models: bool = False) -> str | None:
-    """Apply the service's migrations to this database, and close it. Returns the one that `while_serving` forbids.
+    """Apply the service's migrations, and close the database.
 
-    With `check_models`, drift that would keep the service from starting raises `NotMigratedError`, and changes nothing.
+    With `while_serving`, if a migration would break the running release, applies nothing and returns that migration.
+    With `check_models`, raises `NotMigratedError` and changes nothing if drift (models that need a missing table or
+    column) would keep the service from starting.
     """
     if check_models:
         drift.import_models(service)
@@ -225,6 +228,8 @@ async def _upgrade(database: Database, work: Callable[[Any], str | None]) -> str
 
 
 def _migrate_checked(connection: Any, service: str, *, while_serving: bool) -> str | None:
+    """Like `_migrate_in`, but raise `NotMigratedError` if the models do not match the migrated schema."""
+
     def compare() -> str | None:
         applied, catalog = (
             dict(connection.execute(each).all()) for each in (of_service(APPLIED, service), drift.CATALOG)
@@ -232,7 +237,8 @@ def _migrate_checked(connection: Any, service: str, *, while_serving: bool) -> s
         return find_drift(service, applied, catalog)
 
     incompatible = _migrate_in(connection, service, while_serving=while_serving)
-    if (problem := compare()) and incompatible:  # a dry run, so that no instance is stopped for code that cannot start
+    # Try the postponed migrations and roll back, so that the old release is not stopped for new code that cannot start.
+    if (problem := compare()) and incompatible:
         with connection.begin_nested() as savepoint:
             _migrate_in(connection, service, while_serving=False)
             problem = compare()
@@ -252,7 +258,7 @@ def _migrate_in(connection: Any, service: str, *, while_serving: bool) -> str | 
 
 
 def _require_own_schema(service: str, role: str, current: str | None) -> None:
-    """Raise unless the sidecar's schema is first in the search path, or it would use the application's tables."""
+    """Raise unless the sidecar's schema is first in the search path, ahead of the application's tables."""
     if current != schema_of(service):
         raise UnreadableError(
             f"schema {schema_of(service)} is missing, or not first in the search_path of {role}: {_sql_advice(service)}"
@@ -265,7 +271,7 @@ def _sql_advice(service: str) -> str:
 
 def _apply_missing(connection: Any, service: str, *, while_serving: bool) -> str | None:
     schema = schema_of(service)
-    # Two migration jobs at once: the second waits, then finds nothing to do.
+    # If two migration jobs run at once, the second waits here, and then finds nothing to do.
     connection.execute(text("SELECT pg_advisory_xact_lock(hashtext('migrations'))"))
     connection.execute(text(f"SET LOCAL lock_timeout = '{LOCK_TIMEOUT}'"))
     _reject_truncated(service, connection)
@@ -301,17 +307,17 @@ def _apply_missing(connection: Any, service: str, *, while_serving: bool) -> str
 
 
 def _incompatible(code: dict[str, str], applied: set[str]) -> str | None:
-    """The first missing migration with which the code of the applied ones could not work."""
+    """The first missing migration that would break the running code, which has only the applied migrations."""
     return next((each for each, oldest in code.items() if each not in applied and oldest not in applied), None)
 
 
 def revisions(service: str) -> dict[str, str]:
-    """Return the code's migrations in order, each with the oldest compatible one."""
+    """Map each of the code's revisions, in order, to its `compatible_from`."""
     return _revisions(_scripts(service))
 
 
 def _revisions(scripts: ScriptDirectory) -> dict[str, str]:
-    if len(heads := sorted(scripts.get_heads())) > 1:  # after a merge
+    if len(heads := sorted(scripts.get_heads())) > 1:  # a git merge can leave several heads
         raise NotMigratedError(
             f"the migrations {' and '.join(heads)} end two branches: in the first file of the branch that your"
             " databases do not have yet, set `down_revision` to the last migration of the other"
@@ -335,16 +341,17 @@ def find_drift(service: str, applied: Collection[str], catalog: drift.Catalog) -
     code = {each.revision: each for each in _scripts(service).walk_revisions()}
     if all(each in code for each in applied):
         return problem
-    # A newer migration may have dropped what the code's own have created. Then its `compatible_from` decides.
+    # The database is newer than this code, and a newer migration may have dropped something on purpose. So ignore the
+    # names that this code's own migrations mention: for those, `compatible_from` decides whether the code can run.
     try:
         own_sql = as_sql(reversed(code.values()))
-    except Exception:  # noqa: BLE001  a migration needs a database
+    except Exception:  # noqa: BLE001  a migration cannot be rendered without a database
         return None
     return drift.find(service, catalog, own_sql)
 
 
 def check_drift(service: str, applied: Collection[str], files: branches.Files, catalog: drift.Catalog) -> list[str]:
-    """Returns warnings about a migrated database. Raises `NotMigratedError` for drift, if the service has opted in."""
+    """Return warnings about a migrated database. Drift raises `NotMigratedError` if the service sets `CHECK_MODELS`."""
     warnings = branches.edited(_scripts(service).walk_revisions(), files)
     if problem := find_drift(service, applied, catalog):
         if drift.is_enforced(service):
@@ -398,8 +405,8 @@ def _reject_newer_chassis(service: str, applied: chassis_migrations.Applied) -> 
 async def check_migrated(database: Database, service: str) -> None:
     """Raise `NotMigratedError` unless the database has the code's schema, or a newer compatible one.
 
-    It is a `MigrationPendingError` if a migration would help. Tries once, then raises `NoDatabaseError` or
-    `UnreadableError`.
+    The error is a `MigrationPendingError` if a migration would help. If the schema cannot be read at the first try,
+    raises `NoDatabaseError` or `UnreadableError`.
     """
     try:
         async with asyncio.timeout(CHECK_SECONDS):
@@ -427,7 +434,7 @@ async def check_migrated(database: Database, service: str) -> None:
 def waits_for(service: str, applied: list[tuple[str, str]], of_chassis: chassis_migrations.Applied) -> str | None:
     """Return the last pending migration of the service, or else of the chassis, or `None`.
 
-    Raises `NotMigratedError` if an applied one needs newer code.
+    Raises `NotMigratedError` if an applied migration needs newer code.
     """
     _reject_newer_chassis(service, of_chassis)
     wanted = list(revisions(service))[-1]
@@ -439,6 +446,7 @@ def waits_for(service: str, applied: list[tuple[str, str]], of_chassis: chassis_
 
 
 async def _applied(database: Database, service: str, statement: TextClause) -> list[tuple[str, Any]]:
+    """Return the rows of a two-column query, or no rows if the queried table does not exist."""
     async with database.query("primary") as session:
         try:
             return [(row[0], row[1]) for row in await session.execute(of_service(statement, service))]

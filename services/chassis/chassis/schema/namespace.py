@@ -1,4 +1,4 @@
-"""The Postgres schema of a service's tables: `public`, or a dedicated one in an application's database."""
+"""The Postgres schema of a service's tables: `public`, or a sidecar's own schema in an application's database."""
 
 import importlib
 import re
@@ -13,20 +13,20 @@ NAMES_PUBLIC = re.compile(r"(?<=search_path = )public\b|(?<=FROM )public(?=\.)|(
 def is_sidecar(service: str) -> bool:
     try:
         return getattr(importlib.import_module(f"{service}.migrations"), "SIDECAR", False) is True
-    except ModuleNotFoundError:  # reading the migrations reports that
+    except ModuleNotFoundError:  # the code that loads the migrations reports this error
         return False
 
 
 def sidecar_schema(service: str) -> str:
-    """Return a sidecar's schema. Without the suffix it could match a role's name, and enter its search path."""
+    """Return a sidecar's schema. The suffix avoids a role's name, which Postgres puts on that role's search path."""
     return f"{service}_sidecar"
 
 
 def sidecar_role(service: str, owner: str, kind: str) -> str:
-    """The name of a sidecar's `verifier` or `emitter` role, given the role that migrates.
+    """The name of a sidecar's `verifier` or `emitter` role. `owner` is the role that runs the migrations.
 
-    Roles belong to the whole server, so a second environment needs its own: beside `library_staging_owner`, they are
-    `library_staging_verifier` and `library_staging_emitter`.
+    Roles belong to the whole server, so each environment needs separate roles. For the owner `library_staging_owner`,
+    the names are `library_staging_verifier` and `library_staging_emitter`.
     """
     environment = re.fullmatch(rf"{service}(_\w+)_owner", owner)
     return f"{service}{environment[1] if environment else ''}_{kind}"
@@ -37,12 +37,12 @@ def schema_of(service: str) -> str:
 
 
 def application_tables(service: str) -> Mapping[str, str]:
-    """The privileges that a sidecar's handlers need, by qualified table."""
+    """The privileges that a sidecar's handlers need on the application's tables, keyed by qualified table name."""
     return getattr(importlib.import_module(f"{service}.migrations"), "APPLICATION_TABLES", {})
 
 
 def application_reads(service: str) -> bool:
-    """Whether the application's role may read the sidecar's schema, as its `pg_dump` must."""
+    """Whether the application's role may read the sidecar's schema, which the application's `pg_dump` requires."""
     return bool(getattr(importlib.import_module(f"{service}.migrations"), "APPLICATION_READS", True))
 
 

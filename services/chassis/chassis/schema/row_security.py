@@ -1,4 +1,4 @@
-"""A connection on which erasures and rebuilds reach the rows of all tenants."""
+"""Lets erasures of personal data and table rebuilds reach the rows of all tenants, despite row-level security."""
 
 from collections.abc import AsyncIterator, Sequence
 from contextlib import asynccontextmanager
@@ -13,9 +13,10 @@ __all__ = ["CONDITION", "HIDDEN", "SETTING", "HiddenRowsError", "all_rows"]
 
 @asynccontextmanager
 async def all_rows(transaction: Transaction, tables: Sequence[str], *commands: str) -> AsyncIterator[AsyncConnection]:
-    """Yield the transaction's connection, on which these SQL commands reach every row of the (quoted) tables.
+    """Yield the transaction's connection, on which `commands`, such as SELECT, reach every row of the (quoted) tables.
 
-    The session's loader criteria do not apply to it. Raises `HiddenRowsError`. After another error, roll back.
+    The ORM session's loader criteria do not apply to the connection. Raises `HiddenRowsError` if a policy still hides
+    rows. If the block raises, the caller must roll back, because the setting that lifts the tenant filter stays on.
     """
     await transaction.session.flush()
     connection = await transaction.session.connection()

@@ -1,11 +1,12 @@
-"""A sidecar's baseline: the chassis' tables in a dedicated schema, and the function that the application calls.
+"""A sidecar's first schema: the chassis' tables in a dedicated schema, and the function that the application calls.
 
-`emit_event` writes to `chassis_intake`, and not to the outbox, whose daily partitions and migrations need exclusive
-locks. The application's transactions lock only that table and `chassis_event_types`: no migration may alter those two.
+The application calls `emit_event`, which writes to `chassis_intake`, and not to the outbox, whose daily partitions and
+migrations need exclusive locks. The application's transactions lock only `chassis_intake` and `chassis_event_types`, so
+no migration may alter those two tables.
 
-The function takes no lock on the subject, which could deadlock, or fail under REPEATABLE READ. Instead a deferred
-trigger numbers the events during the commit. A transaction that has waited for another one, or has seen its changes,
-therefore gets higher positions, and no snapshot shows its events without the other one's.
+`emit_event` takes no lock on the event's subject (the entity's id), because a lock could deadlock, or fail under
+REPEATABLE READ. Instead a deferred trigger numbers the events during the commit. If transaction B has waited for
+transaction A, or has seen A's changes, B's events get higher positions, and no snapshot shows B's events without A's.
 """
 
 import importlib
@@ -19,7 +20,8 @@ from chassis.schema.tables import create_in
 MAX_PAYLOAD_BYTES = 2**20
 MAX_KEY_LENGTH = 1000
 
-# The caller controls neither names nor casts: `pg_temp` comes last, and no parameter is polymorphic.
+# These functions run with the owner's privileges, so a caller must not be able to substitute objects or casts:
+# `pg_temp` comes last, and no parameter is polymorphic.
 DEFINER = "LANGUAGE plpgsql SECURITY DEFINER SET search_path = pg_catalog, pg_temp"
 FUNCTIONS = "emit_event(text, text, jsonb), emit_event(text, bigint, jsonb), emit_event(text, uuid, jsonb)"
 STATEMENTS = (
@@ -80,7 +82,8 @@ STATEMENTS = (
         """
         for kind in ("bigint", "uuid")
     ),
-    # By `ctid`: under SERIALIZABLE, a scan of the table or its index would conflict with every other emitter.
+    # The row is addressed by `ctid`, because under SERIALIZABLE, a scan of the table or its index would conflict with
+    # every other emitter.
     f"""
     CREATE FUNCTION chassis_position_at_commit() RETURNS trigger {DEFINER}
         SET enable_seqscan = off SET enable_tidscan = on AS $$
@@ -114,6 +117,6 @@ def create_sidecar_tables(service: str) -> None:
 
 
 def declare_types(connection: Connection, service: str) -> None:
-    """Let `emit_event` accept the contract's types. None is removed, or a rollback would break the application."""
+    """Let `emit_event` accept the contract's types. Old types stay, so that the application can be rolled back."""
     contract = importlib.import_module(f"{service}.events").CONTRACT
     connection.execute(DECLARE_TYPES, {"types": [event.type for event in contract.publishes]})

@@ -1,6 +1,7 @@
 """The SQL that gives a sidecar's roles their schema and privileges, in a deployment and in tests.
 
-It revokes nothing that the application had before it joined, and changes the owner of nothing.
+The SQL revokes none of the application's existing privileges, and changes no object's owner. Three roles are involved:
+`owner` runs the migrations, `app` is the running sidecar, and `emitter` lets the existing application emit events.
 """
 
 import re
@@ -10,7 +11,7 @@ from chassis.schema.namespace import application_tables, sidecar_schema
 
 RIGHTS = {"TABLES": "SELECT, INSERT, UPDATE, DELETE", "SEQUENCES": "USAGE", "FUNCTIONS": "EXECUTE"}
 TABLE = re.compile(r'(\w+|"[\w -]+")\.(\w+|"[\w -]+")')
-# A `serial` column needs this for an INSERT.
+# Grants the use of a table's sequences, which an INSERT into a `serial` column needs.
 SEQUENCES = """DO $$ DECLARE name text; BEGIN
     FOR name IN SELECT CAST(objid AS regclass) FROM pg_depend JOIN pg_sequence ON seqrelid = objid
                 WHERE refobjid = CAST('{table}' AS regclass) AND deptype = 'a'
@@ -19,7 +20,7 @@ END $$;"""
 
 
 def needed(service: str) -> Iterator[tuple[str, str]]:
-    """Yield each pair of an application's table and a privilege. Raises `SystemExit` for a malformed declaration."""
+    """Yield each (table, privilege) in the sidecar's `APPLICATION_TABLES`. Raises `SystemExit` if one is malformed."""
     for table, privileges in application_tables(service).items():
         listed = str(privileges).upper().replace(",", " ").split()
         if not TABLE.fullmatch(table) or not {*listed} <= {*RIGHTS["TABLES"].split(", ")}:
@@ -31,7 +32,7 @@ def needed(service: str) -> Iterator[tuple[str, str]]:
 
 
 def statements(service: str, owner: str, app: str, emitter: str) -> Iterator[str]:
-    """Yield SQL that creates the schema, and grants what the handlers need. The roles' names are quoted."""
+    """Yield SQL that creates the schema, and grants what the handlers need. Pass the role names already quoted."""
     schema = sidecar_schema(service)
     yield f"CREATE SCHEMA IF NOT EXISTS {schema} AUTHORIZATION {owner};"
     yield f"GRANT USAGE ON SCHEMA {schema} TO {app}, {emitter};"
@@ -48,7 +49,7 @@ def statements(service: str, owner: str, app: str, emitter: str) -> Iterator[str
 
 
 def reading(service: str, owner: str, reader: str, *, allowed: bool = True) -> Iterator[str]:
-    """Yield SQL that grants or revokes what `pg_dump` needs, also for future tables. The roles' names are quoted."""
+    """Yield SQL that grants or revokes what `pg_dump` needs, also for future tables. Pass role names already quoted."""
     schema = sidecar_schema(service)
     verb, grantee = ("GRANT", f"TO {reader}") if allowed else ("REVOKE", f"FROM {reader}")
     yield f"{verb} USAGE ON SCHEMA {schema} {grantee};"

@@ -1,15 +1,16 @@
 """Measures how long one snapshot has kept Postgres from removing dead row versions.
 
-A role without `pg_read_all_stats` cannot see when another role's transaction began, but it sees every `xmin`. So the
-time is counted here, while the oldest `xmin` stays the same.
+A role without `pg_read_all_stats` cannot see when another role's transaction began, but it sees every `xmin`. So this
+module measures for how long the oldest `xmin` stays the same.
 """
 
 import time
 from collections.abc import Callable
 
-MIN_TRANSACTIONS = 100  # on an idle database the oldest xmin stays the same without doing harm
-# This statement's own xmin covers writers in other databases, and prepared transactions. A standby reports its xmin to
-# its slot, or else to its WAL sender, which has no database. Postgres ignores the xmin of a VACUUM.
+MIN_TRANSACTIONS = 100  # younger xmins are ignored, because on an idle database an xmin stays the same harmlessly
+# Selects the oldest xmin that holds back cleanup in this database. Writers in other databases, and prepared
+# transactions, are covered because they hold back this statement's own xmin. A standby's xmin is in its replication
+# slot, or else in its WAL sender, whose `datname` is NULL. VACUUM sessions are skipped, as Postgres ignores their xmin.
 OLDEST_XMIN = f"""
     SELECT CAST(held AS text) FROM (
         SELECT backend_xmin AS held FROM pg_stat_activity

@@ -1,8 +1,8 @@
 """The chassis' tables, as each service's first migration creates them. `chassis.schema.versions` has later changes.
 
-`outbox` and `inbox` are range-partitioned by their UUIDv7 ids, with one partition per day. A redelivered event finds
-its row in the same partition, and old days are dropped instead of deleted row by row. A service's role may not create
-tables, so partitions are created and dropped by functions that run as the schema's owner.
+`outbox` and `inbox` are range-partitioned by their UUIDv7 ids, with one partition per day. So a redelivered event maps
+to the same partition as its first delivery, and old days are dropped instead of deleted row by row. A service's role
+may not create tables, so partitions are created and dropped by functions that run as the schema's owner.
 """
 
 from alembic import op
@@ -12,11 +12,12 @@ from chassis.schema.days import DAYS_AHEAD
 from chassis.schema.days import FUNCTIONS as DAY_FUNCTIONS
 from chassis.schema.namespace import PUBLIC, relocated
 
-PARTITIONS = 4  # at first; quicksand partitions changes their number
-# The minimum retention, from publishing and from handling. The function `drop_day` has the same numbers.
+PARTITIONS = 4  # the initial number of queue partitions (not the daily ones); `quicksand partitions` changes it
+# The minimum retention, counted from an event's publishing (outbox) or handling (inbox). The SQL function `drop_day`
+# has the same numbers.
 OUTBOX_RETENTION_DAYS = 7
-INBOX_RETENTION_DAYS = 30  # not less than the outbox's, because republished events must find their inbox rows
-MAX_RETENTION_DAYS = 90  # each day is a partition, which a lookup by subject locks and reads
+INBOX_RETENTION_DAYS = 30  # at least the outbox's retention, because republished events must find their inbox rows
+MAX_RETENTION_DAYS = 90  # limited, because a lookup by aggregate id locks and reads every day's partition
 
 DAYS = f"unnest(ARRAY['outbox', 'inbox']) AS parent, generate_series(-1, {DAYS_AHEAD - 1}) AS n"
 

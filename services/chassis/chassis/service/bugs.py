@@ -23,8 +23,8 @@ WRONG_SQL = "SELECT gen_random_uuid() = CAST('' AS text)"  # 42883: there is no 
 class Bug(BaseModel):
     """A bug to inject: its kind, the events that it affects, and its duration.
 
-    `type`, `one_in` and `subject` each narrow the events. `one_in` chooses the same subjects in every process. With
-    `first`, the first event that matches decides the `subject`.
+    `type`, `subject` (an aggregate's id) and `one_in` each narrow the events. `one_in=N` hits one subject in N, the
+    same ones in every process. With `first`, the bug hits only the subject of the first event that matches.
     """
 
     model_config = ConfigDict(frozen=True, extra="forbid")
@@ -39,7 +39,7 @@ class Bug(BaseModel):
     def matches(self, envelope: Envelope) -> bool:
         if self.type not in (None, envelope.type) or self.subject not in (None, envelope.subject):
             return False
-        # A separate hash: the id's bits, or the hash that chooses partitions, could put all victims into one partition.
+        # Hash the id anew: choosing by its bits, or by the partitioning hash, could put all victims in one partition.
         return int.from_bytes(hashlib.blake2b(envelope.subject.bytes, digest_size=8).digest()) % self.one_in == 0
 
 
@@ -52,15 +52,15 @@ class Oversized(Event, type="bug.oversized.v1"):
 
 
 class Bugs:
-    """Wraps a consumer's handlers, and runs the current bug before them. `victims` are the subjects that it has hit."""
+    """Wraps a consumer's handlers, and runs the current bug before them. `victims` are the subjects hit so far."""
 
     def __init__(self, consumer: Consumer) -> None:
         self.victims: set[UUID] = set()
         self._bug: Bug | None = None
         self._expiry: asyncio.TimerHandle | None = None
-        self._deadline = 0.0  # the timer cannot run while handlers compute
+        self._deadline = 0.0  # checked besides `_expiry`, which cannot fire while a handler blocks the event loop
         self._consumer, self._handler = consumer, consumer.call
-        consumer.call = self._call  # type: ignore[method-assign]  # so that production code has no hook for it
+        consumer.call = self._call  # type: ignore[method-assign]  # patched, so `Consumer` needs no fault hook
 
     def inject(self, bug: Bug) -> None:
         """Replace the current bug, or renew it. Raises `ValueError` for a type that the service does not consume."""
@@ -77,13 +77,14 @@ class Bugs:
         metrics.FAULTS_ACTIVE.labels(f"bug: {bug.kind}", contract.service).set(1)
 
     def remove(self) -> None:
-        """End the current bug, if there is one. Handlers that hang continue."""
+        """End the current bug, if there is one. Handlers that the bug has made hang then resume."""
         if self._bug and self._expiry:
             self._expiry.cancel()
             metrics.FAULTS_ACTIVE.remove(f"bug: {self._bug.kind}", self._consumer.contract.service)
         self._bug = None
 
     def _hits(self, envelope: Envelope) -> Bug | None:
+        """Return the current bug if it applies to this event."""
         if time.monotonic() > self._deadline:
             self.remove()
         bug = self._bug
@@ -102,10 +103,10 @@ class Bugs:
             case "error":
                 raise InjectedError("this bug was injected")
             case "sql":
-                # Using the ORM session would end the batching of this handler until the process restarts.
+                # Bypass the ORM session: using it would turn off this handler's batching until the process restarts.
                 await session.access.fetch(text(WRONG_SQL), {})
             case "hang":
-                while self._hits(envelope):  # noqa: ASYNC110  a renewal replaces the bug, and must not end the wait
+                while self._hits(envelope):  # noqa: ASYNC110  polls, so that it outlasts a renewal of the bug
                     await asyncio.sleep(POLL_SECONDS)
             case "cpu":
                 end = time.monotonic() + BURN_SECONDS

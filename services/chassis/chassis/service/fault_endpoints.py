@@ -30,11 +30,12 @@ MAX_FREEZE_SECONDS = 300.0
 class FaultEndpoints(Part):
     """`POST /kill`, `POST /freeze` and `POST /bug` on the internal port, for tokens with the scope `admin`.
 
-    A frozen process is alive, keeps its connections, and does nothing. The response has a port: the process
-    resumes when a connection to it is closed, so a client that holds one cannot leave it frozen by dying. It resumes
-    by itself after five minutes.
+    A frozen process is alive, keeps its connections, and does nothing. The response to `/freeze` names a port. The
+    client connects to that port, and the process resumes when the connection closes, even if the client has died. After
+    five minutes the process resumes in any case.
 
-    The body of `/bug` is a `Bug`; an empty one removes it. The response lists the subjects that it has hit so far.
+    The body of `/bug` is a `Bug`; an empty body removes the bug. The response lists the ids of the aggregates whose
+    events the bug has hit so far.
     """
 
     stage = Stage.CONNECTIONS
@@ -43,7 +44,7 @@ class FaultEndpoints(Part):
         health = shared.get(Health)
         self._host = health.host
         tokens = shared.get(TokenSettings)
-        if tokens.issuer:  # the issuer's tokens are not accepted here, only those of the stack's own key
+        if tokens.issuer:  # ignore the external issuer here: accept only tokens signed with the stack's own key
             if not tokens.keys_file.exists():
                 return
             tokens = TokenSettings(keys_file=tokens.keys_file)
@@ -89,7 +90,7 @@ class FaultEndpoints(Part):
 
 
 async def _end() -> NoReturn:
-    os._exit(KILLED)  # SIGKILL does not reach a container's first process from inside
+    os._exit(KILLED)  # in a container this process is PID 1, which cannot send itself SIGKILL
 
 
 async def _hang(thaw: socket.socket) -> None:

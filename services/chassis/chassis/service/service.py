@@ -1,10 +1,10 @@
-"""A service: one process that is composed of parts.
+"""A service: one process that is composed of parts (components with a lifecycle, such as the HTTP server).
 
 A service always has a database, an outbox relay, maintenance and an internal port. All other parts are optional. When
 the service stops, its parts stop stage by stage (`Stage`), each in bounded time.
 
-The internal port serves first. Then the parts open one after the other, and the service waits as long as one of them
-lacks a server, a migration or a queue. It exits only if no change outside of the process could help.
+The internal port (health checks and metrics) starts first. Then the parts open one after the other. While a part lacks
+a server, a migration or a queue, the service waits. It exits only on an error that waiting cannot fix.
 """
 
 import asyncio
@@ -45,10 +45,10 @@ from chassis.service.fault_endpoints import FaultEndpoints
 from chassis.service.settings import ServiceSettings
 from chassis.telemetry import configure, get_logger, log_export, sentry, tracing
 
-# A rolling update stops an instance as soon as the other one is ready. The edge checks an instance that was down twice
-# a second. If this instance became unready before the edge has found the other one, there would be no instance.
+# How long a stopping instance stays ready. A rolling update stops it as soon as another instance is ready, but the edge
+# (the load balancer) needs up to half a second to notice that other instance, and would have none meanwhile.
 EDGE_FINDS_SECONDS = 1.0
-EDGE_NOTICES_SECONDS = 2.0  # the edge checks /readyz once a second
+EDGE_NOTICES_SECONDS = 2.0  # how long it then stays unready before it stops; the edge checks /readyz once a second
 MAX_BACKOFF_SECONDS = 4.0  # between two attempts to open a part
 
 
@@ -180,9 +180,10 @@ class Service:
         self._stopping.set()
 
     async def _open_all(self, stack: AsyncExitStack, contexts: dict[Part, Context]) -> bool:
-        """Open the parts, each in its own context. Returns `False` if a signal has ended that.
+        """Open the parts, each in its own `contextvars` context. Returns `False` if a signal interrupts the opening.
 
-        A signal cancels it through a timeout. In a separate task, a `SystemExit` would end the event loop.
+        A signal interrupts by expiring the timeout `_opening`. Cancelling a separate task is no option, because a
+        part's `SystemExit` in such a task would end the event loop.
         """
         try:
             async with asyncio.timeout(None) as self._opening:
@@ -227,7 +228,7 @@ class Service:
 
 
 def _numeric_settings(settings: BaseModel, prefix: str) -> Iterator[tuple[str, float]]:
-    """Yield the numeric settings that all instances should share, by variable. Text may hold a secret."""
+    """Yield each numeric setting with its variable's name. Ports differ by instance, and strings may be secrets."""
     for name, value in settings:
         if isinstance(value, BaseModel):
             yield from _numeric_settings(value, f"{prefix}{name.upper()}_")
@@ -240,7 +241,7 @@ async def _close(part: Part, context: Context) -> None:
 
 
 async def _end(part: Part, running: "asyncio.Task[None]") -> None:
-    """Stop a part. It is cancelled after its grace period; another process repeats the unfinished work."""
+    """Stop a part, and cancel its task after the grace period. Another process repeats the unfinished work."""
     await part.stop()
     _, late = await asyncio.wait([running], timeout=part.grace_seconds)
     for task in late:
@@ -250,7 +251,7 @@ async def _end(part: Part, running: "asyncio.Task[None]") -> None:
 def report_error(loop: asyncio.AbstractEventLoop, context: dict[str, Any]) -> None:
     """Log an error that no task has received, as asyncio does by default.
 
-    The exception is a host name that was not found after its connection attempt had timed out, which uvloop reports.
+    Ignore failed DNS lookups: uvloop reports them here if their connection attempt has already timed out.
     """
     if not isinstance(context.get("exception"), socket.gaierror):
         loop.default_exception_handler(context)
@@ -267,7 +268,7 @@ def _tune_gc() -> None:
 class Clients(Part):
     """The part that opens clients before the service starts its work, and closes them afterwards.
 
-    Each client is an async context manager. An endpoint gets one by its class, with `provided()`.
+    Each client is an async context manager. An endpoint gets a client with `provided(ClientClass)`.
     """
 
     stage = Stage.CONNECTIONS

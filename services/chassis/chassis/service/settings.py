@@ -1,4 +1,4 @@
-"""The settings of every service. A service adds its own fields, and a group for each optional part."""
+"""The settings that every service has. A service adds its own fields, and a group for each optional component."""
 
 from typing import Self
 
@@ -16,8 +16,8 @@ from chassis.schema.tables import MAX_RETENTION_DAYS, OUTBOX_RETENTION_DAYS
 class ServiceSettings(BaseProcessSettings):
     """The base of a service's `Settings`. Each field is a variable: `internal_port` is `QS_INTERNAL_PORT`.
 
-    A subclass adds its own fields, and the `SettingsGroup` of each optional part, such as `redis: RedisSettings`. For
-    the meaning of each variable, see docs/reference/settings.md.
+    A subclass adds its own fields, and the `SettingsGroup` of each optional component, such as `redis: RedisSettings`.
+    For the meaning of each variable, see docs/reference/settings.md.
     """
 
     internal_port: int = Field(ge=1, le=65535, description="the port for health checks and metrics")
@@ -57,7 +57,7 @@ class ServiceSettings(BaseProcessSettings):
 
     @model_validator(mode="after")
     def check_fault(self) -> Self:
-        """Check the crash point, and reject one in production."""
+        """Validate `FAULT`, which names a point in the code at which to crash. Reject it in production."""
         if self.fault is not None:
             Fault.parse(self.fault)
             if self.environment == "production":
@@ -79,6 +79,6 @@ class ServiceSettings(BaseProcessSettings):
 
 
 class SidecarSettings(ServiceSettings):
-    """The base of a sidecar's `Settings`. Its `database` is the application's. See docs/how-to/sidecars.md."""
+    """The base of a sidecar's `Settings`. `database` is the application's database. See docs/how-to/sidecars.md."""
 
     application_role: str = Field(min_length=1, description="the application's database role, which calls `emit_event`")

@@ -1,4 +1,4 @@
-"""A service on the database of an existing application, which emits events with a SQL function.
+"""A sidecar: a service on the database of an existing application. The application emits events by a SQL function.
 
 See docs/how-to/sidecars.md.
 """

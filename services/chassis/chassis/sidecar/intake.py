@@ -1,6 +1,6 @@
 """Moves the application's events from `chassis_intake` into the outbox, where the relay treats them like any others.
 
-It polls, because `NOTIFY` would make all of the application's commits take one global lock.
+The sidecar polls for these events, because `NOTIFY` would make all of the application's commits take one global lock.
 """
 
 import asyncio
@@ -36,14 +36,14 @@ MAX_REASON_LENGTH = 300
 
 FIRST = text("SELECT position FROM chassis_intake ORDER BY position LIMIT 1")
 UNPUBLISHED = text("SELECT seq FROM outbox WHERE published_at IS NULL LIMIT 1")
-# The count is capped: after weeks there may be millions of rows.
+# The count is capped, because millions of rows may pile up while the sidecar is down.
 BACKLOG = text("""
     SELECT count(*), coalesce(extract(epoch FROM now() - min(committed_at)), 0)
     FROM (SELECT committed_at FROM chassis_intake ORDER BY position LIMIT 100000) AS oldest
 """)
-# One instance at a time, so that batches commit in order.
+# Only one instance at a time moves events, so that batches commit in order.
 LOCK = text("SELECT pg_try_advisory_xact_lock(hashtext('chassis_intake'), hashtext(current_schema()))")
-# No cursor: a lower position may still commit.
+# Always start at the lowest position, without a cursor, because a row with a lower position may commit late.
 TAKE = text("""
     WITH taken AS (
         DELETE FROM chassis_intake WHERE position = ANY(ARRAY(
@@ -60,7 +60,7 @@ INVALID = text("""
     SELECT id, type, subject, CAST(data - CAST(:field AS text) AS text) AS data FROM outbox
     WHERE id = ANY(CAST(:ids AS uuid[]))
 """)
-# The comparison keeps a change that an operator or an erasure has made meanwhile.
+# Unblocks an event that has become valid, unless an operator or an erasure has changed its data since the check.
 RELEASE = text("""
     WITH released AS (
         UPDATE outbox SET data = CAST(CAST(:data AS text) AS jsonb)
@@ -70,18 +70,19 @@ RELEASE = text("""
 
 
 class Intake(Looping):
-    """The part that publishes what the application has committed with the SQL function `emit_event`.
+    """The component that publishes the events that the application has committed with the SQL function `emit_event`.
 
-    Each payload is parsed with its class in the `Contract`, and only that class' fields are published. An invalid one
-    blocks its subject, until the class accepts it, or an operator corrects or drops it.
+    Each payload is parsed with its class in the `Contract`, and only that class' fields are published. An invalid event
+    blocks the later events of its subject (the application's row that it is about), until a changed class accepts the
+    event, or an operator corrects or drops it.
 
-    An event keeps its id if a failover or a restore makes it wait again. On a restored dump the service stops, until
-    an operator has followed docs/runbooks/SidecarRestored.md.
+    An event keeps its id if a failover or a restore puts it back into `chassis_intake`. On a restored dump the service
+    stops, until an operator has followed docs/runbooks/SidecarRestored.md.
     """
 
     stage = Stage.TRAFFIC
     batch = 200
-    recheck_batch = 20  # each may have 1 MiB
+    recheck_batch = 20  # small, because each event may be 1 MiB in size
 
     def join(self, shared: Shared) -> None:
         self._database = shared.get(Database).upkeep
@@ -114,7 +115,7 @@ class Intake(Looping):
                 task.cancel()
 
     async def poll(self) -> bool:
-        """Like `move`, but reads no table while nothing arrives."""
+        """Call `move`, unless no new event can have arrived. Returns whether a full batch was moved."""
         return await self._arrivals.poll() and await self.move()
 
     async def check_outbox(self) -> None:
@@ -128,7 +129,7 @@ class Intake(Looping):
                 self._database.shared[DrainedOutbox] = DrainedOutbox()
 
     async def move(self) -> bool:
-        """Move one batch, in one transaction. Returns whether it was full."""
+        """Move one batch into the outbox, in one transaction. Returns whether the batch was full."""
         if not await self._database.fetch(FIRST, reset=False):
             return False
         async with self._database.transaction("intake", serializable=False) as transaction:
@@ -161,7 +162,7 @@ class Intake(Looping):
         return count, seconds
 
     async def _subjects(self, transaction: Transaction, rows: Sequence[Row[Any]]) -> dict[UUID, Subject]:
-        """Lock or create the rows' subjects. All are read before any is changed, or `locked` would flush each."""
+        """Lock or create the rows' subjects. Read all before creating any, or each read would flush the new rows."""
         by_id = {row.subject: row for row in rows}
         await transaction.lock(Subject, by_id)
         known = {id_: await transaction.locked(Subject, id_) for id_ in by_id}
@@ -175,8 +176,8 @@ class Intake(Looping):
 def _event_id(row: Row[Any]) -> UUID:
     """Return a UUIDv7 of the commit's time, with a hash of the row in place of the random bits.
 
-    Never change it: a restored dump has events that an earlier version has published. The time is part of the hash,
-    because a restored database hands out positions again.
+    Never change this formula: events in a restored dump must get the ids under which they were already published. The
+    time is part of the hash, because a restored database reuses positions.
     """
     digest = hashlib.sha256(f"{row.microseconds} {row.position} {row.subject}".encode()).digest()
     milliseconds, microseconds = divmod(row.microseconds, 1000)
@@ -184,7 +185,7 @@ def _event_id(row: Row[Any]) -> UUID:
 
 
 def _checked(classes: Mapping[str, type[Event]], row: Row[Any]) -> tuple[Event | None, str]:
-    """Parse an intake row. Returns the event, or `None` if it is invalid, and its data for the outbox."""
+    """Parse an intake row. Returns the event (`None` if invalid) and the JSON to store in the outbox."""
     if row.type not in classes:
         return None, invalid.marked(row.data, "its type is not in CONTRACT.publishes")
     try:

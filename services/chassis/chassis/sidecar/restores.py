@@ -1,7 +1,7 @@
 """Stops a sidecar whose database is a restored dump, until an operator has run `chassis_resume()`.
 
-The application's sequences have gone back, so a new row may have the key, and so the subject, of a lost one. The
-migration `0007_sidecar_origin` detects the restore.
+A restore rewinds the application's sequences, so a new row may get the key of a lost row, and its events would be taken
+for that row's. To detect a restore, `chassis_origin` stores its own table OID, which a restore changes.
 """
 
 from sqlalchemy import text

@@ -1,4 +1,4 @@
-"""The table `chassis_subjects`: which of the application's rows each subject stands for."""
+"""The table `chassis_subjects`, which maps each subject (an event's aggregate id) to a row of the application."""
 
 from uuid import UUID
 
@@ -18,8 +18,8 @@ CREATE = text("""
 class Subject(Aggregate):
     """The aggregate of a sidecar's `Consumer`: one row for each `entity` and `key` of the application's events.
 
-    The application never locks it. A handler publishes with the SQL function `emit_event`, too: `emit` would overtake
-    the application's events that have not reached the outbox yet.
+    The application never locks this row. A handler must publish with the SQL function `emit_event`, as the application
+    does, because the chassis' Python `emit` would overtake application events that have not reached the outbox yet.
     """
 
     __tablename__ = "chassis_subjects"
@@ -31,17 +31,17 @@ class Subject(Aggregate):
 async def key_of(changes: Changes, entity: str, subject: UUID) -> str | None:
     """Return the key that the application has passed to `emit_event` for this subject, as text.
 
-    `entity` is the first word of that event's type. Returns `None` if the subject belongs to another entity, or was
-    created by another service.
+    `entity` is the first word of the event's type, such as `loan`. Returns `None` if the subject belongs to another
+    entity, or was created by another service.
     """
     row = await changes.locked(Subject, subject)
     return row.key if row and row.entity == entity else None
 
 
 async def subject_for(transaction: Transaction, entity: str, key: int | str | UUID) -> Subject:
-    """Lock and return the `Subject` of one of the application's rows, and create it if it has had no event yet.
+    """Lock and return the `Subject` of an application row. Create the `Subject` if the row has had no event yet.
 
-    A handler needs it for that row's effects and timers, and a unit test to address an event to the row.
+    A handler needs the `Subject` for the row's effects and timers. A unit test needs it to address an event to the row.
     """
     parameters = {"entity": entity, "key": str(key), "partition": transaction.cause.partition}
     row = await transaction.locked(Subject, await transaction.scalar(CREATE, parameters))

@@ -1,17 +1,18 @@
 """Ends the sessions of a frozen sidecar from within Postgres, so that they cannot block the application's migrations.
 
 No timeout of Postgres 15 or 16 ends a session whose client stalls between preparing and executing a statement. Other
-instances do that (`chassis.schema.maintenance`), but there may be none. So one statement is always running on the
-server, where it continues while this process is frozen or its host is lost.
+instances of the sidecar end such sessions (`chassis.schema.maintenance`), but there may be no other instance. So a
+watchdog statement always runs inside Postgres, where it continues while this process is frozen or its host is lost.
 """
 
 import asyncio
 
 from chassis.data import Database
 
-# The statement ends after 50 s, but not while a session may be about to stall. Each COMMIT releases its snapshot, and
-# refreshes `pg_stat_activity`. The RAISE fails once the connection is closed, which also ends the statement. A healthy
-# client may read a large result for long, so such a session is ended only if it blocks another.
+# The watchdog ends after 50 s, but not while another session of the sidecar is active and so might stall. Each COMMIT
+# releases the watchdog's snapshot, and refreshes `pg_stat_activity`. The RAISE fails once the connection is closed,
+# which also ends the watchdog. A healthy client may take long to read a large result (`ClientWrite`), so such a session
+# is ended only if it blocks another session.
 WATCH = """
     DO $$ DECLARE active bigint; BEGIN LOOP
         PERFORM pg_sleep(1);
@@ -31,13 +32,13 @@ WATCH = """
 
 
 async def watch(database: Database, frozen_seconds: float) -> bool:
-    """Run the statement once. Returns `True`, so that a `Loop` repeats it at once."""
+    """Run the watchdog statement once. Returns `True`, which tells the calling `Loop` to repeat without a pause."""
     async with database.query("api") as query:
         driver = await query.driver()
         try:
             await driver.execute("SET statement_timeout = 0")
             await driver.execute(WATCH.format(seconds=frozen_seconds))
         except asyncio.CancelledError:
-            driver.terminate()  # closing it would wait for the statement
+            driver.terminate()  # a graceful close would wait for the statement to end
             raise
     return True

@@ -12,6 +12,8 @@ END = b"# EOF\n"
 
 @dataclass(frozen=True)
 class _Collected:
+    """A collector of a single metric, because `generate_latest` takes only collectors."""
+
     metric: Metric
 
     def collect(self) -> Iterable[Metric]:
@@ -38,5 +40,5 @@ class Exposition:
     def _formatted(self, collected: _Collected) -> bytes:
         if not self._exemplars:
             return generate_latest(collected)
-        text: bytes = openmetrics.generate_latest(collected)  # type: ignore[no-untyped-call]  # the library's own
+        text: bytes = openmetrics.generate_latest(collected)  # type: ignore[no-untyped-call]  # untyped library
         return text.removesuffix(END)

@@ -8,9 +8,10 @@ import traceback
 from chassis.telemetry.logging import get_logger
 from chassis.telemetry.transient import is_transient
 
-REPEAT_SECONDS = 600.0  # until the same bug is an error again
+REPEAT_SECONDS = 600.0  # for this long, a repeated bug is logged only as a warning
 MAX_BUGS = 1000
 
+# Frames of these packages do not help to identify a bug, because they differ between an attempt and its retry.
 PLUMBING = {"asyncio", "chassis", "contextlib", "tenacity"}  # their frames differ between an attempt and its retry
 
 _logged_at: dict[tuple[object, ...], float] = {}
@@ -19,8 +20,8 @@ _logged_at: dict[tuple[object, ...], float] = {}
 def log_failure(event: str, exception: BaseException, /, **fields: object) -> None:
     """Log the exception of work that will be retried, with `fields`. The chassis does so for handlers and effects.
 
-    A timeout, a network error, HTTP 429 or 5xx, and an unavailable database are warnings. Anything else is a bug: an
-    error with its traceback. For the next ten minutes, this process logs the same bug as a warning without one.
+    A timeout, a network error, HTTP 429 or 5xx, and an unavailable database are warnings. Anything else is a bug, and
+    is logged as an error with its traceback. For the next ten minutes, repeats of that bug are warnings.
     """
     fields.setdefault("error", f"{type(exception).__name__}: {exception}")
     if is_transient(exception):
@@ -29,7 +30,7 @@ def log_failure(event: str, exception: BaseException, /, **fields: object) -> No
     frames = [f"{each.f_globals.get('__name__')}:{line}" for each, line in traceback.walk_tb(exception.__traceback__)]
     places = [place for place in frames if re.split(r"[.:]", place)[0] not in PLUMBING] or frames[-1:]
     fields["raised_at"] = places[-1] if places else ""
-    # An error of the commit has no frame of the handler, so the kind of work tells such bugs apart.
+    # Include the kind of work in the bug's identity, because an error at the commit has no frame of the handler.
     bug = (event, type(exception), *places, *(str(fields.get(kind)) for kind in ("type", "timer", "job", "effect")))
     now = time.monotonic()
     if now - _logged_at.get(bug, -math.inf) < REPEAT_SECONDS:

@@ -1,7 +1,7 @@
-"""Sends every log line to an OTLP/HTTP collector, too, so that it outlives its container.
+"""Sends a copy of every log line to an OTLP/HTTP collector, so that the log outlives the container.
 
-Lines are sent in batches, by a thread. A collector that is down or slow loses them, and never delays the service.
-Standard output has all lines in any case. Without an endpoint the SDK is not imported.
+A thread sends the lines in batches. If the collector is down or slow, lines are lost, and the service is not delayed.
+Standard output has all lines in any case. Without an endpoint the OpenTelemetry SDK is not imported.
 """
 
 import os
@@ -29,27 +29,30 @@ SEVERITIES = {
     "error": SeverityNumber.ERROR,
     "critical": SeverityNumber.FATAL,
 }
-RECORD_FIELDS = {"event", "level", "time", "service", "trace_id", "span_id"}  # a record has its own fields for these
-EXPORTERS = {"opentelemetry", "urllib3", "requests"}  # a failed export must not cause another one
+# Not sent as attributes, because an OTLP log record has dedicated fields for these.
+RECORD_FIELDS = {"event", "level", "time", "service", "trace_id", "span_id"}
+# Lines of these libraries are not exported, or a failed export would cause another export.
+EXPORTERS = {"opentelemetry", "urllib3", "requests"}
 
 _exporting: Any = None  # the SDK's `LoggerProvider`
 
 
 def exporter(endpoint: str, session: "Session | None" = None) -> Any:
-    """Create the exporter for this endpoint. `check` passes a session that records why an export has failed."""
+    """Create the exporter for this endpoint. `python -m chassis check` passes a `session` that records errors."""
     module = import_module(f"opentelemetry.exporter.otlp.proto.http.{_PRIVATE}log_exporter")
     timeout = None if otel.otlp_variable("LOGS", "TIMEOUT") else TIMEOUT_SECONDS
     return module.OTLPLogExporter(endpoint.rstrip("/") + PATH, timeout=timeout, session=session)
 
 
 def start(service: str, endpoint: str) -> None:
-    """Send the lines to this endpoint, or else where the `OTEL_` variables say. A line in a span has its trace's id."""
+    """Start exporting to `endpoint`, or else to where the `OTEL_` variables say. Lines carry their trace's id."""
     global _exporting  # noqa: PLW0603  a process has one log
-    # The service's logger provider reads the variables itself, and gets warnings and errors through `logging`.
+    # Without `endpoint`, leave the export to the service's own logger provider, if there is one. The service's
+    # logger provider reads the `OTEL_` variables itself, and gets our warnings and errors through `logging`.
     has_own = hasattr(_api.get_logger_provider(), "add_log_record_processor")
     if otel.is_disabled() or (has_own and not endpoint):
         return
-    # The general endpoint is not enough: many backends for traces, such as Tempo and Jaeger, accept no logs.
+    # Ignore OTEL_EXPORTER_OTLP_ENDPOINT, because many tracing backends, such as Tempo and Jaeger, accept no logs.
     has_endpoint = bool(os.environ.get("OTEL_EXPORTER_OTLP_LOGS_ENDPOINT"))
     if not (exporters := [exporter(endpoint)] if endpoint else otel.exporters("LOGS", otlp_by_default=has_endpoint)):
         return

@@ -1,9 +1,9 @@
 """Structured logging: one JSON object per line, on standard output.
 
-Code binds the ids of its work once (`bound(subject=..)`), and every line that is logged inside has them.
+Code binds the ids of its work once, with `with bound(id=..)`, and every line logged inside that block has those ids.
 
 Warnings and errors also become records of the standard library's `logging`, where error trackers find them. Lower
-levels are too frequent for that. No configuration of `logging` keeps a line from being printed.
+levels are too frequent to copy. Lines are printed however `logging` is configured.
 """
 
 import inspect
@@ -25,15 +25,17 @@ _BOUND: ContextVar[dict[str, object]] = ContextVar("log fields")
 
 POOL = "chassis.data.driver.pool"  # SQLAlchemy names the logger of a pool after its class
 LIBRARIES_LOUD_AT_INFO = ("aio_pika", "aiormq", "uvicorn", "sqlalchemy", "asyncio", "alembic", POOL)
-# These log a lost connection as an error, although it is opened again.
+# These libraries log a lost connection as an error although they reconnect, so their errors become warnings.
 LIBRARIES_THAT_RECONNECT = ("aio_pika", "aiormq", "opentelemetry.exporter")
-LIBRARIES_THAT_CLEAN_UP = ("asyncio", "sqlalchemy", POOL)  # likewise, but they also report bugs
+# These libraries also report bugs, so only their transient errors become warnings.
+LIBRARIES_THAT_CLEAN_UP = ("asyncio", "sqlalchemy", POOL)
 RECORD_LEVELS = {"warning": logging.WARNING, "error": logging.ERROR, "critical": logging.CRITICAL}
-# `extra` must not overwrite these, or need not repeat them.
+# Fields that are not copied into a `LogRecord`, because they would overwrite or repeat its attributes.
 RECORD_ATTRIBUTES = {*vars(logging.makeLogRecord({})), "message", "asctime", "event", "level", "time", "exception"}
-WRAPPERS = ("structlog", "chassis.telemetry.logging", "chassis.telemetry.failures")  # never the origin of a record
+# Modules to skip when finding the caller that logged a line.
+WRAPPERS = ("structlog", "chassis.telemetry.logging", "chassis.telemetry.failures")
 
-# Each is called with the fields of every line, and the name of the library that wrote it, if one did.
+# Each listener is called for every log line, with its fields and the name of the library that wrote it (or "").
 listeners: list[Callable[[structlog.typing.EventDict, str], None]] = [count]
 
 
@@ -85,7 +87,7 @@ def _emit(_: object, method: str, fields: structlog.typing.EventDict) -> str | b
 
 
 def _log_record(level: int, fields: structlog.typing.EventDict, exc_info: Any, line: str | bytes) -> None:
-    """Pass the line to the `logging` logger of the calling module. Only the exception object is not masked."""
+    """Pass the line to the calling module's `logging` logger. The fields are masked; the exception object is not."""
     frames = traceback.walk_stack(inspect.currentframe())
     frame, number = next(each for each in frames if not each[0].f_globals.get("__name__", "").startswith(WRAPPERS))
     logger, code = logging.getLogger(frame.f_globals.get("__name__")), frame.f_code

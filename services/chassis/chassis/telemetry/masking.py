@@ -1,4 +1,4 @@
-"""Keeps addresses and the values of rows out of logs, where an erasure cannot reach them."""
+"""Keeps addresses (`ann@example.org`) and the values of database rows out of logs, where they could not be erased."""
 
 import re
 from collections.abc import Mapping
@@ -6,10 +6,10 @@ from typing import Any
 
 LOCAL = r"[\w.!#$%&'*+=?^`{|}~-]"
 DOMAIN = r"(?:[\w-]{1,63}+\.){1,16}[^\W\d][\w-]{0,62}"
-# A match begins only where a word does, so that the time is linear in the text's length. URLs have `%40`.
+# A match begins only at the start of a word, which keeps the search linear. In URLs, `%40` stands for `@`.
 ADDRESS = re.compile(rf'(?:"[^"\n]{{1,64}}+"|(?<!{LOCAL}){LOCAL}+)(?:@|%40)({DOMAIN})')
-# Postgres quotes a row or a key in the detail of a violated constraint. A value may have brackets and line breaks, so a
-# match lasts until what follows the detail: SQLAlchemy's additions, or the next part of a traceback.
+# Postgres quotes a row or a key in the DETAIL of a constraint violation. The values may contain brackets and line
+# breaks, so a match extends to the next known text: SQLAlchemy's additions, or the next part of a traceback.
 ROW_VALUES = re.compile(
     r"(DETAIL: {1,2}(?:Failing row contains |(?:Partition k|K)ey [^\n=]{1,500}+= ?))\(.*?"
     r"(?=\n\[SQL|\n\(Background on|\n\n(?:The above exception|During handling)|\Z)",
@@ -23,12 +23,12 @@ def mask_rows(text: str) -> str:
 
 
 def mask_addresses(text: str) -> str:
-    """The text with `***@example.org` for each address such as `ann@example.org`. Log lines are masked already."""
+    """Replace each address such as `ann@example.org` with `***@example.org`. The logger does this automatically."""
     return ADDRESS.sub(r"***@\1", text) if "@" in text or "%40" in text else text
 
 
 def masked(value: Any) -> Any:
-    """Mask a field of a log line. An object is written as its text, so that text is masked."""
+    """Mask a field of a log line. Other objects than strings and containers are masked in their `str()` form."""
     if isinstance(value, str):
         return mask_addresses(mask_rows(value))
     if isinstance(value, Mapping):

@@ -1,7 +1,7 @@
 """Helpers for metrics of `prometheus_client`.
 
-Give a label a bounded set of values, never ids. Every instance of a service exports the gauges that show the database's
-content: query them with `max by`.
+Give a label a bounded set of values, never ids. A gauge that shows the database's content is exported by every instance
+of a service, so query such a gauge with `max by`, not `sum`.
 """
 
 from collections.abc import Iterable
@@ -12,8 +12,8 @@ from typing import Any
 
 from prometheus_client import Counter, disable_created_metrics
 
-# It would export a second series for each counter and histogram, which no panel reads.
-disable_created_metrics()  # type: ignore[no-untyped-call]  # the library's own
+# By default each counter and histogram exports an extra `_created` series, which no dashboard reads.
+disable_created_metrics()  # type: ignore[no-untyped-call]  # untyped library
 
 OTHER = "other"
 """The label value that replaces any value chosen by a client, to keep the cardinality bounded."""

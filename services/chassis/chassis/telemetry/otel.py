@@ -12,7 +12,7 @@ from chassis.telemetry.logging import get_logger
 if TYPE_CHECKING:
     from opentelemetry.sdk.resources import Resource
 
-EXPORT_SECONDS = 1.0  # between exports; a killed process loses what it has recorded since the last one
+EXPORT_SECONDS = 1.0  # the export interval; a killed process loses what it has recorded since its last export
 OTLP_EXPORTERS = {"http/protobuf": "otlp_proto_http", "grpc": "otlp_proto_grpc"}  # their entry points, by protocol
 
 Signal = Literal["TRACES", "LOGS"]
@@ -23,17 +23,17 @@ def is_disabled() -> bool:
 
 
 def otlp_variable(signal: Signal, name: str) -> str | None:
-    """Return a setting of the OTLP exporter: the signal's own, or else the general one."""
+    """Return the variable `OTEL_EXPORTER_OTLP_<signal>_<name>`, or else `OTEL_EXPORTER_OTLP_<name>`."""
     return os.environ.get(f"OTEL_EXPORTER_OTLP_{signal}_{name}") or os.environ.get(f"OTEL_EXPORTER_OTLP_{name}")
 
 
 def delay_millis(variable: str) -> float | None:
-    """Return a batch processor's interval, or `None` if the variable is set, so that the SDK reads it."""
+    """Return our default export interval, or `None` if `variable` is set, so that the SDK reads the variable."""
     return None if os.environ.get(variable) else EXPORT_SECONDS * 1000
 
 
 def exporters(signal: Signal, *, otlp_by_default: bool) -> list[Any]:
-    """Create the exporters that the variables name. One that fails is logged, and does not stop the service."""
+    """Create the exporters that `OTEL_<signal>_EXPORTER` names. A missing or misconfigured one is only logged."""
     variable, found = f"OTEL_{signal}_EXPORTER", []
     names = os.environ.get(variable) or ("otlp" if otlp_by_default else "none")
     for name in sorted(set(names.lower().replace(",", " ").split()) - {"none"}):
@@ -51,13 +51,13 @@ def exporters(signal: Signal, *, otlp_by_default: bool) -> list[Any]:
 
 def resource(service: str) -> "Resource":
     """Describe this process, named `service` unless `OTEL_SERVICE_NAME` or `OTEL_RESOURCE_ATTRIBUTES` is set."""
-    from opentelemetry.sdk.resources import OTELResourceDetector, Resource  # noqa: PLC0415  only when on
+    from opentelemetry.sdk.resources import OTELResourceDetector, Resource  # noqa: PLC0415  slow to import
 
     return Resource.create({"service.name": service}).merge(OTELResourceDetector().detect())
 
 
 async def finish(export: Callable[[], object], name: str, seconds: float) -> None:
-    """Run the last export in a thread that cannot keep the process alive, and wait for it at most `seconds`."""
+    """Run the final export in a daemon thread, and wait for at most `seconds`."""
     thread = threading.Thread(target=export, name=name, daemon=True)
     thread.start()
     await asyncio.to_thread(thread.join, seconds)

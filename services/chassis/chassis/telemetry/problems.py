@@ -1,6 +1,6 @@
-"""Counts the log's warnings and errors as a metric, so that the most frequent one is known without access to the log.
+"""Counts the log's warnings and errors in a metric, which shows the most frequent problems without access to the log.
 
-An error's message is never a label: it may hold ids, or what a user has typed.
+An exception's text is never a label, because it may hold ids or user input.
 """
 
 import re
@@ -10,15 +10,16 @@ from typing import Any
 from chassis.telemetry.metrics import OTHER, PROBLEMS_TOTAL
 
 LEVELS = {"warning", "error", "critical"}
-MAX_KINDS = 30  # per process; further ones count as `other`. Errors get as many again, for `doctor`
-CLASS = re.compile(r"^(?:\w+\.)*([A-Z]\w*(?:Error|Exception))\b", re.MULTILINE)  # in a repr, or in a traceback
-RAISED = re.compile(r"^(?:[\w<>]+\.)*(\w+)(?::|$)", re.MULTILINE)  # any class, at the beginning of a line
+MAX_KINDS = 30  # label pairs per process, or twice as many for errors; further pairs count as `other`
+# Finds an exception's class name in a repr or a traceback.
+CLASS = re.compile(r"^(?:\w+\.)*([A-Z]\w*(?:Error|Exception))\b", re.MULTILINE)
+RAISED = re.compile(r"^(?:[\w<>]+\.)*(\w+)(?::|$)", re.MULTILINE)  # finds any class name that begins a line
 
 _kinds: set[tuple[str, str]] = set()
 
 
 def count(fields: Mapping[str, Any], library: str) -> None:
-    """Count a log line, if it is a warning or worse. A library's messages vary, so its name is the label."""
+    """Count a warning or error by its message. For a library, whose messages vary, use the library's name instead."""
     if fields["level"] not in LEVELS:
         return
     kind = (library or str(fields.get("event")), _error_class(fields))

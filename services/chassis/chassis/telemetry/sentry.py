@@ -1,4 +1,4 @@
-"""Reports the log's errors to Sentry, if the service has `sentry-sdk` 2 or 3. The chassis does not depend on it."""
+"""Reports logged errors to Sentry, if the service has installed the optional `sentry-sdk` 2 or 3."""
 
 import builtins
 import logging
@@ -11,9 +11,9 @@ from typing import Any
 from chassis.telemetry.logging import get_logger
 from chassis.telemetry.masking import masked
 
-# The fields of a log line that hold no user's data. They become tags.
+# These fields of a log line hold no personal data, and become Sentry tags.
 TAGS = ("service", "subject", "correlation_id", "event_id", "trace_id", "type", "effect", "timer", "row", "job")
-# A text in quotes, or a word with the punctuation of addresses and tokens.
+# Matches one unit of redaction: a quoted text, or a word, including the punctuation of addresses and tokens.
 TERM = re.compile(r"""(?<!\w)b?(['"])(.*?)\1(?!\w)|\w(?:[\w.@%+/-]*\w)?""")
 PROSE = re.compile(r"[a-z]{1,20}")
 PYTHON_NAMES = {"NoneType", *dir(builtins)}
@@ -24,7 +24,7 @@ def sentry_options() -> dict[str, Any]:
     """Return the arguments of `sentry_sdk.init` that a service uses by default. Needs `sentry-sdk`.
 
     Events have no local variables, request data or breadcrumbs. An exception's message keeps only unquoted lowercase
-    words, a capitalized first word, and names from the code. The SDK instruments no request and no statement.
+    words, a capitalized first word, and names from the code. The SDK instruments neither requests nor SQL statements.
 
     ```python
     sentry_sdk.init(**sentry_options(), sample_rate=0.5)
@@ -39,7 +39,7 @@ def sentry_options() -> dict[str, Any]:
 
 
 def start(environment: str) -> None:
-    """Initialize the SDK if `SENTRY_DSN` is set and the service has not done so. Either way, send it the errors."""
+    """Initialize the SDK if `SENTRY_DSN` is set, unless the service already has. Forward logged errors to the SDK."""
     dsn = os.environ.get("SENTRY_DSN")
     if not dsn and "sentry_sdk" not in sys.modules:
         return
@@ -84,7 +84,7 @@ def _redact_event(event: dict[str, Any], _: object) -> Any:
 
 
 def _redacted(message: str, names: Collection[str] = ()) -> str:
-    """Return the first line, with `***` for each term except plain words and `names`. Later lines may quote rows."""
+    """Replace each term except plain words and `names` with `***`. Keep only the first line: others may quote rows."""
 
     def redact(term: re.Match[str]) -> str:
         word = term[0] if term.start() else term[0][0].lower() + term[0][1:]

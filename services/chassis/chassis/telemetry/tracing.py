@@ -1,8 +1,8 @@
 """OpenTelemetry tracing: one trace covers a request and everything that it causes in all services.
 
-Work that waits keeps its trace context as a W3C `traceparent`: in the outbox row, in the event's envelope and AMQP
-header, and in the effect row. An event has the context of the transaction that emitted it, so that its spans have the
-same parent however often it is published and delivered. `chassis.messaging.spans` defines the spans of events.
+Queued work keeps its trace context as a W3C `traceparent`: in the outbox row, in the event's envelope and AMQP header,
+and in the effect row. An event has the context of the transaction that emitted it, so that its spans have the same
+parent however often it is published and delivered. `chassis.messaging.spans` defines the spans of events.
 
 Tracing is on if `QS_OTLP_ENDPOINT` or the standard `OTEL_` variables name an exporter, or if the service has set a
 global tracer provider. Otherwise each call here costs one comparison, and the SDK is not imported.
@@ -35,20 +35,21 @@ Attributes = Mapping[str, str | int]
 _PROPAGATOR = TraceContextTextMapPropagator()
 NOTHING: AbstractContextManager[Any] = nullcontext()
 _tracer: Tracer | None = None
-_own_tracer_provider: trace.TracerProvider | None = None  # the global one, unless the service has set that
+# The global tracer provider if this module has created it; None if the service has set one.
+_own_tracer_provider: trace.TracerProvider | None = None
 _processors: "list[SpanProcessor]" = []
 
 
 def exporter(endpoint: str, session: "Session | None" = None) -> "OTLPSpanExporter":
-    """Create the exporter for this endpoint. `check` passes a session that records why an export has failed."""
-    from opentelemetry.exporter.otlp.proto.http.trace_exporter import OTLPSpanExporter  # noqa: PLC0415  only when on
+    """Create the exporter for this endpoint. `python -m chassis check` passes a `session` that records errors."""
+    from opentelemetry.exporter.otlp.proto.http.trace_exporter import OTLPSpanExporter  # noqa: PLC0415  loaded lazily
 
     timeout = None if otel.otlp_variable("TRACES", "TIMEOUT") else TIMEOUT_SECONDS
     return OTLPSpanExporter(endpoint.rstrip("/") + PATH, timeout=timeout, session=session)
 
 
 def start(service: str, endpoint: str) -> None:
-    """Trace with the global tracer provider, and set one if there is none.
+    """Start tracing with the global tracer provider, which is created if there is none.
 
     Spans are exported to `endpoint`. If that is empty, they go where the service's tracer provider sends them, or else
     where the `OTEL_` variables say.
@@ -67,7 +68,7 @@ def start(service: str, endpoint: str) -> None:
 
 
 def _exports_to(tracer_provider: Any, endpoint: str) -> bool:
-    """Whether the service's own tracer provider sends spans to this collector. The SDK has no public way to tell."""
+    """Whether a tracer provider set by the service already exports to `endpoint`. The SDK has no public API for it."""
     processors = getattr(getattr(tracer_provider, "_active_span_processor", None), "_span_processors", ())
     urls = (str(getattr(getattr(each, "span_exporter", None), "_endpoint", "")) for each in processors)
     return tracer_provider is not _own_tracer_provider and _collector(endpoint) in map(_collector, urls)
@@ -95,7 +96,7 @@ def _export(service: str, exporters: list[Any]) -> None:
 
 
 async def stop() -> None:
-    """Export the remaining spans, for at most `STOP_SECONDS`. The service's tracer provider does so at exit."""
+    """Export the remaining spans, for at most `STOP_SECONDS`. Exporters that the service added flush at exit."""
     global _tracer  # noqa: PLW0603
     _tracer = None
     while _processors:
@@ -118,7 +119,7 @@ def current() -> str | None:
 
 
 def exemplar() -> dict[str, str] | None:
-    """The labels that lead from a histogram's observation to the current trace; `None` unless that is sampled."""
+    """Return the labels that link a histogram's observation to the current trace; `None` without a sampled trace."""
     if _tracer is None:
         return None
     context = get_current_span().get_span_context()

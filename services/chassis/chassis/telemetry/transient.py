@@ -1,15 +1,15 @@
-"""Distinguishes an outage from a bug. That decides a log line's level and what `explore` reports, but no retry."""
+"""Tells an outage from a bug. The result sets log levels and what `quicksand explore` reports, but not retries."""
 
 import re
 from collections.abc import Callable
 from http import HTTPStatus
 
-# Client libraries have no common base class for an unavailable server, but they name their classes alike.
+# Match class names: client libraries share no base class for an unavailable server, but name their errors alike.
 OUTAGE = re.compile(r"Timeout|Connect|Disconnect|Transport|Unavailable|RateLimit|Refused|Retryable|AMQP|ChannelInvalid")
 # These errors are permanent, although many are an `OSError`: an invalid URL or certificate, a wrong password.
 LASTING = re.compile(r"^(Value|Type|Lookup|Permission)Error|^File|ADirectory|Authentication|Unsupported")
 
-# Each recognizes further transient errors. The packages above this one add theirs.
+# Further predicates for transient errors. Other packages of the chassis append theirs.
 transient_checks: list[Callable[[BaseException], bool]] = []
 
 
@@ -26,7 +26,7 @@ def is_transient(error: BaseException) -> bool:
 
 
 def _http_status(error: Exception) -> int | None:
-    """Return the status in an HTTP client's error. It reads no property, which could raise in turn."""
+    """Return the status in an HTTP client's error. Read only stored attributes, because a property could raise."""
     found = {**getattr(vars(error).get("response"), "__dict__", {}), **vars(error)}
     statuses = (found.get(name) for name in ("status_code", "status", "http_status"))
     return next((status for status in statuses if isinstance(status, int) and status in range(400, 600)), None)

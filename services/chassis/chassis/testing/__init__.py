@@ -28,7 +28,7 @@ from chassis.messaging.payloads import dump
 from chassis.testing.routes import Answer, call
 from chassis.testing.transactions import as_new
 
-if TYPE_CHECKING:  # importing it declares the table `timers`, which most services do not have
+if TYPE_CHECKING:  # a real import would declare the table `timers`, which most services do not have
     from chassis.timers import Timers
 
 __all__ = [
@@ -49,6 +49,7 @@ OutcomeT = TypeVar("OutcomeT")
 
 
 def _received(event: Event) -> Envelope:
+    """Wrap the event in an envelope, as if the broker had delivered it."""
     return Envelope(
         id=uuid7(),
         source="test",
@@ -63,7 +64,7 @@ def _received(event: Event) -> Envelope:
 
 
 def events_of(module: ModuleType) -> list[type]:
-    """Return the classes that a service's `events.py` defines and does not publish, to test a transition table."""
+    """Return the classes in a service's `events.py` that it does not publish: the inputs of its state machine."""
     declared = [each for each in vars(module).values() if isinstance(each, type) and each.__module__ == module.__name__]
     return [event for event in declared if event not in module.CONTRACT.publishes]
 
@@ -115,8 +116,8 @@ async def fire(transaction: Transaction, timers: "Timers[Any]", *, after: timede
 async def deliver(session: Transaction, consumer: Consumer, *events: Event) -> list[str]:
     """Run the handlers of these events in order, and write their changes without committing.
 
-    Returns each event's result: `"ok"`, or `"parked"` if it waits behind a parked event of its subject. Each delivery
-    has a new event id, so the inbox does not deduplicate it. Raises what a handler raises, including `ParkError`.
+    Returns each event's result: `"ok"`, or `"parked"` if an earlier event of the same aggregate is dead-lettered. Each
+    delivery has a new event id, so the inbox does not deduplicate it. Raises what a handler raises, even `ParkError`.
     """
     results = []
     for event in events:

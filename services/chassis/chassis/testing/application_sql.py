@@ -1,7 +1,7 @@
-"""Loads a schema dump of a sidecar's application into a scratch database.
+"""Loads the schema dump of an existing application into a scratch database, to test the application's sidecar.
 
-The dump may come from a newer pg_dump, with any options. So it runs statement by statement, without those that concern
-the server on which it was made.
+The dump may come from a newer pg_dump, with any options. So the dump is run statement by statement, skipping the
+statements that only concern the server on which it was made.
 """
 
 import codecs
@@ -21,14 +21,14 @@ TOKEN = re.compile(
       | BEGIN\s+ATOMIC\b | [\w$]+ | \S""",
     re.VERBOSE | re.DOTALL | re.IGNORECASE,
 )
-# These would reach beyond the scratch database, or change the session.
+# Statements to skip, because they would reach beyond the scratch database, or change the session.
 SKIPPED = re.compile(
     r"""\\(un)?restrict | \\connect | \\encoding | SET\s+client_encoding | (RE)?SET\s+SESSION\s+AUTHORIZATION
       | (CREATE|ALTER|DROP)\s+(DATABASE|PUBLICATION|SUBSCRIPTION)\b | UPDATE\s+pg_catalog\.pg_database
       | (GRANT|REVOKE|COMMENT|SECURITY\s+LABEL)\b[^']*\bON\s+DATABASE\b""",
     re.VERBOSE | re.IGNORECASE,
 )
-# These may fail: they name the other server's roles, settings or statistics, or they clean up before a restore.
+# Statements that may fail: they name the original server's roles, settings or statistics, or drop old objects.
 OPTIONAL = re.compile(
     rf"""(SET|GRANT|REVOKE|COMMENT|DROP|SECURITY\s+LABEL|ALTER\s+DEFAULT\s+PRIVILEGES)\b | CREATE\s+SCHEMA\s+"?public\b
       | ALTER\s.*\sOWNER\s+TO\s+{IDENTIFIER}$ | ALTER\s.*\sDROP\s | SELECT\s.*\bpg_restore_\w+_stats\(""",
@@ -89,7 +89,7 @@ def _read(file: Path) -> str:
 
 
 def _statements(sql: str) -> Iterator[tuple[int, str]]:
-    """Yield each statement or psql command with its offset. A semicolon in parentheses or a body ends none."""
+    """Yield each statement or psql command with its offset. Ignore semicolons in parentheses and function bodies."""
     start, parentheses, blocks = None, 0, 0
     for token in TOKEN.finditer(sql):
         word = " ".join(token[0].upper().split())
@@ -107,7 +107,7 @@ def _statements(sql: str) -> Iterator[tuple[int, str]]:
 
 
 async def _for_known_roles(connection: "asyncpg.Connection[Any]", statement: str) -> str:
-    """Remove the roles that this server lacks from a policy; empty if none remains. Other SQL is unchanged."""
+    """Strip the roles that this server lacks from a CREATE POLICY. Returns "" if no role is left."""
     if not (policy := POLICY_ROLES.match(statement)):
         return statement
     roles = [role for role in re.findall(IDENTIFIER, policy["roles"]) if await connection.fetchval(HAS_ROLE, role)]

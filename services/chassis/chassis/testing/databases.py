@@ -29,8 +29,8 @@ async def create(address: str, service: str) -> Database:
     `address` is postgresql://user:password@host:port. The host may be a socket's directory, with %2F for each slash.
     If the server cannot be used, the test fails with a one-line message.
 
-    As in the running service, `emit` accepts only what `CONTRACT` in its `events.py` publishes. Its
-    `service.toml` names the extensions, and says whether production's roles are used.
+    As in production, the service can emit only the events that `CONTRACT` in its `events.py` declares. The service's
+    `service.toml` names the Postgres extensions, and says whether the tests use production's roles.
     """
     settings = settings_at(address, f"test_{service}")
     try:
@@ -58,7 +58,7 @@ async def create(address: str, service: str) -> Database:
 
 
 def as_owner(database: Database) -> Database:
-    """Connect to a database of `create` as the role that has migrated it. The caller closes the result."""
+    """Connect to a database that `create` returned, as the role that ran its migrations. The caller closes it."""
     logins = database.shared[Logins]
     assert isinstance(logins, Logins)
     return Database(logins.owner)
@@ -89,6 +89,7 @@ async def _recreate(settings: DatabaseSettings) -> None:
     try:
         await connection.execute(f'DROP DATABASE IF EXISTS "{settings.name}" WITH (FORCE)')
         await connection.execute(f'CREATE DATABASE "{settings.name}"')
-        await connection.execute(f'ALTER DATABASE "{settings.name}" SET synchronous_commit = off')  # it is deleted soon
+        # Test data need not survive a crash.
+        await connection.execute(f'ALTER DATABASE "{settings.name}" SET synchronous_commit = off')
     finally:
         await connection.close()

@@ -1,7 +1,8 @@
 """Gives a scratch database the roles, privileges and extensions that a service has in production.
 
-The roles have production's names, because migrations name them in grants and policies. The server may already have
-them, so they are never altered. Each database gets two login roles instead, whose sessions act as those roles.
+The roles have production's names, because migrations name them in grants and policies. The server may already have such
+roles, so they are never altered. Instead, each database gets two login roles, which switch to the production roles when
+they connect.
 """
 
 import importlib
@@ -21,8 +22,9 @@ from chassis.schema.namespace import is_sidecar, sidecar_schema
 from chassis.testing import application_sql
 
 KINDS = ("owner", "app")
-PASSWORD = secrets.token_hex()  # one per process, so that an open pool can connect to a database that was created again
-# Like infra/postgres/service.sql, but without the roles' timeouts, which would end a test at a breakpoint.
+# Constant within a process, so that an open pool can still connect after its database was recreated.
+PASSWORD = secrets.token_hex()
+# Like infra/postgres/service.sql, but without the roles' timeouts, which would abort a test paused in a debugger.
 PRIVILEGES = """
     ALTER DATABASE "{database}" OWNER TO "{service}_owner";
     REVOKE ALL ON DATABASE "{database}" FROM PUBLIC;
@@ -37,7 +39,7 @@ PRIVILEGES = """
     ALTER DEFAULT PRIVILEGES FOR ROLE "{service}_owner" IN SCHEMA public GRANT EXECUTE ON FUNCTIONS TO "{service}_app";
 """
 SCHEMAS = "SELECT DISTINCT quote_ident(schemaname) FROM pg_stat_user_tables"
-# Only in tests: the fixture `owner_database` fills the tables of a sidecar's application.
+# Test-only privileges, with which the fixture `owner_database` fills the tables of a sidecar's application.
 FOR_SETUP = """
     GRANT USAGE ON SCHEMA {schema} TO "{service}_owner";
     GRANT SELECT, INSERT, UPDATE, DELETE, TRUNCATE ON ALL TABLES IN SCHEMA {schema} TO "{service}_owner";
@@ -91,7 +93,7 @@ async def provision(admin: DatabaseSettings, service: str, extensions: Iterable[
     try:
         async with connected(admin) as connection:
             await connection.execute(PRIVILEGES.format(database=admin.name, service=service))
-        async with connected(logins.app):  # pg_hba.conf may admit only `admin`
+        async with connected(logins.app):  # test the login, because pg_hba.conf may admit only `admin`
             return logins
     except asyncpg.PostgresError as error:
         raise ProvisioningError(
@@ -111,11 +113,12 @@ async def create_application_tables(admin: DatabaseSettings, service: str) -> No
 
 
 async def _provision_sidecar(admin: DatabaseSettings, service: str, extensions: Iterable[str]) -> Logins:
-    """Provision a sidecar. It always gets its roles, whose search paths keep it apart from the application."""
+    """Provision a sidecar. Roles are mandatory here, because their search paths separate it from the application."""
     schema, roles = sidecar_schema(service), (f'"{service}_{kind}"' for kind in (*KINDS, "emitter"))
     try:
         logins = await _create_roles(admin, service, f"{service}_emitter")
-        await create_application_tables(admin, service)  # after the roles, which its policies may name
+        # This comes after the roles, which the application's policies may name.
+        await create_application_tables(admin, service)
         async with connected(admin) as connection:
             usual = (await connection.fetchval("SHOW search_path")).split(", ")
             others = [each for each in usual if each not in ("public", '"$user"')]
@@ -144,7 +147,7 @@ async def drop(admin: DatabaseSettings) -> None:
     async with connected(admin, "postgres") as server:
         await server.execute(f'DROP DATABASE "{admin.name}" WITH (FORCE)')
         for login in _login_names(admin):
-            if await _exists(server, login):  # IF EXISTS needs CREATEROLE, too
+            if await _exists(server, login):  # DROP ROLE IF EXISTS would need CREATEROLE even for a missing role
                 await server.execute(f'DROP ROLE "{login}"')
 
 
@@ -166,7 +169,8 @@ async def _create_roles(admin: DatabaseSettings, service: str, *others: str) -> 
         for role in (*roles, *logins, *others, "verifier"):
             if not await _exists(server, role):
                 await server.execute(f'CREATE ROLE "{role}"')
-        administrator = await server.fetchval("SELECT quote_ident(current_user)")  # see `psql.member_of`
+        # Look the name up, because `GRANT .. TO CURRENT_USER` crashes some versions of Supabase.
+        administrator = await server.fetchval("SELECT quote_ident(current_user)")
         for role, login in zip(roles, logins, strict=True):
             await server.execute(f"""
                 GRANT "{role}" TO "{login}";

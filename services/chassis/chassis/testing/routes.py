@@ -1,7 +1,7 @@
 """Calls a service's routes inside a test's transaction, without a server.
 
-The request takes the same path as in the service: token, idempotency key, validation, commit, problem document. Its
-commit only releases a savepoint, so the test's rollback undoes it.
+The request takes the same path as in the service: token, idempotency key, validation, commit, problem document. The
+route's commit only releases a savepoint, so the test's rollback undoes the route's changes.
 """
 
 import asyncio
@@ -73,12 +73,13 @@ async def call(
     The request passes authentication, idempotency and validation, as in production. The route and the test see each
     other's rows. An unexpected exception gives status 500, and its traceback is logged.
 
-    `caller`, `scope` and further `claims` go into a bearer token; without a caller there is none. Each call has a new
-    `Idempotency-Key`, unless `headers` has one. `provide` lists the objects for `provided()`, such as settings and
-    clients; `Partitions` is always there. The route and the test share no context variables.
+    `caller`, `scope` and further `claims` go into a bearer token; without a `caller`, no token is sent. Each call has a
+    new `Idempotency-Key`, unless `headers` has one. `provide` lists the objects that the route gets through
+    `provided()`, such as settings and clients; `Partitions` is always provided. The route and the test share no context
+    variables.
 
     `content` is a body that is not JSON, such as a form; name its `Content-Type` in `headers`. Pass an `Http` as the
-    router to include its middleware and exception handlers. A streamed response is read to its end, so it must end.
+    router to include its middleware and exception handlers. An endless streamed response would hang the call.
     """
     database, committed = await NestedDatabase.inside(transaction), list[Changes]()
     database.shared[Declared] = transaction.state(Declared)
@@ -121,7 +122,8 @@ def _bearer(
 def _http(router: APIRouter | Http, database: Database, *others: object) -> Http:
     shared = Shared()
     for each in (BaseProcessSettings.model_construct(), Reads(database), Partitions(PARTITIONS), *others):
-        shared.put(each, *type(each).__mro__)  # a test's stand-in for a client is a subclass of it
+        # Register under all base classes, so that a fake is found by the real client's class.
+        shared.put(each, *type(each).__mro__)
     shared.put(database, Database)
     http = router if isinstance(router, Http) else Http(router)
     http.join(shared)
@@ -129,7 +131,7 @@ def _http(router: APIRouter | Http, database: Database, *others: object) -> Http
 
 
 async def exchange(api: ASGIApp, method: str, target: str, headers: Mapping[str, str], body: bytes) -> list[Message]:
-    """Send one request, and return the ASGI messages of its response. It runs in a new context, as in the server."""
+    """Send one request to the ASGI app, and return the messages of the response."""
     path, _, query = target.partition("?")
     scope = {
         "type": "http",
@@ -151,5 +153,6 @@ async def exchange(api: ASGIApp, method: str, target: str, headers: Mapping[str,
         if message["type"] == "http.response.body" and not message.get("more_body", False):
             received.put_nowait({"type": "http.disconnect"})
 
-    await asyncio.ensure_future(api(scope, received.get, send))  # a task, so that its context variables end with it
+    # A separate task keeps the request's context variables from leaking into the test.
+    await asyncio.ensure_future(api(scope, received.get, send))
     return messages

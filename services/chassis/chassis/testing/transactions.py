@@ -1,4 +1,4 @@
-"""Runs a service's transactions inside that of a test, on the same code as in production."""
+"""Runs a service's transactions as savepoints inside a test's transaction, through the same code as in production."""
 
 from collections.abc import AsyncIterator, Awaitable, Callable
 from contextlib import asynccontextmanager, suppress
@@ -24,7 +24,7 @@ class UndoCommits:
 
 
 class Borrowed:
-    """An asyncpg connection with an open transaction, inside which asyncpg turns each further one into a savepoint."""
+    """Wraps an asyncpg connection that is already in a transaction, so that further transactions become savepoints."""
 
     def __init__(self, driver: Any) -> None:
         self.original = driver
@@ -49,12 +49,13 @@ class NestedDatabase(Database):
         super().__init__(DatabaseSettings(hosts="unused:5432", name="unused", user="unused", password=SecretStr("")))
         engine = _engine(driver.original if isinstance(driver, Borrowed) else driver)
         self.engines = self._queries = dict.fromkeys(self.engines, engine)
-        self.spare_engine = None  # no other transaction can see or change its rows
+        self.spare_engine = None  # open no second connection, because it could not see the test's uncommitted rows
 
     @classmethod
     async def inside(cls, transaction: Transaction) -> "NestedDatabase":
         await transaction.prepare()
-        await transaction.rows.access.fetch(PROBE, {})  # it sends BEGIN, and a pending SAVEPOINT
+        # A dummy query, which sends the deferred BEGIN and any deferred SAVEPOINT.
+        await transaction.rows.access.fetch(PROBE, {})
         return cls(transaction.access.driver)
 
 
@@ -77,7 +78,7 @@ def _note_failure(context: Any) -> None:
 
 @asynccontextmanager
 async def without_commits(database: Database) -> AsyncIterator[Database]:
-    """Yield a view of the database all of whose commits are rolled back at the end."""
+    """Yield a stand-in for `database` whose commits are all rolled back when the block ends."""
     async with database.transaction("test") as outer:
         nested = await NestedDatabase.inside(outer)
         nested.shared, nested.listeners = database.shared, database.listeners
@@ -86,7 +87,7 @@ async def without_commits(database: Database) -> AsyncIterator[Database]:
 
 
 async def as_new(transaction: Transaction, handler: Callable[[], Awaitable[T]]) -> T:
-    """Run a handler as in a new transaction: with current rows, its own context, and bulk writes."""
+    """Run a handler inside `transaction`, but as if in a new one: with reloaded rows and its own context variables."""
 
     async def run() -> T:
         result = await handler()
@@ -94,11 +95,11 @@ async def as_new(transaction: Transaction, handler: Callable[[], Awaitable[T]]) 
         return result
 
     await transaction.prepare()
-    await transaction.rows.access.fetch(PROBE, {})  # it sends a pending SAVEPOINT
+    await transaction.rows.access.fetch(PROBE, {})  # a dummy query, which sends any deferred SAVEPOINT
     had_session = transaction.rows.in_session
     await _read_columns(transaction)
-    transaction.rows.begin_again()
-    transaction.rows.leave_session()
+    transaction.rows.begin_again()  # make SQLAlchemy's `after_begin` listeners run again
+    transaction.rows.leave_session()  # go back to buffered bulk writes, with which a new transaction starts
     try:
         return await in_own_context(run())
     finally:
@@ -112,14 +113,15 @@ async def refresh(transaction: Transaction) -> None:
     session = transaction.session
     transaction.rows.begin_again()
     for row in list(session):
-        with suppress(InvalidRequestError):  # it was deleted
+        with suppress(InvalidRequestError):  # the row was deleted
             await session.refresh(row)
     transaction.rows.begin_again()
 
 
 async def _read_columns(transaction: Transaction) -> None:
+    """Reload the columns of the session's objects, and forget the objects whose rows were deleted."""
     for row in list(transaction.session) if transaction.rows.in_session else ():
         try:
             await transaction.session.refresh(row, instance_state(row).mapper.column_attrs.keys())
-        except InvalidRequestError:  # it was deleted
+        except InvalidRequestError:
             transaction.session.expunge(row)

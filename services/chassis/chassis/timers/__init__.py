@@ -1,4 +1,4 @@
-"""Durable timers: a transaction schedules one for a row, and a handler runs when it is due.
+"""Durable timers: a transaction schedules a timer for a row, and a handler runs when the timer is due.
 
 Declare a `Timer`, start it with `schedule()`, and handle it with `Timers.on`. See docs/how-to/timers.md.
 """

@@ -1,8 +1,8 @@
-"""Fires due timers in batches. One transaction locks their rows, deletes the timers, and calls their handlers.
+"""Fires due timers in batches. Each timer belongs to an aggregate's row, such as a booking.
 
-A row is locked before its timer, as in every transaction that schedules or cancels one. So a timer takes effect once,
-and never after it was cancelled or postponed. A timer whose handler fails is retried with a backoff, and the others
-continue (`chassis.data.isolation`).
+One transaction locks those rows, deletes the timers, and calls their handlers. Scheduling and cancelling also lock the
+row first. So a timer takes effect once, and never after it was cancelled or postponed. A timer whose handler fails is
+retried with a backoff, and the other timers continue (`chassis.data.isolation`).
 
 Each failure costs time, and a handler that hangs costs its timeout. So a batch ends after a few failures, and while
 timers fail, three batches take turns: the oldest untried timers, the newest ones, and retries.
@@ -29,9 +29,9 @@ from chassis.telemetry.masking import mask_rows
 from chassis.timers.scheduling import Schedule, Timer
 
 BATCH = 100
-MAX_FAILURES = 2  # of a batch
+MAX_FAILURES = 2  # a batch ends after this many failures
 
-Key = tuple[UUID, str]  # a row's id, and a kind
+Key = tuple[UUID, str]  # identifies a timer: its row's id, and its kind
 Handlers = Mapping[str, tuple[type[Timer], Callable[[Any, Any, Transaction], Awaitable[None]]]]
 Setup = Callable[[Any, Transaction], Awaitable[None]]
 
@@ -55,9 +55,10 @@ FIRST_OF_ROW = """NOT EXISTS (
 DUE = text(SELECT.format(condition="true", first="next_attempt_at"))
 OLDEST = text(SELECT.format(condition="error IS NULL", first="next_attempt_at"))
 NEWEST = text(SELECT.format(condition=f"error IS NULL AND {FIRST_OF_ROW}", first="next_attempt_at DESC"))
-# A timer that has only hit a lock comes before those that have been failing for long. This query reads all due timers.
+# Retries with the shortest delay so far come first, so that a timer that has only hit a lock precedes timers that have
+# been failing for long. This query has to read all due timers.
 RETRIES = text(SELECT.format(condition="error IS NOT NULL", first="next_attempt_at - due_at"))
-# All instances find the same timers. One at a time fires them, so that none waits for the rows of another.
+# All instances find the same timers. This lock lets one instance at a time fire them, which avoids row lock waits.
 TURN = text("SELECT pg_try_advisory_xact_lock(hashtext('timers'), hashtext(:names)) AS ours, now() AS now")
 THESE = """
     aggregate_id = ANY(CAST(:ids AS uuid[])) AND next_attempt_at <= now()
@@ -68,7 +69,7 @@ TAKE = text(f"""
     DELETE FROM timers WHERE {THESE}
     RETURNING aggregate_id, kind, CAST(payload AS text) AS payload, correlation_id, traceparent
 """)  # noqa: S608  a constant of this module
-# From the second failure on, the backoff is half of the time for which the timer has been due: it grows exponentially.
+# From the second failure on, the backoff is half the time since the timer became due, so it grows exponentially.
 POSTPONE = text(f"""
     UPDATE timers SET error = :error, next_attempt_at = now() + least(
         greatest(CASE WHEN error IS NOT NULL THEN (now() - due_at) / 2 END, make_interval(secs => :least)),
@@ -76,7 +77,7 @@ POSTPONE = text(f"""
     WHERE (aggregate_id, kind) IN (SELECT aggregate_id, kind FROM timers WHERE {THESE} FOR UPDATE SKIP LOCKED)
     RETURNING true
 """)  # noqa: S608  a constant of this module
-# With a schema for each tenant, a model has several tables.
+# Finds all tables of a model: with one schema per tenant there are several. `elsewhere`: not on the search path.
 TABLES = text("""
     SELECT CAST(CAST(oid AS regclass) AS text) AS name, relname = :first AND NOT pg_table_is_visible(oid) AND EXISTS (
         SELECT FROM pg_attribute WHERE attrelid = oid AND attname = 'id' AND atttypid = to_regtype('uuid')
@@ -107,7 +108,8 @@ class Firing:
         self._aggregate = aggregate
         self._handlers = handlers
         self._batcher = Batcher[Key](lambda key: key[1])
-        self._failing = True  # whether the last step had failures; after a repair, a backlog drains without `RETRIES`
+        # Whether the last step had failures; if not, old retries are fired together with the other timers.
+        self._failing = True
         self.timeout_seconds = timeout_seconds
 
     async def step(self, database: Database) -> bool:
@@ -132,7 +134,7 @@ class Firing:
         """Fire these timers. Returns whether there may be more, and whether failures have cut the batch short."""
         due = [(timer.aggregate_id, timer.kind) for timer in timers]
         ours, failures = True, 0
-        for key in due if self._setup else ():
+        for key in due if self._setup else ():  # `setup` chooses one tenant, so give each timer its own transaction
             self._batcher.separate(key, lasting=True)
 
         async def commit(keys: Sequence[Key], progress: Progress) -> None:
@@ -149,7 +151,8 @@ class Firing:
             limits = {"least": self.min_backoff_seconds, "most": self.max_backoff_seconds}
             postponed = await database.fetch(POSTPONE, {**_columns([key]), "error": reason, **limits})
             log_failure("a timer failed, and will be retried", error, row=key[0], timer=key[1], error=reason)
-            failures += len(postponed)  # a locked timer keeps its place, and would cut every batch short
+            # A locked timer cannot be postponed, and counting it would cut every batch short.
+            failures += len(postponed)
             if failures == MAX_FAILURES:
                 raise TooManyFailuresError
 
@@ -174,7 +177,7 @@ class Firing:
         fired = []
 
         async def fire(position: int) -> None:
-            # An earlier handler of this batch may have cancelled or replaced it.
+            # Skip a timer that an earlier handler of this batch has cancelled or replaced.
             is_due = (key := keys[position]) in taken and key not in transaction.state(Schedule).all
             if is_due and await self._call(transaction, taken[key]):
                 fired.append(key)
@@ -190,7 +193,7 @@ class Firing:
         return [(timer.aggregate_id, timer.kind) for timer in due]
 
     async def _call(self, transaction: Transaction, stored: Row[Any]) -> bool:
-        """Call the handler. Returns `False` if the row was deleted, and raises if it may only be hidden."""
+        """Call the handler. Returns `False` if the row was deleted. Raises if the row may exist but is invisible."""
         model = self._aggregate
         row = await transaction.locked(model, stored.aggregate_id)
         if row is None:
@@ -219,7 +222,7 @@ class Firing:
 
 
 async def _exists(transaction: Transaction, model: type[Aggregate], id_: UUID) -> bool:
-    """Whether any tenant has this row. Raises `LookupError` if the table's policies may hide it."""
+    """Whether the row exists for any tenant. Raises `LookupError` if row-level security may hide the row."""
     access = transaction.access
     names = [table.name for table in model.__mapper__.tables]
     tables = await access.fetch(TABLES, {"tables": names, "first": names[0]})

@@ -1,4 +1,4 @@
-"""The part that holds a service's timer handlers, and calls them."""
+"""`Timers`, the component (`Part`) of a service that registers timer handlers and calls them."""
 
 from collections.abc import Awaitable, Callable, Collection
 from functools import partial
@@ -28,11 +28,11 @@ Handler = Callable[[TimerT, AggregateT, Transaction], Awaitable[None]]
 
 
 class Kinds(set[str]):
-    """The kinds of all `Timers` of a service. Each is unique, because a stored kind identifies its model."""
+    """The timer kinds that a service has registered. Each must be unique, because a stored timer names no model."""
 
 
 class TimerPart(Looping):
-    """A part that works on some kinds of the table `timers`. It checks the table, and exports what is overdue."""
+    """The base of components that fire timers. It checks that the table `timers` exists, and exports their delay."""
 
     stage = Stage.SCHEDULE
 
@@ -59,11 +59,11 @@ class TimerPart(Looping):
 class Timers(TimerPart, Generic[AggregateT]):
     """The part that runs the timer handlers of one model. A timer fires within about a second after it is due.
 
-    A handler that raises, or exceeds `timeout_seconds`, is retried until it succeeds or its timer is cancelled. While
-    it runs, this model's other timers wait. The service needs the table `timers`, and does not start without it.
+    A handler that raises, or exceeds `timeout_seconds`, is retried until it succeeds or its timer is cancelled. While a
+    handler runs, the model's other timers wait. The service does not start without the table `timers`.
 
-    `await setup(timer, transaction)` runs before the timer's row is read, for example to choose the tenant for
-    row-level security. Each timer then has its own transaction.
+    The optional `setup(timer, transaction)` is awaited before the model's row is read, for example to choose the tenant
+    for row-level security. With `setup`, each timer has its own transaction.
     """
 
     def __init__(
@@ -74,7 +74,7 @@ class Timers(TimerPart, Generic[AggregateT]):
         self.firing = Firing(aggregate, self._handlers, timeout_seconds, setup)
 
     def on(self, timer: type[TimerT]) -> Callable[[Handler[TimerT, AggregateT]], Handler[TimerT, AggregateT]]:
-        """Register the decorated function as the handler of this timer. Its changes are committed once.
+        """Register the decorated function as the handler of this timer. The handler's changes commit exactly once.
 
         The handler takes the timer, the locked row, and `Changes` or a `Transaction`. Raises `ValueError` if the kind
         already has a handler.

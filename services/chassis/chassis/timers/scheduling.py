@@ -1,4 +1,4 @@
-"""Schedules and cancels timers, as part of a transaction's last write. A row has at most one timer of each kind."""
+"""Schedules and cancels timers; the changes are written with the commit. A row has at most one timer of each kind."""
 
 from dataclasses import dataclass
 from datetime import timedelta
@@ -39,7 +39,8 @@ class Timer(StoredPayload):
     """
 
     kind: ClassVar[str]
-    aggregate: ClassVar[type[Aggregate]] = Aggregate  # the model of its rows, once its handler is registered
+    # The model that this timer is for; set when its handler is registered.
+    aggregate: ClassVar[type[Aggregate]] = Aggregate
 
     def __init_subclass__(cls, *, kind: str) -> None:
         super().__init_subclass__()
@@ -65,7 +66,7 @@ class Schedule:
 
 
 def schedule(changes: Changes, row: Aggregate, timer: Timer, *, after: timedelta) -> None:
-    """Schedule a timer for a row, if the transaction commits. It replaces the row's timer of the same kind.
+    """Schedule a timer for a row, if the transaction commits. The new timer replaces the row's timer of that kind.
 
     `after` counts from the start of the transaction. The row must be locked or new, or the commit raises `LookupError`.
     Raises `ValueError` beyond 100 years, and `TypeError` if the timer belongs to another model.
@@ -85,7 +86,7 @@ def schedule(changes: Changes, row: Aggregate, timer: Timer, *, after: timedelta
 
 
 def cancel(changes: Changes, row: Aggregate, timer: type[Timer]) -> None:
-    """Delete the row's timer of this class, if it has one. After the commit it cannot fire, even if it is due.
+    """Delete the row's timer of this class, if any. After the commit the timer cannot fire, even if it is due.
 
     The row must be locked or new, or the commit raises `LookupError`. Raises `TypeError` if the timer belongs to
     another model.
@@ -116,6 +117,7 @@ def _set(changes: Changes, row: Aggregate, timer: type[Timer], scheduled: Schedu
 
 
 def _take(changes: Changes, *, cancelled: bool) -> list[tuple[UUID, str]]:
+    """Remove and return the keys of the unwritten cancellations, or else of the unwritten new timers."""
     state = changes.state(Schedule)
     keys = dict.fromkeys(key for key in state.unwritten if (state.all[key] is None) == cancelled)
     state.unwritten = [key for key in state.unwritten if key not in keys]

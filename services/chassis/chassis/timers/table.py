@@ -12,7 +12,7 @@ from chassis.data import Base
 
 
 class StoredTimer(Base):
-    """A timer that has not fired. Services' migrations create this table, so it must never change."""
+    """A timer that has not fired. Never change this table: each service's own migrations have created a copy."""
 
     __tablename__ = "timers"
     __table_args__ = (Index("timers_next", "kind", "next_attempt_at"), Index("timers_due", "due_at"))
@@ -24,4 +24,4 @@ class StoredTimer(Base):
     traceparent: Mapped[str | None]
     due_at: Mapped[datetime]
     next_attempt_at: Mapped[datetime]
-    error: Mapped[str | None]  # of the last attempt
+    error: Mapped[str | None]  # why the last attempt failed

@@ -1,8 +1,8 @@
 """Currencies, and the number of decimals of each, according to ISO 4217 (list one of 2026-01-01).
 
 Amounts are integers in the minor unit of their currency: 5000 is 50.00 EUR, 5000 JPY or 5.000 KWD. Codes without a
-minor unit (gold, special drawing rights, `XXX`) are not accepted. Unicode's data, which `babel` and browsers use,
-differs: it follows custom, such as no decimals for HUF.
+minor unit (gold, special drawing rights, `XXX`) are not accepted. `babel` and browsers use Unicode's CLDR instead,
+which differs from ISO 4217: for example, CLDR gives HUF no decimals.
 """
 
 from decimal import Decimal
@@ -26,7 +26,7 @@ BY_DIGITS = {
 }
 MINOR_UNITS = {code: digits for digits, codes in BY_DIGITS.items() for code in codes.split()}
 """The number of decimals of each ISO 4217 currency, by its code."""
-USUAL_DIGITS = 2  # of a currency that is not in the list, such as one that was withdrawn
+USUAL_DIGITS = 2  # the default for a currency that is not in the list, such as a withdrawn one
 MINOR_UNIT = "In the minor unit of its currency (ISO 4217): 5000 is 50.00 EUR, 5000 JPY or 5.000 KWD."
 """A description for the OpenAPI field of an amount."""
 
@@ -37,7 +37,7 @@ def digits(currency: str) -> int:
 
 
 def amount(units: int, currency: str, decimals: int | None = None) -> str:
-    """Format an amount of minor `units`: 5000 is `50.00 EUR` or `5000 JPY`. `decimals` overrides the currency's."""
+    """Format minor `units`: 5000 is `50.00 EUR` or `5000 JPY`. `decimals` overrides the currency's default."""
     return f"{Decimal(units).scaleb(-(digits(currency) if decimals is None else decimals)):f} {currency}"
 
 

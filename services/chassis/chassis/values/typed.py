@@ -18,12 +18,13 @@ BLANKS = " \t\r\n"
 WIDE_BLANKS = (
     "\x85\xa0\u1680\u2000\u2001\u2002\u2003\u2004\u2005\u2006\u2007\u2008\u2009\u200a\u2028\u2029\u202f\u205f\u3000"
 )
-ZERO_WIDTH = "\u200b\u2060\ufeff"  # zero-width spaces, and what some editors put before a text
+ZERO_WIDTH = "\u200b\u2060\ufeff"  # zero-width spaces, and the byte order mark
 JOINERS = "\u200c\u200d"  # meaningful in some scripts, but never between ASCII characters
 # Invisible characters: a soft hyphen, direction marks and embeddings, zero-width spaces, variation selectors.
 INVISIBLE = [0xAD, 0x34F, 0x61C, 0x180E, 0x200E, 0x200F, *range(0x202A, 0x202F), *range(0x2061, 0x2070)]
 INVISIBLE += [*map(ord, ZERO_WIDTH), *range(0xFE00, 0xFE10)]
-FORMS = [chr(code) for code in range(0xFE50, 0xFF5F)]  # small and full-width forms of ASCII, and others
+# The Unicode blocks with the small and full-width forms of ASCII characters.
+FORMS = [chr(code) for code in range(0xFE50, 0xFF5F)]
 TO_ASCII: dict[int, str | int] = (
     dict.fromkeys(INVISIBLE, "")
     | dict.fromkeys(map(ord, WIDE_BLANKS), " ")
@@ -62,10 +63,10 @@ def described(character: str) -> str:
 
 
 def misfit(text: str, allowed: str, start: int = 0) -> str | None:
-    """Describe the first illegal character of `text` and its position, from 1. Returns `None` if there is none.
+    """Describe the first illegal character of `text` and its 1-based position. Returns `None` if there is none.
 
-    `allowed` is a regular expression for one character, after the normalization of `plain()`. The search begins at the
-    index `start`.
+    `allowed` is a regular expression that each character must match after normalization as in `plain()`. The search
+    begins at the index `start`.
     """
     first = max(start, len(text) - len(text.lstrip(STRIPPED)))
     for position, character in enumerate(text.rstrip(STRIPPED)[first:], first + 1):
@@ -91,10 +92,10 @@ def typed(read: Callable[[str], str]) -> BeforeValidator:
 
 @dataclass(frozen=True)
 class Code:
-    """A pydantic annotation for an identifier of ASCII letters, digits and the characters in `signs`.
+    """A pydantic annotation for an identifier of ASCII letters, digits and the punctuation characters in `signs`.
 
-    The input is normalized with `plain()`. It may begin with a sign only if `sign_first` is set. `signs` is part of a
-    regular expression's character class, so put a hyphen last.
+    The input is normalized with `plain()`. It may begin with punctuation only if `sign_first` is set. `signs` goes into
+    a regular expression's character class, so put a hyphen last.
 
     ```python
     SlotName = Annotated[str, Code("._-", max_length=32)]

@@ -18,6 +18,6 @@ else:
     def __getattr__(name: str) -> object:
         if name != "webhook_router":
             raise AttributeError(f"module {__name__!r} has no attribute {name!r}")
-        from chassis.webhooks import route  # noqa: PLC0415  it needs the extra `service`; simulators sign without it
+        from chassis.webhooks import route  # noqa: PLC0415  lazy: simulators lack `chassis[service]`
 
         return route.webhook_router

@@ -1,7 +1,7 @@
 """Deduplicates webhooks through the table `inbox`, in the transaction that handles them.
 
-Such a row has the source `webhook:<sender>` and the sequence 0. No outbox has its id. As for events, a duplicate also
-writes (`seen`), so that its response waits until the first commit has reached the standby.
+The inbox also holds consumed events. A webhook's row differs by its source `webhook:<sender>` and its sequence 0. A
+duplicate increments `seen`: that write makes its response wait until the original's commit has reached the standby.
 """
 
 from datetime import UTC, datetime, timedelta
@@ -15,9 +15,11 @@ from chassis.values import printable
 from chassis.values.ids import hashed_uuid7
 from chassis.webhooks.senders import Delivery
 
-SOURCE = "webhook:"  # before the sender's name
-MAX_AGE = timedelta(days=INBOX_RETENTION_DAYS - 1)  # the row of an older delivery may have been dropped
-MAX_AHEAD = timedelta(days=1)  # a row of a day without a partition would prevent that partition's creation
+SOURCE = "webhook:"  # the prefix of the sender's name in the column `source`
+# Reject older deliveries, because their inbox rows may have been dropped.
+MAX_AGE = timedelta(days=INBOX_RETENTION_DAYS - 1)
+# Reject later times: a row for a day that has no table partition yet would prevent that partition's creation.
+MAX_AHEAD = timedelta(days=1)
 
 RECORD = text("""
     INSERT INTO inbox (id, source, type, subject, sequence) VALUES (:id, :source, :type, :subject, 0)
@@ -27,9 +29,9 @@ RECORD = text("""
 
 
 def id_of(sender: str, delivery: Delivery) -> UUID:
-    """Return a UUIDv7 with the time `created` and 74 bits of a hash, so that each redelivery finds the same row.
+    """Return the inbox id: a UUIDv7 of `delivery.created` and a hash, so that each redelivery finds the same row.
 
-    Raises `ValueError` if the inbox cannot deduplicate a delivery of that time.
+    Raises `ValueError` if the delivery is too old, or too far in the future, for the inbox to deduplicate.
     """
     age, created = datetime.now(UTC) - delivery.created, delivery.created.isoformat(timespec="seconds")
     if age > MAX_AGE:

@@ -1,7 +1,7 @@
 """The route for one sender's webhooks: size limit, signature, parsing, then one transaction.
 
-It is not a `ServiceRoute`, because that opens its transaction first. Here a request costs no database connection until
-its signature is verified.
+Unlike the chassis' usual `ServiceRoute`, this route does not open its transaction first. So a request costs no database
+connection until its signature is verified.
 """
 
 import asyncio
@@ -33,9 +33,10 @@ from chassis.webhooks.slots import Slots
 
 Handler = Callable[[Delivery, Transaction], Awaitable[None]]
 
-CONCURRENCY = 4  # transactions at once: stalled deliveries leave the rest of the API's pool to other requests
-BODY_SECONDS = 5.0  # for the body to arrive
-HANDLE_SECONDS = 8.0  # for waiting, the handler and its retries; the edge waits 10 s
+# The limit of concurrent transactions, so that stalled deliveries cannot use up the API's connection pool.
+CONCURRENCY = 4
+BODY_SECONDS = 5.0  # the timeout for receiving the body
+HANDLE_SECONDS = 8.0  # the timeout for queueing, handling and retries together; the load balancer waits 10 s
 # The errors that parsing a sender's JSON raises if it has an unexpected shape.
 MALFORMED = (ValueError, LookupError, TypeError, AttributeError, OverflowError, RecursionError)
 NO_SECRET = "this service has no signing secret for webhooks; set QS_WEBHOOK_SECRET"  # noqa: S105  a message
@@ -44,9 +45,9 @@ NO_SECRET = "this service has no signing secret for webhooks; set QS_WEBHOOK_SEC
 def webhook_router(path: str, settings: WebhookSettings, sender: Sender, handle: Handler) -> APIRouter:
     """Return a router for `Http` that receives one sender's webhooks at `POST path`.
 
-    `await handle(delivery, transaction)` runs for each authentic `Delivery`, in any order. Its changes are committed
-    once, before the response 200. It is retried after a transient error of the database. If it raises, or the delivery
-    takes more than 8 s, the response is 500 or 503, so that the sender retries.
+    `await handle(delivery, transaction)` runs for each authentic `Delivery`, in any order. The handler's changes are
+    committed once, before the response 200. The handler is retried after a transient database error. If it raises, or
+    the delivery takes more than 8 s, the response is 500 or 503, so that the sender retries.
     """
     receiver = Receiver(settings, sender, handle)
 
@@ -88,7 +89,9 @@ class Receiver:
         return JSONResponse({"result": result})
 
     async def _receive(self, request: Request) -> str:
-        setattr(request.state, RETRY_KEY, self._sender.name)  # a bug in `verify` or `read` is no fault of this instance
+        # Failures with the same retry key count once, so a bug in the sender's `verify` or `read` does not mark this
+        # instance as faulty.
+        setattr(request.state, RETRY_KEY, self._sender.name)
         if not (secrets := self._settings.secrets()):
             raise RejectionError(403, "unconfigured", NO_SECRET)
         headers, body = dict(request.headers), await self._body(request)
@@ -102,7 +105,8 @@ class Receiver:
             raise RejectionError(400, "malformed", f"this webhook cannot be accepted: {_reason(error)}") from None
         setattr(request.state, RETRY_KEY, delivery.subject)
         with bound(sender=self._sender.name, delivery=printable(delivery.id), subject=delivery.subject):
-            # Deliveries of one subject would wait for each other in the database, each with a connection.
+            # Queue the deliveries about one row (`subject`) here. In the database, each would hold a connection while
+            # it waits.
             turn = self._subjects.setdefault(delivery.subject, asyncio.Lock())
             try:
                 async with asyncio.timeout(HANDLE_SECONDS), turn, self._slots.slot(delivery.subject):
@@ -110,7 +114,8 @@ class Receiver:
             except (DomainError, HTTPException, IntegrityError) as error:
                 if isinstance(error, DomainError) and error.status >= HTTPStatus.INTERNAL_SERVER_ERROR:
                     raise
-                raise RuntimeError("a webhook's handler has rejected it") from error  # some senders do not retry a 4xx
+                # Respond with 500, because some senders do not retry a 4xx.
+                raise RuntimeError("a webhook's handler has rejected it") from error
 
     async def _body(self, request: Request) -> bytes:
         limit = self._settings.max_bytes

@@ -1,4 +1,4 @@
-"""The interface to a sender of webhooks: how it signs a request, and how its body is parsed."""
+"""The interface to an external system that sends webhooks: how to verify its signatures and parse its bodies."""
 
 from abc import ABC, abstractmethod
 from collections.abc import Mapping
@@ -9,15 +9,15 @@ from uuid import UUID
 
 
 class SignatureError(Exception):
-    """A webhook's signature or timestamp is invalid. The response is 403 with this message: include no secret."""
+    """A webhook's signature or timestamp is invalid. The message is sent in a 403 response, so keep secrets out."""
 
 
 @dataclass(frozen=True)
 class Delivery:
     """One webhook. `id` and `created` identify it for deduplication, so they must be the same in every redelivery.
 
-    `created` is when the sender's event happened, not the time of this attempt. `subject` is the id of the service's
-    row that it concerns. Raises `ValueError` for an empty `id` or `type`, or a `created` without a time zone.
+    `created` is when the sender's event happened, not the time of this attempt. `subject` is the id of our row that the
+    webhook is about. Raises `ValueError` for an empty `id` or `type`, or a `created` without a time zone.
     """
 
     id: str
@@ -52,6 +52,6 @@ class Sender(ABC):
     def read(self, headers: Mapping[str, str], body: bytes) -> Delivery | None:
         """Parse a verified request. Returns its `Delivery`, or `None` to acknowledge and ignore it.
 
-        Raise `ValueError` if it is malformed: the response is 400. A `LookupError`, `TypeError` or `AttributeError` has
-        the same result.
+        Raise `ValueError` for a malformed request, which then gets a 400. A `LookupError`, `TypeError` or
+        `AttributeError` has the same result.
         """

@@ -7,7 +7,7 @@ from chassis.runtime.settings import SecretFile
 
 
 class WebhookSettings(SettingsGroup):
-    """The signing secrets and limits for one sender's webhooks. In a field `webhook`, they are `QS_WEBHOOK_*`."""
+    """The signing secrets and limits for one sender's webhooks. As a field `webhook`, it reads `QS_WEBHOOK_*`."""
 
     secret: SecretStr = Field(
         default=SecretStr(""), description="the webhooks' signing secret; empty: every webhook is rejected"
@@ -24,7 +24,7 @@ class WebhookSettings(SettingsGroup):
     max_bytes: int = Field(default=64 * 1024, ge=1, description="size limit of a webhook's body")
 
     def secrets(self) -> list[str]:
-        """The secrets that are accepted now. A secret's file is read again, and each of its lines counts."""
+        """Return the secrets that are accepted now. A secret's file is reread on each call, and has one per line."""
         found: list[str] = []
         for secret in (self.secret, self.previous_secret):
             found += secret.candidates if isinstance(secret, SecretFile) else [secret.get_secret_value().strip()]

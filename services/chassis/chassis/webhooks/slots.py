@@ -1,4 +1,4 @@
-"""Shares a route's few transactions among deliveries, so that those that fail or hang do not starve the others."""
+"""Limits concurrent webhook deliveries, so that deliveries that fail or hang do not starve the others."""
 
 import asyncio
 from collections.abc import AsyncIterator
@@ -6,15 +6,16 @@ from contextlib import asynccontextmanager
 from uuid import UUID
 
 REMEMBERED = 10_000  # the maximum number of subjects whose failures are remembered
-FORGIVEN = 1  # failures that do not count: one stall of the database must not put a subject behind all untried ones
+FORGIVEN = 1  # this many failures are ignored, so that one database stall does not lower a subject's priority
 
 
 class Slots:
     """A semaphore with priorities and preemption.
 
-    A free slot goes to the subject with the fewest consecutive failures, and among equals to the newest delivery, which
-    has the most time left. While deliveries wait, a holder is cancelled after `slice_seconds`. The older half of the
-    holders is exempt, so that some deliveries complete even if all are slow.
+    A subject is the id of the row that a delivery is about. A free slot goes to the subject with the fewest consecutive
+    failures, and among equals to the newest delivery, which has the most time left. While deliveries wait, a slot's
+    holder is cancelled after `slice_seconds`. The older half of the holders is exempt, so that some deliveries complete
+    even if all are slow.
     """
 
     slice_seconds = 1.0
@@ -22,7 +23,7 @@ class Slots:
     def __init__(self, count: int) -> None:
         self._count = count
         self._holders: list[asyncio.Event] = []  # the oldest first
-        self._waiting: dict[asyncio.Event, int] = {}  # with their subjects' failures
+        self._waiting: dict[asyncio.Event, int] = {}  # maps each waiter to its subject's number of failures
         self._failures: dict[UUID, int] = {}
 
     @asynccontextmanager
@@ -33,7 +34,8 @@ class Slots:
         try:
             self._grant()
             await granted.wait()
-            self._failures[subject] = self._failures.pop(subject, 0) + 1  # until it has succeeded
+            # Count a failure in advance; success clears the count below.
+            self._failures[subject] = self._failures.pop(subject, 0) + 1
             if len(self._failures) > REMEMBERED:
                 del self._failures[next(iter(self._failures))]
             async with asyncio.timeout(None) as scope:

@@ -9,7 +9,7 @@ from collections.abc import Mapping
 from chassis.webhooks.senders import Sender, SignatureError
 
 ID, TIMESTAMP, SIGNATURE = "webhook-id", "webhook-timestamp", "webhook-signature"
-ENCODED = "whsec_"  # before a key in base64
+ENCODED = "whsec_"  # the prefix of a secret whose key is in base64
 SECONDS = re.compile(r"[0-9]{1,12}")
 
 
@@ -37,7 +37,7 @@ class StandardSender(Sender):
 def sign(secret: str, id_: str, timestamp: float, body: bytes) -> dict[str, str]:
     """Return the Standard Webhooks headers for `body`, for tests and simulators. `timestamp` is in Unix seconds.
 
-    A secret is `whsec_` and a key in base64; any other text is the key itself. Raises `ValueError` if it has no key.
+    A secret is `whsec_` followed by a base64 key, or else the key itself. Raises `ValueError` for an empty or bad key.
     """
     seconds = str(int(timestamp))
     return {ID: id_, TIMESTAMP: seconds, SIGNATURE: _signature(secret, id_, seconds, body)}

@@ -1,4 +1,4 @@
-"""The HTTP API of the settlement's results."""
+"""The HTTP API for the results of the settlement: the daily comparison of our payments with the provider's ledger."""
 
 from datetime import date, datetime
 from typing import Annotated, Literal

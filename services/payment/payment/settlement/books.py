@@ -1,7 +1,7 @@
 """The daily settlement: compares our captures and refunds with the provider's ledger, one by one.
 
-Both ledgers are read in step, a page at a time, and matching entries are discarded. What is left is looked up on the
-other side, which may have booked it on another day: around midnight the two clocks differ.
+Both ledgers are read in step, a page at a time, and matching entries are discarded. Each unmatched entry is then looked
+up in the other ledger, which may have booked it on another day, because the two clocks differ around midnight.
 
 No transaction is open during a call to the provider. A day's result is one row, which one transaction replaces, so the
 settlement may be killed or repeated.
@@ -50,13 +50,14 @@ KNOWN = text(f"""
            NULL, part.refunded_at, part.id
     FROM partial_refunds AS part JOIN payments ON payments.id = payment_id
     WHERE payment_id = ANY(CAST(:ids AS uuid[]))
-""")  # noqa: S608  likewise
-ID = re.compile(r"[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}")  # other keys are not ours
+""")  # noqa: S608  our own constant
+# Matches our keys; other programs may use the same provider account.
+ID = re.compile(r"[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}")
 
 # The provider must have refunded whatever it has captured for a payment in one of these statuses.
 CLEARED = ("voiding", "voided", "declined")
 UNDECIDED = ("pending", "requires_action")
-# Statuses of the provider's charges.
+# Statuses of the provider's charges: the money was given back, or was captured at some time.
 GIVEN_BACK = ("voided", "refunded")
 TAKEN = ("captured", "refund_pending", "refund_failed", *GIVEN_BACK)
 
@@ -73,7 +74,7 @@ class Settlement(Base):
 
 
 Entry = tuple[str, str]  # a key, and the kind: `capture` or `refund`
-Money = tuple[int, str | None]  # in the minor unit of the currency, and the currency
+Money = tuple[int, str | None]  # an amount in minor units, and its currency
 Entries = dict[Entry, Money]
 
 
@@ -118,7 +119,7 @@ class Books:
 
 
 def _is_incomplete(entry: Entry, ours: Money, theirs: Money) -> bool:
-    """Whether the provider has refunded less on this day. It may have refunded the rest on another."""
+    """Whether the provider's refund is less than ours so far. The rest may be on a later page or another day."""
     return entry[1] == "refund" and theirs[1] == ours[1] and theirs[0] < ours[0]
 
 
@@ -154,8 +155,8 @@ async def settle(database: Database, ledger: Gateway, day: date) -> Settlement:
 async def alone(database: Database) -> AsyncIterator[AsyncConnection]:
     """Hold the settlement's advisory lock. Raises `BusyError`.
 
-    It is a session lock, because the server would end a transaction that idles during a slow call. After an error the
-    connection is closed, which releases the lock in any state.
+    The lock belongs to the session, because Postgres would end a transaction that idles during a slow call to the
+    provider. After an error the connection is closed, which always releases the lock.
     """
     async with database.engines["primary"].connect() as connection:
         await connection.execution_options(isolation_level="AUTOCOMMIT")
@@ -170,7 +171,7 @@ async def alone(database: Database) -> AsyncIterator[AsyncConnection]:
 
 
 async def _read(connection: AsyncConnection, ledger: Gateway, day: date) -> Books:
-    """Read each page of the provider's ledger, and our entries up to the time of its last one."""
+    """Read each page of the provider's ledger, together with our entries up to the time of the page's last line."""
     books = Books()
     since = datetime.combine(day, time.min, UTC)
     end = since + DAY
@@ -208,7 +209,7 @@ async def _provider_amount(ledger: Gateway, payment: Row[Any], kind: str) -> Mon
 
 
 async def _compare_their_unmatched(books: Books, ledger: Gateway, payments: dict[str, Row[Any]], day: date) -> None:
-    """Compare the provider's unmatched entries. We may have booked one on another day, or have voided its charge."""
+    """Compare the provider's unmatched entries. We may have booked an entry on another day, or voided its charge."""
     for (key, kind), money in books.theirs.items():
         payment, total = payments.get(key), money
         here: Money | None
@@ -220,7 +221,8 @@ async def _compare_their_unmatched(books: Books, ledger: Gateway, payments: dict
         else:
             here = (payment.amount_cents if kind == "capture" else payment.refund_cents, payment.currency)
             booked = payment.captured_at if kind == "capture" else payment.refunded_at
-            if booked and booked.astimezone(UTC).date() == day:  # so an earlier page had our entry's counterpart
+            # Our entry has already matched on an earlier page, so this amount is on top of that.
+            if booked and booked.astimezone(UTC).date() == day:
                 total = (here[0] + money[0], money[1])
             elif _is_incomplete((key, kind), here, money) and await _provider_amount(ledger, payment, kind) == here:
                 continue

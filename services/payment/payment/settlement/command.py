@@ -36,7 +36,7 @@ def main() -> None:
         raise SystemExit(f"{day} was not settled, nothing has changed: {error}") from None
     except DATABASE_FAILED as error:
         reason = f"{getattr(error, 'orig', None) or error}".partition("\n")[0]
-        # A commit whose response was lost may have been made.
+        # The outcome is unknown: a commit may have succeeded although its response was lost.
         raise SystemExit(f"{day} is settled whole or as it was before, run it again: {reason}") from None
     print("\n".join(report(settlement)))
     raise SystemExit(1 if settlement.differences else 0)
@@ -67,7 +67,7 @@ def report(settlement: Settlement) -> list[str]:
 
 
 def _format_amount(difference: dict[str, Any], book: str) -> str:
-    """The amount in one ledger."""
+    """Format a difference's amount in one ledger: `book` is `ours` or `theirs`."""
     cents = difference[f"{book}_cents"]
     return "nothing" if cents is None else amount(cents, difference[f"{book}_currency"] or "")
 

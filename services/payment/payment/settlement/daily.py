@@ -1,4 +1,7 @@
-"""The periodic job that settles each day once, on one instance, soon after its end. Missed days come first."""
+"""The periodic job that settles each day: it compares the day's payments with the provider's ledger.
+
+A day is settled once, on one instance, soon after it ends. Missed days are settled first.
+"""
 
 from datetime import UTC, datetime, time, timedelta
 
@@ -12,8 +15,9 @@ from payment.settlement.books import DAY, BusyError, settle
 
 PACE_SECONDS = 60.0
 DELAY = timedelta(minutes=30)  # by then the payments that were in flight at midnight have ended
-# A day that a person settled before its end does not count. Missed days are settled one after the other, so the
-# differences of the latest day alone would hide theirs.
+# Returns the last day before the first unsettled one, and the number of differences. A day that was settled by hand
+# before its end counts as unsettled. The differences include all days settled in the last 24 hours, because missed days
+# are settled in quick succession, and the latest would hide the others.
 SETTLED = text("""
     WITH settled AS (SELECT * FROM settlements WHERE settled_at AT TIME ZONE 'UTC' >= day + 1)
     SELECT (SELECT min(day) FROM settled WHERE day + 1 NOT IN (SELECT day FROM settled)) AS without_gap_until,

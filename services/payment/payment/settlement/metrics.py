@@ -1,4 +1,4 @@
-"""The settlement's metrics."""
+"""The metrics of the settlement: the daily comparison of our payments with the provider's ledger."""
 
 from prometheus_client import Gauge
 

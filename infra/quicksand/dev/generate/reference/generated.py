@@ -13,8 +13,10 @@ from quicksand.dev.generate.reference.settings import SIMULATORS, Setting, of_pr
 from quicksand.metrics.declared import FOREIGN, declared
 
 TEMPLATES = {f"docs/reference/{file.stem}": file for file in sorted(Path(__file__).parent.glob("*.md.jinja"))}
-# A project has none of these pages. The last two existed in releases, and a merge can bring them back.
+# The files that this generator manages: a match that it does not write is deleted as stale. The last two are obsolete
+# pages that a merge can bring back. Only Quicksand's own repository (`KIT == CHECKOUT`) has any of these pages.
 PATTERNS = [*TEMPLATES, "docs/reference.md", "docs/metrics.md"] if KIT == CHECKOUT else []
+# Short labels for the usual sets of processes that read a setting.
 GROUPS = {(*SERVICES, *SIMULATORS): "all", tuple(SERVICES): "services", SIMULATORS: "simulators"}
 
 

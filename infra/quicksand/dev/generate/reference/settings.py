@@ -16,7 +16,7 @@ from quicksand.base.services import SERVICES
 SIMULATORS = tuple(simulators.SIMULATORS)
 PREFIX = "QS_"
 REQUIRED = "required"
-OWN = "per service"
+OWN = "per service"  # shown as the default if the processes have different defaults
 LINE = re.compile(r"(?:export )?(?P<name>\w+)=(?P<value>.*)")
 
 
@@ -42,7 +42,7 @@ def of_processes() -> list[Setting]:
 
 
 def of_stack() -> list[Setting]:
-    """Return the settings in .env, except images, each described by its comment or else its section's heading."""
+    """Return the settings in .env, except image names. The comment or heading above a setting is its description."""
     found, heading, meaning = [], "", ""
     for line in text.read(CHECKOUT / ".env").splitlines():
         if line.startswith("# -- "):
@@ -59,7 +59,7 @@ def of_stack() -> list[Setting]:
 
 
 def _fields(model: type[BaseModel], prefix: str) -> Iterator[tuple[str, str, str]]:
-    """Yield (variable, default, description) for each field. A nested group's name is a prefix of its variables."""
+    """Yield (variable, default, description) for each field. Variables of a nested group get its name as prefix."""
     for name, field in model.model_fields.items():
         group = field.annotation
         if isinstance(group, type) and issubclass(group, SettingsGroup):

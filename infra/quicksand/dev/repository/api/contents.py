@@ -17,7 +17,7 @@ MANIFEST = Path(__file__).with_suffix(".toml")
 
 @dataclass(frozen=True)
 class Entry:
-    """An object, the module from which users import it, and its members to show."""
+    """A documented object (`source`), the `module` from which users import it, and the `members` to show."""
 
     module: str
     source: griffe.Object
@@ -78,7 +78,8 @@ class Contents:
             raise SystemExit(f"{MANIFEST}: {path} does not exist: correct or remove it") from None
         target: griffe.Object = found.final_target if found.is_alias else found
         if target.is_module and target.parent and target.parent.imports.get(target.name) == f"{path}.{target.name}":
-            return self._find(f"{path}.{target.name}")  # the package exports a function that is named like its module
+            # A function that is exported under its module's name hides that module.
+            return self._find(f"{path}.{target.name}")
         return target
 
     def _package_page(self, module: griffe.Module) -> Page:
@@ -130,7 +131,7 @@ def has_section(member: griffe.Object) -> bool:
 
 def _is_public(member: griffe.Object) -> bool:
     if member.name == "__init__":
-        return bool(member.lineno)  # griffe synthesizes that of a dataclass
+        return bool(member.lineno)  # hide a dataclass's `__init__`, which griffe synthesizes without a line
     if member.name.startswith("_") or member.name == "model_config" or decorator(member, "_validator"):
         return False
     if not isinstance(owner := member.parent, griffe.Class):
@@ -138,6 +139,7 @@ def _is_public(member: griffe.Object) -> bool:
     if "instance-attribute" in member.labels and member.source.startswith("self."):
         return member.docstring is not None
     inherited = (base.members[member.name] for base in owner.mro() if member.name in base.members)
+    # Hide an override with its base's parameters.
     return all(_parameters(each) != _parameters(member) for each in inherited)
 
 
@@ -146,7 +148,7 @@ def _parameters(member: object) -> list[str]:
 
 
 def _successors(module: griffe.Module) -> dict[str, str]:
-    """Return the replacement of each deprecated name, read from the package's call of `former_names`."""
+    """Return each deprecated name's replacement, from the call of `former_names` in the package's source."""
     for node in ast.walk(ast.parse(module.source)):
         match node:
             case ast.Call(ast.Name("former_names"), [_, ast.Dict(names, pairs)]):

@@ -43,7 +43,7 @@ class Reference:
     def __init__(self, pages: Sequence[Page]) -> None:
         self._pages = pages
         self._documented = {entry.source.path for page in pages for entry in page.entries}
-        # For each way to mention a name: its anchor on each page that documents it.
+        # Maps each spelling of a name (`module.Name`, `Name`, `Name.member`) to its anchors, by page name.
         self._targets: defaultdict[str, dict[str, str]] = defaultdict(dict)
         for page in pages:
             self._targets[page.module][page.name] = ""
@@ -96,7 +96,7 @@ class Reference:
             yield self._linked(docstring(member), page)
 
     def _linked(self, text: str, page: Page) -> str:
-        """Link the manual's paths, and each name that is documented on this page or on exactly one other."""
+        """Turn `docs/..` paths into links, and also names that are documented on this page or on exactly one other."""
 
         def link(mention: re.Match[str]) -> str:
             if path := mention["page"]:

@@ -14,7 +14,7 @@ Kind = griffe.ParameterKind
 
 
 def of_entry(entry: Entry, documented: set[str]) -> str:
-    """Return an entry's declaration. A base class of Quicksand's is shown only if its path is in `documented`."""
+    """Return an entry's declaration. Base classes from Quicksand are shown only if their path is in `documented`."""
     source = entry.source
     if not isinstance(source, griffe.Class):
         return of_member(source)
@@ -34,7 +34,8 @@ def of_member(member: griffe.Object) -> str:
         return ""
     if "property" in member.labels:
         return f"@property\ndef {member.name}(self) -> {member.annotation}: ..."
-    kind = f"ClassVar[{member.annotation}]" if "ClassVar[" in member.source else member.annotation  # griffe strips it
+    # griffe strips `ClassVar` from the annotation, so restore it.
+    kind = f"ClassVar[{member.annotation}]" if "ClassVar[" in member.source else member.annotation
     annotation, value = f": {kind}" if kind else "", _value(member)
     return f"{member.name}{annotation}{value and f' = {value}'}"
 
@@ -72,7 +73,7 @@ def _parameters(function: griffe.Function) -> list[str]:
 def _resolved(text: str, owner: griffe.Object) -> str:
     """Replace the name of a numeric constant with its value, because the reference does not list the constant."""
     if text.isupper() and text in owner.module.members:
-        with suppress(griffe.AliasResolutionError):  # imported from a library
+        with suppress(griffe.AliasResolutionError):  # a constant that is imported from a library keeps its name
             if (value := str(owner.module[text].value)).replace(".", "").isdigit():
                 return value
     return text

@@ -1,4 +1,7 @@
-"""Describes the user's events for a copy's templates: class names, fields and sample values."""
+"""Describes the events that a copied service consumes, for its Jinja templates: class names, fields and samples.
+
+`new-service --from` makes such a copy. A `Recipe` says which fields the copy needs from the user's events.
+"""
 
 import re
 from collections.abc import Mapping
@@ -35,7 +38,7 @@ class Field(NamedTuple):
 
 @dataclass(frozen=True)
 class Consumed:
-    """An event that the copy consumes. The examples are those of `invoice.issued.v1`."""
+    """An event that the copy consumes. The comments show the values for `invoice.issued.v1`."""
 
     type: str
     publisher: str
@@ -43,7 +46,7 @@ class Consumed:
     kind: str  # invoice_issued
     class_name: str  # InvoiceIssued
     fields: Mapping[str, Field]
-    others: list[str]  # the publisher's fields that are not declared, such as lists and nested models
+    others: list[str]  # the publisher's fields that are not in `fields`, such as lists and nested models
     mapped: list[str]  # the recipe's fields that the event has, matched by name and type
 
 

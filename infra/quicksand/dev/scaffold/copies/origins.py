@@ -1,6 +1,7 @@
 """Records which template version a copied service came from, and lists the template's corrections since then.
 
-`upgrade` runs in any Python, so this needs only the standard library.
+The template is the Quicksand service that `new-service --from` copied, and corrections are its later bug fixes.
+This module uses only the standard library, because `quicksand upgrade` must run without a virtual environment.
 """
 
 import re
@@ -55,7 +56,7 @@ def _origin(folder: Path, templates: dict[str, dict[str, Any]]) -> tuple[str, st
     package = folder / folder.name
     for template, declared in templates.items():
         if all((package / name).exists() for name in declared["recognized_by"]):
-            # Only `--from` of 1.3.0 wrote this file. Any other copy without a record was made by hand.
+            # Of the copies without origin.toml, those from 1.3.0 have history.py. The others were made by hand.
             return template, "1.3.0" if (package / "history.py").exists() else UNKNOWN
     return "", UNKNOWN
 

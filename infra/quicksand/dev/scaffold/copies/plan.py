@@ -19,17 +19,20 @@ from quicksand.topology.contracts import load, publishers
 
 @dataclass(frozen=True)
 class Plan:
+    """How to copy one of Quicksand's services, which `recipe` describes, into the project as the service `name`."""
+
     recipe: Recipe
     name: str
     events: list[Consumed]
     port_offset: int
-    simulator_offsets: Mapping[int, int]  # maps each port offset of its simulators to a free one in the project
+    # Maps the port offsets of the service's simulators to free ones in the project.
+    simulator_offsets: Mapping[int, int]
 
     @classmethod
     def parse(cls, name: str, source: str, listens_to: str | None) -> Self:
         """Validate the arguments. Raises `StackError` for an unknown template or event, or a name conflict."""
         recipe = Recipe.load(source)
-        if KIT == CHECKOUT:
+        if KIT == CHECKOUT:  # in Quicksand's own repository
             raise StackError(f"this repository has {source} itself: use --from in a project of quicksand init")
         answers.check_service_name(name)
         for conflict in _conflicts(recipe, name):
@@ -46,6 +49,7 @@ class Plan:
         lines, file = [], f"services/{self.name}/{self.name}/mapping.py"
         first, others = self.recipe.first_event, self.recipe.other_events
         meanings = [f"{event.type} {others if number else first}" for number, event in enumerate(self.events)]
+        # If later events play another role than the first, only the first needs the fields.
         for event in self.events if first == others else self.events[:1]:
             needs = self.recipe.needs.items()
             if missing := [f"{key} ({type(sample).__name__})" for key, sample in needs if key not in event.mapped]:
@@ -54,6 +58,7 @@ class Plan:
 
 
 def _conflicts(recipe: Recipe, name: str) -> Iterator[str]:
+    """Yield a message for each name that the copy needs and the project already uses."""
     if name in RESERVED_DATABASES or is_edge_path(f"/{name}"):
         yield f"the stack has a database or a path called {name} already: choose another name"
     for other in DECLARED.values():
@@ -63,7 +68,7 @@ def _conflicts(recipe: Recipe, name: str) -> Iterator[str]:
         folder = CHECKOUT / "services" / simulator.name
         if name in (simulator.name, "simulator"):
             yield f"the copy's simulator needs the name {name}: choose another one"
-        # Only the files that an earlier copy has left may be replaced.
+        # The simulator's folder must be empty, or hold only the two files that an earlier copy has left.
         if sources.files(folder).keys() not in (set(), {DECLARATION, "compose.yml"}):
             yield f"services/{simulator.name} is yours, and the copy's simulator needs that name: rename it"
         for user in (one.name for one in SERVICES.values() if simulator.name in one.depends_on):

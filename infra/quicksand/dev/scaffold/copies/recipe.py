@@ -1,7 +1,8 @@
 """Reads a service's `template/template.toml`, which says how `new-service --from` copies the service.
 
-The other files of `template` exist only in a copy, where they replace the service's files of the same path. In those
-paths, NAME stands for the package, and KIND for each of the user's events. A file that ends in `.jinja` is rendered.
+The other files in the folder `template` are added to the copy, and replace any file with the same path. In their paths,
+NAME stands for the package's name. A file with KIND in its path is written once for each event in `--listens-to`.
+A file that ends in `.jinja` is rendered.
 """
 
 import io
@@ -26,10 +27,11 @@ class Recipe:
     """The fields of template.toml. Paths are relative to the service's folder."""
 
     name: str
-    needs: Mapping[str, str | int]  # the fields that the user's event must be mapped to, each with a sample value
-    optional: Mapping[str, str | int]  # fields that are mapped only if the event has them
-    first_event: str  # describes what the first event in --listens-to does
-    other_events: str  # likewise for the others, which need no fields if the descriptions differ
+    needs: Mapping[str, str | int]  # the fields that the copy needs from the user's event, each with a sample value
+    optional: Mapping[str, str | int]  # fields that the copy uses only if the event has them
+    first_event: str  # a phrase for the user: what the first event in --listens-to does in the copy
+    # The phrase for the other events. If it differs from `first_event`, `needs` applies to the first event only.
+    other_events: str
     without: Sequence[str]  # patterns of files that are not copied
     names: Mapping[str, str]  # identifiers to rename, each with a Jinja template of its replacement
 

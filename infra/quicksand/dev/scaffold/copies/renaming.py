@@ -1,4 +1,7 @@
-"""Renames a service and its recipe's identifiers in copied text. One pass, so no replacement is replaced again."""
+"""Renames a service and its identifiers in the text that `new-service --from` copies.
+
+All rules are applied in one pass, so that no replacement is replaced again.
+"""
 
 import re
 from collections.abc import Mapping
@@ -7,15 +10,19 @@ from quicksand.base.simulators import Simulator
 from quicksand.dev.scaffold.copies.recipe import Recipe
 from quicksand.dev.scaffold.plurals import forms
 
-NEUTRAL = "subject"
-# Contexts in which the word is the service's name. Elsewhere it means a row of its table, and is kept.
+NEUTRAL = "subject"  # the noun for identifiers if the event's own noun cannot be used
+# The old name is replaced only next to these strings, where it means the service. Elsewhere the same word means a row
+# of the service's table, and is kept.
 BEFORE = ("quicksand-", "services/", "-m ", "serve ", "check ", "exec ", "env ", "logs ", "test_")
 AFTER = ("_app", "_owner", " service", " alone", ":8080")
 BEFORE_PLURAL = ('vhost="', 'vhost = "', 'database = "', 'DATABASE = "', r'databases\["', r'\(name="')
 
 
 class Renaming:
-    """A callable that applies `rules`: regular expressions without groups, and their replacements. The first wins."""
+    """A callable that applies `rules`, which map regular expressions without groups to their replacements.
+
+    Where several rules match, the first one wins.
+    """
 
     def __init__(self, rules: Mapping[str, str]) -> None:
         self._pattern = re.compile("|".join(f"({rule})" for rule in rules), re.MULTILINE)
@@ -35,7 +42,7 @@ def of_service(recipe: Recipe, name: str) -> dict[str, str]:
         *(rf"(?<={before}){singular}(?![a-z])" for before in BEFORE),
         rf"\b{singular}(?={'|'.join(AFTER)})",
         rf"(?<=[\"`']){singular}(?=\.(?:{modules}|{published})\b)",
-        rf'(?<="){singular}(?="(?!:))',  # a whole string, but no key of a dict
+        rf'(?<="){singular}(?="(?!:))',  # a whole string literal, unless it is a dict key
         rf"(?<=^  ){singular}(?=:$)|(?<=\A# ){singular}$",
         *(rf"(?<={before}){plural}\b" for before in BEFORE_PLURAL),
         rf"(?<=/){plural}\b(?!\.md)",
@@ -49,17 +56,17 @@ def of_tokens(names: Mapping[str, str]) -> dict[str, str]:
 
 
 def of_simulator(simulator: Simulator) -> dict[str, str]:
-    """Return the rules for a simulator's manifests. Its container is renamed, so that the copy can take that name."""
+    """Return the rules for a simulator's manifests. They rename its container, whose old name the copy may need."""
     old, new = simulator.container, simulator.name
     return {
         rf"\b{old}\b": new,
         rf"\b{old.upper()}(?=_)": new.upper(),
-        r"(?<=build: \{)(?=args)": "target: pinned, ",  # its code stays in the pinned version
+        r"(?<=build: \{)(?=args)": "target: pinned, ",  # build from the pinned Quicksand: the code is not copied
     }
 
 
 def subject(recipe: Recipe, event_type: str) -> str:
-    """The noun in a copy's identifiers: `invoice` for `invoice.issued.v1`, unless `invoice_id` is taken."""
+    """Return the noun for the copy's identifiers: `invoice` for `invoice.issued.v1`, or `NEUTRAL` if that clashes."""
     noun = forms(event_type.partition(".")[0])[0]
     if not re.fullmatch("[a-z][a-z0-9]+", noun) or noun == recipe.name:
         return NEUTRAL

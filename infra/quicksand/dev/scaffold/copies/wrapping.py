@@ -1,4 +1,4 @@
-"""Wraps the comments and docstrings that a longer name has made too long. Ruff's formatter leaves those alone."""
+"""Wraps comments and docstrings that renaming a copied service has made too long. Ruff's formatter does not."""
 
 import re
 import textwrap

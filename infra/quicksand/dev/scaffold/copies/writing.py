@@ -20,10 +20,11 @@ from quicksand.dev.scaffold.copies.wrapping import wrapped
 
 MACROS = FileSystemLoader(Path(__file__).parent)
 JINJA = Environment(loader=MACROS, undefined=StrictUndefined, trim_blocks=True, keep_trailing_newline=True)  # noqa: S701  it writes code
+# Text that is valid only in Quicksand's repository, and is rewritten or removed in a copy:
 PAGE = r"(?<![\w/])docs/(?=how-to/)"  # a reference to the manual, in a comment or a message
-MARKER = r"^@pytest\.mark\.(?:slow|long)\n"  # a project does not have our suites
-TRIALS = r", and its trials in \S+yml"  # in alerts.yml
-UNUSED_NOQA = r"  # noqa: [A-Z]+\d+  "  # a project does not have our rules; the reason stays
+MARKER = r"^@pytest\.mark\.(?:slow|long)\n"  # pytest markers that a project does not declare
+TRIALS = r", and its trials in \S+yml"  # a mention of the alerts' tests in alerts.yml
+UNUSED_NOQA = r"  # noqa: [A-Z]+\d+  "  # a suppression of a lint rule that projects lack; its reason is kept
 
 
 def make(root: Path, python: Callable[..., object], plan: Plan) -> None:
@@ -60,9 +61,10 @@ def files(plan: Plan) -> dict[str, str]:
 
 
 def _copied(plan: Plan, rules: dict[str, str]) -> dict[str, str]:
-    """The source's own files, the runbooks of its alerts, and its simulators' manifests, all renamed by these rules."""
+    """Return the original service's files, its alerts' runbooks and its simulators' manifests, renamed by `rules`."""
     recipe, rename = plan.recipe, renaming.Renaming(rules)
-    moved = {  # from the path in the pinned version to that in the project
+    # Maps each path in Quicksand to its path in the project.
+    moved = {
         f"services/{recipe.name}/{name}": f"services/{plan.name}/{name.replace(recipe.name, plan.name, 1)}"
         for name in recipe.copied
     }
@@ -80,6 +82,6 @@ def _copied(plan: Plan, rules: dict[str, str]) -> dict[str, str]:
 
 
 def _link(page: str, moved: Mapping[str, str], link: str) -> str:
-    """Rewrite a relative link of a copied page. If its target was not copied, point it into the pinned version."""
+    """Rewrite a relative link of a copied page. A link to a file that was not copied leads into `.quicksand`."""
     target = normpath(join(dirname(page), link))
     return relpath(target if target in moved.values() else join(INSTALLED, target), dirname(moved[page]))

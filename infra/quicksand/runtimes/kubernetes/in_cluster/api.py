@@ -1,6 +1,6 @@
 """A read-only client of the Kubernetes API, for the namespace of the pod that it runs in.
 
-It is separate from `lab.api`, which writes as the lab's administrator from the host: this one needs only a token.
+The client authenticates with the token of the pod's ServiceAccount.
 """
 
 import json
@@ -51,10 +51,10 @@ class Api:
         return items
 
     def _get(self, kind: str, selector: str) -> tuple[int, bytes]:
-        # Read for each request, because the kubelet rotates the token.
+        # Read the token for each request, because the kubelet rotates it.
         token, namespace = ((self.account / name).read_text().strip() for name in ("token", "namespace"))
         tls = ssl.create_default_context(cafile=self.account / "ca.crt")
-        tls.verify_flags &= ~ssl.VERIFY_X509_STRICT  # the CAs of older clusters lack extensions that this demands
+        tls.verify_flags &= ~ssl.VERIFY_X509_STRICT  # the CAs of older clusters lack extensions that strict mode needs
         path = f"/{GROUPS[kind]}/namespaces/{namespace}/{kind}?{urlencode({'labelSelector': selector})}"
         with closing(HTTPSConnection(self.host, self.port, timeout=self.timeout_seconds, context=tls)) as connection:
             connection.request("GET", path, headers={"Authorization": f"Bearer {token}"})

@@ -5,8 +5,8 @@ from datetime import datetime, timedelta
 
 from quicksand.runtimes.kubernetes.in_cluster.api import Resource
 
-SELECTOR = "app.kubernetes.io/part-of=quicksand"  # every pod and workload of the chart
-START_TIMEOUT = timedelta(minutes=5)  # to be scheduled, pull the image and become ready
+SELECTOR = "app.kubernetes.io/part-of=quicksand"  # selects every pod and workload of the chart
+START_TIMEOUT = timedelta(minutes=5)  # how long a pod may take to be scheduled, pull its image and become ready
 
 
 def of_workload(workload: Resource, pods: Iterable[Resource]) -> list[Resource]:
@@ -35,7 +35,7 @@ def is_starting(pod: Resource, now: datetime) -> bool:
     if not is_new(pod, now) or ready.get("status") == "True" or any(one["restartCount"] for one in containers):
         return False
     started = [one["state"]["running"]["startedAt"] for one in containers if "running" in one["state"]]
-    # A pod that has been ready became unready after its containers had started. These times sort as text.
+    # If `Ready` last changed after the containers started, the pod has been ready before. ISO times compare as text.
     return not (started and ready.get("lastTransitionTime", "") > max(started))
 
 

@@ -1,10 +1,10 @@
 """rollout [COMMAND..]   Wait until no service has a pod of an older version, not even a terminating one.
 
-The new pods need not be ready: at the first install they wait for the job that runs this. There is no timeout, and
-failed requests to the API are retried.
+The new pods need not be ready: at the first install, they wait for the Job that runs this module. There is no timeout,
+and failed requests to the API are retried.
 
-Then it runs the command, unless a later upgrade has started the same job: Helm leaves the Jobs of a failed upgrade
-behind, and they must not apply its version when a later rollout ends.
+After the wait, COMMAND is run, unless a later upgrade has started the same Job. Helm leaves the Jobs of a failed
+upgrade behind, and such a Job must not apply its outdated version when a later rollout ends.
 """
 
 import os
@@ -33,7 +33,7 @@ def _has_old_pods(deployment: Resource, own: list[Resource]) -> bool:
         return True
     if status.get("replicas", 0) > status.get("updatedReplicas", 0):
         return True
-    # The status does not count terminating pods. They are new only if a pod that stays has the same template.
+    # The status omits terminating pods. Treat them as old unless they share the template of a pod that stays.
     templates = {pod["metadata"]["labels"].get("pod-template-hash") for pod in own}
     return len(templates) > 1 or (bool(own) and all(map(pods.is_terminating, own)))
 
@@ -56,7 +56,7 @@ def _reason_to_wait(api: Api) -> str:
 
 
 def is_superseded(api: Api, pod_name: str) -> bool:
-    """Whether a newer pod has this pod's role. Raises `StackError`."""
+    """Whether a newer pod has the same `ROLE` label, and so runs the same job. Raises `StackError`."""
     found = {pod["metadata"]["name"]: pod["metadata"] for pod in api.list("pods", pods.SELECTOR)}
     own = found.get(pod_name)
     return not own or any(

@@ -1,6 +1,6 @@
 """A Prometheus exporter for the chart's Deployments and StatefulSets. Alerts use it to tell rollouts from failures.
 
-Each scrape of /metrics reads the API, and gets a 503 if that fails. /healthz does not depend on the API.
+Each scrape of /metrics reads the Kubernetes API, and gets a 503 if that fails. /healthz does not depend on the API.
 """
 
 import signal
@@ -27,7 +27,7 @@ def read(api: Api, now: datetime) -> list[Workload]:
 
 
 def _workload(resource: Resource, own: list[Resource], now: datetime) -> Workload:
-    # A rollout that is stuck has no such pod after some minutes, and so stops suppressing alerts.
+    # `updating` suppresses alerts. Require a starting or stopping pod, so that a stuck rollout soon stops counting.
     progresses = any(pods.is_starting(pod, now) or pods.is_shutting_down(pod, now) for pod in own)
     return Workload(
         name=resource["metadata"]["name"],

@@ -1,4 +1,4 @@
-"""A Kubernetes cluster on one Linux host: a control plane and three nodes, each in its own namespaces.
+"""The lab: a Kubernetes test cluster on one host. Its control plane and three nodes each run in Linux namespaces.
 
 The lab has no route out and pulls no image. The host reaches pod addresses, ClusterIPs and NodePorts directly.
 This package can be imported on any system, but running the lab needs root. Every failure is a `StackError`.

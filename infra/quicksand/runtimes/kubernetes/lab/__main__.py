@@ -66,7 +66,7 @@ def _env() -> None:
     print(f'export PATH={shlex.quote(os.pathsep.join(map(str, clients)))}:"$PATH"')
     print(f"export KUBECONFIG={shlex.quote(str(KUBECONFIG))}")
     print(f"export QUICKSAND_CONTEXT={CONTEXT}")
-    if os.environ.get("HTTPS_PROXY") or os.environ.get("https_proxy"):  # no proxy can reach the API server
+    if os.environ.get("HTTPS_PROXY") or os.environ.get("https_proxy"):  # bypass it for the API server
         direct = filter(None, [os.environ.get("NO_PROXY") or os.environ.get("no_proxy"), address(CONTROL)])
         print(f"export NO_PROXY={shlex.quote(','.join(direct))}")
 

@@ -1,6 +1,6 @@
-"""Sends requests from the host to the lab's API server, with the administrator's client certificate.
+"""Sends requests from the host to the Kubernetes API server of the lab (the local test cluster).
 
-It is separate from `in_cluster.api`, which only reads one namespace from inside a pod, with a ServiceAccount's token.
+The requests carry the administrator's client certificate.
 """
 
 import json
@@ -31,7 +31,7 @@ def items(path: str) -> list[dict[str, Any]]:
 
 
 def create(path: str, name: str, **fields: object) -> None:
-    """Add an object to a collection, unless it has one of that name."""
+    """Add an object to a collection, unless an object of that name exists."""
     _request("POST", path, {"metadata": {"name": name}, **fields}, accepted=HTTPStatus.CONFLICT)
 
 

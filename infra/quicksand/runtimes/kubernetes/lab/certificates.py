@@ -1,4 +1,4 @@
-"""The cluster's certificate authority, and a certificate and a kubeconfig for each of its users."""
+"""Creates the local test cluster's certificate authority, and a certificate and a kubeconfig for each user."""
 
 import json
 from pathlib import Path
@@ -35,7 +35,7 @@ def create() -> None:
     if KUBECONFIG.exists():
         return
     PKI.mkdir(mode=0o700, parents=True, exist_ok=True)
-    _certificate("ca", f"/CN={CONTEXT}", "-addext", "keyUsage=critical,keyCertSign")  # Python 3.13 requires the usage
+    _certificate("ca", f"/CN={CONTEXT}", "-addext", "keyUsage=critical,keyCertSign")  # Python 3.13 requires keyUsage
     host.run("openssl", "ecparam", "-name", "prime256v1", "-genkey", "-noout", "-out", PKI / "accounts.key")
     for user, subject in SUBJECTS.items():
         _certificate(
@@ -46,7 +46,7 @@ def create() -> None:
             *(("-addext", f"subjectAltName={SERVER_NAMES[user]}") if user in SERVER_NAMES else ()),
         )
         _kubeconfig(user)
-    _kubeconfig("admin").replace(KUBECONFIG)  # last, so that an interrupted run is repeated
+    _kubeconfig("admin").replace(KUBECONFIG)  # written last, because this file marks the work as complete
 
 
 def _certificate(name: str, subject: str, *options: str | Path) -> None:

@@ -1,5 +1,6 @@
-"""The lab's cgroups, in version 1 or 2. Every process of a machine is in the machine's group or below it.
+"""Manages the cgroups (version 1 or 2) of the lab, the local test cluster.
 
+A *machine* is a simulated node or the control plane. All its processes are in the machine's group or below it.
 A group is given by its directory: in the freezer's hierarchy for version 1, in the only hierarchy for version 2.
 See the kernel's Documentation/admin-guide/cgroup-v2.rst and cgroup-v1/freezer-subsystem.rst.
 """
@@ -14,8 +15,8 @@ from quicksand.base.waiting import until
 from quicksand.runtimes.kubernetes.lab.layout import CONTEXT, HOME, known
 
 ROOT = Path("/sys/fs/cgroup")
-CONTROLLERS = ("cpu", "cpuset", "memory", "pids")  # what the kubelet uses of version 2
-ENABLED = HOME / "enabled-controllers"  # those that the lab has enabled in the host's root group
+CONTROLLERS = ("cpu", "cpuset", "memory", "pids")  # the version 2 controllers that the kubelet needs
+ENABLED = HOME / "enabled-controllers"  # a file listing the controllers that the lab enabled in the host's root group
 FREEZE_SECONDS = 10.0
 EXIT_SECONDS = 60.0
 POLL_SECONDS = 0.02
@@ -71,13 +72,13 @@ def remove(machine: str = "") -> None:
         raise StackError(f"the cgroup {Path(CONTEXT, machine)} is still in use: see what runs in it below {ROOT}")
     if not machine:
         for controller in _read(ENABLED).split():
-            with suppress(OSError):  # another program has begun to use it
+            with suppress(OSError):  # another program now uses the controller
                 (ROOT / "cgroup.subtree_control").write_text(f"-{controller}")
         ENABLED.unlink(missing_ok=True)
 
 
 def freeze(group: Path) -> bool:
-    """Suspend the group's processes, which cannot notice it. Returns whether all are suspended."""
+    """Suspend the group's processes, without a signal. Returns whether all are suspended."""
 
     def frozen() -> bool:
         _set_frozen(group, frozen=True)  # version 1 may need the request again

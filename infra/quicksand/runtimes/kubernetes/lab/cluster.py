@@ -1,4 +1,4 @@
-"""Starts and stops the whole lab."""
+"""Starts and stops the lab: a local Kubernetes test cluster, whose *machines* are a control plane and three nodes."""
 
 import shutil
 from collections.abc import Callable
@@ -32,7 +32,7 @@ def up(report: Report = host.quiet) -> None:
     with host.locked("cluster"):
         host.require_programs()
         programs.install(report)
-        STATE.mkdir(mode=0o700, exist_ok=True)  # the nodes' images have setuid programs
+        STATE.mkdir(mode=0o700, exist_ok=True)  # root only, because the nodes' images contain setuid programs
         certificates.create()
         cgroups.prepare()
         if down := [machine for machine in MACHINES if not machines.is_up(machine)]:
@@ -75,7 +75,7 @@ def down(volumes: bool = False) -> None:  # noqa: FBT001, FBT002  mirrors the op
 
 def ready_nodes() -> set[str]:
     """Return the nodes that are ready for pods, including cordoned ones."""
-    # The condition Ready may date from a node's last run. Its lease shows that the present kubelet has reported.
+    # Also require a lease renewed since the node booted, because the condition Ready may date from its previous boot.
     renewed = {lease["metadata"]["name"]: lease["spec"].get("renewTime") for lease in api.items(LEASES)}
     unready = {"node.kubernetes.io/not-ready", "node.kubernetes.io/unreachable"}
     return {

@@ -1,4 +1,4 @@
-"""The image store of a node's containerd."""
+"""Adds images to containerd on a node of the lab, the local Kubernetes test cluster."""
 
 import hashlib
 import io
@@ -48,7 +48,7 @@ def import_archive(node: str, archive: Path | bytes) -> None:
 def link_layers(node: str, layers: Mapping[str, tuple[str, Path]]) -> None:
     """Add unpacked layers as snapshots whose files are hard links.
 
-    `layers` has the parent's chain id (or "") and the overlayfs directory for each chain id, parents first.
+    `layers` maps each layer's chain id to its parent's chain id (or "") and its overlayfs directory. Parents are first.
     """
     present = {line.split()[0] for line in ctr(node, "snapshots", "list").splitlines()}
     for chain_id, (parent, source) in layers.items():
@@ -67,7 +67,10 @@ def link_layers(node: str, layers: Mapping[str, tuple[str, Path]]) -> None:
 
 
 def oci_archive(configs: Mapping[str, bytes], *layers: bytes) -> bytes:
-    """An OCI image layout of the images, given by full name and configuration. It may lack layers that a node has."""
+    """Build an OCI image archive. `configs` maps full image names to their configurations.
+
+    `layers` may omit any layer that the importing node already has.
+    """
     blobs = {digest(layer): layer for layer in layers}
 
     def add(kind: str, content: bytes) -> dict[str, object]:

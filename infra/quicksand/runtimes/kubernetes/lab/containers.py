@@ -1,4 +1,4 @@
-"""Fault injection and measurements for one container.
+"""Fault injection and measurements for one container in the lab, the local Kubernetes test cluster.
 
 Unless documented otherwise, each function raises `StackError` if that container is not running.
 """
@@ -9,7 +9,7 @@ from pathlib import Path
 from quicksand.base.errors import StackError
 from quicksand.runtimes.kubernetes.lab import cgroups, host
 
-START_TIME = 19  # in /proc/PID/stat, counted from the field after the command's name
+START_TIME = 19  # the index of `starttime` in /proc/PID/stat, counted from the field after the command's name
 
 
 def kill_container(node: str, container: str) -> None:

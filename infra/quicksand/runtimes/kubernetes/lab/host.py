@@ -1,4 +1,4 @@
-"""Checks the lab's requirements on the host, and runs the host's programs."""
+"""Checks that the host can run the lab (the local Kubernetes test cluster), and runs the host's programs."""
 
 import os
 import shutil
@@ -89,4 +89,4 @@ def hard_link(source: Path, target: Path) -> None:
 
 
 def quiet(_message: str) -> None:
-    """The default for `report`."""
+    """Discard a progress message. This is the default for the `report` parameters in this package."""

@@ -1,4 +1,4 @@
-"""Copies images from the host's Docker engine to the lab's nodes.
+"""Copies images from the host's Docker engine to the nodes of the lab, the local Kubernetes test cluster.
 
 Docker's `overlay2` driver and containerd keep unpacked layers in the same format. So the nodes get hard links to
 Docker's files, and no layer is read, hashed or written. Any other engine's images go through `docker save`.
@@ -24,7 +24,7 @@ class Image:
     reference: str
     id: str
     diff_ids: tuple[str, ...]  # lowest layer first
-    directories: tuple[Path, ...]  # of the same layers; none unless the driver is overlay2
+    directories: tuple[Path, ...]  # each layer's directory; empty unless Docker's storage driver is overlay2
 
     @property
     def name(self) -> str:
@@ -34,8 +34,8 @@ class Image:
 def load_images(references: Iterable[str], report: Report = host.quiet) -> None:
     """Copy images from the host's Docker engine to every node, under the same references. Pods may be running.
 
-    An image that a node has with the same id is skipped, and another tag of it copies nothing. Images stay until
-    `down(volumes=True)`. Raises `StackError` if Docker lacks an image, or if a node is down.
+    An image that a node already has is not copied again, even under a new tag. Images stay until
+    `quicksand lab down --volumes`. Raises `StackError` if Docker lacks an image, or if a node is down.
     """
     with host.locked("images"):
         if down := [node for node in NODES if not machines.is_up(node)]:
@@ -49,7 +49,7 @@ def load_images(references: Iterable[str], report: Report = host.quiet) -> None:
         names = {each.name for each in missing}
         kept = {node: {name: id_ for name, id_ in loaded[node].items() if name not in names} for node in NODES}
         for node in NODES:
-            _record(node, kept[node])  # an interruption must not leave a name with its former id
+            _record(node, kept[node])  # forget the old ids first, so that an interruption leaves no stale record
         if not _link(missing):
             report("copying them with docker save, because the engine's layers cannot be hard-linked")
             _copy(missing, kept)
@@ -85,7 +85,7 @@ def _link(images: list[Image]) -> bool:
     """Load images as hard links. Returns false, having changed nothing, if the engine's files cannot be linked."""
     root, *security = docker.run("info", "--format", "{{.DockerRootDir}}\n{{.SecurityOptions}}").splitlines()
     configs = {each.name: Path(root, "image/overlay2/imagedb/content", *each.id.split(":")) for each in images}
-    remapped = any(option in "".join(security) for option in ("rootless", "userns"))  # the files have other owners
+    remapped = any(option in "".join(security) for option in ("rootless", "userns"))  # owner ids would be wrong
     if remapped or any(len(each.directories) != len(each.diff_ids) for each in images):
         return False
     if not _linkable(configs[images[0].name]):
@@ -108,7 +108,7 @@ def _link(images: list[Image]) -> bool:
 
 
 def _linkable(file: Path) -> bool:
-    """Whether a file of the engine can be hard-linked. It cannot on another host or file system."""
+    """Whether a file of the engine can be hard-linked. That fails across hosts or file systems."""
     with tempfile.TemporaryDirectory(dir=STATE) as work:
         try:
             host.hard_link(file, Path(work, "link"))
@@ -141,7 +141,7 @@ def _on_each_node(action: Callable[[str], None]) -> None:
 
 
 def _loaded(node: str) -> dict[str, str]:
-    """Return Docker's id for each image name on the node, from a record: containerd's own ids can differ."""
+    """Return Docker's id for each image name on the node, from images.json, since containerd's ids can differ."""
     try:
         recorded = json.loads((directory(node) / "images.json").read_text())
     except (FileNotFoundError, ValueError):

@@ -1,10 +1,10 @@
-"""The lab's names, addresses and directories."""
+"""The names, addresses and directories of the lab, the local Kubernetes test cluster."""
 
 from pathlib import Path
 
 from quicksand.base.errors import StackError
 
-CONTEXT = "quicksand-lab"  # also names the network namespaces and the cgroup
+CONTEXT = "quicksand-lab"  # the kubectl context; it also names the network namespaces and the cgroup
 CONTROL = "control-plane"
 NODES = ("node-1", "node-2", "node-3")
 MACHINES = (CONTROL, *NODES)

@@ -1,4 +1,7 @@
-"""Starts and kills the lab's machines (nodes and control plane), which run `infra/kubernetes/lab/machine`."""
+"""Starts and kills the machines of the lab, the local Kubernetes test cluster.
+
+A *machine* is a simulated node or the control plane. Each runs the script `infra/kubernetes/lab/machine`.
+"""
 
 import os
 import signal
@@ -70,7 +73,7 @@ def freeze_api_server() -> None:
 def resume_api_server() -> None:
     """Undo `freeze_api_server`. Does nothing if the API server is not frozen."""
     if _signal("kube-apiserver", 0, state="T"):
-        # A real controller manager would have lost its lease and restarted. This one would consider all nodes lost.
+        # Restart the controller manager, as a lost lease would in a real cluster. Else it would declare all nodes lost.
         _signal("kube-controller", signal.SIGKILL)
         _signal("kube-apiserver", signal.SIGCONT)
 
@@ -87,7 +90,7 @@ def _signal(program: str, number: int, state: str = "") -> bool:
 
 
 def _environment(machine: str) -> dict[str, str]:
-    """Return the boot script's environment. It inherits nothing: a proxy, for example, would be unreachable."""
+    """Return the boot script's environment. No host variable is passed on: a proxy setting would break it."""
     return {
         "PATH": programs.search_path(),
         "MACHINE": machine,

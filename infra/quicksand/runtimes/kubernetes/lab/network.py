@@ -1,7 +1,8 @@
-"""The lab's network: a namespace for each machine, joined with the host by a bridge. No machine has a default route.
+"""The network of the lab, the local Kubernetes test cluster.
 
-The bridge is in a namespace, too, so that the host's firewall does not see the traffic between machines. All neighbour
-entries are permanent, because a failed ARP lookup would report a partition as "no route to host".
+Each machine (a node or the control plane) has a network namespace without a default route. A bridge joins the machines
+and the host. The bridge has its own namespace, `SWITCH`, so that the host's firewall does not see the traffic between
+machines. Neighbour entries are permanent, because a failed ARP lookup would report a partition as "no route to host".
 """
 
 import json
@@ -42,7 +43,7 @@ def create() -> None:
 
 
 def remove() -> None:
-    """Delete all namespaces and links, and with the host's link its routes."""
+    """Delete all namespaces and links. Deleting the host's link also deletes the host's routes to the lab."""
     if Path("/sys/class/net", HOST_LINK).exists():
         _ip(None, f"link delete {HOST_LINK}")
     for each in (*map(namespace, MACHINES), SWITCH):
@@ -104,12 +105,12 @@ def _ports() -> dict[str, bool]:
 
 
 def _route_services() -> None:
-    """Route the host's ClusterIP traffic through a connected node's kube-proxy, never through its default route.
+    """Route the host's ClusterIP traffic through a connected node's kube-proxy, never via the default route.
 
-    The route keeps its node if possible: another one knows none of the open connections, or is still booting.
+    The route keeps its current node if possible: another node would not know the open connections, and may be booting.
     """
     hops = {route.get("gateway") for route in json.loads(host.run("ip", "-json", "route", "show", SERVICE_NETWORK))}
-    connected = filter(_ports().get, reversed(NODES))  # drills break the last node least often
+    connected = filter(_ports().get, reversed(NODES))  # prefer the last node, which drills break least often
     node = max(connected, key=lambda each: address(each) in hops, default=NODES[-1])
     _ip(None, f"route replace {SERVICE_NETWORK} via {address(node)} dev {HOST_LINK}")
 

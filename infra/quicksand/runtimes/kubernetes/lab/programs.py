@@ -1,4 +1,4 @@
-"""The programs that the lab downloads: Kubernetes, Helm and CoreDNS from conda-forge; the rest from Debian."""
+"""Downloads the programs of the lab (the local Kubernetes test cluster), from conda-forge and from Debian."""
 
 import os
 import shutil
@@ -26,7 +26,7 @@ DOWNLOAD_SECONDS = 1800.0
 
 def cache() -> Path:
     """Return the cache directory for the downloads. It can be deleted while the lab is down."""
-    base = os.environ.get("XDG_CACHE_HOME") or os.path.expanduser("~/.cache")  # noqa: PTH111  never raises
+    base = os.environ.get("XDG_CACHE_HOME") or os.path.expanduser("~/.cache")  # noqa: PTH111  `Path`'s may raise
     return Path(base, "quicksand").resolve()
 
 
@@ -43,7 +43,7 @@ def program(name: str) -> Path | None:
 
 
 def search_path() -> str:
-    """The PATH of the lab's machines."""
+    """The PATH of the lab's nodes and control plane."""
     directories = [*(_prefix(package) / "bin" for package in CONDA), debian() / "usr" / "bin"]
     return os.pathsep.join([*map(str, directories), host.PATH])
 
@@ -72,7 +72,7 @@ def _prefix(package: str) -> Path:
 
 
 def _installed(package: str) -> bool:
-    return os.path.exists(_prefix(package) / ".complete")  # noqa: PTH110  false in another user's home, too
+    return os.path.exists(_prefix(package) / ".complete")  # noqa: PTH110  `Path.exists` may raise `PermissionError`
 
 
 def _unpack_debian() -> None:

@@ -1,4 +1,4 @@
-"""The default StorageClass and its local volumes, which are directories of the nodes."""
+"""Provides the local test cluster's default StorageClass and its volumes, which are directories on the nodes."""
 
 import shutil
 from pathlib import Path
@@ -10,7 +10,7 @@ from quicksand.runtimes.kubernetes.lab.layout import NODES, directory
 
 STORAGE_CLASS = "local"
 PER_NODE = 16
-CAPACITY = "100Gi"  # the largest claim that binds; nothing enforces it
+CAPACITY = "100Gi"  # the largest claim that can bind; actual disk use is not limited
 VOLUMES = {f"{node}-{number}": (node, number) for node in NODES for number in range(1, PER_NODE + 1)}
 COLLECTION = "/api/v1/persistentvolumes"
 AVAILABLE_SECONDS = 60.0
@@ -42,7 +42,7 @@ def provide() -> None:
 def recycle() -> None:
     """Empty the volumes whose claims are deleted, and wait until they are available again."""
     with host.locked("volumes"):
-        # Volumes first: a claim that is created between the two requests must not look deleted.
+        # List the volumes before the claims, so that a claim created between the two requests does not look deleted.
         owners = {
             each["metadata"]["name"]: each["spec"].get("claimRef", {}).get("uid") for each in api.items(COLLECTION)
         }

@@ -1,4 +1,4 @@
-"""Serves the agent for the Compose project STACK at HANDS_HOST and HANDS_PORT. It starts only in development."""
+"""Serves `hands`, the fault-injection agent, for the Compose project named by STACK. Runs only in development."""
 
 import os
 import sys

@@ -1,4 +1,4 @@
-"""The agent's HTTP API. These routes are the only access to the engine that the control room has."""
+"""The HTTP API of the fault-injection agent. The control room reaches the container engine only through this API."""
 
 from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager
@@ -15,7 +15,7 @@ TIMEOUT_SECONDS = 90.0  # a container may take a minute to stop
 
 
 def create_app(socket: str, project: str) -> FastAPI:
-    """Create the app for a project's containers in the engine at `socket`. It heals all partitions on shutdown."""
+    """Create the app for a Compose project in the engine at `socket`. On shutdown it heals all network partitions."""
     engine: Engine
 
     @asynccontextmanager

@@ -1,4 +1,4 @@
-"""Injects faults into one project's containers, through https://docs.docker.com/reference/api/engine/"""
+"""Injects faults into one Compose project's containers, through https://docs.docker.com/reference/api/engine/"""
 
 import asyncio
 import json
@@ -18,22 +18,24 @@ from quicksand.runtimes.docker.containers import JOBS, LABEL
 Verb = Literal["kill", "stop", "start", "pause", "unpause"]
 Row = dict[str, Any]
 UNDONE_BY: dict[Verb, Verb] = {"kill": "start", "stop": "start", "pause": "unpause"}
-EXEMPT = {"hands", ROOM, *JOBS}  # a fault in these could not be undone
+# Never inject faults into the agent itself (`hands`), the control room or one-off jobs: they could not be undone.
+EXEMPT = {"hands", ROOM, *JOBS}
 
 
 class Engine:
     """A Docker API client. Methods raise `StackError` for another project's container, or if the engine fails.
 
-    A fault that is not undone within `deadline_seconds` ends by itself.
+    A fault that the caller does not undo within `deadline_seconds` is undone automatically.
     """
 
-    deadline_seconds = 600.0  # a drill waits up to 300 s for its alerts
+    deadline_seconds = 600.0  # longer than the 300 s for which a drill waits for its alerts
 
     def __init__(self, http: aiohttp.ClientSession, project: str) -> None:
         self._http = http
         self._project = project
         self._cuts: dict[str, AsyncExitStack] = {}
-        self._deadlines: dict[tuple[str, str], asyncio.Task[None]] = {}  # by container and undoing verb
+        # Keyed by container and by the verb that undoes.
+        self._deadlines: dict[tuple[str, str], asyncio.Task[None]] = {}
 
     async def states(self) -> dict[str, str]:
         """Return each container's state: `ready`, `frozen`, or the engine's own state."""
@@ -47,7 +49,7 @@ class Engine:
             self._clear_deadline(name, verb)
 
     async def cut(self, name: str, server: str) -> None:
-        """Disconnect a container from the networks that it shares with the server, until `join`."""
+        """Disconnect a container from the networks that it shares with the container `server`, until `join`."""
         own = await self._id(name)
         networks, others = await self._networks(own), await self._networks(await self._id(server))
         undoing = self._cuts.setdefault(name, AsyncExitStack())
@@ -85,7 +87,8 @@ class Engine:
         labels = [f"{LABEL}.project={self._project}", f"{LABEL}.oneoff=False"]
         rows = await self._request("GET", "/containers/json", all="true", filters=json.dumps({"label": labels}))
         found: dict[str, Row] = {}
-        counted: Counter[str] = Counter()  # Compose gives a container that replaces another one a higher number
+        # Number the instances here, because Compose's numbers grow with each replacement.
+        counted: Counter[str] = Counter()
         for row in sorted(rows, key=lambda row: int(row["Labels"][f"{LABEL}.container-number"])):
             if (service := row["Labels"][f"{LABEL}.service"]) not in EXEMPT:
                 counted[service] += 1
@@ -116,7 +119,7 @@ class Engine:
 
 
 def _state(row: Row) -> str:
-    """Derive a container's state. `Status` reads "Up 2 minutes (healthy)", or has no brackets without a check."""
+    """Derive a container's state. `Status` reads "Up 2 minutes (healthy)", or "Up 2 minutes" without a health check."""
     if row["State"] == "running" and ("(healthy)" in row["Status"] or "(" not in row["Status"]):
         return "ready"
     return "frozen" if row["State"] == "paused" else str(row["State"])

@@ -1,4 +1,4 @@
-"""A remote stack that injects container faults through the agent."""
+"""A remote stack that injects container faults through `hands`, the fault-injection agent."""
 
 import json
 import os
@@ -52,7 +52,7 @@ class AgentStack(network_faults.ReachedStack):
         _request("POST", f"/containers/{component}/kill")
 
     def freeze(self, component: str) -> None:
-        """Pause a container, with retries: the engine rejects that while the container is starting a process."""
+        """Pause a container. Retries, because the engine rejects a pause while the container is starting a process."""
         for _ in range(ATTEMPTS - 1):
             with suppress(StackError):
                 _request("POST", f"/containers/{component}/pause")
@@ -61,7 +61,7 @@ class AgentStack(network_faults.ReachedStack):
         _request("POST", f"/containers/{component}/pause")
 
     def resume(self, component: str) -> None:
-        if _request("GET", "/containers").get(component) == "frozen":  # the engine rejects it otherwise
+        if _request("GET", "/containers").get(component) == "frozen":  # the engine rejects `unpause` otherwise
             _request("POST", f"/containers/{component}/unpause")
 
     def stop(self, component: str) -> None:

@@ -37,7 +37,8 @@ async def main() -> None:
                 if await session.get(Payment, UUID(event["order_id"])):
                     return
                 card = event["card"]
-                # A new key for each call, as Stripe's client generates by default. The prefix stands in for metadata.
+                # Use a new key for each call, as Stripe's client does by default. The key starts with the order's id,
+                # so that the experiment can match charges to orders.
                 headers = {"Idempotency-Key": f"{event['order_id']}:{uuid4()}"}
                 async with provider.post("/v1/charges", json=card, headers=headers, raise_for_status=True) as response:
                     status = (await response.json())["status"]

@@ -1,7 +1,7 @@
 """Runs statements either directly on the driver, or through a SQLAlchemy session.
 
-A session costs more CPU than the few statements of a small transaction. So the chassis runs its own statements on the
-driver. A session can join the same connection and transaction, and both raise the same errors.
+A session costs more CPU than the few statements of a small transaction, so the chassis runs its own statements on the
+driver (asyncpg). A session can join the same connection and transaction. Both ways raise the same errors.
 """
 
 import asyncio
@@ -23,10 +23,11 @@ from chassis.data.driver.internals import GuardedConnection, call_driver
 from chassis.data.driver.listeners import has_listeners
 from chassis.data.errors import ClosedError
 
-SESSION_OPTIONS: Mapping[str, Any] = {"expire_on_commit": False, "autoflush": False}  # of sessions that write no rows
+SESSION_OPTIONS: Mapping[str, Any] = {"expire_on_commit": False, "autoflush": False}  # for sessions that write no rows
 PROBE = text("SELECT 1")
 
-failed_connections: WeakSet[Connection] = WeakSet()  # the engines add each connection on which a statement has failed
+# The connections on which a statement has failed; `chassis.data.connect` adds them.
+failed_connections: WeakSet[Connection] = WeakSet()
 
 
 class SessionAccess:
@@ -42,8 +43,9 @@ class SessionAccess:
 class DriverAccess:
     """One connection of the engine's pool, taken at the first statement and kept until `close`.
 
-    With `autocommit`, each `fetch` is a separate transaction, and takes only statements that can be `compiled`. Without
-    it, `connect` sets `catalog`. A caller that runs the service's own SQL must set `needs_reset`.
+    With `autocommit`, each `fetch` is a separate transaction, and accepts only statements that `compiled()` supports.
+    Without `autocommit`, `connect` also loads `catalog`, the facts about the tables. A caller that runs the service's
+    own SQL must set `needs_reset`, so that the pool resets the connection's settings.
     """
 
     def __init__(self, engine: AsyncEngine, *, autocommit: bool = False, serializable: bool = False) -> None:
@@ -55,7 +57,7 @@ class DriverAccess:
         self._connecting = self._closed = False
 
     def bind(self) -> Connection | Engine:
-        """Return the connection for a session, or the engine outside SQLAlchemy's greenlet, where it cannot wait."""
+        """Return the connection for a session. Outside SQLAlchemy's greenlet none can be opened: return the engine."""
         if self._connection is None and not self._closed and in_greenlet():
             if self._connecting:
                 raise InvalidRequestError("a transaction runs one statement at a time: await each before the next")
@@ -74,17 +76,17 @@ class DriverAccess:
 
     @property
     def opaque_tables(self) -> frozenset[str]:
-        """Kept because a released test of a service reads it."""
+        """The views, and the tables with triggers or rules. Kept only because tests of released services read it."""
         return self.catalog.opaque
 
     @property
     def driver(self) -> Any:
-        """The driver's connection, which is kept after the commit; `None` if there is none."""
+        """The asyncpg connection, or `None` if there is none. It stays available after the commit."""
         connection = self._connection
         return None if connection is None or connection.invalidated else connection.connection.driver_connection
 
     async def connect(self) -> Connection:
-        """Take a connection, unless there is one. Raises if it was lost within this transaction."""
+        """Take a connection from the pool, unless already done. Raises if it was lost within this transaction."""
         if self._connection is None:
             await greenlet_spawn(self.bind)
         connection = self._connection
@@ -92,7 +94,7 @@ class DriverAccess:
         if connection.invalidated:
             await greenlet_spawn(lambda: connection.connection)
         if not self._autocommit:
-            info = connection.info  # lasts as long as the socket
+            info = connection.info  # this dict lives as long as the physical connection
             if time.monotonic() > info.get("catalog_until", 0):
                 names = await call_driver(connection, methodcaller("fetchrow", CATALOG), begin=False)
                 info.update(catalog=Catalog(*map(frozenset, names)), catalog_until=time.monotonic() + CATALOG_SECONDS)
@@ -106,7 +108,8 @@ class DriverAccess:
             assert not self._autocommit, "SQLAlchemy would begin a transaction"
             return _all(await greenlet_spawn(connection.execute, statement, parameters))
         if not self._autocommit and not connection.in_transaction():
-            # Only bookkeeping, unless a listener runs SQL: `call_driver` sends BEGIN.
+            # `begin` only updates SQLAlchemy's state, and `call_driver` sends BEGIN. A listener may run SQL, though,
+            # and then needs the greenlet.
             await greenlet_spawn(connection.begin) if self.has_listeners else connection.begin()
         fetch = methodcaller("fetch", query.sql, *query.arguments(parameters))
         return rows_of(await call_driver(connection, fetch, begin=not self._autocommit))
@@ -126,7 +129,7 @@ class DriverAccess:
             await greenlet_spawn(self._connection.rollback)
 
     async def close(self) -> None:
-        """Roll back what is not committed, and return the connection. A cancellation does not interrupt that."""
+        """Roll back what is not committed, and return the connection to the pool, even if the task is cancelled."""
         if not self.needs_reset and (driver := self.driver):
             driver.needs_reset = False
         connection, self._connection, self._closed = self._connection, None, True
@@ -135,7 +138,7 @@ class DriverAccess:
         if connection.in_transaction():
             await asyncio.shield(asyncio.create_task(greenlet_spawn(connection.close)))
         else:
-            await greenlet_spawn(connection.close)  # it sends nothing, so it cannot be interrupted
+            await greenlet_spawn(connection.close)  # without a transaction, closing does no I/O and needs no shield
 
 
 Access = DriverAccess | SessionAccess

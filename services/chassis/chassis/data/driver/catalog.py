@@ -2,7 +2,9 @@
 
 from typing import NamedTuple
 
-# A trigger without statements and without calls, other than of the clock, can only change its own row.
+# Returns the three fields of `Catalog`. A trigger is ignored if its function has no SQL statement and calls nothing but
+# the clock, because such a trigger can only change the row that fired it. OIDs below 16384 are Postgres' built-in
+# objects.
 CATALOG = r"""
     SELECT ARRAY(SELECT CAST(relname AS text) FROM pg_class WHERE oid = ANY(ARRAY(
         SELECT ev_class FROM pg_rewrite WHERE oid >= 16384
@@ -17,10 +19,10 @@ CATALOG = r"""
             OR attnum IN (SELECT refobjsubid FROM pg_depend
                           WHERE classid = CAST('pg_class' AS regclass) AND objid = indexrelid)))
 """
-CATALOG_SECONDS = 30.0  # then it is read again, because migrations run while the service does
+CATALOG_SECONDS = 30.0  # how long the result is cached; migrations may change the tables while the service runs
 
 
 class Catalog(NamedTuple):
-    opaque: frozenset[str] = frozenset()  # views, and tables whose triggers or rules may use other rows
+    opaque: frozenset[str] = frozenset()  # views, and tables whose triggers or rewrite rules may use other rows
     secured: frozenset[str] = frozenset()  # tables whose row-level security applies to this role
     unique: frozenset[str] = frozenset()  # `table.column` of each column in a unique or exclusion constraint

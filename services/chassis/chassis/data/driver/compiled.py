@@ -36,7 +36,7 @@ class Compiled:
     constants: Mapping[str, Any]
 
     def arguments(self, parameters: Mapping[str, Any]) -> list[Any]:
-        """The values in order. Raises `KeyError` if one is missing."""
+        """Return the parameters' values in positional order. Raises `KeyError` if a value is missing."""
         return [parameters[name] if name in parameters else self.constants[name] for name in self.names]
 
 
@@ -69,7 +69,7 @@ def _row_maker(names: tuple[str, ...]) -> Callable[[Any], Row[Any]]:
 
 def converts_input(kind: TypeEngine[Any]) -> bool:
     """Whether SQLAlchemy has to convert a parameter of this type."""
-    kind = getattr(kind, "item_type", kind)  # an array is passed as it is if its items are
+    kind = getattr(kind, "item_type", kind)  # an array needs conversion only if its items do
     return kind.dialect_impl(DIALECT).bind_processor(DIALECT) is not None
 
 

@@ -12,9 +12,10 @@ from sqlalchemy.util import await_only
 from chassis.data.driver.internals import Connection
 from chassis.telemetry import get_logger
 
-# Postgres does not list custom settings, such as `app.region`. So their names are looked for in the SQL that the
-# listeners have sent ($1), and in the functions that it may have called. The role is restored last, because it may lack
-# the privilege for another setting.
+# Returns the SQL that restores the session's settings, and whether the session has a temporary table or an advisory
+# lock. Postgres does not list custom settings, such as `app.region`, so their names are searched for in the SQL that
+# the listeners have sent ($1), and in the source of user-defined functions. The role is restored last, because that
+# role may lack the privilege to change another setting.
 CUSTOM_NAME = r"\w+(?:\.\w+)+"
 STATE = rf"""
     SELECT string_agg(
@@ -31,10 +32,10 @@ STATE = rf"""
 
 
 def remember(adapter: Any) -> None:
-    """Set `restore_sql` of a new connection, which has been recording while the listeners ran."""
+    """Store the SQL that restores a new connection's settings in `restore_sql`, after the listeners have run."""
     driver: Connection = adapter.driver_connection
     sent = driver.stop_recording()
-    adapter.commit()  # a listener's cursor begins a transaction, whose rollback would undo its settings
+    adapter.commit()  # a listener's cursor has begun a transaction, and a rollback would undo the listener's settings
     names = re.findall(CUSTOM_NAME, re.sub(r"\\[nrt]", " ", sent).replace('"', ""))
     [(settings, has_objects)] = await_only(driver.fetch(STATE, names))
     driver.restore_sql = None if has_objects else settings

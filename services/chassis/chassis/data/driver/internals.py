@@ -17,8 +17,9 @@ from sqlalchemy.orm.attributes import instance_state
 from sqlalchemy.pool import ConnectionPoolEntry
 from sqlalchemy.util import greenlet_spawn
 
-FIRST_OWN_OID = 16_384  # types below it are the same in every database
-STANDBY_WAIT = "SyncRepWaitForLSN"  # the server's function; unlike its messages, the name is not translated
+FIRST_OWN_OID = 16_384  # types with a lower OID are built in, and the same in every database
+# The Postgres function that waits for the standby; unlike messages, this name is never translated.
+STANDBY_WAIT = "SyncRepWaitForLSN"
 
 T = TypeVar("T")
 
@@ -40,12 +41,12 @@ class Recorder:
 class Connection(asyncpg.Connection):
     """An asyncpg connection that shares the introspection of built-in types, such as `uuid[]`, with all others.
 
-    asyncpg repeats that query on each connection. It costs the server 10 to 20 ms, and 2 MB until the connection ends.
-    After a failover all connections are new at the same time.
+    asyncpg would repeat the introspection query on each connection. The query costs the server 10 to 20 ms, and 2 MB
+    until the connection ends. That matters after a failover, when all connections are new at the same time.
     """
 
     _known: ClassVar[dict[frozenset[int], Any]] = {}
-    needs_reset = False  # whether its last user may have left a setting
+    needs_reset = False  # whether the connection's last user may have changed a session setting
     restore_sql: str | None = ""  # the SQL to run after a reset; `None` if no SQL can restore the initial state
     _protocol: Any
 
@@ -65,7 +66,7 @@ class Connection(asyncpg.Connection):
     async def _introspect_types(self, typeoids: Any, timeout: float) -> Any:  # noqa: ASYNC109  asyncpg's own
         wanted = frozenset(typeoids)
         if wanted in self._known:
-            # The statement that was being prepared is still there, as no other has replaced it.
+            # Return a named statement: an unnamed one would make asyncpg prepare the caller's statement again.
             return self._known[wanted], SimpleNamespace(name="known")
         types, statement = await super()._introspect_types(typeoids, timeout)  # type: ignore[misc]  # not in the stubs, as it is private
         if max(wanted) < FIRST_OWN_OID:
@@ -75,7 +76,8 @@ class Connection(asyncpg.Connection):
     def _process_log_message(self, fields: Mapping[str, str], last_query: str) -> None:
         """Treat a commit whose wait for the standby was cancelled as a lost connection: its outcome is unknown.
 
-        Postgres only warns, and reports success. A listener of asyncpg would be called after the statement's end.
+        Postgres only sends a warning, and reports success. asyncpg's log listeners cannot be used for this, because
+        they are called only after the statement has ended.
         """
         if fields.get("R") == STANDBY_WAIT and fields.get("V") == "WARNING":
             self.terminate()
@@ -83,9 +85,9 @@ class Connection(asyncpg.Connection):
             super()._process_log_message(fields, last_query)  # type: ignore[misc]  # not in the stubs, as it is private
 
     def _abort(self) -> None:
-        """Keep the protocol, so that a statement between its two round trips gets `InterfaceError`.
+        """Abort, but keep `_protocol`, so that a statement between its two round trips gets `InterfaceError`.
 
-        asyncpg drops it, and that statement would fail with an `AttributeError`, which is not retried.
+        asyncpg drops `_protocol`, so the statement would fail with an `AttributeError`, which is not retried.
         """
         protocol = self._protocol
         super()._abort()  # type: ignore[misc]  # not in the stubs, as it is private
@@ -94,7 +96,7 @@ class Connection(asyncpg.Connection):
     @property
     def has_transaction(self) -> bool:
         """Whether a transaction is open, according to the server's last report or to the driver's state."""
-        driver: Any = self  # the stubs lack its private attributes
+        driver: Any = self  # asyncpg's type stubs lack the private attributes
         return self.is_in_transaction() or driver._top_xact is not None
 
     @property
@@ -105,7 +107,7 @@ class Connection(asyncpg.Connection):
 
 
 class GuardedConnection(sqlalchemy.Connection):
-    """Calls `guard` before each COMMIT and ROLLBACK. Listeners for these two would slow every statement."""
+    """Calls `guard` before each COMMIT and ROLLBACK. Event listeners could too, but would slow every statement."""
 
     guard: Callable[[str], None] | None = None
 
@@ -141,7 +143,7 @@ def socket_of(driver: Any) -> Any:
 
 
 def is_executing(record: ConnectionPoolEntry) -> bool:
-    """Whether a statement of SQLAlchemy is in flight. It holds this lock from the BEGIN to the last row."""
+    """Whether a statement of SQLAlchemy is in flight. SQLAlchemy holds the mutex from the BEGIN to the last row."""
     adapter: Any = record.dbapi_connection
     return bool(adapter._execute_mutex.locked())
 
@@ -179,12 +181,12 @@ def lock_clause(statement: object) -> Any:
 
 
 def previous_values(row: object) -> Mapping[str, Any]:
-    """The attributes that were assigned since the row was loaded or written, with the values before that."""
+    """Return the earlier value of each attribute that was assigned since the row was loaded or written."""
     return instance_state(row).committed_state
 
 
 def mark_stored(row: object) -> None:
-    """Mark a plain row as equal to its stored state. `make_transient_to_detached` does more, and is slower."""
+    """Mark a sessionless row as stored and unmodified, like `make_transient_to_detached`, but faster."""
     state, values = instance_state(row), vars(row)
     state.key = (type(row), (values["id"],), None)
     if state.modified:
@@ -199,7 +201,7 @@ def attach_loaded(session: Session, row: object, identity: Any) -> None:
 
 
 def save_in_sequence(flush: UOWTransaction, mappers: Iterable[Mapper[Any]]) -> None:
-    """Make a flush write these tables in the given order. Without a relationship it sorts them by class name."""
+    """Make a flush write these tables in the given order. By default it sorts unrelated tables by class name."""
     step: Any = unitofwork._SaveUpdateAll
     flush.dependencies.update(pairwise(step(flush, mapper) for mapper in mappers))
 

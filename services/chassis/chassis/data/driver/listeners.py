@@ -1,4 +1,4 @@
-"""Detects a service's SQLAlchemy event listeners. They expect a transaction per handler, so they turn batching off."""
+"""Detects a service's SQLAlchemy event listeners. These expect a transaction per handler, so they disable batching."""
 
 from functools import cache, lru_cache
 from inspect import getclosurevars
@@ -12,17 +12,18 @@ from sqlalchemy.orm import Session, SessionEvents
 
 from chassis.telemetry import get_logger
 
-# Each is true while a listener of that event is registered for all sessions.
+# The listener collection of each session event. A collection is truthy while it has a listener for all sessions.
 SESSION_LISTENERS = [
     getattr(Session().dispatch, name) for name in vars(SessionEvents) if not name.startswith(("_", "dispatch"))
 ]
 CONNECTION_LISTENERS = attrgetter(*(name for name in vars(ConnectionEvents) if not name.startswith(("_", "dispatch"))))
 OWN_ON_POOL = 2  # the number of the chassis' own `checkout` listeners
-OBSERVERS = ("chassis.data.", "opentelemetry.", "sentry_sdk.")  # their listeners change no row and no setting
+# Listeners from these modules are ignored, because they change no row and no setting.
+OBSERVERS = ("chassis.data.", "opentelemetry.", "sentry_sdk.")
 
 
 def has_listeners(engine: AsyncEngine) -> bool:
-    """Whether code of the service listens to sessions or connections. The log names such a listener once."""
+    """Whether code of the service listens to sessions or connections. Logs the first such listener's name, once."""
     on_pool, on_connections = engine.pool.dispatch.checkout, CONNECTION_LISTENERS(engine.sync_engine.dispatch)
     if not (len(on_pool) > OWN_ON_POOL or any(SESSION_LISTENERS) or any(on_connections)):
         return False

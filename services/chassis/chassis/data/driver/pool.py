@@ -17,25 +17,25 @@ from chassis.data.errors import DRIVER_ERRORS
 from chassis.telemetry import get_logger
 from chassis.telemetry.metrics import child
 
-# A service's statements are short, and find a few rows by an index; recent rows are in memory. While a table is small,
-# the planner prefers to read all of it, and a prepared statement keeps that plan while the table grows.
-# `reports` exempts the queries that read whole tables.
+# These planner settings favour index scans, because a service's statements are short, and find a few recent rows that
+# are in memory. By default the planner scans a small table whole, and a prepared statement keeps that plan while the
+# table grows. `chassis.data.driver.reports` allows sequential scans again for queries that read whole tables.
 PLANNER = {"jit": "off", "enable_seqscan": "off", "random_page_cost": "1.1"}
 SET_PLANNER = "; ".join(f"SET {name} = '{value}'" for name, value in PLANNER.items())
-# DISCARD ALL would also drop the prepared statements.
+# Resets a connection's session. DISCARD ALL is not used, because it would also drop the prepared statements.
 RESET = f"RESET ALL; RESET ROLE; CLOSE ALL; DISCARD TEMP; SELECT pg_advisory_unlock_all(); {SET_PLANNER}"
 
 
 class FairPool(Pool):
     """Hands out connections in the order of the requests. It has a timeout, and no overflow.
 
-    SQLAlchemy's own queue lets new requests overtake waiting ones: under load, some waited until the timeout while most
-    were served at once. `pool_logging_name` is the pool's name in metrics.
+    SQLAlchemy's own queue lets new requests overtake waiting ones, so that under load some wait until the timeout while
+    most are served at once. `pool_logging_name` is the pool's name in metrics.
 
-    It never hands out a connection that is in a transaction or has a statement in flight, whatever its last user did.
-    Such a connection is closed, and replaced at its checkout. The checks need no round trip.
-    A connection is reset to its state after the listeners of `connect`, unless the last user has cleared `needs_reset`
-    because it ran only the chassis' own SQL.
+    The pool never hands out a connection that is in a transaction or has a statement in flight. Such a connection is
+    closed, and replaced at its checkout. The checks need no round trip.
+    At checkout, the pool also restores the settings that the connection had just after the `connect` listeners ran.
+    That is skipped if the last user ran only the chassis' own SQL, and has therefore cleared `needs_reset`.
     """
 
     def __init__(self, *args: Any, **kwargs: Any) -> None:
@@ -79,6 +79,7 @@ class FairPool(Pool):
         return record
 
     async def _turn(self) -> None:
+        """Wait in line for a free connection. Raises `PoolTimeoutError` after the pool's timeout."""
         if not self._turns.locked():  # the usual case, which needs no timer
             await self._turns.acquire()
             return
@@ -90,7 +91,8 @@ class FairPool(Pool):
             raise PoolTimeoutError(f"no connection of pool '{self.logging_name}' became free") from None
 
     def release(self, record: ConnectionPoolEntry) -> None:
-        # A transaction ends now, because it holds locks. A cancelled statement may complete until the next checkout.
+        # End an open transaction now, because it holds locks. A statement that is being cancelled is not checked until
+        # the next checkout, because it may have finished by then.
         if (driver := _open_driver(record)) and driver.has_transaction:
             self._discard(driver)
         super().release(record)
@@ -104,13 +106,14 @@ class FairPool(Pool):
 
 def replace(record: ConnectionPoolEntry, reason: str) -> NoReturn:
     """In a listener of `checkout`, make the pool open another connection instead of this one."""
-    # SQLAlchemy would close it too, but loses the pool's slot if the task is cancelled meanwhile.
-    # After a cancellation inside a listener, it returns the slot.
+    # Invalidate the connection here. SQLAlchemy would close it after the error, but leaks the pool's slot if the task
+    # is cancelled during that close. A cancellation inside a listener does not leak the slot.
     record.invalidate()
     raise DisconnectionError(reason)
 
 
-# For the class, so that it precedes a service's listeners for all pools, which may run SQL or set a tenant.
+# This listener is registered on the pool class, so that it runs before any listener that a service has registered for
+# all pools. Those may run SQL or set a tenant.
 @event.listens_for(FairPool, "checkout", insert=True, asyncio=False)
 def _prepare(adapter: Any, record: ConnectionPoolEntry, _: object) -> None:
     if adapter.driver_connection.is_closed():

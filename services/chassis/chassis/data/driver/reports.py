@@ -5,7 +5,8 @@ from contextlib import suppress
 from functools import lru_cache
 from typing import Any
 
-# A report is planned for each execution, so that it keeps no plan from when its tables were small.
+# Allows sequential scans, and returns the previous settings for `RESTORE`. It also forces a new plan for each
+# execution, so that a report keeps no plan from when its tables were small.
 ALLOW = """
     WITH previous (scans, plans) AS MATERIALIZED (
         SELECT current_setting('enable_seqscan'), current_setting('plan_cache_mode')
@@ -42,8 +43,9 @@ def execute_report(cursor: Any, sql: str, parameters: Any, context: Any) -> bool
     previous = settings.fetchone()[:2]
     try:
         cursor.execute(sql, parameters)
-    except Exception:  # after a cancellation SQLAlchemy discards the connection
-        with suppress(context.dialect.loaded_dbapi.Error):  # the rollback of a failed transaction restores them
+    except Exception:  # a cancellation needs no restore, because SQLAlchemy then discards the connection
+        # Fails in an aborted transaction, whose rollback restores the settings anyway.
+        with suppress(context.dialect.loaded_dbapi.Error):
             settings.execute(RESTORE, (local, *previous))
         raise
     settings.execute(RESTORE, (local, *previous))

@@ -19,10 +19,10 @@ Key = tuple[Any, Any]  # a model and an id
 
 
 class Buffer:
-    """Holds a batch's plain rows (see `plain`), which belong to no session, and tracks their changes."""
+    """Holds a batch's plain rows (simple enough for bulk writes, see `plain`) and their changes, without a session."""
 
     def __init__(self) -> None:
-        self.objects: dict[Key, Aggregate | None] = {}  # `None`: there is no such row
+        self.objects: dict[Key, Aggregate | None] = {}  # `None` means that the row does not exist
         self.current: set[Key] = set()  # the keys whose objects are up to date, and need not be read again
         self.used: dict[Key, Snapshot] = {}  # the rows that handlers have received or created
         self._models: set[Model] = set()  # the models of the rows in `used`
@@ -31,7 +31,7 @@ class Buffer:
         """Store the result of a query. An existing object is updated in place, because a handler may hold it."""
         for id_ in ids:
             key, record = (model, id_), found.get(id_)
-            if key in self.current:  # a concurrent read was faster
+            if key in self.current:  # a concurrent read has loaded the row meanwhile
                 continue
             self.current.add(key)
             if record is None:
@@ -47,6 +47,7 @@ class Buffer:
                 self.used[key].renew()
 
     def use(self, key: Key) -> Aggregate | None:
+        """Return the row for a handler, and start tracking its changes."""
         if (row := self.objects[key]) is not None and key not in self.used:
             self.used[key] = Snapshot(row)
             self._models.add(key[0])
@@ -76,7 +77,7 @@ class Buffer:
         return found
 
     def can_write(self, keys: Iterable[Key], catalog: Catalog) -> bool:
-        """Whether the pending changes of these rows are plain. A change in place always is."""
+        """Whether a bulk write can store the pending changes of these rows. In-place changes always qualify."""
         for key in keys:
             if (snapshot := self.used.get(key)) and plain.timestamps(key[0]):
                 snapshot.flag_changes()
@@ -87,16 +88,21 @@ class Buffer:
         return True
 
     def affects(self, model: Model, ids: Collection[Any], catalog: Catalog, own: Iterable[Key]) -> bool:
-        """Whether a read of these rows could observe a pending change. An autoflush also fills in `own` timestamps."""
+        """Whether pending changes must be written before these rows are read.
+
+        `own` has the keys of the current handler's rows. A changed one with automatic timestamps counts too, because
+        SQLAlchemy's autoflush would set those timestamps before any read.
+        """
         if not self.used:
             return False
         if self.pending((model, id_) for id_ in ids) or self.pending(key for key in own if plain.timestamps(key[0])):
             return True
+        # An id of another type than UUID may match a pending row in the database, although it matches no key here.
         misspelt = issubclass(model, Aggregate) and not all(isinstance(id_, UUID) for id_ in ids)
         return (misspelt or self.is_opaque(catalog, model)) and bool(self.pending(self.used))
 
     def is_opaque(self, catalog: Catalog, *read: Model) -> bool:
-        """Whether a model that is read is a view, or a write of the buffer may fire a trigger."""
+        """Whether any model in `read` or in the buffer is a view or has triggers, so that side effects are unknown."""
         tables = (each.__table__.description for each in (*read, *self._models))
         return bool(catalog.opaque) and not catalog.opaque.isdisjoint(tables)
 

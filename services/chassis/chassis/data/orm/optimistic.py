@@ -1,7 +1,8 @@
 """Optimistic locking for every mapped row: before a write, an object read without a lock is compared with its row.
 
-A difference is a conflict, unless this transaction caused it with a statement or a trigger. In that case its own row
-version hides any earlier change by another transaction, so a second connection reads the last committed version.
+A difference is a conflict, unless this transaction caused it with a statement or a trigger. Such a write by this
+transaction hides any earlier change by another transaction, so a second connection then reads the last committed
+version of the row.
 """
 
 import re
@@ -24,12 +25,15 @@ from chassis.data.row_security import FIND_HIDDEN, SETTING
 
 KEYS_PER_STATEMENT = 1000  # the protocol limits the number of parameters
 ADDRESS = re.compile(r" at 0x[0-9a-f]+>")  # in the default `repr` of an object
-# A visible row whose writer is still in progress was written by this transaction, maybe within a savepoint.
+# Whether this transaction wrote a row, given the age of the row's `xmin`. A visible row whose writer is still in
+# progress can only have been written by this transaction, maybe within a savepoint.
 IS_OWN_WRITE = text("""
     SELECT bool_or(pg_xact_status(CAST(CAST(CAST(CAST(own AS text) AS bigint) + age(xid(own)) - age AS text) AS xid8))
                    = 'in progress')
     FROM pg_current_xact_id() AS own, unnest(CAST(:ages AS bigint[])) AS age
 """)
+# `SCOPE` reads the search path and the tables under row-level security. `ENTER_SCOPE` gives the second connection the
+# same search path, and access to all tenants' rows.
 SCOPE = text("""
     SELECT current_setting('search_path'), array_agg(CAST(CAST(oid AS regclass) AS text))
     FROM pg_class WHERE relname = ANY(CAST(:tables AS text[])) AND row_security_active(oid)
@@ -49,16 +53,16 @@ class UnlockedRows(WeakKeyDictionary[State, Values]):
     def __init__(self, spare_engine: AsyncEngine | None) -> None:
         super().__init__()
         self._spare_engine = spare_engine
-        self._written: WeakSet[State] = WeakSet()  # locked by now, but their objects may have outdated attributes
+        self._written: WeakSet[State] = WeakSet()  # rows that are locked by now, but whose objects may be outdated
 
     def remember(self, state: State, names: Iterable[str] | None = None) -> None:
-        """Note that these attributes, or all, have their stored values."""
+        """Record the values that the database has for these attributes, or for all."""
         columns = stored_attributes(state.mapper).intersection(state.dict, names or state.dict)
         values = {**state.dict, **previous_values(state.obj())} if state.modified else state.dict
         self.setdefault(state, {}).update({name: repr(values[name]) for name in columns})
 
     def differing(self, state: State, stored: Values) -> set[str]:
-        """Return the attributes whose stored values differ from those read, unless assigned an SQL expression."""
+        """Return the attributes whose `stored` value is not the one read. Skips those assigned an SQL expression."""
         return {
             name
             for name, read in self[state].items()
@@ -67,8 +71,8 @@ class UnlockedRows(WeakKeyDictionary[State, Values]):
         }
 
     def conflicts(self, connection: Connection, state: State, stored: Values | None, *, deleting: bool) -> bool:
-        """Whether a write would lose another transaction's change of a row that differs, or repeat its deletion."""
-        if stored is None:  # this transaction may have deleted it, as by a cascade
+        """For a row that differs from its object: whether a write would lose another's change, or delete it twice."""
+        if stored is None:  # the row is gone, but this transaction may have deleted it, for example by a cascade
             return not deleting or bool(self._changed_by_others(connection, state, exists=False))
         changed = previous_values(state.obj())
         assigned = {name for name in changed if not isinstance(state.dict.get(name), ClauseElement)}
@@ -83,7 +87,7 @@ class UnlockedRows(WeakKeyDictionary[State, Values]):
         return False
 
     def renew(self, connection: Connection, held: Iterable[State]) -> None:
-        """Before a commit releases the locks, adopt this transaction's values. Others' changes stay conflicts."""
+        """Before a commit releases the locks, record the rows' values, except those that other transactions changed."""
         written, self._written = {state for state in self._written if state in self}, WeakSet()
         for state, stored in stored_values(connection, {*held, *written}, lock=False):
             foreign = self._changed_by_others(connection, state) if state in written else ()
@@ -96,7 +100,7 @@ class UnlockedRows(WeakKeyDictionary[State, Values]):
         path, tables = own.execute(SCOPE, {"tables": [table.name for table in state.mapper.tables]}).one()
         schemas = {"schema_translate_map": own.get_execution_options().get("schema_translate_map")}
         try:
-            with Session(self._spare_engine.sync_engine) as session:  # its listeners choose the tenant
+            with Session(self._spare_engine.sync_engine) as session:  # the service's session listeners set the tenant
                 second = session.connection(execution_options=schemas)
                 second.execute(ENTER_SCOPE, {"path": path})
                 committed = dict(stored_values(second, [state], lock=False)).get(state)
@@ -113,7 +117,7 @@ class UnlockedRows(WeakKeyDictionary[State, Values]):
 def stored_values(connection: Connection, states: Iterable[Any], *, lock: bool) -> Iterator[tuple[State, Values]]:
     """Yield each object that has a row, with the stored values of its loaded columns."""
     by_mapper: dict[Mapper[Any], dict[tuple[str, ...], Any]] = {}
-    for state in states:  # by text, because a new object may have a string for a UUID
+    for state in states:  # keys are compared as text, because a new object may have a string in place of a UUID
         by_mapper.setdefault(state.mapper, {})[*map(str, state.identity)] = state
     for mapper, by_key in by_mapper.items():
         names = sorted(stored_attributes(mapper) & {name for state in by_key.values() for name in state.dict})
@@ -149,5 +153,5 @@ def _is_own_write(connection: Connection, state: State) -> bool:
 
 @cache
 def stored_attributes(mapper: Mapper[Any]) -> set[str]:
-    """Return the attributes that are stored in a column, unlike those of `column_property`."""
+    """Return the attributes that are stored in a column, without those that `column_property` computes."""
     return {name for name, column in mapper.columns.items() if getattr(column, "table", None) in mapper.tables}

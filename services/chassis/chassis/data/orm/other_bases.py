@@ -1,6 +1,6 @@
-"""Finds a service's tables on other declarative bases than the chassis', such as SQLModel's.
+"""Finds a service's tables that do not derive from the chassis' `Base`, but from another one, such as SQLModel's.
 
-A base whose tables the service does not own opts out with `MetaData(info={"external": True})`.
+To exclude a base whose tables the service does not own, give the base `MetaData(info={"external": True})`.
 """
 
 import sys
@@ -15,9 +15,9 @@ from chassis.data.orm.registries import is_ours, service_of_model
 
 
 def mappers(service: str) -> set[Mapper[Any]]:
-    """Return the models that the service's imported modules define or import, and all others on the same bases.
+    """Return the models that the service's loaded modules define or import, and all models on the same bases.
 
-    SQLModel has one base for the whole process, so a model of another service is left out.
+    Models that another service defines are left out, because SQLModel has one base for the whole process.
     """
     registries = {each.registry for each in _declared(service, len(sys.modules)) if isinstance(each, Mapper)}
     siblings = (mapper for registry in registries for mapper in registry.mappers)
@@ -32,7 +32,7 @@ def tables(service: str) -> dict[str, Table]:
 
 @lru_cache
 def _declared(service: str, _module_count: int) -> list[Any]:
-    """Return the mappers and tables in the service's modules. The result is cached until the next import."""
+    """Return the mappers and tables in the service's modules. `_module_count` expires the cache at each import."""
     found: list[Any] = [inspect(each, raiseerr=False) for each in _globals(service)]
     models = [each for each in found if isinstance(each, Mapper) and _is_wanted(each.registry.metadata)]
     return [*models, *(each for each in found if isinstance(each, Table) and _is_wanted(each.metadata))]
@@ -45,5 +45,5 @@ def _is_wanted(metadata: MetaData) -> bool:
 def _globals(service: str) -> Iterator[object]:
     for name, module in sys.modules.copy().items():
         if name.partition(".")[0] == service:
-            # By `type`, because `isinstance` would resolve a lazy proxy.
+            # Test `type(each)`, because `isinstance` would resolve a lazy proxy.
             yield from (each for each in vars(module).copy().values() if issubclass(type(each), type | Table))

@@ -1,4 +1,4 @@
-"""Bulk INSERT and UPDATE for *plain* rows: those that end up in the table exactly as a session would store them.
+"""Bulk INSERT and UPDATE for *plain* rows: rows so simple that a bulk write stores exactly what a session would.
 
 SQLAlchemy's flush costs several times as much for each row, and a round trip for each table or updated aggregate.
 Any model or value that this module does not recognize is not plain, and is left to the session.
@@ -35,7 +35,7 @@ def _is_datetime(value: object, kind: sa.DateTime) -> bool:
     return type(value) is datetime and MINYEAR < value.year < MAXYEAR and (kind.timezone or value.tzinfo is None)
 
 
-# By column type: whether a value is plain.
+# For each column type, a function that tells whether a value is plain.
 ACCEPTS: dict[type, Callable[[Any, Any], bool]] = {
     **dict.fromkeys((sa.SmallInteger, sa.Integer, sa.BigInteger), lambda value, _: type(value) is int),
     **dict.fromkeys((sa.String, sa.Text), lambda value, _: isinstance(value, str)),
@@ -66,7 +66,7 @@ class Column(NamedTuple):
 
 
 def is_loadable(model: Model) -> bool:
-    """Whether loading a row only copies its columns into an object. Listeners can be added at any time."""
+    """Whether loading a row only copies its columns into an object. Not cached, as listeners can be added later."""
     return _has_only_columns(model) and not has_load_listeners(model)
 
 
@@ -81,6 +81,7 @@ def is_plain(model: Model) -> bool:
 
 @cache
 def _not_plain(model: Model, reason: str) -> bool:
+    """Log once why the model is not plain, and return `False`."""
     get_logger().info("a model needs the session, so its handlers are not batched", model=model.__name__, reason=reason)
     return False
 
@@ -88,7 +89,7 @@ def _not_plain(model: Model, reason: str) -> bool:
 def has_plain_values(row: Aggregate, catalog: Catalog) -> bool:
     """Whether `take_writes` can write this row of a plain model. An SQL expression, for example, is not plain.
 
-    It also calls the functions that set the row's timestamps, because they may need the context of its handler.
+    This also calls the Python defaults of the row's timestamps now, because they may need the handler's context.
     """
     model, values, columns, is_new = type(row), vars(row), columns_of(type(row)), not instance_state(row).key
     for column in timestamps(model):
@@ -101,7 +102,7 @@ def has_plain_values(row: Aggregate, catalog: Catalog) -> bool:
         value = values.get(name)
         if not (value is None or type(value) is usual.get(name) or columns[name].accepts(value, columns[name].kind)):
             return _not_plain(model, f"{name} is assigned an SQL expression, or an unusual value")
-        # The server checks these constraints row by row, so the result depends on the order of the writes.
+        # Postgres checks uniqueness row by row, so such updates must keep their order, which a bulk write does not.
         if not is_new and f"{model.__table__.description}.{name}" in catalog.unique:
             return _not_plain(model, f"{name} is updated, and a unique or exclusion constraint depends on it")
     return True
@@ -131,7 +132,8 @@ def take_writes(rows: Iterable[Aggregate]) -> list[Write]:
 def _set_timestamps(rows: dict[str, Aggregate], returned: Rows) -> None:
     for values in returned:
         for column in timestamps(type(row)) if (row := rows.get(values["id"])) else ():
-            with suppress(TypeError, ValueError):  # NULL or infinity, which the row has already
+            # NULL or infinity cannot be parsed, and the object already has that value.
+            with suppress(TypeError, ValueError):
                 value = datetime.fromisoformat(values[column.name])
                 vars(row)[column.name] = value.astimezone(UTC) if value.tzinfo else value
 
@@ -154,7 +156,7 @@ def _is_clock(default: Any) -> bool:
 
 @cache
 def columns_of(model: Model) -> dict[str, Column]:
-    """Return the model's columns in table order; none if one has an unsupported type or a computed value."""
+    """Return the model's columns in table order, or `{}` if its key, a type or a computed value is not plain."""
     table, mapper, columns = model.__table__, model.__mapper__, {}
     if table.schema or mapper.version_id_generator or [key.name for key in mapper.primary_key] != ["id"]:
         _not_plain(model, "it has a schema, a version counter, or another primary key than `id`")

@@ -1,7 +1,8 @@
 """A registry of models for each service, so that services with the same table names can be imported together.
 
-Tests and generators do that. The first service uses the default registry, so a process with one service has no other.
-Models that belong to no service, such as the chassis' or a library's, are known in every registry.
+Tests and code generators import several services. The first service uses the default registry, so a process with one
+service has only that registry. Models that belong to no service, such as the chassis' or a library's, are known in
+every registry.
 """
 
 import inspect
@@ -44,7 +45,7 @@ def registry_of(file: str) -> registry:
 
 
 def assign(model: Any) -> None:
-    """Choose the registry of a class that is about to be mapped. A mapped class' subclass stays with it."""
+    """Choose the registry of a class that is about to be mapped. A mapped class' subclass inherits its registry."""
     if not hasattr(model, "__mapper__"):
         internals.set_registry(model, registry_of(_file_of(model)))
 
@@ -78,7 +79,7 @@ def _file_of(model: type) -> str:
 
 
 class OfService:
-    """The descriptor for `registry` and `metadata`. A model gets its own, and a base class that of the caller."""
+    """The descriptor for `registry` and `metadata`. An abstract base returns those of the service that accesses it."""
 
     def __init__(self, *, metadata: bool) -> None:
         self._metadata = metadata

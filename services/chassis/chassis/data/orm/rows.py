@@ -11,7 +11,7 @@ from sqlalchemy.orm import DeclarativeBase
 from chassis.data.driver.access import Access
 
 LOCK_SECONDS = 0.25  # how long a transaction that several commands or events share waits for a row lock
-# A condition that sets `lock_timeout` for the rest of the transaction, before its statement locks the first row.
+# An always-true WHERE condition that sets `lock_timeout` for the rest of the transaction, before any row is locked.
 TIMEOUT_IS_SET = select(func.set_config("lock_timeout", bindparam("timeout"), true())).scalar_subquery().is_not(None)
 SET_TIMEOUT = select(TIMEOUT_IS_SET)
 
@@ -38,7 +38,7 @@ def timeout_of(seconds: float) -> str:
 
 
 async def lock_free(access: Access, model: Model, keys: Iterable[Any]) -> Found:
-    """Like `find`, but locks the rows, and skips those that other transactions have locked."""
+    """Lock and return the rows that are free, and skip those that other transactions have locked."""
     return await _fetch(access, model, _locking(model, skip_locked=True), {"keys": list(keys)})
 
 
@@ -59,7 +59,7 @@ def _finding(model: Model) -> Select[Any]:
     """Return the query for the rows with the parameter `keys`. It selects the primary key, then all columns."""
     mapper = inspect(model)
     columns = [each.class_attribute for each in mapper.column_attrs] if mapper.inherits else [*mapper.local_table.c]
-    # Loader criteria apply to the model's attributes, and not to its table's columns.
+    # Select the key by the model's attributes, because `with_loader_criteria` filters do not apply to table columns.
     query, primary_key = select().select_from(model), map(mapper.get_property_by_column, mapper.primary_key)
     attributes = [each.class_attribute for each in primary_key]
     if len(attributes) > 1:

@@ -1,8 +1,8 @@
 """The session of a transaction: SQLAlchemy's own, with autoflush, and two protections against lost updates.
 
 - An object that was read without a lock is compared with its row before it is written or deleted (`optimistic`).
-  After a conflict, the retry locks the row before it reads it, so that it cannot lose again.
-- A dict or list of a locked row that is changed in place is written.
+  After a conflict, the retry locks the row before reading it, so that the conflict cannot recur.
+- In-place changes to a dict or list in a locked row are detected and written.
 """
 
 from collections.abc import Callable, Iterable
@@ -35,9 +35,9 @@ from chassis.data.driver.internals import GuardedConnection, lock_clause, save_i
 from chassis.data.errors import ClosedError
 from chassis.data.orm.optimistic import State, UnlockedRows, read_rows, stored_attributes, stored_values
 
-RECENT_ROWS = 32  # how many rows each read checks for in-place changes; checking all would take quadratic time
+RECENT_ROWS = 32  # how many recent rows each read checks for in-place changes; checking all would take quadratic time
 
-Contended = dict[Mapper[Any], set[tuple[Any, ...]]]  # primary keys
+Contended = dict[Mapper[Any], set[tuple[Any, ...]]]  # the primary keys of rows that had conflicts, by model
 
 
 class Owner(Protocol):
@@ -45,14 +45,15 @@ class Owner(Protocol):
 
     access: DriverAccess
     is_atomic: bool  # whether only the chassis may commit, and the handler may not
-    contended: Contended  # the rows whose conflicts have failed its earlier attempts
-    spare_engine: AsyncEngine | None  # for a second connection; `None` if no other transaction can see its rows
+    contended: Contended  # the rows on which earlier attempts of the transaction had conflicts
+    # Opens a second connection; `None` if no other transaction can see this one's rows.
+    spare_engine: AsyncEngine | None
 
     async def commit(self) -> None: ...
     async def rollback(self) -> None: ...
 
     def savepoint(self) -> Callable[[], None]:
-        """Called when a savepoint begins. Returns the function to call if it is rolled back."""
+        """Called when a savepoint begins. Returns the function to call if the savepoint is rolled back."""
 
     def rolled_back(self) -> None:
         """Called after the whole transaction was rolled back."""
@@ -93,8 +94,9 @@ class TrackingSession(Session):
         super().__init__(expire_on_commit=False, join_transaction_mode="control_fully", **options)
         self.owner = owner
         self.closed = False
-        self.begins_again = False  # whether its next use calls the listeners of `after_begin`, which may set a tenant
-        self._created: dict[Mapper[Any], None] = {}  # the models of `create` since the last flush
+        # Whether to call the `after_begin` listeners, which may set a tenant, at the next use.
+        self.begins_again = False
+        self._created: dict[Mapper[Any], None] = {}  # the models of the new rows that were adopted since the last flush
         self._held = held  # the identity keys of locked rows, oldest first
         self._watched: dict[State, Snapshot] = {}
         self._mutable: dict[State, Snapshot] = {}  # the watched rows that have a dict or a list
@@ -112,7 +114,7 @@ class TrackingSession(Session):
             announce_begin(self)
         return bind
 
-    # The owner ends the transaction, so that rows and their events are committed together.
+    # Only the owning transaction may commit or roll back, so that rows and their events are committed together.
 
     def _guard(self, ending: str) -> None:
         if self.owner.is_atomic:
@@ -164,7 +166,7 @@ class TrackingSession(Session):
             self.watch(snapshot)
 
     def hold(self, state: State) -> None:
-        """Note that the row is locked, and that its object is current."""
+        """Record that the row is locked, and that its object is up to date."""
         self._held[state.key] = None
         self._unlocked.pop(state, None)
 
@@ -202,7 +204,7 @@ class TrackingSession(Session):
             self._unlocked.remember(state, names)
 
     def remember_locked(self) -> None:
-        """Read the locked rows before a commit releases them. The server may have normalized assigned values."""
+        """Reread the locked rows before a commit releases them, because Postgres may have normalized written values."""
         held = [state for state in self.identity_map.all_states() if state.key in self._held]
         if held or self._unlocked:
             self._unlocked.renew(self.connection(), held)
@@ -215,7 +217,9 @@ class TrackingSession(Session):
         changed = (row for row in self.dirty if instance_state(row) in self._unlocked and self.is_modified(row))
         states = map(instance_state, (*changed, *self.deleted))
         self._lock_unchanged([state for state in states if state in self._unlocked])
-        if self._created:  # a set-wise write would check foreign keys at its end
+        # Write parent tables first. A bulk write needs no such order, because it checks foreign keys at its end, and
+        # the same handler must work both ways.
+        if self._created:
             updated = (instance_state(row).mapper for row in self.dirty if isinstance(row, Aggregate))
             unrelated = (each for each in (*self._created, *updated) if not each.relationships and not each.inherits)
             mappers: dict[Any, Mapper[Any]] = {mapper.local_table: mapper for mapper in unrelated}
@@ -224,7 +228,7 @@ class TrackingSession(Session):
         self._created.clear()
 
     def before_delete(self, state: State) -> None:
-        """Check a row that the flush deletes. `before_flush` does not see orphans yet."""
+        """Check a row for conflicts before the flush deletes it. This covers orphans, which `before_flush` misses."""
         if state in self._unlocked:
             self._lock_unchanged([state], deleting=True)
 
@@ -244,7 +248,7 @@ class TrackingSession(Session):
                 raise StaleDataError(f"a {state.class_.__name__} was changed by another transaction after it was read")
 
     def _lock_contended(self, execution: ORMExecuteState) -> None:
-        """Lock the rows of earlier conflicts just before they are read: the code may have to set its tenant first."""
+        """Lock the rows of earlier conflicts just before they are read. Any sooner, the tenant might not be set yet."""
         related = (each.mapper for mapper in execution.all_mappers for each in mapper.relationships)
         for mapper in (each.base_mapper for each in (*execution.all_mappers, *related)):
             identity = mapper.identity_key_from_primary_key
@@ -299,7 +303,7 @@ def announce_begin(session: Session) -> None:
 
 
 def as_in_sqlmodel(statement: Any, result: Result[Any]) -> Any:
-    """SQLModel's `select` of one model or column yields values, not rows. It is optional, so it is not imported."""
+    """Return scalars for SQLModel's `select` of one model or column. Compares names, as SQLModel is optional."""
     is_scalar = type(statement).__name__ == "SelectOfScalar" and len(statement.column_descriptions) == 1
     return result.scalars() if is_scalar else result
 
@@ -307,6 +311,7 @@ def as_in_sqlmodel(statement: Any, result: Result[Any]) -> Any:
 def has_load_listeners(model: Any) -> bool:
     """Whether code of the service runs when a row is loaded or refreshed."""
     dispatch = model.__mapper__.class_manager.dispatch
+    # The two listeners that are always present are `_loaded`, for both events.
     return len(dispatch.load) + len(dispatch.refresh) > 2
 
 

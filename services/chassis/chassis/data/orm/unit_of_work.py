@@ -1,10 +1,11 @@
 """The rows of a transaction. This is the one place that chooses between bulk writes and SQLAlchemy's session.
 
-A transaction begins on the *buffer*: plain rows (`plain`) that are loaded for the whole batch, and written with its
-last statement. They are written earlier if a read could observe them.
+A transaction first keeps its rows in the *buffer*. The buffer holds *plain* rows, which are simple enough for bulk SQL
+(see `plain`). They are loaded once for a whole batch of handlers, and written with the transaction's last statement, or
+earlier if a read could observe them.
 
-It moves to the *session*, with its rows, when its code asks for the session or has a row that is not plain. A handler
-cannot do that while it shares the transaction: it gets `NeedsOwnTransactionError`, and runs again alone.
+The transaction moves its rows to the *session* when a handler asks for the session, or uses a row that is not plain. If
+that handler shares the transaction with others, it gets `NeedsOwnTransactionError` instead, and runs again alone.
 """
 
 import asyncio
@@ -38,12 +39,13 @@ class UnitOfWork:
         self._session: TransactionSession | None = None
         self.in_session = False
         self.is_shared = False  # whether the current code is one of several handlers
-        self.error: Exception | None = None  # kept, as a handler may have caught it, or another caused it
+        self.error: Exception | None = None  # an error that must fail the transaction, even if a handler catches it
         self._buffer = Buffer()
         self._buffering = not access.has_listeners  # listeners must see every row and transaction
         self._own: dict[Key, None] = {}  # the buffer's rows that the current handler uses
         self._held: dict[Any, None] = {}  # the identity keys of locked rows, oldest first
-        self.staged: list[Write] = []  # collected for the next `write`; a rule's own changes must follow them
+        # The statements for the next `write`; changes that a `Changes.check` rule makes are written after them.
+        self.staged: list[Write] = []
 
     def _buffers(self, model: Model) -> bool:
         return self._buffering and plain.is_plain(model)
@@ -54,7 +56,7 @@ class UnitOfWork:
         return self._access if self._buffering else SessionAccess(self.session())
 
     def require_alone(self, *, lasting: bool = True) -> None:
-        """Raise `NeedsOwnTransactionError` in a batch. `lasting` is false if only this item's values cause it."""
+        """Raise `NeedsOwnTransactionError` in a batch. `lasting=False` means that later calls may be batched again."""
         if self.is_shared:
             self.error = NeedsOwnTransactionError(lasting=lasting)
             raise self.error
@@ -65,7 +67,7 @@ class UnitOfWork:
         if self._session is None:
             self._session = TransactionSession(self._access.engine, owner=self._owner(), held=self._held)
         if not self.in_session:
-            self._held.update((_identity(*key), None) for key in self._own)  # inserted rows, too
+            self._held.update((_identity(*key), None) for key in self._own)  # this includes inserted rows
             for snapshot in self._buffer.used.values():
                 self._session.sync_session.adopt(snapshot)
             self.in_session, self._buffering, self._buffer, self._own = True, False, Buffer(), {}
@@ -77,7 +79,7 @@ class UnitOfWork:
             self._session.sync_session.begins_again = bool(self._session.sync_session.dispatch.after_begin)
 
     def leave_session(self) -> None:
-        """For tests, whose handlers continue one transaction: after a flush, move the plain rows back to the buffer."""
+        """After a flush, move the plain rows back to the buffer. For tests that run many handlers in a transaction."""
         if self._session and not (self._access.has_listeners or self._session.in_nested_transaction()):
             for row in [each for each in self._session if isinstance(each, Aggregate) and plain.is_plain(type(each))]:
                 self._session.expunge(row)
@@ -101,7 +103,8 @@ class UnitOfWork:
         await self._access.connect()
         catalog, recent = self._access.catalog, [*islice(reversed(self._own), RECENT_ROWS)]
         affected = buffer.affects(model, ids, catalog, recent)
-        is_large = affected and len(self._own) > RECENT_ROWS  # each early write looks at all rows
+        # With many rows, move to the session, because each early write would scan all rows of the buffer.
+        is_large = affected and len(self._own) > RECENT_ROWS
         if is_large or not buffer.can_write(recent, catalog):
             self.session(lasting=False)
         elif affected:
@@ -111,11 +114,11 @@ class UnitOfWork:
         return self.access
 
     async def lock(self, model: type[Aggregate], ids: Collection[Any], seconds: float | None) -> None:
-        """Lock the rows. Plain ones are loaded into the buffer, unless they are there."""
+        """Lock the rows. Plain rows are also loaded into the buffer, unless the buffer has them already."""
         await self._lock(await self.reader(model, ids), model, ids, seconds)
 
     async def lock_ahead(self, model: type[Aggregate], ids: Collection[Any], seconds: float) -> None:
-        """Lock a batch's rows before its handlers run, without a session. Row-level security needs their tenants."""
+        """Lock a batch's rows before its handlers run. Skips tables under row-level security, as no tenant is set."""
         if self._access.catalog.secured.isdisjoint(table.name for table in model.__mapper__.tables):
             await self._lock(self._access, model, {*ids}, seconds)
         else:
@@ -133,7 +136,8 @@ class UnitOfWork:
     async def locked(self, model: type[Aggregate], id_: Any) -> Aggregate | None:
         """Lock the row, and return it with its current values."""
         key, buffer = (model, id_), self._buffer
-        # Fast path: this is the handler's first row, its batch has loaded it, and no other handler has used it.
+        # Fast path: this is the handler's first row, the row was loaded for the batch, and no other handler has used
+        # it.
         is_ready = not self._own and key in buffer.current and key not in buffer.used
         if not is_ready and isinstance(id_, UUID) and self._buffers(model):
             await self.lock(model, [id_], None)
@@ -159,7 +163,7 @@ class UnitOfWork:
         return instance_state(row).session is self.session().sync_session
 
     def holds(self, row: Aggregate) -> bool:
-        """Whether this transaction has the row, and no other one can change it."""
+        """Whether this transaction `has` the row, and the row is also locked or new, so that no other can change it."""
         key = instance_state(row).key
         return self.has(row) and (not self.in_session or key is None or key in self._held)
 
@@ -185,7 +189,7 @@ class UnitOfWork:
         self._own = {}
 
     def end_batch(self) -> None:
-        """End the batch. Hooks that run from now on may use the rows of all handlers, and the session."""
+        """End the batch. Deferred hooks (`Changes.defer`) may then use the rows of all handlers, and the session."""
         self._own, self.is_shared = dict.fromkeys(self._buffer.used), False
 
     def take_writes(self) -> list[Write]:
@@ -193,7 +197,7 @@ class UnitOfWork:
         return self._buffer.take_writes()
 
     async def write(self) -> None:
-        """Send the staged writes. The driver is faster, but knows neither the session's listeners nor savepoints."""
+        """Send the staged writes, directly on the faster driver unless there are session listeners or savepoints."""
         is_direct = not (self._access.has_listeners or (self._session and self._session.in_nested_transaction()))
         await write_all(self._access if is_direct else self.access, self._take_staged())
         self._buffer.current.clear()
@@ -211,7 +215,8 @@ class UnitOfWork:
     async def rollback(self) -> None:
         self.require_alone(lasting=False)
         if self._session is not None or self._own:
-            await greenlet_spawn(Session.rollback, self.session().sync_session)  # it expires the rows
+            # The session's rollback expires the rows.
+            await greenlet_spawn(Session.rollback, self.session().sync_session)
         await self._access.rollback()
         self.error = None
 
@@ -220,7 +225,7 @@ class UnitOfWork:
         self._held.clear()
 
     async def close(self) -> None:
-        """Roll back what is not committed, and return the connection. A cancellation does not interrupt that."""
+        """Roll back what is not committed, and return the connection to the pool, even if the task is cancelled."""
         if self._session is not None:
             self._session.sync_session.closed = True
             if self._session.in_transaction():
@@ -242,7 +247,8 @@ def _identity(model: Model, id_: Any) -> Any:
 def _lock_in_session(session: Any, model: type[Aggregate], id_: Any) -> Aggregate | None:
     query, key = _locking(model), _identity(model, id_)
     session.flush_row(key)
-    if (known := session.identity_map.get(key)) is not None:  # `populate_existing` would unload its relationships
+    # Reload the relationships that the object has loaded, because `populate_existing` would unload them.
+    if (known := session.identity_map.get(key)) is not None:
         loaded = (each for each in model.__mapper__.relationships if each.key in vars(known))
         query = query.options(*(selectinload(each.class_attribute) for each in loaded))
     row: Aggregate | None = session.scalars(query, {"id": id_}).unique().one_or_none()

@@ -1,7 +1,8 @@
-"""Acknowledges committed messages, many at a time.
+"""Acknowledges messages whose handlers have committed, many at a time.
 
-A quorum queue writes each acknowledgement to its log on disk, and the next publish waits for that. So under load they
-are collected. The price is that more messages are delivered again after a crash, which the inbox ignores.
+A quorum queue writes each acknowledgement to its log on disk, and the next publish waits for that write. So under load,
+acknowledgements are collected and sent together. The price is that more messages are delivered again after a crash. The
+inbox ignores those duplicates.
 """
 
 import asyncio
@@ -12,16 +13,17 @@ from chassis.messaging.consuming.delivery import Delivery
 from chassis.messaging.consuming.subscription import PREFETCH, Subscription
 from chassis.runtime import Loop, crash_points
 
-MAX_WAITING = PREFETCH // 4  # messages; they count against the prefetch limit of their queue
+MAX_WAITING = PREFETCH // 4  # send when this many messages wait, because they count against the prefetch limit
 
 
 class Acknowledgements:
-    """Sends acknowledgements at once after a quiet time, and else every `window_seconds`. `loop` must run."""
+    """Sends acknowledgements at once when idle, and every `window_seconds` under load. The owner must run `loop`."""
 
     window_seconds = 0.25
 
     def __init__(self) -> None:
-        self._latest: dict[Subscription, Delivery] = {}  # its acknowledgement covers the earlier ones of its queue
+        # Acknowledging a queue's latest message covers all earlier ones.
+        self._latest: dict[Subscription, Delivery] = {}
         self._waiting = 0
         self._sending = asyncio.Lock()
         self.loop = Loop("acknowledging", self.send, math.inf, window_seconds=self.window_seconds)

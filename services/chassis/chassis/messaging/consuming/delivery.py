@@ -17,18 +17,18 @@ from chassis.messaging.parked.parking import Parked, park
 from chassis.messaging.publishing.message import SEVERAL, events_in
 from chassis.messaging.underlay import UNDECODABLE
 
-SUSPICIOUS_REDELIVERIES = 2  # from then on attempts are counted, because the event may kill its process (`suspects`)
+SUSPICIOUS_REDELIVERIES = 2  # an event that is redelivered this often may be crashing the process: see suspects.py
 
 
 @dataclass(frozen=True)
 class Delivery:
-    """One event of a message. `malformed` is the reason if there is no envelope.
+    """One event of a message. An invalid event has no `envelope`, and `malformed` says why.
 
-    `last` marks the last event of its message: when it is committed, the message can be acknowledged.
+    `last` marks the last event of its message: when that event is committed, the whole message can be acknowledged.
     """
 
     message: AbstractIncomingMessage
-    event: Any  # as `events_in` returns it
+    event: Any  # parsed JSON, or raw bytes
     last: bool
     envelope: Envelope | None = None
     malformed: str = ""
@@ -64,12 +64,12 @@ class Delivery:
 
     @property
     def suspicious(self) -> bool:
-        """Whether it was redelivered so often that it, or another event of its batch, may be a poison message."""
+        """Whether the message was redelivered so often that it, or one handled with it, may be a poison message."""
         return self.redeliveries >= SUSPICIOUS_REDELIVERIES
 
     @property
     def death(self) -> str:
-        """The reason for which the broker dead-lettered it, and the queue."""
+        """The reason for which the broker dead-lettered the message, and the queue that the message was in."""
         deaths: Any = self.message.headers.get("x-death")
         if not isinstance(deaths, list) or not deaths:
             return "no reason given"
@@ -77,11 +77,12 @@ class Delivery:
 
 
 async def park_malformed(database: Database, vhost: str, delivery: Delivery) -> None:
-    """Park a malformed event. Its id is a hash of its content, so that the same bytes are parked once.
+    """Park (dead-letter) a malformed event. Its id is a hash of its content, so that the same bytes are parked once.
 
-    No subject is quarantined, because a forged event must not be able to block the subject that it names.
+    Later events of the same subject (aggregate id) are not held back, because a forged event could otherwise block any
+    subject.
 
-    Raises only if the database is unavailable for its `patience_seconds`.
+    Raises only if the database is unavailable for `database.patience_seconds`.
     """
     body = delivery.body
     id_ = UUID(bytes=hashlib.sha256(body).digest()[:16])
@@ -95,9 +96,9 @@ async def park_malformed(database: Database, vhost: str, delivery: Delivery) -> 
 def check_origin(contract: Contract, vhost: str, message: AbstractIncomingMessage, envelope: Envelope) -> None:
     """Check that an event comes from the service that may publish it. Raises `MalformedEventError`.
 
-    The broker guarantees three things: the vhost, the routing key (a topic permission limits it to the publisher's own
-    types) and the `user_id`. The envelope's source, type and partition must match them. Otherwise the broker user of
-    one service could publish events of another.
+    The broker guarantees three things: the vhost, the routing key (a topic permission limits the key to the publisher's
+    own types) and the `user_id`. The envelope's source, type and partition must match those three. Otherwise the broker
+    user of one service could publish events of another.
     """
     if error := message.headers.get(UNDECODABLE):
         raise MalformedEventError(f"an AMQP property of its message cannot be decoded: {error!s}")
@@ -108,6 +109,7 @@ def check_origin(contract: Contract, vhost: str, message: AbstractIncomingMessag
         raise MalformedEventError(f"{envelope.type} is published in vhost {home}, but came through {vhost}")
     if (user := message.user_id) != owner:
         raise MalformedEventError(f"it was published by user {user or 'unknown'}, not by {owner}")
-    # Republishing puts the subscriber before the key. A dead letter comes through another exchange, with another key.
+    # Compare only the end of the key, because a republished event has the subscriber's name as a prefix. Skip messages
+    # that the broker has dead-lettered, because they come through another exchange, with another key.
     if message.exchange == EXCHANGE and not f".{message.routing_key}".endswith(f".{envelope.routing_key}"):
         raise MalformedEventError(f"it was routed as {message.routing_key}, but says {envelope.routing_key}")

@@ -1,4 +1,8 @@
-"""Handles a batch of events in one transaction: each once, in order. Events behind a parked one are parked, too."""
+"""Handles a batch of events in one transaction: each once, in order.
+
+A failed event is *parked*: stored in Postgres, for a retry or an operator. Later events of the same *subject* (the
+aggregate's id) are parked behind it.
+"""
 
 import asyncio
 from collections.abc import Awaitable, Callable, Mapping, Sequence
@@ -25,16 +29,18 @@ Handler = Callable[[EventT, Transaction], Awaitable[None]]
 
 NOW = text("SELECT now()")
 CREATED_MS = text("SELECT floor(1000 * extract(epoch FROM min(applied_at))) FROM applied_migrations")
-# `handled_at` is the time of the replay, not of the parking: from then on the event has had its effect.
+# When a parked event is replayed, `handled_at` becomes the time of the replay, because only then does the event take
+# effect.
 HANDLED_NOW = text("UPDATE inbox SET handled_at = now() WHERE id = ANY(CAST(:ids AS uuid[]))")
 
 
 class FirstMigration:
-    """Caches the time of a database's first migration: per process in `Database.shared`, and else per transaction."""
+    """Caches the time of a database's first migration. Transactions share the cache if it is in `Database.shared`."""
 
     _milliseconds: int | None = None
 
     async def follows(self, event_id: UUID, transaction: Transaction) -> bool:
+        """Whether the first migration ran after the event was created. A UUIDv7 begins with its creation time."""
         if self._milliseconds is None:
             [[milliseconds]] = await transaction.access.fetch(CREATED_MS, {})
             self._milliseconds = int(milliseconds or 0)
@@ -42,13 +48,13 @@ class FirstMigration:
 
 
 class Consumer:
-    """The registry of a service's event handlers. The part `Consumers` runs them.
+    """The registry of a service's event handlers. The service component `Consumers` runs the handlers.
 
-    `aggregate` is the model that the handlers change. `key` returns the id of an event's row; by default it is the
+    `aggregate` is the model that the handlers change. `key` returns the id of an event's row; by default that id is the
     event's subject. The rows of a whole batch are locked in one round trip before the handlers run.
 
-    A handler that exceeds `timeout_seconds` is cancelled, and its event is retried later. Until then all other events
-    of this instance wait, so choose little more than the slowest handler needs.
+    A handler that exceeds `timeout_seconds` is cancelled, and its event is retried later. While a handler runs, all
+    other events of this instance wait, so choose a timeout just above what the slowest handler needs.
     """
 
     def __init__(
@@ -72,8 +78,8 @@ class Consumer:
         """Register the decorated function as the handler of these events.
 
         The handler takes the event, and `Changes` or a `Transaction`. Its changes are committed once, however often the
-        event is delivered. If it raises, the event is retried while other subjects continue; `ParkError` dead-letters
-        it at once. Raises `ValueError` for an event that the contract does not consume.
+        event is delivered. If the handler raises, the event is retried while other subjects continue; `ParkError`
+        dead-letters the event at once. Raises `ValueError` for an event that the contract does not consume.
 
         With `skip_history`, an event from before this service's first migration is logged and not handled. A backfill
         sends such events, and so does a publisher after the broker's data loss. An event whose id is no UUIDv7 has no
@@ -142,10 +148,10 @@ async def handle(
 async def rehandle(
     consumer: Consumer, transaction: Transaction, events: Mapping[int, Envelope], progress: Progress, batch: spans.Batch
 ) -> None:
-    """Handle events that were parked, by their positions in the batch. Raises what a handler raises."""
+    """Handle events that were parked. `events` is keyed by position in the batch. Raises what a handler raises."""
     [[transaction.now]] = await transaction.access.fetch(NOW, {})
     await _call_all(consumer, transaction, events, progress, batch)
-    # After the handlers, because a duplicate waits for these locks, and its whole batch with it.
+    # Update the inbox rows last, because a batch that contains a duplicate would wait for these row locks.
     await transaction.access.fetch(HANDLED_NOW, {"ids": [envelope.id for envelope in events.values()]})
 
 
@@ -164,7 +170,7 @@ async def _call_all(
 
 
 async def handle_one(consumer: Consumer, transaction: Transaction, envelope: Envelope) -> None:
-    """Call the event's handler. Raises its error, or `TimeoutError` after the consumer's `timeout_seconds`."""
+    """Call the event's handler. Raises the handler's error, or `TimeoutError` after `timeout_seconds`."""
     transaction.cause = envelope.cause
     logging = bound(subject=envelope.subject, event_id=envelope.id, correlation_id=envelope.correlationid)
     with logging, failing_on_foreign_cancellation():

@@ -1,9 +1,10 @@
-"""The inbox: ids of handled events, written in the transaction that handles them, so that each takes effect once.
+"""The inbox: ids of handled events, written in the transaction that handles the events.
 
-It makes the service an *idempotent consumer*.
+So each event takes effect once: the service is an *idempotent consumer*.
 
-A duplicate also writes something (`seen`). Otherwise its transaction would not wait for the synchronous standby. It
-could be acknowledged while the first commit is not replicated, and a failover would lose the event.
+A duplicate increments the column `seen`, because only a transaction that writes waits for the synchronous standby.
+Otherwise the duplicate could be acknowledged while the first commit is not replicated, and a failover would lose the
+event.
 """
 
 from collections.abc import Iterable, Sequence
@@ -42,7 +43,11 @@ LOCK_QUARANTINE = text("""
 
 @dataclass
 class Inbox:
-    """The inbox's result for a batch: the ids of the new events, and the quarantined subjects."""
+    """The inbox's result for a batch: the ids of the new events, and the quarantined subjects.
+
+    A subject (an aggregate's id) is quarantined while one of its events is parked, which means set aside after a
+    failure.
+    """
 
     fresh: set[UUID]
     quarantined: set[UUID]
@@ -71,14 +76,15 @@ async def record(transaction: Transaction, envelopes: Sequence[Envelope]) -> Inb
     if rows[0].held < len(held):
         raise LostPartitionError(f"other instances have taken over some of the partitions {sorted(held)}")
     fresh = {row.id for row in rows if row.seen == copies[row.id]}
-    # A concurrent transaction may have parked a duplicate while this one waited for it with an older snapshot.
+    # Check the subjects of duplicates again. While the statement above waited for a concurrent transaction, that
+    # transaction may have parked the event, and the statement's snapshot would not show the quarantine.
     subjects = {row.subject for row in rows if row.quarantined or row.id not in fresh}
     transaction.now = rows[0].now
     return Inbox(fresh, await lock_quarantined(transaction, subjects))
 
 
 async def lock_quarantined(transaction: Transaction, subjects: Iterable[UUID]) -> set[UUID]:
-    """Return the quarantined subjects among these, locked so that a concurrent replay cannot lift them."""
+    """Return those subjects that are quarantined. Locks them, so that no concurrent replay ends the quarantine."""
     if not subjects:
         return set()
     return {row.subject for row in await transaction.access.fetch(LOCK_QUARANTINE, {"subjects": list(subjects)})}

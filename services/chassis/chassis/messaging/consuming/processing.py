@@ -1,7 +1,8 @@
-"""Handles events until each is committed as handled, duplicate, set aside for a retry, or parked. No event is lost.
+"""Handles events, and commits an outcome for each: handled, duplicate, set aside for a retry, or dead-lettered.
 
-An event that fails is set aside at once, whatever its error is, and the others continue (`chassis.data.isolation`).
-Errors are raised only if the inbox cannot be written, or the event cannot be set aside. Then the worker pauses.
+An event that fails is set aside at once, whatever the error is, and the other events continue
+(`chassis.data.isolation`). Errors are raised only if the inbox cannot be written, or the event cannot be set aside. The
+calling worker then pauses.
 """
 
 from collections.abc import Callable, Sequence
@@ -17,7 +18,7 @@ from chassis.messaging.events import Envelope
 from chassis.messaging.parked.parking import WAITING, Outcome, outcome_of
 from chassis.messaging.partitions.ownership import LostPartitionError
 
-BATCH = 100  # events in one transaction; a message that begins within it is handled whole
+BATCH = 100  # events per transaction; a batch may be larger, because a message is never split
 
 
 def is_temporary_error(error: Exception) -> bool:
@@ -26,7 +27,7 @@ def is_temporary_error(error: Exception) -> bool:
 
 
 class Processor:
-    """Calls a consumer's handlers. Calls `listeners` after it has set an event aside for a retry."""
+    """Calls a consumer's handlers. After setting an event aside for a retry, calls the callbacks in `listeners`."""
 
     def __init__(self, consumer: Consumer, database: Database) -> None:
         self._consumer = consumer
@@ -36,10 +37,11 @@ class Processor:
         self.listeners: list[Callable[[], None]] = []
 
     async def process(self, envelopes: Sequence[Envelope]) -> None:
-        """Handle these events in order. When it returns, the outcome of each is committed.
+        """Handle these events in order. On return, the outcome of each event is committed.
 
-        Raises only if the database is unavailable for its `patience_seconds`, if the chassis' own tables cannot be
-        written, or if another instance has taken over a partition. Then all events can be handled again.
+        Raises only if the database is unavailable for `patience_seconds`, if the chassis' own tables cannot be
+        written, or if another instance has taken over a partition. After such an error, it is safe to pass all the
+        events again.
         """
         await isolating(
             envelopes,
@@ -61,10 +63,12 @@ class Processor:
         self._report(envelopes, results)
 
     async def _set_aside(self, envelope: Envelope, error: Exception) -> None:
-        # It may have failed only because an earlier event of its subject was set aside. Then it waits behind that one.
+        # The event may have failed only because an earlier event of the same subject (aggregate) was set aside. In that
+        # case it waits behind the earlier event.
         await self._put_aside(envelope, outcome_of(error), may_wait=True)
 
     async def _put_aside(self, envelope: Envelope, outcome: Outcome, *, may_wait: bool) -> None:
+        """Store the event with `outcome`. With `may_wait`, an event of a quarantined subject is stored as waiting."""
         async for attempt in retrying(self._database.patience_seconds):
             with attempt, spans.processing(self._consumer.contract, [envelope]) as batch:
                 async with self._database.transaction("consumer", envelope.cause) as transaction:

@@ -1,6 +1,7 @@
 """Splits a JSON array without parsing its elements.
 
-The parser rejects a whole batch for one element: a number of over 4,300 digits, 200 levels of nesting, invalid Unicode.
+The JSON parser rejects a whole batch of events if one element has a number of over 4,300 digits, 200 levels of nesting,
+or invalid Unicode. After splitting, the valid elements can still be parsed.
 """
 
 import re
@@ -9,7 +10,7 @@ TOKEN = re.compile(rb'"(?:[^"\\]++|\\.)*+"?|[\[\]{},]', re.DOTALL)  # a string, 
 
 
 def elements(array: bytes) -> list[bytes]:
-    """Return the text of each element, or the whole text if it is unbalanced or has only one element."""
+    """Return the text of each element, or the whole text if the array is unbalanced or has only one element."""
     text = array.strip()
     if not (text.startswith(b"[") and text.endswith(b"]")):
         return [array]

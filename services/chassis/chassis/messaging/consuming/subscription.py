@@ -3,7 +3,7 @@
 Messages go into the worker's queue in order. To stop deliveries the connection is closed. If only the consumer were
 cancelled while messages are unacknowledged, the broker could deliver later messages first.
 
-An acknowledgement covers all earlier messages of the same channel. So after deliveries of a channel were dropped, no
+An acknowledgement covers all earlier messages of the same channel. So once this process has discarded a delivery, no
 more messages are taken from that channel. Messages of a lost channel cannot be acknowledged: the broker delivers them
 again, and the inbox recognizes them.
 """
@@ -23,7 +23,7 @@ from chassis.runtime import Loop, crash_points
 from chassis.telemetry import get_logger
 
 PREFETCH = 200
-SHORT_SECONDS = 10.0  # after a connection that ends sooner, the next one is opened after a growing backoff
+SHORT_SECONDS = 10.0  # if a connection ends within this time, reconnect with a growing backoff
 
 Enqueue = Callable[["Subscription", AbstractIncomingMessage], None]
 
@@ -49,8 +49,8 @@ class Subscription:
 class Receiver:
     """Passes messages from the queues of one vhost to `enqueue`, except between `pause` and `resume`."""
 
-    watch_seconds = 10.0  # between checks that the broker still responds
-    silence_heartbeats = 3.0  # timeout of such a check, in heartbeat intervals; pending deliveries arrive first
+    watch_seconds = 10.0  # the interval between checks that the broker still responds
+    silence_heartbeats = 3.0  # a check's timeout, in heartbeat intervals; the response queues behind pending deliveries
 
     def __init__(
         self, settings: BrokerSettings, vhost: str, subscriptions: Sequence[Subscription], enqueue: Enqueue
@@ -61,7 +61,7 @@ class Receiver:
         self._channels: dict[Subscription, AbstractChannel] = {}  # of the current connection
         self._changing = asyncio.Lock()  # guards `_subscriptions` and `_channels`
         self._enqueue = enqueue
-        self._link: Link | None = None  # the current connection; messages of others are dropped
+        self._link: Link | None = None  # the current connection; messages from earlier connections are dropped
         self._wanted = asyncio.Event()
         self._wanted.set()
         self._loop = Loop(f"consuming {vhost}", self._step, 0)
@@ -75,7 +75,7 @@ class Receiver:
     async def open(self, *queues: str) -> None:
         """Connect for the first time. Raises `NoBrokerError`, or `TopologyError` if any queue is missing.
 
-        `queues` are those that `add` may subscribe to later. They are only checked.
+        `queues` names the queues that `add` may subscribe to later. This method only checks that they exist.
         """
         link = await connect(self._settings, self.vhost, "consume")
         try:
@@ -104,7 +104,7 @@ class Receiver:
         self._wanted.set()
 
     async def add(self, subscription: Subscription) -> None:
-        """Consume another queue. Without a connection, it is consumed from the next one on."""
+        """Consume another queue. If there is no connection now, consuming begins with the next connection."""
         async with self._changing:
             self._subscriptions.append(subscription)
             if self._link is None or self._link.over.is_set():
@@ -115,7 +115,7 @@ class Receiver:
                 self._link.end("channel")
 
     async def remove(self, subscription: Subscription) -> None:
-        """Stop consuming a queue, by closing its channel. The broker requeues its unacknowledged messages."""
+        """Stop consuming a queue, by closing its channel. The broker requeues the unacknowledged messages."""
         async with self._changing:
             self._subscriptions.remove(subscription)
             channel = self._channels.pop(subscription, None)
@@ -148,7 +148,7 @@ class Receiver:
 
     async def _subscribe(self, link: Link) -> None:
         async with self._changing:
-            self._link = link  # before the first delivery
+            self._link = link  # set first, because deliveries are dropped unless their connection is the current one
             self._channels.clear()
             try:
                 for subscription in self._subscriptions:
@@ -184,7 +184,7 @@ class Receiver:
         silence_seconds = self.silence_heartbeats * self._settings.heartbeat_seconds
         while not await link.is_over(self.watch_seconds):
             try:
-                first = self._subscriptions[0]  # it is never removed
+                first = self._subscriptions[0]  # the first subscription is never removed
                 await bounded(silence_seconds, self._channels[first].get_queue(first.queue))
             except BROKER_ERRORS:
                 link.end("unanswered")

@@ -1,12 +1,12 @@
-"""Finds poison messages, which kill their process, by trying ever smaller groups and counting the attempts durably.
+"""Finds poison messages, which crash the process, by trying ever smaller groups and counting the attempts durably.
 
 The broker's count of redeliveries is not enough: it grows for all messages that were prefetched when a process died. So
-if a batch has events that were redelivered often, the attempt is counted in the database before it begins. If the
-process dies, the same events are tried in groups of a quarter of the size, until the poison message is alone.
+if a batch has events that were redelivered often, the attempt is counted in the database before the handlers run. If
+the process dies, the same events are tried in groups of a quarter of the size, until the poison message is alone.
 
-A poison message kills a process twice before it is suspicious, and at most `len(GROUP_SIZES)` times after that. This is
-far below the broker's delivery limit. A healthy event is parked only if a process died during each of its attempts,
-including two attempts with this event alone.
+A poison message crashes a process twice before counting begins, and at most `len(GROUP_SIZES)` times after that. The
+total is far below the broker's delivery limit. A healthy event is parked (dead-lettered) only if a process died during
+each of its attempts, including two attempts with this event alone.
 """
 
 from collections.abc import AsyncIterator, Mapping, Sequence
@@ -20,7 +20,8 @@ from chassis.data.database import retrying
 from chassis.messaging.consuming.processing import BATCH, Processor
 from chassis.messaging.events import Envelope
 
-GROUP_SIZES = (BATCH, BATCH // 4, BATCH // 16, 1, 1)  # by the number of attempts that did not end; then it is parked
+# The group size after 0, 1, 2, ... crashed attempts. An event that has used up all sizes is parked.
+GROUP_SIZES = (BATCH, BATCH // 4, BATCH // 16, 1, 1)
 POISON_REASON = f"{len(GROUP_SIZES)} attempts did not end, the last two with this event alone: it may kill its process"
 
 TRIES = text("SELECT id, tries FROM suspects WHERE id = ANY(CAST(:ids AS uuid[]))")
@@ -37,7 +38,7 @@ UNCOUNT = text("""
 async def try_first(processor: Processor, database: Database, envelopes: Sequence[Envelope]) -> int:
     """Handle or park the first events, as many as may share a transaction. Returns their number.
 
-    It needs one more transaction with two statements. Raises as `Processor.process` does.
+    Counting the attempt costs one more transaction with two statements. Raises as `Processor.process` does.
     """
     async with counted(database, envelopes) as group:
         if not group:
@@ -49,7 +50,7 @@ async def try_first(processor: Processor, database: Database, envelopes: Sequenc
 
 @asynccontextmanager
 async def counted(database: Database, envelopes: Sequence[Envelope]) -> AsyncIterator[Sequence[Envelope]]:
-    """Count an attempt at the first events, and yield them; none if the very first has had all its attempts.
+    """Count an attempt at the first events, and yield those events. Yields none if the first has no attempts left.
 
     If the block raises, the attempt is not counted, because the process has survived it.
     """
@@ -75,7 +76,7 @@ async def _count_first(database: Database, envelopes: Sequence[Envelope]) -> Seq
 
 
 def first_group(ids: Sequence[UUID], tries: Mapping[UUID, int]) -> int:
-    """Return how many of the first events may be tried together. The one with the most attempts decides."""
+    """Return how many of the first events may be tried together. The event with the most attempts sets the limit."""
     limit = BATCH
     for position, id_ in enumerate(ids):
         tried = tries.get(id_, 0)

@@ -2,10 +2,10 @@
 
 All queues feed one in-memory queue, so that messages of several partitions can share a transaction: most of the cost is
 per transaction. Messages of one queue are handled in order, but there is no order between queues. The instances of a
-service divide the partitions among them.
+service divide the partitions among themselves.
 
-Messages that arrive faster than they are handled wait at the broker (*queue-based load levelling*). So do all messages
-while the inbox cannot be written.
+Messages that arrive faster than they are handled wait at the broker (*queue-based load levelling*). While the inbox
+cannot be written, all messages wait there.
 """
 
 import asyncio
@@ -30,13 +30,14 @@ from chassis.messaging.partitions.ownership import LostPartitionError
 from chassis.runtime.pacing import Linger
 from chassis.telemetry import get_logger
 
-MAX_FAULT_SECONDS = 5.0  # the longest backoff during a systemic fault
+# The longest backoff during a systemic fault (a broken environment, such as a revoked privilege).
+MAX_FAULT_SECONDS = 5.0
 
 Batch = list[tuple[Subscription, Delivery]]
 
 
 class Worker:
-    outage_check_seconds = 2.0  # between checks whether the database is available again
+    outage_check_seconds = 2.0  # the interval between checks whether the database is available again
     first_fault_seconds = 0.25  # the first backoff during a systemic fault; it doubles each time
 
     def __init__(self, consumer: Consumer, database: Database) -> None:
@@ -51,7 +52,7 @@ class Worker:
         self._queue: deque[tuple[Subscription, AbstractIncomingMessage]] = deque()
         self._arrived = asyncio.Event()
         self._stopping = asyncio.Event()
-        self._ended = asyncio.Event()  # not set while a batch is handled
+        self._ended = asyncio.Event()  # cleared while a batch is being handled
         self._ended.set()
         self._pacing = Linger(BATCH)
         self._acknowledgements = Acknowledgements()
@@ -110,9 +111,9 @@ class Worker:
             self._pacing.end(events)
 
     async def _next_batch(self) -> Batch:
-        """Wait for messages and return their events; nothing if they were forgotten, or the worker stops.
+        """Wait for messages and return their events; none if `forget` dropped the messages, or the worker stops.
 
-        The last message may have more events than would fill the batch.
+        A message is never split, so the result may have more than `BATCH` events.
         """
         while not self._queue and not self._stopping.is_set():
             self._arrived.clear()
@@ -128,7 +129,7 @@ class Worker:
         return batch
 
     async def _handle(self, batch: Batch) -> None:
-        """Handle all events in order. Each group is acknowledged after its commit, and removed from the batch."""
+        """Handle all events in order. After each commit, acknowledge its events and remove them from the batch."""
         self._ended.clear()
         try:
             while batch:
@@ -180,11 +181,11 @@ class Worker:
         """Return whether consuming can resume. A systemic fault is over when the failed batch can be committed.
 
         The batch is retried from memory, because the broker counts each delivery, and dead-letters a message after too
-        many. Its messages are redelivered later, as duplicates. Another instance may handle them meanwhile. It begins
-        with the same events, so the inbox still ensures that each is handled once and in order.
+        many. The requeued messages are redelivered later, as duplicates. Another instance may receive them meanwhile.
+        That instance begins with the same events, so the inbox still ensures that each is handled once and in order.
 
-        A batch that is redelivered again and again although the database is writable, for example because the inbox is
-        locked, is retried from memory, too.
+        A batch is also retried from memory if it keeps being redelivered although the database is writable, for example
+        because the inbox is locked.
         """
         if not systemic(error):
             if not await self._database.writable():

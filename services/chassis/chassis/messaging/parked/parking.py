@@ -1,7 +1,8 @@
-"""Parking (dead-lettering): an event or an effect that cannot be handled now is stored in Postgres.
+"""Parking (dead-lettering): an event or an effect (a durable job) that cannot be handled now is stored in Postgres.
 
-Its subject is quarantined in this service: later events of the subject are parked behind it. Other subjects are not
-affected. The state of the subject's first row says whether it is retried (`retries`), or waits for an operator.
+The event's subject (the aggregate's id) is then *quarantined* in this service: later events of that subject are parked
+behind the first. Other subjects are not affected. The state of the subject's first row says whether that event is
+retried (see retries.py), or waits for an operator.
 """
 
 from dataclasses import asdict, dataclass, field
@@ -24,7 +25,7 @@ PARK = text("""
     ON CONFLICT (id) DO UPDATE SET reason = excluded.reason, state = excluded.state, retries = parked.retries + 1,
         failure_kind = excluded.failure_kind, failing_since = excluded.failing_since, retry_at = excluded.retry_at
 """)
-# It locks an existing row, so that a concurrent replay does not lift the quarantine.
+# The no-op update locks an existing row, so that a concurrent replay does not lift the quarantine.
 QUARANTINE = text("""
     INSERT INTO quarantine (subject) VALUES (:subject) ON CONFLICT (subject) DO UPDATE SET subject = excluded.subject
 """)
@@ -46,7 +47,7 @@ class Parked:
 
 @dataclass(frozen=True)
 class Outcome:
-    """A parked event's state and reason. A `waiting` one follows those before it. A `dead` one needs an operator."""
+    """A parked event's state and reason. `waiting`: behind an earlier event. `dead`: needs an operator."""
 
     state: Literal["retrying", "waiting", "dead"]
     description: str
@@ -55,7 +56,7 @@ class Outcome:
 
     @property
     def reason(self) -> str:
-        """The text for an operator. Instances up to version 1.1 read the state from its beginning."""
+        """The text for an operator. Instances up to version 1.1 recognize a retry by the prefix "retrying:"."""
         return printable(f"retrying: {self.description}" if self.state == "retrying" else self.description)
 
     def columns(self, type_: str) -> dict[str, str]:
@@ -73,7 +74,7 @@ async def park(transaction: Transaction, parked: Parked, reason: str) -> None:
 
 
 async def store(transaction: Transaction, parked: Parked, outcome: Outcome) -> None:
-    """Like `park`, with any state."""
+    """Store the event or effect in the state that `outcome` gives, and quarantine its subject if that is known."""
     texts = {"source": printable(parked.source), "type": printable(parked.type), **outcome.columns(parked.type)}
     await transaction.access.fetch(PARK, {**asdict(parked), **texts})
     if parked.subject is not None:
@@ -95,14 +96,14 @@ def report(parked: Parked, outcome: Outcome) -> None:
 
 
 def described(error: Exception) -> str:
-    """Return the error's class and message. For a database error, these are the server's, plus the statement."""
+    """Return the error's class and message. For a database error, return the driver's error and the statement."""
     if isinstance(error, DBAPIError) and error.orig is not None and (cause := error.orig.__cause__) is not None:
         return printable(f"{type(cause).__name__}: {cause}\n[SQL: {error.statement}]")
     return printable(f"{type(error).__name__}: {error}")
 
 
 def outcome_of(error: Exception) -> Outcome:
-    """Return the outcome for an event that has failed with this error: it is retried, unless that cannot help."""
+    """Return the outcome for an event that has failed with this error: a retry, unless the error is permanent."""
     description = described(error)
     error_class = description.partition(":")[0]
     return Outcome("dead" if isinstance(error, PERMANENT) else "retrying", description, error_class, error)

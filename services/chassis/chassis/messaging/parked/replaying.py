@@ -1,8 +1,11 @@
-"""Lists, replays and drops parked events and effects.
+"""Lists, replays and drops parked (dead-lettered) events and effects (durable jobs).
 
-A replay locks the subject's quarantine row only after its handler, so that a slow handler does not block the consumer.
-An event that arrives before that is parked behind it. One that arrives later waits for the lock, and then finds either
-the quarantine, or the subject in its new state. The last replay lifts the quarantine.
+While an event is parked, its subject (the aggregate's id) is *quarantined*: later events of that subject are parked
+too. Replaying the subject's last parked event lifts the quarantine.
+
+A replay locks the quarantine row only after the handler has run, so that a slow handler does not block the consumer. A
+new event that arrives before the lock is taken is parked. An event that arrives later waits for the lock, and is then
+parked if the quarantine remains, or else handled.
 """
 
 from collections.abc import Collection, Sequence
@@ -24,7 +27,7 @@ from chassis.messaging.parked.parking import described
 from chassis.runtime.contexts import in_own_context
 
 EFFECT = "effect"  # the `source` of a parked effect
-LOCK_SECONDS = 5.0  # no other event shares the transaction
+LOCK_SECONDS = 5.0  # how long a replay waits for a row lock; no other event shares its transaction and waits too
 
 LIST = text("""
     SELECT id, source, type, subject, reason, parked_at, body FROM parked
@@ -44,13 +47,13 @@ TAKE = text("""
     RETURNING id
 """)
 DROP = text("DELETE FROM parked WHERE id = :id OR subject = :id RETURNING id, subject, position")
-# A rebuild (`chassis.backfill`) must not treat a dropped event as handled.
+# Marks dropped events in the inbox, so that a rebuild (`chassis.backfill`) does not treat them as handled.
 MARK_DROPPED = text("UPDATE inbox SET source = source || '/dropped' WHERE id = ANY(CAST(:ids AS uuid[]))")
 LIFT = text("""
     DELETE FROM quarantine WHERE subject = ANY(CAST(:subjects AS uuid[]))
       AND NOT EXISTS (SELECT FROM parked WHERE parked.subject = quarantine.subject)
 """)
-# An effect that was superseded while it was parked has ended. Performing it now would undo its successor.
+# Makes a parked effect due again, unless a newer effect has superseded it: performing the old one would undo the new.
 REVIVE = text("""
     WITH revived AS (
         UPDATE effects SET done_at = NULL, outcome = 'replayed', leased_until = NULL, due_at = now()
@@ -61,7 +64,7 @@ REVIVE = text("""
 
 
 class ReplayError(Exception):
-    """Some events stay parked, with the later ones of their subjects. `failed` has the reasons by id."""
+    """Some events stay parked, as do later events of the same subjects. `failed` maps ids to reasons."""
 
     def __init__(self, done: list[UUID], failed: dict[UUID, str]) -> None:
         named = "; ".join(f"{id_} ({reason})" for id_, reason in failed.items())
@@ -76,14 +79,14 @@ async def find(query: Query | Transaction, id_: UUID | None = None) -> Sequence[
 
 
 async def to_replay(query: Query, id_: UUID | None = None) -> Sequence[Row[Any]]:
-    """Return the rows that `replay` would handle: those of `find`, and earlier ones of the same subject."""
+    """Return the rows that `replay` would handle: what `find` returns, and earlier rows of the same subject."""
     return (await query.execute(UP_TO, {"id": id_})).all()
 
 
 async def replay(database: Database, consumer: Consumer, id_: UUID | None = None) -> list[UUID]:
     """Handle parked events and effects in order, each in its own transaction. Returns the ids.
 
-    With the id of one event, it also replays the events that are parked before it for the same subject. If one cannot
+    With the id of one event, the earlier parked events of the same subject are replayed first. If an event cannot
     be handled, it stays parked with the later events of its subject, and other subjects continue. `ReplayError` is then
     raised at the end.
     """
@@ -105,7 +108,7 @@ async def replay(database: Database, consumer: Consumer, id_: UUID | None = None
             failed[row.id] = described(error).partition("\n")[0]
             stuck.add(subject)
             if unavailable(error) and not lock_timed_out(error):
-                break  # the others would fail, too
+                break  # the database is unavailable, so the remaining rows would fail too
     if failed:
         raise ReplayError(done, failed)
     return done
@@ -124,7 +127,7 @@ async def drop(database: Database, id_: UUID) -> list[UUID]:
     """Delete what is parked under this id or subject, without handling it. Returns the ids."""
     async with database.transaction("parking") as transaction:
         rows = sorted(await transaction.execute(DROP, {"id": id_}), key=attrgetter("position"))
-        genuine = [row.id for row in rows if row.subject]  # a forged event may have the id of a handled one
+        genuine = [row.id for row in rows if row.subject]  # skip forged events (no subject): they may reuse a real id
         await transaction.access.fetch(MARK_DROPPED, {"ids": genuine})
         await lift(transaction, {row.subject for row in rows})
     return [row.id for row in rows]

@@ -1,11 +1,11 @@
-"""Delayed retries: events that have failed are retried from the database, each subject with its own backoff.
+"""Delayed retries: events that have failed are retried from the database, with a backoff per subject (aggregate).
 
-Any instance retries them, also after a restart with corrected code. So nothing has to be replayed after a repair. An
-event that still fails `give_up_seconds` after its first failure is left to an operator. Effects are never retried here,
-because that would repeat a call.
+Failed events wait in the table `parked`. Any instance retries them, also after a restart with corrected code. So
+nothing has to be replayed after a repair. An event that still fails `give_up_seconds` after its first failure is left
+to an operator. Effects (durable jobs) are never retried here, because that would repeat an external call.
 
-Retries have a budget. While they fail, an instance tries few subjects a second, however many there are. Successes make
-the next batch larger, so that a backlog drains quickly after a repair.
+Retries have a budget. While retries fail, an instance tries only a few subjects a second, however many are waiting.
+Successes make the next batch larger, so that a backlog drains quickly after a repair.
 """
 
 import time
@@ -30,11 +30,12 @@ from chassis.messaging.parked.schedule import IS_FIRST, MIN_SUBJECTS, Schedule, 
 from chassis.runtime import Loop
 from chassis.telemetry import get_logger
 
-IDLE_SECONDS = 5.0  # between checks for events that other instances have set aside
-STEP_SECONDS = 0.25  # between steps while retries fail or are not due
+IDLE_SECONDS = 5.0  # the interval between checks for events that other instances have set aside
+STEP_SECONDS = 0.25  # the interval between steps while retries fail or are not due
 
-# Only the failure of a subject's first event is recorded. A later one may have failed because the first was not
-# committed. The backoff is half the time for which the event has been failing.
+# Only the failure of a subject's first event is recorded. A later event may have failed because the first was not
+# committed. The backoff is half the time for which the event has been failing. `survived` resets the count of crashes
+# that identifies poison messages, because the process has outlived this attempt.
 FAILED = text(f"""
     WITH survived AS (
         UPDATE suspects SET tries = 0
@@ -50,11 +51,13 @@ FAILED = text(f"""
 
 
 class _StepOverError(Exception):
-    """Ends a step early. The rest of the batch stays due: each further failure could take a handler's timeout."""
+    """Ends a step early. The rest of the batch stays due, because each further failure could last a whole timeout."""
 
 
 @dataclass(frozen=True)
 class Due:
+    """A parked row that is due for a retry, with its parsed envelope."""
+
     row: Row[Any]
     envelope: Envelope
 
@@ -69,7 +72,7 @@ class Retries:
         self._consumer = consumer
         self._database = database
         self._batcher = Batcher[Due](lambda due: due.envelope.type)
-        self._handled = self._failures = 0  # events in this step
+        self._handled = self._failures = 0  # how many events succeeded and failed in this step
         self.schedule = Schedule(database)
         self.loop = Loop("retry of failed events", self.step, IDLE_SECONDS, window_seconds=STEP_SECONDS)
 
@@ -101,6 +104,7 @@ class Retries:
             )
 
     async def _parsed(self, rows: Sequence[Row[Any]]) -> list[Due]:
+        """Parse the rows' envelopes. A malformed row is left to an operator, and omitted from the result."""
         due = []
         for row in rows:
             try:
@@ -136,7 +140,7 @@ class Retries:
         await self._record(due.row, replace(outcome, state="dead") if too_old else outcome)
 
     async def _record(self, row: Row[Any], outcome: Outcome) -> None:
-        """Store why the event has failed, and log that if it is new."""
+        """Store why the event has failed, and log the reason if it has changed."""
         values = {"id": row.id, "subject": row.subject, "batch": BATCH, "max_backoff": self.max_backoff_seconds}
         async for attempt in retrying(self._database.patience_seconds):
             with attempt:

@@ -1,9 +1,10 @@
-"""Chooses the parked events that are retried next.
+"""Chooses which of the parked (failed and stored) events are retried next.
 
-Only the first event of a subject is scheduled (`retry_at`). The kinds of failure share an instance's time equally
-(*fair queueing*), so that handlers which hang get few turns. Within a kind, half of each batch goes to the subjects
-that have been due longest, so that none starves. The other half goes to those with the fewest retries, newest first,
-because they are the most likely to succeed. No statement reads more rows when more are parked.
+Only the first parked event of a subject (an aggregate's id) is scheduled, by its `retry_at`. A *kind* of failure is an
+event type together with an error class. All kinds get an equal share of an instance's time (*fair queueing*), so that
+handlers which hang get few turns. Within a kind, half of each batch goes to the subjects that have been due longest, so
+that none starves. The other half goes to the subjects with the fewest retries, newest first, because those are the most
+likely to succeed. The cost of each statement is independent of the number of parked events.
 """
 
 from collections.abc import Collection, Sequence
@@ -20,7 +21,8 @@ MIN_SUBJECTS = 2  # subjects in a batch while retries fail
 FIRST = UUID(int=0)
 NOT_FAILED = ""  # the kind of an event that has only waited behind another
 
-# `kinds` skips through the index. `unblocked` has subjects whose first event was dropped or replayed.
+# Finds the kinds of failure, with a skip scan of the index. `unblocked` lists the subjects whose failed event was
+# dropped or replayed, so that their next event can be scheduled.
 SURVEY = text("""
     WITH RECURSIVE kinds AS (
         (SELECT failure_kind, retry_at FROM parked WHERE retry_at IS NOT NULL ORDER BY 1, 2 LIMIT 1)
@@ -45,8 +47,9 @@ UNBLOCK = text("""
         FOR UPDATE SKIP LOCKED))
 """)
 IS_FIRST = "id = (SELECT id FROM parked AS first WHERE first.subject = parked.subject ORDER BY position LIMIT 1)"
-# A locked row is being retried by another instance. Each subject gets an equal share of the batch. `IS TRUE` keeps the
-# planner from reading all due rows by `parked_due`, and sorting them.
+# Selects the next batch of one kind. Locked rows are skipped, because another instance is retrying them. Each subject
+# gets an equal share of the batch. `IS TRUE` keeps the planner from reading all due rows through the index
+# `parked_due`, and sorting them.
 DUE = text(f"""
     WITH longest_due AS (
         SELECT subject FROM parked WHERE failure_kind = :kind AND retry_at <= now() AND {IS_FIRST}
@@ -71,7 +74,7 @@ DUE = text(f"""
 
 @dataclass
 class Share:
-    """One kind of failure's usage: how much more time it has had than the others, and its last batch's successes."""
+    """One kind's usage: its `seconds` of retry time beyond the other kinds, and the events `handled` last time."""
 
     seconds: float = 0.0
     handled: int = 0
@@ -80,12 +83,12 @@ class Share:
 class Schedule:
     """Chooses the batches that one instance retries."""
 
-    window = 250  # quarantined subjects that are checked at a time for a first event that need not wait any more
+    window = 250  # how many subjects one survey checks for being unblocked
 
     def __init__(self, database: Database) -> None:
         self._database = database
         self._shares: dict[str, Share] = {}
-        self._start = FIRST  # of the window
+        self._start = FIRST  # the subject at which the next survey starts
 
     @property
     def empty(self) -> bool:
@@ -93,13 +96,13 @@ class Schedule:
         return not self._shares
 
     async def next_turn(self) -> tuple[Share, Sequence[Row[Any]]]:
-        """Return one kind's share, and its due events with those behind them. The caller updates the share."""
+        """Return the next kind's share, and its due events and their successors. The caller updates the share."""
         for kind in sorted(await self._due_kinds(), key=lambda kind: self._shares[kind].seconds):
             share = self._shares[kind]
             half = min(max(MIN_SUBJECTS // 2, share.handled), BATCH // 2)
             if rows := await self._database.fetch(DUE, {"kind": kind, "half": half, "batch": BATCH}):
                 lead = share.seconds
-                for each in self._shares.values():  # a kind with nothing due earns no credit
+                for each in self._shares.values():  # rebase to 0, so that an idle kind cannot save up time
                     each.seconds = max(0.0, each.seconds - lead)
                 return share, rows
         return Share(), []

@@ -4,9 +4,9 @@ An instance is a *member* until `LEASE_SECONDS` after its last heartbeat, by the
 long as its membership, so that a heartbeat writes one row.
 
 Each new holder of a partition increments the lease's *generation*. This is the fencing token (Kleppmann, *How to do
-distributed locking*, 2016): a consumer's transaction checks it in the statement that writes the inbox. So a process
-that was frozen, and replaced meanwhile, commits nothing when it resumes. The check needs no lock: if a lease moves just
-after it, the new holder's transaction waits for the inbox rows of the old one.
+distributed locking*, 2016): a consumer's transaction checks the generation in the statement that writes the inbox. So a
+process that was frozen, and replaced meanwhile, commits nothing when it resumes. The check needs no lock: if a lease
+moves just after the check, the new holder's transaction waits for the inbox rows that the old holder has written.
 """
 
 from dataclasses import dataclass
@@ -16,15 +16,16 @@ from sqlalchemy import text
 from chassis.data import Database
 
 HEARTBEAT_SECONDS = 1.0
-# Longer than a busy machine delays a heartbeat. Shorter than the two to three AMQP heartbeats after which the broker
-# takes a queue from a frozen consumer.
+# A lease must outlast the delay of a heartbeat on a busy host. It must also be shorter than the two to three AMQP
+# heartbeats after which the broker takes a queue from a frozen consumer.
 LEASE_SECONDS = 8.0
-# All leases expire while the database is down, and so do those of a lone instance. Their holders have this time to
-# renew them before a new or returning member takes over; a loop retries within 5 s.
+# A new or returning member waits this long before taking over an expired lease, so that the holder can renew it first
+# (a failed heartbeat is retried within 5 s). Leases of healthy holders expire while the database is down, and while an
+# instance is alone, because a lone instance sends no heartbeats.
 GRACE_SECONDS = 6.0
 
-# No statement waits for the standby, so that a frozen standby blocks nothing. After a failover a lease may have its
-# former holder and generation, so both are compared.
+# No statement waits for the standby, so that a frozen standby blocks nothing. A failover may therefore undo a change of
+# a lease, so the fencing check compares both the holder and the generation.
 HEARTBEAT = text("""
     INSERT INTO members (name, available, expires_at)
     SELECT :name, :available, now() + make_interval(secs => :seconds) FROM set_config('synchronous_commit', 'off', true)
@@ -37,7 +38,7 @@ READ = text("""
           FROM members WHERE expires_at > now()) AS member
     FULL JOIN partitions ON holder = name
 """)
-# The generation that was read is compared, so that only one of several instances succeeds.
+# A compare-and-set on the generation, so that only one of several competing instances takes the lease.
 TAKE = text("""
     UPDATE partitions SET holder = :name, generation = generation + 1 FROM set_config('synchronous_commit', 'off', true)
     WHERE number = :number AND generation = :generation RETURNING generation
@@ -53,7 +54,7 @@ LEAVE = text("""
 
 
 class Held(dict[int, int]):
-    """The generation of each lease that this process relies on, by partition. Consumers' transactions check them."""
+    """Maps each partition that this process holds to its lease's generation, which consumers' transactions check."""
 
     def __init__(self, holder: str = "") -> None:
         super().__init__()
@@ -74,9 +75,9 @@ class Lease:
 
 @dataclass(frozen=True)
 class View:
-    """The live members and the leases of all partitions, by number. The first `active` ones are active.
+    """The live members, and the leases keyed by partition number. Only the first `active` partitions get new work.
 
-    `available` members want partitions. `steady` ones have been members for long enough to take over expired leases.
+    `available` members want partitions. `steady` members have been members for long enough to take over expired leases.
     """
 
     live: set[str]
@@ -104,7 +105,7 @@ async def read(database: Database) -> View:
 
 
 async def take(database: Database, name: str, partition: int, lease: Lease) -> int | None:
-    """Take a partition if its lease is unchanged. Returns the new generation, or `None` if another was first."""
+    """Take a partition if its lease is unchanged. Returns the new generation, or `None` if another member won."""
     async with database.transaction("partitions", serializable=False) as transaction:
         values = {"name": name, "number": partition, "generation": lease.generation}
         generation: int | None = await transaction.scalar(TAKE, values)

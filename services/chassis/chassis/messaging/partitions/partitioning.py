@@ -1,4 +1,4 @@
-"""Partitions: a subject's partition is chosen when the subject is created, and all services copy it.
+"""Partitions: each subject (aggregate) is assigned a partition when it is created, and all services use that one.
 
 So any strategy keeps the events of a subject in order, and a new number of partitions does not move existing
 subjects. `QS_PARTITIONING` names a strategy of this module, or a function of your own as `package.module:function`.
@@ -26,7 +26,7 @@ ACTIVE = text("SELECT count(*) FROM partitions WHERE active")
 
 @dataclass(frozen=True)
 class New:
-    """A new subject. `key` is what subjects are grouped by. `depths` counts the unfinished ones in each partition."""
+    """A new subject. `key` is what subjects are grouped by. `depths` counts unfinished subjects per partition."""
 
     id: UUID
     key: str
@@ -49,7 +49,7 @@ def by_range(new: New) -> int:
 
 
 def by_content(new: New) -> int:
-    """Keep all subjects of a key in one partition, so that they are handled in order, too."""
+    """Keep all subjects with the same key in one partition, so that their events share one queue."""
     return crc32(new.key.encode()) % len(new.depths)
 
 
@@ -59,7 +59,9 @@ def round_robin(new: New) -> int:
 
 
 def least_loaded(new: New) -> int:
-    """Take the shorter of two random partitions. The shortest of all would get everything until the next measurement.
+    """Take the less loaded of two random partitions.
+
+    Always taking the least loaded of all would send everything to one partition until the next measurement.
 
     After Mitzenmacher, *The Power of Two Choices in Randomized Load Balancing*, 2001.
     """
@@ -89,7 +91,7 @@ def strategy_of(name: str) -> Strategy:
 
 
 class Partitions:
-    """Assigns new subjects to partitions. An endpoint gets it with `provided(Partitions)`.
+    """Assigns new subjects to partitions. An endpoint gets this object with `provided(Partitions)`.
 
     See docs/concepts/partitions.md.
     """
@@ -116,7 +118,7 @@ class Partitions:
 
 
 class PartitionCount(Looping):
-    """Keeps the number of `Partitions` up to date. Every service has this part: the number changes while it runs."""
+    """Keeps `Partitions.count` up to date in every service, because an operator can change the count at run time."""
 
     def __init__(self) -> None:
         self.loops = [Loop("partition count", self.look, SAMPLE_SECONDS)]
@@ -131,10 +133,10 @@ class PartitionCount(Looping):
 
 
 class PartitionDepths(Looping):
-    """The part that measures each partition's backlog once a second, for the strategy `least_loaded`.
+    """Measures each partition's backlog once a second, for the strategy `least_loaded`.
 
-    The query `unfinished` returns two columns: a partition, and its number of unfinished subjects. It may omit empty
-    partitions.
+    The query `unfinished` returns two columns: a partition, and its number of unfinished subjects. The query may omit
+    empty partitions.
     """
 
     def __init__(self, unfinished: TextClause) -> None:

@@ -1,7 +1,8 @@
-"""Pauses a service's consumers for a backfill, which takes the leases of all partitions.
+"""Pauses a service's consumers during a backfill (a run of the handlers on past events).
 
-The backfill's membership never expires, so the pause outlasts a crash: live events must not overtake the rest of the
-history. The leases fence the instances, and also an earlier backfill that still runs.
+The backfill joins the service's instances as a member, and takes the leases of all partitions. That membership never
+expires, so the pause outlasts a crash, and live events cannot overtake the remaining past events. Taking the leases
+fences off the instances, and also any earlier backfill that still runs.
 """
 
 from dataclasses import dataclass
@@ -14,7 +15,7 @@ from chassis.messaging.partitions.ownership import Held, LostPartitionError
 from chassis.runtime import Part, Shared, Stage
 from chassis.telemetry import get_logger
 
-BACKFILL = "backfill"  # the holder's name; a rebuild appends its options
+BACKFILL = "backfill"  # the lease holder's name; a backfill that rebuilds tables appends its options to the name
 
 LOCK_LEASES = text("""
     SELECT number, holder, generation, since FROM partitions LEFT JOIN members ON name = holder
@@ -34,7 +35,7 @@ RELEASE = text("""
 
 @dataclass(frozen=True)
 class Pause:
-    """The leases of a backfill, and the time at which a holder of this name first took them."""
+    """The leases of a backfill, and when the backfill first took them. Resuming a backfill keeps `since`."""
 
     held: Held
     since: datetime
@@ -55,7 +56,7 @@ async def current(transaction: Transaction) -> Pause | None:
 
 
 async def take(transaction: Transaction, name: str) -> Pause:
-    """Take all leases. Consumers' transactions that have already checked theirs may still commit."""
+    """Take all leases. A consumer's transaction that has already checked its leases may still commit."""
     rows = await transaction.access.fetch(TAKE_ALL, {"name": name})
     held = Held(name)
     held.update((row.number, row.generation) for row in rows)
@@ -75,7 +76,7 @@ async def release(transaction: Transaction, pause: Pause) -> None:
 
 
 class AwaitBackfill(Part):
-    """The part that pauses a service that has never consumed, until its first backfill has run."""
+    """At startup, pauses a service that has never consumed, until its first backfill has run."""
 
     stage = Stage.TRAFFIC
 

@@ -1,12 +1,12 @@
 """Shares the partitions among a service's instances. An instance consumes the partitions whose leases it holds.
 
 A partition moves when an instance joins or stops. Its holder finishes the running batch, closes the queues' channels,
-and then gives the lease away. The next holder polls for it at short intervals. If an instance dies, the others take its
-partitions when its leases expire.
+and then gives the lease away. The next holder polls for the lease at short intervals. If an instance dies, the other
+instances take over when the leases expire.
 
 An instance that is alone and holds all partitions writes no heartbeats, so that an idle database writes no WAL. Its
 membership expires, but its leases stay valid until another instance takes them. A new instance must wait
-`GRACE_SECONDS` for that. Within this time the holder sees it, and renews its membership.
+`GRACE_SECONDS` before taking them. Within this time the holder notices the new instance, and renews its membership.
 """
 
 import asyncio
@@ -29,8 +29,9 @@ from chassis.messaging.partitions.pause import is_backfill
 from chassis.runtime import Loop
 from chassis.telemetry import get_logger, log_failure
 
-EXPECTING_SECONDS = 0.1  # between polls while another instance is about to hand a partition over
-NOTICE_SECONDS = 1.5 * HEARTBEAT_SECONDS  # from announcing a stop to handing over, so that the others notice it
+EXPECTING_SECONDS = 0.1  # the poll interval while another instance is about to hand a partition over
+# The delay between announcing a stop and handing over, so that the other instances notice the announcement.
+NOTICE_SECONDS = 1.5 * HEARTBEAT_SECONDS
 
 
 class Queues:
@@ -47,7 +48,7 @@ class Queues:
         return all(receiver.connected for receiver in self._receivers)
 
     async def open(self, partition: int) -> None:
-        """Consume a partition. Without a connection, its queues are consumed from the next one on."""
+        """Consume a partition. If there is no connection now, consuming begins with the next connection."""
         queue = self._contract.queue(partition)
         self._open[partition] = [Subscription(receiver.vhost, queue) for receiver in self._receivers]
         await asyncio.gather(*map(Receiver.add, self._receivers, self._open[partition]))
@@ -76,7 +77,7 @@ class Rebalancer:
         self._heartbeating = Loop("heartbeat", self._heartbeat, HEARTBEAT_SECONDS)
         self._rebalancing = Loop("sharing partitions", self._rebalance, HEARTBEAT_SECONDS)
         self.loops = (self._heartbeating, self._rebalancing)
-        self._beat_at = math.inf  # until the first heartbeat: the service may wait for minutes before it starts
+        self._beat_at = math.inf  # keeps the lease age at 0 until the first heartbeat, because startup may take minutes
         metrics.LEASE_AGE.set_function(lambda: max(0.0, time.monotonic() - self._beat_at))
         for reason in ("free", "given", "lost"):
             metrics.PARTITIONS_TAKEN_TOTAL.labels(reason)
@@ -97,7 +98,7 @@ class Rebalancer:
             log_failure("could not give the partitions back", error)
 
     async def _heartbeat(self) -> None:
-        """Renew the membership. An instance that has lost the broker for long leaves its partitions to others."""
+        """Renew the membership. After `LEASE_SECONDS` without the broker, report this instance as unavailable."""
         began = time.monotonic()
         self._beat_at = min(self._beat_at, began)
         if self._queues.connected:
@@ -110,7 +111,7 @@ class Rebalancer:
         self._rebalancing.wake()
 
     async def _rebalance(self) -> None:
-        """Compare what this instance holds with what it should hold, and take and give the difference."""
+        """Take the partitions that this instance should hold, and give away those that it should not."""
         began = time.monotonic()
         try:
             view = await ownership.read(self._database)
@@ -129,7 +130,8 @@ class Rebalancer:
             return
         holders = {partition: lease.holder for partition, lease in view.leases.items() if lease.holder in view.live}
         shares = fair_shares(view.active, view.available, holders)
-        # An inactive partition has little traffic. It goes to the holder of an active one.
+        # Inactive partitions get no new aggregates and little traffic, so they are not balanced: each goes to the
+        # holder of an active partition.
         shares |= {p: shares[p % view.active] for p in view.leases if shares and p not in shares}
         await self._take([p for p, member in shares.items() if member == self._name and p not in self._held], view)
         if self._stops_at is None or time.monotonic() >= self._stops_at:
@@ -147,7 +149,7 @@ class Rebalancer:
 
     async def _take(self, wanted: Collection[int], view: View) -> None:
         """Take these partitions, unless another member has them, or may still renew its expired membership."""
-        # During an outage of the database the holder could not see this instance, so that time does not count.
+        # Restart the grace period after a database outage, during which the holder could not see this instance.
         steady = self._name in view.steady and time.monotonic() - self._failed_at >= ownership.GRACE_SECONDS
         for partition in wanted:
             lease = view.leases[partition]
@@ -166,7 +168,7 @@ class Rebalancer:
         """Finish the running batch, close the queues, and give the leases away."""
         if targets:
             await self._queues.close(targets)
-        for partition in targets:  # all of them first: one that cannot be given away may be taken again
+        for partition in targets:  # forget all first, so that a partition can be taken again if giving it away fails
             self._held.pop(partition, None)
         for partition, target in targets.items():
             await ownership.give(self._database, target, partition, view.leases[partition])

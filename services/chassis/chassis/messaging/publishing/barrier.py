@@ -1,7 +1,8 @@
 """The replication barrier: waits until the synchronous standby has the events that a transaction has read.
 
-A commit becomes visible on the primary alone if its wait for the standby is interrupted, for example by a crash. A
-failover would then undo it. WAL is replicated in order, so a later commit that is acknowledged covers it.
+If a commit's wait for the standby is interrupted, for example by a crash, the commit becomes visible on the primary
+alone, and a failover would undo it. So before publishing such events, the outbox relay commits a small write and waits
+for the standby. WAL is replicated in order, so the standby then has all earlier commits too.
 """
 
 from operator import methodcaller
@@ -17,9 +18,10 @@ BARRIER_SECONDS = 15.0
 
 _LOCK = f"{LOCK_CLASS}, CAST(objid AS int)"
 _HELD = f"pg_locks WHERE (locktype, classid, objsubid, pid) = ('advisory', {LOCK_CLASS}, 2, pg_backend_pid())"
-# A COMMIT waits only if its transaction has written WAL. The row lock does that, and blocks no UPDATE.
-# Session locks carry the relay's locks into the next transaction. The script is one message, so that a frozen process
-# is never left with them outside of a transaction, where no timeout would end its session.
+# A COMMIT waits only if its transaction has written WAL. Locking a row writes WAL, and blocks no UPDATE.
+# The relay's advisory locks would end with the COMMIT, so they are held as session locks until the next transaction has
+# begun. The script is sent as one message, so that a frozen process never holds session locks outside a transaction,
+# where no timeout would end the session.
 BARRIER = f"""
     SELECT pg_advisory_lock({_LOCK}) FROM {_HELD};
     SELECT FROM partitions ORDER BY number LIMIT 1 FOR KEY SHARE;
@@ -37,9 +39,9 @@ class StandbyTimeoutError(TimeoutError):
 async def pass_barrier(connection: AsyncConnection, seconds: float = BARRIER_SECONDS) -> None:
     """Commit as durably as the database is configured to, and begin a new transaction, in one round trip.
 
-    The new transaction keeps the relay's advisory locks, and its own commit does not wait. Raises `StandbyTimeoutError`
-    after `seconds`, or a connection error; the connection is then closed. A backend that waits for the standby keeps
-    the locks, so that the relay's further transactions do not pile up behind it.
+    The new transaction keeps the relay's advisory locks, and commits without waiting for the standby. Raises
+    `StandbyTimeoutError` after `seconds`, or a connection error; the connection is then closed. A backend that waits
+    for the standby keeps the locks, so that the relay's further transactions do not pile up behind it.
     """
     inner = connection.sync_connection
     assert inner is not None, "the connection is open"
@@ -56,7 +58,7 @@ async def pass_barrier(connection: AsyncConnection, seconds: float = BARRIER_SEC
     try:
         await call_driver(inner, methodcaller("execute", BARRIER), begin=True)
     except DBAPIError as error:
-        await connection.invalidate()  # it may have session locks
+        await connection.invalidate()  # the connection may still hold session locks
         if not expired:
             raise
         raise StandbyTimeoutError(f"the synchronous standby has not confirmed a commit within {seconds:g} s") from error

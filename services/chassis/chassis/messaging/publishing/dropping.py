@@ -1,4 +1,7 @@
-"""Deletes events that the broker has rejected, so that the later events of their subjects are published."""
+"""Deletes events that the broker has rejected, so that later events of the same subject are published.
+
+A subject is an aggregate's id. After a rejection, the subject is listed in `outbox_blocked`, and its later events wait.
+"""
 
 from collections.abc import Sequence
 from typing import Any
@@ -27,9 +30,9 @@ DROP = text("""
 async def drop(
     database: Database, *, id_: UUID | None = None, type_: str | None = None, dry_run: bool = False
 ) -> Sequence[Row[Any]]:
-    """Delete the rejected event with this id or subject, or all of this type. Returns them, with the reasons.
+    """Delete the rejected event with this id or subject, or all of this type. Returns the events and the reasons.
 
-    Only the first event of a blocked subject is deleted, whatever has blocked it.
+    Only the first event of a blocked subject is deleted, whatever the reason for the block is.
     """
     chosen = {"id": id_, "type": type_}
     if dry_run:

@@ -1,14 +1,15 @@
-"""Events that this process has committed, passed to its relay in memory, so that it need not read them again.
+"""Passes committed events to this process's outbox relay in memory, so that the relay need not read them again.
 
-The outbox row remains the source of truth. For `seconds` after its transaction began, an event is left to the process
-that wrote it. Then it is *overdue*, and any relay publishes it from the outbox, so a crash loses nothing.
+The outbox row remains the source of truth. For `Handover.seconds` after its transaction began, an event is reserved for
+the process that wrote the event. After that time the event is *overdue*, and any relay publishes it from the outbox, so
+a crash loses nothing.
 
 An event is sent from memory only in the first half of that time. So two instances do not publish the same event unless
-one stalls or its confirm is slow. An event from the future is overdue, too: after a failover, the database's clock may
-be behind.
+an instance stalls or the broker's confirm is slow. An event with a timestamp in the future is overdue too, because
+after a failover, the database's clock may be behind.
 
-It is also sent from memory only if its subject had no unpublished event when it was written, or if this process has
-received the confirm of the last such event.
+To keep the events of a subject (an aggregate) in order, an event is sent from memory only after its predecessor: either
+the predecessor was already published when the event was written, or this process has received its confirm.
 """
 
 import time
@@ -23,13 +24,13 @@ from chassis.messaging.publishing.message import Stored
 
 
 class Handover:
-    """The events that are left to this process, in the order of their commits."""
+    """The events that are reserved for this process, in the order of their commits."""
 
     seconds = 1.0
 
     def __init__(self) -> None:
         self._events: dict[UUID, Stored] = {}
-        self._added_at: dict[UUID, float] = {}  # also of those that were removed, until they are overdue
+        self._added_at: dict[UUID, float] = {}  # keeps the ids of removed events too, until they are overdue
         self._confirmed: set[UUID] = set()
         self._expired = False
 
@@ -40,13 +41,13 @@ class Handover:
             self._events[event.id], self._added_at[event.id] = event, time.monotonic()
 
     def remove(self, ids: Iterable[UUID], *, confirmed: bool) -> None:
-        """Drop events that were sent, or are left to the outbox. The successors of `confirmed` ones become ready."""
+        """Drop events that were sent, or are left to the outbox. If `confirmed`, their successors become ready."""
         for id_ in ids:
             if self._events.pop(id_, None) and confirmed:
                 self._confirmed.add(id_)
 
     def has_received(self, ids: Iterable[UUID]) -> bool:
-        """Whether all these events were handed over recently. Then their commits are acknowledged, and replicated."""
+        """Whether all these events were handed over recently. If so, their commits are known to be replicated."""
         return all(id_ in self._added_at for id_ in ids)
 
     def has_expired(self) -> bool:
@@ -63,7 +64,7 @@ class Handover:
 
     @property
     def waiting(self) -> set[int]:
-        """The partitions whose events must be read from the outbox: too old, or behind one that is not in memory."""
+        """The partitions to read from the outbox, because an event is too old or its predecessor is not in memory."""
         oldest = time.monotonic() - self.seconds / 2
         return {
             event.partition
@@ -75,7 +76,7 @@ class Handover:
         return event.after is None or event.after in self._confirmed
 
     def claimable(self, rows: Sequence[Row[Any]]) -> list[Row[Any]]:
-        """Filter unpublished rows: skip those that are left to another process, and later ones of their subjects."""
+        """Return the rows, without those reserved for another process and without later rows of the same subjects."""
         skipped: set[UUID] = set()
         kept = []
         for row in rows:

@@ -1,7 +1,8 @@
-"""Marks and holds back events of a sidecar's application whose payload breaks the contract.
+"""Marks and holds back events whose payload does not match the declared event class.
 
-They keep their place in the outbox, with the reason in an additional field. The relay treats them like events that the
-broker has rejected, so the same alert and the same commands apply.
+Such events come from an existing application that publishes through a sidecar. They keep their place in the outbox,
+with the reason in an additional field. The relay treats them like events that the broker has rejected, so the same
+alert and the same commands apply.
 """
 
 import json
@@ -20,12 +21,12 @@ class MayBeInvalid:
 
 
 def marked(data: str, reason: str) -> str:
-    """Add the reason to a JSON object as Postgres prints it, without parsing it: parsing may be what has failed."""
+    """Append the reason to the JSON object `data`, as text, because `data` may be impossible to parse."""
     return f'{data[:-1]}{"" if data == "{}" else ", "}"{FIELD}": {json.dumps(reason)}}}'
 
 
 def hold_back(rows: Sequence[OutboxRow]) -> tuple[list[OutboxRow], dict[UUID, str]]:
-    """Return the events before each subject's first invalid one, and the reasons by subject."""
+    """Return the events that precede each aggregate's first invalid event, and the reasons keyed by aggregate id."""
     sendable: list[OutboxRow] = []
     reasons: dict[UUID, str] = {}
     for row in rows:

@@ -1,8 +1,8 @@
 """The marker: a message that a publisher leaves in the broker, to notice later that the broker has lost its data.
 
-It waits in the quorum queue `<service>.marker`, so it is as durable as the events. Unlike an exchange or a policy, it
-does not come back when definitions are imported. The queue's binding is declared last: once the marker can be routed,
-all subscribers' queues are bound.
+The marker stays in the quorum queue `<service>.marker`, so it is as durable as the events. Unlike an exchange or a
+policy, it does not come back when definitions are imported. The queue's binding is declared last: once the marker can
+be routed, all subscribers' queues are bound.
 """
 
 from collections.abc import AsyncIterator
@@ -23,7 +23,7 @@ def queue(contract: Contract) -> str:
 
 
 def routing_prefix(contract: Contract) -> str:
-    """Return the start of the marker's routing key. An event type follows, as the topic permission demands."""
+    """Return the start of the marker's routing key. The broker's topic permission requires an event type next."""
     return f"{contract.service}.p{NO_PARTITION}"
 
 
@@ -43,8 +43,8 @@ class Marker:
                 found = await bounded(ANSWER_SECONDS, channel.get_queue(self._queue))
                 if found.declaration_result.message_count:
                     return True
-                # The count is also 0 if the queue's leader is slow or being elected. A get waits for the leader, and
-                # the message is requeued when the connection closes.
+                # Try to fetch the marker, because the count is also 0 while the queue's leader is slow or being
+                # elected. `get` waits for the leader, and the message is requeued when the connection closes.
                 message = await bounded(ANSWER_SECONDS, found.get(fail=False, timeout=None))
             except (ChannelNotFoundEntity, ChannelAccessRefused):
                 raise self._missing("queue") from None

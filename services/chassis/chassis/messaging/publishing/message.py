@@ -1,7 +1,7 @@
 """Events as the relay sends them: outbox rows as CloudEvents JSON, with AMQP properties that repeat some fields.
 
 Events with the same routing key share a message, in CloudEvents' *JSON batch format*. Publishing, routing, delivering
-and acknowledging a message costs more than the events in it.
+and acknowledging a message costs much the same however many events the message has.
 """
 
 from collections.abc import Iterable, Sequence
@@ -13,18 +13,19 @@ import aio_pika
 from pydantic_core import from_json, to_json
 from sqlalchemy import Row
 
-UNKNOWN = UUID(int=0)  # no event has this id
+UNKNOWN = UUID(int=0)  # a placeholder for `Stored.after`; no event has this id
 ONE = "application/cloudevents+json"
 SEVERAL = "application/cloudevents-batch+json"
-MESSAGE_BYTES = 2**20  # of a message with several events; far below RabbitMQ's `max_message_size` (16 MiB since 4.0)
-ATTRIBUTES_BYTES = 1024  # more than an envelope adds to an event's data
+MESSAGE_BYTES = 2**20  # the size limit of a message with several events; RabbitMQ 4 allows 16 MiB by default
+ATTRIBUTES_BYTES = 1024  # an upper bound on what the envelope adds to an event's data
 
 
 class Stored(NamedTuple):
-    """An outbox row, as the process that has written it keeps it in memory.
+    """The in-memory copy of an outbox row, kept by the process that wrote the row.
 
-    `after` is the last earlier event of its subject that was unpublished; `UNKNOWN` if only the outbox can tell whether
-    it may be sent. `begun_at` is `created_at` by the monotonic clock.
+    `after` is the id of the event that must be published first: the last unpublished event of the same `subject`
+    (aggregate). `after` is `UNKNOWN` if the relay must read the outbox to find out. `begun_at` is `created_at` by the
+    monotonic clock.
     """
 
     id: UUID
@@ -45,23 +46,24 @@ OutboxRow = Row[Any] | Stored
 
 
 class Message(aio_pika.Message):
-    """A persistent message made of outbox rows. All have the same partition and type."""
+    """A persistent message made of outbox rows. All rows have the same partition and type."""
 
     __slots__ = ("routing_key",)
 
     def __init__(self, source: str, rows: Sequence[OutboxRow]) -> None:
-        """`source` is the service that publishes. The broker rejects a message if its user has another name."""
+        """`source` is the publishing service. The broker rejects the message unless `source` is the logged-in user."""
         first = rows[0]
         super().__init__(
             body_of(source, rows),
             content_type=ONE if len(rows) == 1 else SEVERAL,
             delivery_mode=aio_pika.DeliveryMode.PERSISTENT,
-            message_id=str(first.id),  # of the first event
+            message_id=str(first.id),
             type=first.type,
             user_id=source,
             timestamp=first.created_at,
         )
-        self.priority = None  # not aio-pika's 0, which messages without a priority overtake since RabbitMQ 4.3
+        # Unset aio-pika's default of 0: since RabbitMQ 4.3, messages without a priority overtake those with priority 0.
+        self.priority = None
         self.routing_key = f"p{first.partition:02d}.{first.type}"
 
 

@@ -1,4 +1,4 @@
-"""The transactional outbox: events are written as rows in the transaction that they are about.
+"""The transactional outbox: events are written as rows in the same transaction as the change that they report.
 
 `emit` adds a row to the caller's transaction and never commits. The relay publishes committed rows. After Chris
 Richardson's *transactional outbox* pattern.
@@ -26,7 +26,8 @@ from chassis.telemetry import tracing
 
 MAX_EVENT_BYTES = 16 * 2**20  # the lowest default of `max_message_size` among the supported RabbitMQ versions (4.x)
 
-# `after` is the subject's last unpublished event. To bound what is read, it is `UNKNOWN` from 50 events on.
+# The result column `after` is the last unpublished event of the same subject (aggregate). To limit the rows read,
+# `after` is the all-zero id `UNKNOWN` if the subject has 50 events or more.
 INSERT = """
     INSERT INTO outbox AS new (id, shard, type, subject, sequence, data, correlation_id, causation_id, traceparent)
     SELECT id, shard, type, subject, sequence, CAST(data AS jsonb), correlation_id, causation_id, traceparent
@@ -50,7 +51,7 @@ BEGUN = text("""
 
 @dataclass(frozen=True)
 class Emission:
-    """An emitted `event`, with the columns of its outbox row. `sequence` is the aggregate's version after it."""
+    """An emitted `event`, with the columns of its outbox row. `sequence` is the aggregate's version after the event."""
 
     id: UUID
     shard: int
@@ -70,7 +71,7 @@ class Emission:
 
 
 class Declared:
-    """The event types that a service may emit. `Changes` that belong to no service may emit all."""
+    """The event types that a service may emit. Without a contract, all types are allowed."""
 
     def __init__(self, contract: Contract | None = None) -> None:
         self._contract = contract
@@ -85,10 +86,12 @@ class Declared:
 
 
 class Emissions:
+    """The events that one transaction has emitted."""
+
     def __init__(self) -> None:
         self.stored: list[Stored] = []
         self.all: list[Emission] = []
-        self.versions: dict[object, list[int]] = {}  # the sequences that each object has emitted, by its state
+        self.versions: dict[object, list[int]] = {}  # the emitted versions, keyed by the aggregate's ORM state
         self._written = 0
 
     def take_new(self) -> list[Emission]:
@@ -100,19 +103,19 @@ class Emissions:
 def emit(session: Changes, aggregate: Aggregate, event: Event) -> None:
     """Add an event to the outbox. It is published if and only if the transaction `session` commits.
 
-    This increases the aggregate's `version`. The aggregate should be locked or new. If it was only read, and another
-    transaction changes it first, the handler is retried. If it does not belong to the transaction, `LookupError` is
-    raised before the commit.
+    This increases the aggregate's `version`. The aggregate should be locked or new. If the aggregate was only read, and
+    another transaction changes the row first, the handler is retried. If the aggregate does not belong to the
+    transaction, `LookupError` is raised before the commit.
 
     Raises `ValueError`, and changes nothing, if the event's message could exceed 16 MiB, or if the service's `Contract`
-    does not publish its type.
+    does not publish the event's type.
 
     ```python
     emit(changes, booking, BookingConfirmed.of(booking))
     ```
     """
     data = dump(event)
-    spaces = data.count(",") + data.count(":")  # at most so many are added by Postgres' `jsonb`
+    spaces = data.count(",") + data.count(":")  # Postgres' `jsonb` adds at most this many spaces
     if (size := size_bytes(data) + spaces + ATTRIBUTES_BYTES) > MAX_EVENT_BYTES:
         raise ValueError(
             f"{event.type} of {event.subject} needs {size} bytes, and a message may have at most {MAX_EVENT_BYTES}:"
@@ -136,7 +139,7 @@ def append(
                 f"{type(aggregate).__name__} {subject} has emitted an event, but this transaction does not write"
                 " the row: get it with `locked`, or add it with `create`"
             )
-        if not instance_state(aggregate).deleted and aggregate.version < version:  # `refresh` and `expire` discard it
+        if not instance_state(aggregate).deleted and aggregate.version < version:  # a reload has reset the version
             aggregate.version = version
 
     session.enqueue(_write, undo=lambda: (emissions.all.pop(), versions.pop()), validate=validate)
@@ -172,7 +175,7 @@ def take_stored(session: Changes) -> list[Stored]:
 
 async def _write(changes: Changes) -> Write | None:
     emissions = changes.state(Emissions)
-    if not (new := emissions.take_new()):  # a hook emitted them, and the same round has written them
+    if not (new := emissions.take_new()):  # an earlier call of this function has written them all
         return None
     certain = changes.is_ending
     return Write(
@@ -183,13 +186,14 @@ async def _write(changes: Changes) -> Write | None:
 def _stored(new: Sequence[Emission], rows: Rows, *, certain: bool) -> Iterator[Stored]:
     """Yield the emissions as they were stored. `rows` is the statement's result, and includes other commands' rows.
 
-    Unless they are `certain` to be committed with the transaction, they may only be sent from the outbox.
+    `certain` says that the events will commit if the transaction does. Other events may yet be rolled back, so they are
+    marked to be sent only from the outbox, never from memory.
     """
     mine = {str(each.id): each for each in new}
     subjects = {str(each.subject) for each in new}
     created_at = datetime.fromisoformat(rows[0]["created_at"]).astimezone(UTC)
     begun_at = time.monotonic() - rows[0]["age_seconds"]
-    last: dict[str, str] = {}  # by subject; the statement has not seen its own rows
+    last: dict[str, str] = {}  # each subject's latest new event, which the statement's `after` cannot see
     for row in sorted((row for row in rows if row["subject"] in subjects), key=itemgetter("seq")):
         after = last.get(row["subject"], row["after"])
         last[row["subject"]] = row["id"]

@@ -1,14 +1,14 @@
 """Republishes the outbox after the broker has lost its data. The subscribers' inboxes drop the duplicates.
 
-The relay looks for the `marker` before it publishes on a new connection. If the marker is gone, the time is recorded,
-and every event that was published before then is *stale*. The relay publishes stale events again, which renews their
-`published_at`:
+Before publishing on a new connection, the outbox relay looks for the *marker*: a message that it keeps in the broker.
+If the marker is gone, the time is recorded, and every event that was published before then is *stale*. The relay
+publishes stale events again, which renews their `published_at`:
 
-- with each new event, the stale events of its subject, which go first;
-- once a second, a batch of others, newest first, because those are the most likely to be missing.
+- before each new event, the relay sends the stale events of the same subject (aggregate);
+- once a second, it sends a batch of other stale events, newest first, because those are most likely missing.
 
-Stale events never count as backlog, so they cause no load shedding. A subject's events are always sent from its first
-stale one on. So they stay in order even if two instances send them at the same time.
+Stale events never count as backlog, so they cause no load shedding. A subject's events are always sent starting with
+the first stale event. So the events stay in order even if two instances send them at the same time.
 """
 
 import asyncio
@@ -34,11 +34,13 @@ HIGHEST_ID = UUID(int=2**128 - 1)
 
 LOCK_BATCH = text(f"SELECT pg_try_advisory_xact_lock({LOCK_CLASS}, {BATCH_LOCK})")
 # Types that the contract no longer has are left out: the broker would reject them.
-# So are events that an inbox may have forgotten: an outbox keeps a whole day while one of its events is unpublished.
+# Events so old that an inbox may have forgotten them are left out too. The outbox can hold such events, because it
+# keeps a whole day's events while any event of that day is unpublished.
 STALE = f"""published_at < :lost_at AND type = ANY(CAST(:types AS text[]))
     AND created_at > now() - interval '{INBOX_RETENTION_DAYS - 2} days'"""
 NEWEST = text(f"SELECT id, subject FROM outbox WHERE id <= :cursor AND {STALE} ORDER BY id DESC LIMIT :batch")  # noqa: S608  a constant of this module
-# The relay has turned sorting off. Compiling the plan for every daily partition would take longer than running it.
+# Turns sorting back on, which the relay's transaction has disabled. Turns JIT off, because compiling the plan for every
+# daily partition would take longer than running it.
 ALLOW_SORTING = text("SELECT set_config('enable_sort', 'on', true), set_config('jit', 'off', true)")
 EVENTS = text(f"""
     SELECT row.* FROM unnest(CAST(:subjects AS uuid[])) WITH ORDINALITY AS wanted (subject, number), LATERAL (
@@ -52,12 +54,13 @@ UNPUBLISH = text(f"UPDATE outbox SET published_at = NULL WHERE subject = ANY(CAS
 
 
 class Recovery:
-    """One relay's part in the recovery. All instances of a service share the work, and continue it after a crash."""
+    """Republishes stale events for one relay. All instances of a service share the work, and resume after a crash."""
 
-    batch = 1000  # stale events that are looked up at a time; a pass has at most twice as many events
-    per_subject = 100  # events in a pass
-    interval_seconds = 1.0  # between two batches
-    # Before the first publish. An import of definitions in one request may create the marker's binding before others.
+    batch = 1000  # stale events looked up at a time; a pass (one relay transaction) sends at most twice as many
+    per_subject = 100  # the most events of one subject in a pass
+    interval_seconds = 1.0  # the interval between batches
+    # The wait before the first publish after a loss, because an import of definitions may create the marker's binding
+    # before the subscribers' bindings.
     settle_seconds = 2.0
 
     def __init__(self, contract: Contract, database: Database, marker: Marker) -> None:
@@ -77,11 +80,12 @@ class Recovery:
         """Find out whether the broker has lost its data, once for each publishing connection `link`.
 
         Raises `MissingError` until the topology is declared again, and the errors of the broker and the database.
-        Nothing may be published then.
+        After an error, the caller must not publish.
         """
         if link is self._checked or not self._types:
             return
-        # The row is written after the marker, and read before it. So instances that start together see no loss.
+        # The recovery's state row shows that a marker was once written. The row is written after the marker and read
+        # before the marker, so that instances that start together do not report a false loss.
         known = await self._state() is not None
         try:
             await self._keep_marker(known=known)
@@ -99,7 +103,7 @@ class Recovery:
     async def extend(self, connection: AsyncConnection, rows: Sequence[Row[Any]]) -> Sequence[Row[Any]]:
         """Return the new events together with the stale ones to send, in order for each subject.
 
-        The column `stale` tells them apart. Call it in the relay's transaction, while `active`.
+        The column `stale` tells the two kinds apart. Call this method in the relay's transaction, while `active`.
         """
         stale = self._stale
         subjects = list(dict.fromkeys([*(row.subject for row in rows), *await self._next_subjects(connection)]))
@@ -124,14 +128,15 @@ class Recovery:
         return state
 
     async def _keep_marker(self, *, known: bool) -> None:
+        """Write the marker if it is missing. If a marker is `known` to have existed, record the loss first."""
         exists = await self._marker.exists()
-        if known and not exists:  # another instance may hold the message for its own check
+        if known and not exists:  # another instance may be holding the marker for its own check
             await asyncio.sleep(self.settle_seconds)
             exists = await self._marker.exists()
         if not exists:
-            if known:  # committed first: once the new marker exists, nothing else would show the loss
+            if known:  # commit the loss first: once the new marker exists, nothing else would show the loss
                 async with self._engine.begin() as connection:
-                    # The cursor would miss the events of an uncommitted pass that has confirms from the old broker.
+                    # Wait for running passes, or the cursor would miss events that the old broker confirmed to them.
                     await connection.execute(AWAIT_PASSES)
                     await connection.execute(recovery_state.SAVE, {"lost_at": None, "cursor": HIGHEST_ID})
             await self._marker.write()
@@ -145,7 +150,8 @@ class Recovery:
             return []
         self._due = time.monotonic() + self.interval_seconds
         state = (await connection.execute(recovery_state.LOAD)).one_or_none()
-        if state is None or state.cursor is None:  # only now, because the pass that clears the cursor may roll back
+        # End only on reading a cleared cursor, because the pass that clears it may roll back.
+        if state is None or state.cursor is None:
             get_logger().info("the outbox is republished")
             self._lost_at = None
             return []

@@ -1,12 +1,14 @@
-"""The state of a recovery, which all relays of a service share: the one row of `chassis_recovery`.
+"""The progress of republishing the outbox after the broker has lost its data: the one row of `chassis_recovery`.
 
-Without the row, no marker was ever written, and none can be lost. `lost_at` is when the last loss was noticed. `cursor`
-is the highest id that may be stale, or NULL when none is left.
+All outbox relays of a service share the row. A relay notices a loss by a missing *marker* message in the broker, and
+the row exists once the first marker was written. `lost_at` is when the last loss was noticed. `cursor` is the highest
+id of an event that may still need republishing, or NULL when no event is left.
 
 Instances without the migration `0004_relay_recovery` keep this state in a row of `idempotency`, and may run beside
-newer ones. So each statement has a CTE `former`: both rows are written, and the former one wins while it exists. Those
-CTEs can go once a contract migration has copied that row and deleted it. The tools also work on databases that are not
-migrated, so `doctor` reads the former row, and a restore deletes both.
+newer instances. So each statement has a CTE `former`: both rows are written, and the `idempotency` row wins while it
+exists. Those CTEs can go once a later migration has copied and deleted that row. `quicksand doctor` reads the
+`idempotency` row, and a restore deletes both rows, because these tools must also work on databases that are not
+migrated.
 """
 # ruff: noqa: S608  constants of this module
 
@@ -26,7 +28,7 @@ CREATE = text("""
         VALUES ('', 'relay', 'marker', gen_random_uuid(), '', '{}', 'infinity') ON CONFLICT DO NOTHING)
     INSERT INTO chassis_recovery DEFAULT VALUES ON CONFLICT DO NOTHING
 """)
-# Without `lost_at`, the loss is noticed now.
+# If `:lost_at` is NULL, the current time is stored.
 SAVE = text(f"""
     WITH state (lost_at, cursor) AS (
         SELECT coalesce(CAST(:lost_at AS timestamptz), statement_timestamp()), CAST(:cursor AS uuid)

@@ -1,17 +1,17 @@
-"""The outbox relay: publishes committed events at least once, in order for each subject.
+"""The outbox relay: publishes committed events at least once, in order for each subject (an aggregate's id).
 
-It flags a row as published only after the broker's confirm, and sends an event only after all earlier ones of its
-subject were confirmed. Events take one of two paths:
+The relay flags a row as published only after the broker's confirm, and sends an event only after all earlier events of
+the same subject were confirmed. Events take one of two paths:
 
-- **From memory.** A commit of this process hands its events over (`handover`). They are sent at once, and flagged
+- **From memory.** A transaction in this process hands its events over (handover.py). They are sent at once, and flagged
   later, many in one statement.
-- **From the outbox.** A *pass* is a transaction that reads, sends and flags. It takes events whose predecessor
-  another process has written, and overdue ones, such as those of a process that has died. Advisory locks ensure that
-  one process at a time makes a pass over a partition. A frozen process loses them with its connection. Events that
-  were not handed over pass the replication `barrier` first.
+- **From the outbox.** A *pass* is a transaction that reads, sends and flags. A pass takes events whose predecessor
+  another process has written, and *overdue* events, which their writer has not sent in time. Advisory locks ensure that
+  one process at a time makes a pass over a partition. A frozen process loses the locks with its connection. Before
+  sending events that were not handed over, a pass waits until the Postgres standby has them (barrier.py).
 
-If the broker rejects a message, its subjects are skipped with an exponential backoff, so that they do not block their
-partition.
+If the broker rejects a message, the subjects in that message are *blocked*: skipped with an exponential backoff, so
+that they do not hold up their partition.
 
 The relay does not use a cursor. Transactions commit out of order, so that `seq > last` would miss rows that commit
 late.
@@ -45,21 +45,23 @@ from chassis.runtime import Loop, crash_points, ticks
 from chassis.schema.maintenance import DrainedOutbox
 from chassis.telemetry import get_logger
 
-HUNG_SECONDS = 60.0  # the relay hangs if a step takes longer; a step normally ends within 30 s
-POLL_SECONDS = 1.0  # between checks for overdue events
+HUNG_SECONDS = 60.0  # the relay counts as hung if a step takes longer; a step normally ends within 30 s
+POLL_SECONDS = 1.0  # the interval between checks for overdue events
 WAITING_SECONDS = 0.02  # the first backoff between passes for an event whose predecessor another process is publishing
-FROZEN_SECONDS = 10.0  # an older confirm is not flagged, because the broker may have lost its data since
+FROZEN_SECONDS = 10.0  # flags that are this late are not written, because the broker may have lost its data meanwhile
 BLOCK_CAP_SECONDS = 60.0
 
-# The transaction does not wait for the standby. A flag that is lost in a failover causes a duplicate, which the inbox
-# ignores. It sorts nothing: the planner expects an empty outbox, and would sort the whole backlog for each batch.
+# Begins a pass. The commit does not wait for the standby, because a flag that is lost in a failover only causes a
+# duplicate, which the inbox ignores. Sorting is disabled, because the planner expects an empty outbox, and would sort
+# the whole backlog for each batch.
 LOCK = text(f"""
     SELECT partition, pg_try_advisory_xact_lock({LOCK_CLASS}, partition), set_config('synchronous_commit', 'off', true),
            set_config('enable_sort', 'off', true)
     FROM unnest(coalesce(CAST(:partitions AS int[]), ARRAY(SELECT CAST(number AS int) FROM partitions))) AS partition
 """)  # noqa: S608  a constant of this module
-# A partition's batch ends with the event at which it has 1 MiB as stored. `pg_column_size` does not read the data.
-# `OFFSET 0` prevents a join. Planned while nothing was blocked, it would compare each event with each blocked subject.
+# A partition's batch ends once its stored size reaches 1 MiB. `pg_column_size` does not read the data.
+# `OFFSET 0` prevents a join. A join that was planned while nothing was blocked would compare each event with each
+# blocked subject.
 FETCH = text("""
     SELECT id, partition, type, subject, sequence, CAST(data AS text) AS data, correlation_id, causation_id,
            traceparent, created_at, extract(epoch FROM now() - created_at) AS age_seconds, bytes >= 2 ^ 20 AS fills
@@ -75,8 +77,9 @@ FLAG = text("""
     WITH flagged AS (UPDATE outbox SET published_at = now() WHERE id = ANY(CAST(:ids AS uuid[])))
     DELETE FROM outbox_blocked WHERE subject = ANY(CAST(:subjects AS uuid[]))
 """)
-# This statement may run long after the confirm. `Recovery` needs a `published_at` that is not later than the publish.
-# Meanwhile another relay may have blocked the subject, because the broker has rejected its copy of the event.
+# `published_at` is set to `created_at`, because this statement may run long after the confirm, and `Recovery` needs a
+# time that is not later than the publish. The subject is unblocked too, because another relay may have sent a copy of
+# the event meanwhile, and blocked the subject when the broker rejected that copy.
 FLAG_HANDED_OVER = text("""
     WITH flagged AS (
         UPDATE outbox SET published_at = coalesce(published_at, created_at)
@@ -85,7 +88,7 @@ FLAG_HANDED_OVER = text("""
     )
     DELETE FROM outbox_blocked WHERE subject = ANY(CAST(:subjects AS uuid[]))
 """)
-# It returns no row if all events are published.
+# Whether any event is overdue. Returns no row if all events are published.
 OVERDUE = text("""
     SELECT EXISTS (SELECT FROM outbox WHERE published_at IS NULL AND (
         created_at <= now() - make_interval(secs => :age) OR created_at >= now() + make_interval(secs => :age)))
@@ -108,8 +111,8 @@ class Relay:
     """Publishes one service's outbox into its own vhost."""
 
     batch_per_partition = 100
-    # How long a pass waits for confirms. It waits in a transaction, which Postgres ends after 10 s without a statement
-    # (idle_in_transaction_session_timeout). Then nothing that was confirmed would be flagged.
+    # How long a pass waits for confirms. Keep it below 10 s, after which Postgres ends the pass's idle transaction
+    # (idle_in_transaction_session_timeout), and the confirmed events would not be flagged.
     confirm_seconds = 5.0
     barrier_seconds = BARRIER_SECONDS
     flag_seconds = 0.2  # how long confirmed events wait to be flagged together; a crash republishes them
@@ -124,7 +127,7 @@ class Relay:
         self._fault = database.faults["relay"]
         self._publisher = publisher
         self._sender = Sender(contract, publisher)
-        self._ended = math.inf  # until the first step: the service may wait for minutes before it starts
+        self._ended = math.inf  # keeps `pass_age_seconds` at 0 until the first step, because startup may take minutes
         self._poll_at = 0.0
         self._poll_retries = True
         self._unflagged: list[OutboxRow] = []
@@ -136,6 +139,7 @@ class Relay:
         database.listeners.append(self._take)
 
     def _take(self, changes: Changes) -> None:
+        """Receive the events of a transaction that has just committed."""
         if events := take_stored(changes):
             self.handover.add(events)
             self.loop.wake()
@@ -146,7 +150,7 @@ class Relay:
         return max(0.0, time.monotonic() - self._ended)
 
     async def drain(self, seconds: float) -> None:
-        """Publish the remaining events for at most `seconds`. The others wait for the next start."""
+        """Publish the remaining events for at most `seconds`. Events left over wait for the next start."""
         try:
             async with asyncio.timeout(seconds):
                 while (await self.publish(claimable_only=True))[1] >= 1:
@@ -165,14 +169,14 @@ class Relay:
         except Exception as error:
             if systemic(error):
                 self._fault.report(error)
-            await self._flag()  # it needs no broker
+            await self._flag()  # flagging works even while the broker is down
             raise
         finally:
             self._ended = time.monotonic()
 
     async def _publish_due(self) -> float:
         """Publish what was handed over, and poll if that is due. Returns how full the batch was."""
-        if await self._recovering():  # stale events go first, and only a pass knows them
+        if await self._recovering():  # events that the broker has lost go first, and only a pass can find those
             return (await self.publish())[1]
         if self.handover.has_expired():
             self._poll_at = 0.0
@@ -188,7 +192,7 @@ class Relay:
         return filled
 
     async def _publish_waiting(self) -> float:
-        """Make a pass for the events that need one. While such passes find nothing, back off up to `flag_seconds`."""
+        """Make a pass for handed-over events that cannot be sent from memory. Back off while passes find nothing."""
         if not (partitions := self.handover.waiting):
             self._waiting_seconds = 0.0
         if not partitions or time.monotonic() < self._waiting_at:
@@ -212,16 +216,17 @@ class Relay:
         if any(overdue for [overdue] in found):
             _, filled = await self.publish(claimable_only=True, retries=retries)
         self._fault.end()
-        # Rejected events are the oldest, and could fill every batch. So the pass after a full one skips them.
+        # Rejected events are the oldest, and could fill every batch. So after a full batch, the next pass skips
+        # rejected events.
         self._poll_retries = not retries or filled < 1
         if retries and filled < 1:
             self._poll_at = ticks.due(self.loop.interval_seconds, time.monotonic())
         return filled
 
     async def publish_handed_over(self) -> float:
-        """Publish a batch of events from memory. Returns how full it was. Raises connection errors.
+        """Publish a batch of events from memory. Returns how full the batch was. Raises connection errors.
 
-        It holds no lock and no database connection while it waits for the broker.
+        No lock and no database connection is held during the wait for the broker.
         """
         events = self.handover.ready[: self.batch_per_partition]
         if not events or (self._recovery and self._recovery.active):
@@ -229,7 +234,8 @@ class Relay:
         done = await self._send(events)
         if done.confirmed:
             self._unflagged += done.confirmed
-            # The instance that consumes a partition writes most successors, and they wait for the flag.
+            # Delay the flag only if this instance consumes the partitions. Otherwise another instance probably writes
+            # the subject's next event, and cannot send that event until this one is flagged.
             held = self._database.shared.get(Held)
             own = isinstance(held, Held) and all(event.partition in held for event in done.confirmed)
             self._flag_at = min(self._flag_at, time.monotonic() + (self.flag_seconds if own else 0))
@@ -281,7 +287,9 @@ class Relay:
             crash_points.reach("relay.after_fetch")
         valid, invalid = hold_back(rows) if MayBeInvalid in self._database.shared else (rows, {})
         done = await self._sender.send(valid, self.confirm_seconds, stale)
-        if not (done.broken or done.cut_short):  # else a valid event may be first, and `outbox drop` would delete it
+        # Block subjects for invalid events only after a complete send. Otherwise a valid event may still be first in
+        # its subject, and `quicksand outbox drop` would delete that valid event.
+        if not (done.broken or done.cut_short):
             done.rejected = invalid | done.rejected
         if done.confirmed:
             crash_points.reach("relay.after_confirm")
@@ -296,7 +304,7 @@ class Relay:
         return {"subjects": subjects, "reasons": reasons, "seconds": seconds, "cap": BLOCK_CAP_SECONDS}
 
     def _filled(self, done: Pass, events: int) -> float:
-        """Return how full the batch was, or raise the error that has interrupted it."""
+        """Return how full the batch was, or raise the error that has interrupted the sending."""
         if done.broken is not None:
             raise done.broken
         return 1.0 if done.cut_short else events / self.batch_per_partition

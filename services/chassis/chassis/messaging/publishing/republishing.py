@@ -1,8 +1,8 @@
-"""Republishes past events to one subscriber whose queue was lost. They may arrive after later events.
+"""Republishes past events to one subscriber whose queue was lost. Republished events may arrive after newer ones.
 
-Events are routed to the subscriber's own binding (`<service>.p03.#`), so that no other service receives them again. Its
-inbox ignores events that it has already handled. So a start time is accepted only within the minimum retention, for
-which every outbox and inbox is complete.
+Events are routed to the subscriber's own binding (`<service>.p03.#`), so that no other service receives them again. The
+subscriber's inbox ignores events that were already handled. The start time must be within the minimum retention period,
+because only for that period is every outbox and inbox complete.
 """
 
 import asyncio
@@ -26,20 +26,20 @@ PUBLISHED = text("""
     FROM outbox WHERE published_at IS NOT NULL AND created_at >= :since AND type = ANY(CAST(:types AS text[]))
     ORDER BY seq
 """)
-# The oldest day that maintenance never drops. An outbox's days are in UTC.
+# The start of the oldest day that the outbox is guaranteed to keep. The outbox is partitioned by UTC day.
 EARLIEST = text("SELECT CAST(current_date - CAST(:days AS int) AS timestamp) AT TIME ZONE 'UTC'")
-# Decoding the events of several days may take longer than a transaction may be idle.
+# Disables the idle timeout, because decoding the events of several days may take longer than that timeout.
 NO_IDLE_TIMEOUT = text("SELECT set_config('idle_in_transaction_session_timeout', '0', true)")
 
 
 class TooOldError(SystemExit):
-    """The outbox no longer has all events since then. The process prints one line, and exits with status 1."""
+    """The outbox no longer has all requested events. The process prints one line, and exits with status 1."""
 
 
 async def published_since(
     database: Database, publisher: Contract, subscriber: Contract, since: datetime
 ) -> Sequence[Row[Any]]:
-    """Return the subscriber's events that were published since then. Raises `TooOldError`, `StandbyTimeoutError`."""
+    """Return the subscriber's published events from `since` on. Raises `TooOldError`, `StandbyTimeoutError`."""
     types = [event.type for event in subscriber.consumes.get(publisher.vhost, ())]
     async with database.engines["primary"].begin() as connection:
         earliest: datetime = (await connection.execute(EARLIEST, {"days": OUTBOX_RETENTION_DAYS})).scalar_one()

@@ -1,6 +1,7 @@
 """Checks at startup that the broker permits the service to publish its event types.
 
-Every event of a forbidden type would block its subject. So a missing permission delays the start.
+If a permission is missing, the service waits instead of starting, because each event of a forbidden type would block
+all later events of its aggregate.
 """
 
 import asyncio
@@ -15,8 +16,8 @@ from chassis.messaging.link import BrokerSettings, Link
 from chassis.messaging.underlay import ChannelAccessRefused
 from chassis.telemetry import get_logger
 
-NO_PARTITION = 99  # there are at most 64 partitions, so that no queue receives the test messages
-ANSWER_SECONDS = 10.0  # for the whole check
+NO_PARTITION = 99  # test messages use this number, which no queue is bound to: there are at most 64 partitions
+ANSWER_SECONDS = 10.0  # the timeout of the whole check
 
 
 async def check(settings: BrokerSettings, contract: Contract) -> None:
@@ -29,7 +30,7 @@ async def check(settings: BrokerSettings, contract: Contract) -> None:
             finally:
                 await link.close()
     except TimeoutError:
-        # The broker blocks publishers while it is short of memory or disk. The service can start all the same.
+        # Start anyway, because the broker may only be blocking publishers while it is short of memory or disk.
         get_logger().warning("the permissions to publish were not checked in time", seconds=ANSWER_SECONDS)
         return
     except (AMQPConnectionError, OSError) as error:

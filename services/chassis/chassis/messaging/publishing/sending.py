@@ -1,10 +1,11 @@
-"""Sends a batch of events with publisher confirms, in order for each subject.
+"""Sends a batch of events with publisher confirms, in order for each subject (an aggregate's id).
 
-The batch is sent in *turns*. A turn has at most one event of each subject, and begins when the previous one is
-confirmed. Its events with the same routing key share a message.
+Sending one batch is a *pass*, which consists of *turns*. A turn has at most one event of each subject, and begins when
+the previous turn is confirmed. Within a turn, events with the same routing key share a message.
 
 An event that the broker rejects blocks only its subject. A large event is sent while nothing else is in flight, because
-it may take the whole timeout. A *suspect* partition is one whose confirm has recently failed.
+it may take the whole timeout. A *suspect* partition is one whose confirm has recently failed. Suspect partitions are
+sent last.
 """
 
 import asyncio
@@ -24,9 +25,10 @@ from chassis.messaging.publishing.message import Message, OutboxRow, is_large, s
 from chassis.messaging.publishing.rights import NO_PARTITION
 from chassis.telemetry import get_logger
 
-BLOCKED_CHECK_SECONDS = 0.1  # between checks whether the broker blocks publishers, while a pass waits for confirms
+# The interval between checks whether the broker blocks publishers, while a pass waits for confirms.
+BLOCKED_CHECK_SECONDS = 0.1
 SUSPECT_SECONDS = 60.0  # how long a suspect partition is sent last, unless one of its messages is confirmed
-BACKLOG_EVENTS = 100  # with this many events of healthy partitions in one pass, suspects are skipped
+BACKLOG_EVENTS = 100  # a pass that has sent this many events of healthy partitions skips the suspect partitions
 SKIP_SECONDS = 10.0  # how long after a failure suspects may be skipped
 
 
@@ -34,7 +36,7 @@ SKIP_SECONDS = 10.0  # how long after a failure suspects may be skipped
 class Pass:
     """The result of a pass: confirmed rows, rejected subjects with the reason, and the connection's error, if any.
 
-    It is `cut_short` if turns are left: the time was over, or a backlog of healthy partitions goes first.
+    `cut_short` means that turns were left unsent, because time ran out or suspect partitions were skipped.
     `stale` are the ids of events that are sent again, because the broker has lost its data. `last_turn` has the
     partitions of the turn that began last.
     """
@@ -55,12 +57,12 @@ class Sender:
         self._publisher = publisher
         self._lenient = {event.type for event in contract.without_subscribers}
         self._broken = 0  # the number of consecutive passes that ended with an error
-        self._suspects: dict[int, float] = {}  # by partition: when it last failed a pass while no other was in flight
+        self._suspects: dict[int, float] = {}  # maps a partition to the time at which it last failed alone in a turn
 
     async def send(self, rows: Sequence[OutboxRow], confirm_seconds: float, stale: Collection[UUID] = ()) -> Pass:
         """Publish these events, and wait `confirm_seconds` for confirms. A connection error is returned, not raised."""
         done = Pass(stale=stale)
-        if not rows:  # that says nothing about the broker
+        if not rows:  # an empty pass must not reset the count of failures
             return done
         sending = asyncio.ensure_future(self._send_turns(rows, done, confirm_seconds))
         try:
@@ -94,9 +96,9 @@ class Sender:
         raise TimeoutError(f"the broker did not confirm all events within {confirm_seconds:g} s")
 
     async def _send_turns(self, rows: Sequence[OutboxRow], done: Pass, confirm_seconds: float) -> None:
-        """Publish all events. After an error the later ones of a subject are not sent.
+        """Publish all events. After an error the later events of a subject are not sent.
 
-        No turn begins in the second half of the timeout, so that a slow but working broker does not run into it.
+        No turn begins in the second half of the timeout, so that a slow but working broker does not cause a timeout.
         """
         latest = time.monotonic() + confirm_seconds / 2
         for turn in self._turns(rows, done):
@@ -128,7 +130,7 @@ class Sender:
 
     async def _publish(self, events: Sequence[OutboxRow], done: Pass) -> None:
         first = events[0]
-        if large := is_large(first):  # blocked unless confirmed, because it may time out in every pass
+        if large := is_large(first):  # count it as rejected until confirmed: it may time out in every pass
             done.rejected[first.subject] = f"{first.type} is a large event, and was not confirmed"
         try:
             message = Message(self._contract.service, events)
@@ -160,7 +162,7 @@ class Sender:
                 metrics.published(self._contract.vhost, row.type, row.partition, "confirmed", row.created_at)
 
     async def _is_locked_out(self, denied_type: str) -> bool:
-        """Whether this type is declared, and the broker denies all declared ones. That is an outage."""
+        """Whether this type is declared, and the broker denies all declared types, which counts as an outage."""
         declared = [event.type for event in self._contract.publishes]
         if denied_type not in declared:
             return False
@@ -183,7 +185,7 @@ def turns(rows: Iterable[OutboxRow]) -> list[list[list[OutboxRow]]]:
     """Group the events into turns. Each turn is a list of messages, whose events share a partition and type.
 
     The first turn has each subject's first event, the second turn its second, and so on. A large event gets a turn of
-    its own, right after the one that it belongs to.
+    its own, right after the turn that it would have been in.
     """
     found: defaultdict[int, defaultdict[tuple[int, str], list[OutboxRow]]] = defaultdict(lambda: defaultdict(list))
     earlier: Counter[UUID] = Counter()
@@ -203,16 +205,17 @@ def one_by_one(batch: list[list[list[OutboxRow]]], first: int) -> list[list[list
     """Put each message into a separate turn. `first` selects the message to begin with.
 
     RabbitMQ blocks a channel, with its confirms, while it waits for the leader of a single queue. So after a failed
-    pass each message is confirmed before the next is sent, and each retry begins with a different one.
+    pass each message is confirmed before the next is sent, and each retry begins with a different message.
     """
     rotated = (turn[first % len(turn) :] + turn[: first % len(turn)] for turn in batch)
     return [[message] for turn in rotated for message in turn]
 
 
 def suspects_last(rows: Sequence[OutboxRow], suspects: Mapping[int, float]) -> list[Sequence[OutboxRow]]:
-    """Group the events: first those of healthy partitions, then each suspect's, by the time of its failure.
+    """Group the events: healthy partitions first, then one group per suspect partition, oldest failure first.
 
-    Otherwise every pass could end at a queue without a leader, before it reaches the others. A subject stays together.
+    Otherwise every pass could end at a queue without a leader, before reaching the healthy queues. All events of a
+    subject stay in one group.
     """
     if not suspects:
         return [rows]
