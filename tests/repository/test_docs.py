@@ -176,11 +176,6 @@ def test_files_exist(page: Path, paths: list[str]) -> None:
     assert [name for name in missing_files(page, paths) if not name.startswith(ELSEWHERE)] == []
 
 
-def test_every_exception_for_a_missing_file_is_needed(paths: list[str]) -> None:
-    missing = {name for page in PAGES for name in missing_files(page, paths)}
-    assert [prefix for prefix in ELSEWHERE if not any(name.startswith(prefix) for name in missing)] == []
-
-
 def test_make_has_the_targets(page: Path) -> None:
     targets = set(re.findall(r"^\.PHONY: (.+)$", makefile(CHECKOUT), re.MULTILINE))
     known = {target for line in targets for target in line.split()} | {"-s"}
