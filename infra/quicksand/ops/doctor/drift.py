@@ -40,10 +40,10 @@ def management_client(url: str, password: str, tls: ssl.SSLContext | None = None
 @contextmanager
 def connect_management(addresses: Addresses) -> Iterator[Management]:
     """Yield a management client for the stack's broker or an external one. Adds advice to TLS errors."""
-    is_built_in = addresses.own
-    tls = is_built_in.management_tls(addresses.management) if is_built_in else None
+    external = addresses.own
+    tls = external.management_tls(addresses.management) if external else None
     try:
-        with is_built_in.broker.explaining_tls("it") if is_built_in and tls else nullcontext():
+        with external.broker.explaining_tls("it") if external and tls else nullcontext():
             yield management_client(addresses.management, addresses.monitor_password, tls)
     except ConnectionError as error:
         raise ManagementError(str(error)) from None
