@@ -94,8 +94,8 @@ def _scaler(arguments: argparse.Namespace) -> Scaler:
     return Scaler(engine, prometheus, known["PUSHGATEWAY_URL"], policies, _log)
 
 
-def _log(argv: str) -> None:
-    print(f"{time.strftime('%H:%M:%S')}  {argv}", flush=True)
+def _log(message: str) -> None:
+    print(f"{time.strftime('%H:%M:%S')}  {message}", flush=True)
 
 
 if __name__ == "__main__":
