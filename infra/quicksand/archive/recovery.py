@@ -109,7 +109,7 @@ def receive() -> None:
 def succeed() -> None:
     """Make this node the successor: at the next start, `restored` replaces its cluster, and it becomes the primary.
 
-    Raises `ArchiveError` if `restored` is missing. That directory is deleted when a restore loses its lock.
+    Raises `ArchiveError` if `restored` is missing. `reserved` deletes it if the restore command disconnects.
     """
     with node.locked("restoring"):
         if not (node.restored() / "PG_VERSION").exists():

@@ -1,7 +1,8 @@
-"""Creates and maintains `.venv`: installs the locked libraries, and puts the repository's packages on the path.
+"""Creates and maintains `.venv`: installs the pinned libraries, and puts the repository's packages on the path.
 
 `python -m quicksand.cli.environment tools|dev` creates or repairs `.venv`, unless it is up to date. A *lock* here is
 requirements.txt or requirements-dev.txt. In a uv workspace, the names stand for parts of `uv.lock`, which uv installs.
+The file `quicksand.lock` is unrelated: it marks a project made by `quicksand init`, and pins its version of Quicksand.
 
 Each installed lock has a stamp file in `.venv`: the lock's hash, then one line per package with the package's entries
 in site-packages. So one listing of site-packages shows whether a package was removed or replaced afterwards.
@@ -98,15 +99,15 @@ def follow_working_directory() -> None:
         if os.path.isfile(place / "quicksand.lock"):  # noqa: PTH113  `Path.is_file` raises without permission
             import launcher  # noqa: PLC0415  only needed in a project
 
-            # `clone_around` exits if another user owns the project. It skips `.quicksand`, which has a quicksand.lock
-            # too.
+            # `clone_around` returns the root of the project that contains `place`, and exits if another user owns that
+            # project. The comparison rules out a project's `.quicksand` directory, which has a quicksand.lock too.
             if launcher.clone_around(place) == place:
                 _exec([sys.executable, "-P", str(place / "infra" / "launcher.py"), *sys.argv[1:]])
 
 
 def _follow_pin() -> bool:
     """Install the project's pinned version of Quicksand. Return whether the version changed, as after `git pull`."""
-    if KIT == CHECKOUT:
+    if KIT == CHECKOUT:  # this is Quicksand's own repository, not a project that keeps Quicksand in `.quicksand`
         return False
     import launcher  # noqa: PLC0415  only needed in a project
 
@@ -140,8 +141,8 @@ def make(libraries: str) -> bool:
 
 
 def _can_resolve_merge() -> bool:
-    """Whether the lock has a merge conflict that `quicksand generate` can resolve with the installed libraries."""
-    return _has_conflict() and any(key.startswith("copier-") for key in _packages())
+    """Whether a lock has a merge conflict, and the libraries that `quicksand generate` needs to resolve it exist."""
+    return _has_conflict() and any(key.startswith("copier-") for key in _packages())  # Copier implies the others
 
 
 def _has_conflict() -> bool:
@@ -342,7 +343,7 @@ def _create() -> None:
 
 @contextmanager
 def _install_lock() -> Iterator[None]:
-    """Wait for the installation lock, so that two processes do not install into the same directory."""
+    """Hold an exclusive file lock, so that two processes do not install into the same directory."""
     VENV.mkdir(exist_ok=True)
     while True:
         with try_lock(INSTALL_LOCK) as held:

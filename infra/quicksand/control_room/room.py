@@ -54,7 +54,7 @@ class Room:
     def __init__(self, places: Places) -> None:
         self.places = places
         self._extension = extension.load()
-        self._sentences = self._extension.sentences()
+        self._sentences = self._extension.sentences()  # words the page's headline about the stack's state
         self._system = system.describe()
         self.options = self._extension.options or NoOptions
         self.rules = dict(sorted({**RULES, **self._extension.rules}.items()))
@@ -203,7 +203,7 @@ class Room:
             self._spawn("Reading the fault's record", recover())
 
     async def _check(self) -> None:
-        """Run `verify`, with the page's traffic paused."""
+        """Run `verify`, with the page's traffic paused, on the file of the client history (`traffic.told`)."""
         self._checking = True
         try:
             async with self.traffic.paused():
@@ -240,12 +240,12 @@ class Room:
         try:
             while not (run.over or playing.done()):
                 await asyncio.wait({playing}, timeout=POLL_SECONDS)
-            if run.over:
+            if run.over:  # the fault is undone, and the services have recovered
                 run.verdict = await self._verify_with_retries()
             await playing
         except Exception as error:  # noqa: BLE001  a background task has no caller to raise to
-            rejected = isinstance(error, StackError) and not run.over  # shown in place of the drill's result
-            run.refusal = str(error) if rejected else ""
+            rejected = isinstance(error, StackError) and not run.over
+            run.refusal = str(error) if rejected else ""  # why the drill could not run; shown in place of its result
             self.failures.report(DRILL, error, grace_seconds=math.inf if rejected else 0)
         finally:
             await cancel_and_wait(playing)
@@ -255,7 +255,7 @@ class Room:
         """Run `verify`, with retries: it needs every Postgres node, and a killed node may still be restarting."""
         deadline = time.monotonic() + VERIFY_DEADLINE_SECONDS
         await self._check()
-        while self._verdict.refusal and time.monotonic() < deadline:
+        while self._verdict.refusal and time.monotonic() < deadline:  # `refusal` says why `verify` could not run
             await asyncio.sleep(VERIFY_RETRY_SECONDS)
             await self._check()
         return self._verdict
@@ -325,24 +325,25 @@ class Room:
         return {
             "now": now,
             "system": self._system,
-            "sentence": self._sentences.say(snapshot, broken)._asdict(),
+            "sentence": self._sentences.say(snapshot, broken)._asdict(),  # the page's headline
             "seen": asdict(snapshot),
             "visitors": {
                 "per_second": traffic.per_second,
-                "refusal": traffic.refusal,
+                "refusal": traffic.refusal,  # why the last saga was rejected, if it was
                 **traffic.options.model_dump(),
             },
             "run": run and {**asdict(run), "busy": self._is_busy},
             "interrupted": interrupted and asdict(interrupted),
-            "books": {**asdict(self._verdict), "checking": self._checking},
+            "books": {**asdict(self._verdict), "checking": self._checking},  # the last result of `verify`
             "failures": [] if snapshot.starting else self.failures.lasting,
             "running": sorted(self._links.running),
         }
 
     def _fault(self, snapshot: Seen) -> Fault | None:
-        """Return the active drill's fault, unless that fault is instantaneous.
+        """Return the active drill's fault, if that fault `lasts` (stays active until it is undone).
 
-        For a drill started here, use our own state instead of Prometheus' data, which lags.
+        For a drill started here, use our own state instead of Prometheus' data, which lags. The fault's `cuts` are the
+        pairs of components that a network partition separates.
         """
         name = snapshot.drill
         if self._run and self._is_busy and self._run.happened("fault in"):

@@ -21,15 +21,15 @@ from quicksand.clients.command import Parser, sentences
 from quicksand.ops.doctor import drift
 from quicksand.topology.management import ManagementError
 
-NAME = "observer"
+NAME = "observer"  # the output's name for the read-only accounts that `verify` and `doctor` use
 
 
 async def findings(addresses: Addresses, definitions: str) -> list[Finding]:
-    """Check the access of the observer, which is the read-only accounts of `verify` and `doctor`.
+    """Check that the read-only accounts of `verify` and `doctor` have the access that they need.
 
     `definitions` is the command that prints the broker's definitions. Findings quote that command as the repair.
     """
-    if (own := addresses.own) is None:
+    if (own := addresses.own) is None:  # `own` holds the settings of the user's external servers
         raise StackError(
             "our servers have the observer already: name yours in OWN_SERVERS, see docs/how-to/external-servers.md"
         )
@@ -70,7 +70,7 @@ def main() -> None:
     parser.add_argument("--definitions", metavar="COMMAND", default=broker.DEFINITIONS, help="as for a service")
     arguments = parser.parse_args()
     logging.getLogger("aiormq").setLevel(logging.CRITICAL)  # the findings already report each rejection
-    with sentences():
+    with sentences():  # prints an expected error as one line, and exits
         addresses = Addresses.load()
         found = asyncio.run(findings(addresses, arguments.definitions))
     print("\n".join(lines(NAME, found)))

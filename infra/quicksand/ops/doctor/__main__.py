@@ -1,7 +1,7 @@
 """`quicksand doctor`: print what fails and why, worst first, with runbooks, and what overdue sagas wait for.
 
-Exits 1 if requests, sagas, backups or all effects of a kind fail, or something else is broken. Exits 2 if the databases
-cannot be read, or the stack's Prometheus has no data. Exits 0 if there are only warnings.
+Exits 1 if anything is broken, such as failing requests, sagas or backups. Exits 2 if the databases cannot be read, or
+the stack's Prometheus has no data. Exits 0 if there are only warnings.
 """
 
 import asyncio
@@ -78,7 +78,7 @@ async def _examine_with_retries(patient: ExaminedStack) -> Report:
 def export_drift(stack: str | None) -> None:
     """Export the topology drift until interrupted. Raises `StackError` if no Pushgateway is configured."""
     addresses = Addresses.load(stack)
-    if addresses.own:
+    if addresses.own:  # the user's own Postgres and RabbitMQ, which are external to the stack
         raise StackError(
             "--export-drift supports only the stack's broker: doctor without it checks an external one once"
         )
@@ -106,7 +106,7 @@ def main() -> None:
         help="only check the broker for topology drift, periodically, for the alert BrokerDrift",
     )
     arguments = parser.parse_args()
-    with sentences():
+    with sentences():  # prints an expected error as one line, and exits
         if arguments.export_drift:
             export_drift(arguments.stack)
             return

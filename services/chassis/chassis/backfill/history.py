@@ -23,14 +23,15 @@ from chassis.schema.tables import INBOX_RETENTION_DAYS, OUTBOX_RETENTION_DAYS
 DECLARE = f"""
     DECLARE history SCROLL CURSOR WITH HOLD FOR
     SELECT CAST(:source AS text) AS source, id, shard AS partition, type, subject, sequence, CAST(data AS text) AS data,
-           correlation_id, causation_id, traceparent, created_at
+           correlation_id, causation_id, traceparent, created_at  -- `partition` is the event's queue partition
     FROM outbox WHERE id >= CAST(:first AS uuid) AND type = ANY(CAST(:types AS text[])) AND (seq >= CAST((
-        SELECT jsonb_object_agg(subject, seq ORDER BY seq DESC) FROM outbox  -- each subject's first
+        SELECT jsonb_object_agg(subject, seq ORDER BY seq DESC) FROM outbox  -- each subject's first invalid event
         WHERE published_at IS NULL AND data ? '{invalid.FIELD}') -> CAST(subject AS text) AS bigint)) IS NOT TRUE
     ORDER BY seq
 """  # noqa: S608  a constant
-# Finds the newest missing daily partition. The retention setting cannot tell what was dropped, because it may have been
-# raised since. For the inbox, look one day further back: it may hold events from the day before the first migration.
+# The outbox and inbox have one table per day. Return the midnight after the newest day whose table is missing. Look for
+# the tables, because the retention setting may have been raised since a drop. Search back to the day of the first
+# migration, or for the inbox to the day before, because the inbox may hold events that were published on that day.
 COMPLETE_SINCE = text("""
     SELECT CAST(max(current_date - age) + 1 AS timestamp) AT TIME ZONE 'UTC'
     FROM generate_series(CAST(:days AS int) + 1, current_date + CAST(:parent = 'inbox' AS int)

@@ -24,7 +24,7 @@ SNAPSHOT = text("""
 """)
 
 Rows = Sequence[Row[*tuple[Any, ...]]]
-# Tells whether the passing of time alone can change these rows. Such rows are not cached.
+# A predicate that says whether a result ages: whether time alone can change its rows. Such a result is not cached.
 Ages = Callable[[Rows], bool]
 Fetch = Callable[[Statement, Mapping[str, Any]], Awaitable[Rows]]
 
@@ -40,7 +40,7 @@ class Polls:
         self._next_check: asyncio.Event | None = None
 
     def forget(self, _: object = None) -> None:
-        """Drop all results. Called after each commit of this process, when a check would find a change anyway."""
+        """Drop all cached results. Also called after each commit of this process, which is known to change the data."""
         self._results = {}  # a new dict, so that a read in flight adds its stale rows to the old dict
 
     async def rows(
@@ -59,7 +59,7 @@ class Polls:
         return rows
 
     async def _check(self) -> None:
-        """Drop all results unless a snapshot that is taken after this call is the same as before."""
+        """Run `SNAPSHOT`, or share another poll's upcoming run. Drop all results if the data may have changed."""
         if self._next_check is not None:
             try:
                 async with asyncio.timeout(WAIT_SECONDS):

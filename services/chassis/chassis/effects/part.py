@@ -1,4 +1,4 @@
-"""`Effects`, the part (pluggable component) of a service that performs effects."""
+"""`Effects`, a service's part (pluggable component) that performs effects: durable jobs that call external systems."""
 
 import math
 from collections.abc import Sequence
@@ -31,7 +31,7 @@ WAITING = text(f"""
 
 async def sample(database: Database, kinds: Sequence[str]) -> None:
     """Export the number and age of pending effects. They are read from the table, which all instances share."""
-    found = {row.kind: row for row in await database.upkeep.poll(WAITING, ages=bool)}
+    found = {row.kind: row for row in await database.upkeep.poll(WAITING, ages=bool)}  # cache only an empty result
     for kind in kinds:
         metrics.EFFECTS_PENDING.labels(kind).set(found[kind].pending if kind in found else 0)
         metrics.EFFECTS_AGE.labels(kind).set((found[kind].age or 0) if kind in found else 0)

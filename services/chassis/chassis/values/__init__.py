@@ -1,4 +1,9 @@
-"""Normalization of user input, currencies and derived ids. Amounts are integers in their currency's minor unit."""
+"""Helpers for three kinds of value: text, money and ids.
+
+`plain`, `line`, `Code` and `typed` normalize user input, and `misfit` and `described` name an illegal character in it.
+`printable` sanitizes text from external systems. `amount` formats money, which is an integer in its currency's minor
+unit, and `digits` returns a currency's number of decimals. `derived_id` computes a deterministic id.
+"""
 
 from chassis.values.currencies import MINOR_UNIT, MINOR_UNITS, Currency, amount, digits
 from chassis.values.foreign import printable
