@@ -59,9 +59,9 @@ COMMANDS = {
     "recover": _recover,
     "export": recovery.export,  # `export` and `receive` copy a recovered cluster from one node to another
     "receive": recovery.receive,
-    "succeed": recovery.succeed,  # replace this node's cluster with the recovered cluster at the next start
-    "retire": recovery.retire,  # move this node's cluster aside at the next start, and copy the primary's
-    "stay": recovery.stay,  # undo `succeed` or `retire`
+    "succeed": recovery.mark_as_successor,  # replace this node's cluster with the recovered cluster at the next start
+    "retire": recovery.mark_for_retirement,  # move this node's cluster aside at the next start, and copy the primary's
+    "stay": recovery.unmark,  # undo `succeed` or `retire`
 }
 
 

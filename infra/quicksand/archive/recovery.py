@@ -103,10 +103,10 @@ def receive() -> None:
     """Unpack another node's `export` from standard input, and make it this node's cluster at the next start."""
     with _staging_directory() as data_dir:
         subprocess.run(["tar", "-x", "-C", data_dir], check=True)  # noqa: S603, S607  the system's tar
-    succeed()
+    mark_as_successor()
 
 
-def succeed() -> None:
+def mark_as_successor() -> None:
     """Make this node the successor: at the next start, `restored` replaces its cluster, and it becomes the primary.
 
     Raises `ArchiveError` if `restored` is missing. `reserved` deletes it if the restore command disconnects.
@@ -117,15 +117,15 @@ def succeed() -> None:
         node.live().with_name("retire").touch()
 
 
-def retire() -> None:
+def mark_for_retirement() -> None:
     """Mark this node to move its cluster aside at the next start, and to copy the primary's."""
     for name in ("restored", "successor"):
         shutil.rmtree(node.live().with_name(name), ignore_errors=True)
     node.live().with_name("retire").touch()
 
 
-def stay() -> None:
-    """Undo `succeed` or `retire`, after a restore was abandoned.
+def unmark() -> None:
+    """Undo `mark_as_successor` or `mark_for_retirement`, after a restore was abandoned.
 
     A retiring node whose Postgres has already stopped keeps its marker file and will copy the primary, because the
     primary may have the restored cluster by now.

@@ -6,7 +6,7 @@ import sys
 from collections.abc import Iterable
 from typing import Any, ClassVar, NoReturn
 
-EXIT_USAGE = 2  # the exit status of a usage error, or of a command that cannot run
+EXIT_CANNOT_RUN = 2  # the exit status of a usage error, or of a command that cannot run
 OPTION = re.compile(r"(?<![\w-])--[a-z][a-z-]*")
 
 
@@ -34,7 +34,7 @@ class Parser(argparse.ArgumentParser):
 
     def error(self, message: str) -> NoReturn:
         print(f"{message}: see {self.prog} --help", file=sys.stderr)
-        raise UsageError(EXIT_USAGE)
+        raise UsageError(EXIT_CANNOT_RUN)
 
 
 def nearest(word: str, known: Iterable[str]) -> str:

@@ -8,7 +8,7 @@ from collections.abc import Iterator
 from contextlib import contextmanager, nullcontext
 
 from quicksand.base.checkout import RUNS
-from quicksand.base.parser import EXIT_USAGE
+from quicksand.base.parser import EXIT_CANNOT_RUN
 from quicksand.cli import program
 from quicksand.cli.watching import continue_as_child
 
@@ -32,7 +32,7 @@ def _load_test_context() -> Iterator[None]:
     try:
         yield
     except SystemExit as exit_error:
-        if exit_error.code != EXIT_USAGE:
+        if exit_error.code != EXIT_CANNOT_RUN:
             print("to read it: docker compose run --rm tools report > report.html", file=sys.stderr)
         raise
     finally:

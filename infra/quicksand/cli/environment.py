@@ -40,7 +40,7 @@ SCRIPT = f"""#!/bin/sh
 unset {" ".join(FOREIGN_VARIABLES)}
 exec "$(dirname "$0")/python" -P -m quicksand "$@"
 """
-INSTALL_LOCK = VENV / "lock"
+INSTALL_MUTEX = VENV / "lock"
 PATHS = "quicksand.pth"
 PROGRESS_SECONDS = 20.0
 SHOWN_LINES = 5
@@ -130,10 +130,10 @@ def make(libraries: str) -> bool:
     """Install the missing libraries, and return whether any were missing. Raises `StackError`."""
     try:
         if missing := not is_installed(libraries) and not _can_resolve_merge():
-            with _install_lock():
+            with _install_mutex():
                 if not is_installed(libraries):  # another process may have installed them meanwhile
                     _install(LOCKS.get(libraries, LOCKS["tools"]))
-        find_packages()
+        write_pth_and_script()
     except OSError as error:
         advice = f"call this as the owner of {CHECKOUT}" if isinstance(error, PermissionError) else "correct that"
         raise StackError(f"{VENV} cannot be made ({error}): {advice}") from None
@@ -176,7 +176,7 @@ def _pinned_simulators() -> Iterator[Path]:
             yield from (KIT / "services" / name, KIT / "services" / "simulator")
 
 
-def find_packages() -> None:
+def write_pth_and_script() -> None:
     """Write the `.pth` file that makes `quicksand` and the services importable, and the script `.venv/bin/quicksand`.
 
     The paths are relative, because Python reads the file in the locale's encoding, which may not be able to represent
@@ -327,7 +327,7 @@ def _create() -> None:
     """Create `.venv` with only pip. It links to the base Python, so it outlives the environment that runs this code."""
     import venv  # noqa: PLC0415  rarely needed
 
-    for leftover in set(VENV.iterdir()) - {INSTALL_LOCK}:  # left by a removed Python or an interrupted creation
+    for leftover in set(VENV.iterdir()) - {INSTALL_MUTEX}:  # left by a removed Python or an interrupted creation
         if leftover.is_dir() and not leftover.is_symlink():
             shutil.rmtree(leftover)
         else:
@@ -342,11 +342,11 @@ def _create() -> None:
 
 
 @contextmanager
-def _install_lock() -> Iterator[None]:
+def _install_mutex() -> Iterator[None]:
     """Hold an exclusive file lock, so that two processes do not install into the same directory."""
     VENV.mkdir(exist_ok=True)
     while True:
-        with try_lock(INSTALL_LOCK) as held:
+        with try_lock(INSTALL_MUTEX) as held:
             if held:
                 yield
                 return

@@ -8,7 +8,7 @@ from contextlib import contextmanager
 
 from quicksand.base.checkout import PYTHON
 from quicksand.base.errors import StackError
-from quicksand.base.parser import EXIT_USAGE, UsageError
+from quicksand.base.parser import EXIT_CANNOT_RUN, UsageError
 
 PROGRAM, CONTAINER = "quicksand", "docker compose run --rm tools"
 # What to type on the host for the commands that cannot run in the container.
@@ -16,7 +16,7 @@ BESIDE_CONTAINER = {"up": "docker compose up --wait", "status": "docker compose 
 BESIDE_CONTAINER["explore"] = "docker compose run --rm --build explore-sagas"
 WITH_DOCKER = f"hint: for `quicksand COMMAND`, type `{CONTAINER} COMMAND`, or `docker compose up --wait`, `ps`, `logs`"
 BY_MAKE = "QUICKSAND_MAKE"  # the Makefile sets this variable
-FAILED = (1, EXIT_USAGE)
+FAILED = (1, EXIT_CANNOT_RUN)
 
 
 def for_make() -> str:

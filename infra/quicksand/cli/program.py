@@ -11,7 +11,7 @@ from pathlib import Path
 from quicksand.base import output
 from quicksand.base.checkout import CHECKOUT, version
 from quicksand.base.errors import DeclarationError, StackError
-from quicksand.base.parser import EXIT_USAGE, Parser
+from quicksand.base.parser import EXIT_CANNOT_RUN, Parser
 from quicksand.cli import commands, environment, guard, hints
 from quicksand.cli.commands import COMMANDS, Command
 
@@ -29,7 +29,7 @@ def main(*, in_container: bool = False) -> None:
             _dispatch(sys.argv[1:] or ["help"], in_container=in_container)
     except StackError as error:
         print(error, file=sys.stderr)
-        sys.exit(EXIT_USAGE)
+        sys.exit(EXIT_CANNOT_RUN)
 
 
 def _dispatch(arguments: Sequence[str], *, in_container: bool) -> None:

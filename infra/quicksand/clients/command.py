@@ -10,10 +10,10 @@ import asyncpg
 
 from quicksand.base import output
 from quicksand.base.errors import StackError
-from quicksand.base.parser import EXIT_USAGE, Parser
+from quicksand.base.parser import EXIT_CANNOT_RUN, Parser
 from quicksand.topology.management import ManagementError
 
-__all__ = ["EXIT_USAGE", "Parser", "positive", "sentences"]
+__all__ = ["EXIT_CANNOT_RUN", "Parser", "positive", "sentences"]
 
 
 @contextmanager
@@ -42,7 +42,7 @@ def sentences() -> Iterator[None]:
         for number, handler in before.items():
             signal.signal(number, handler)
     print(message, file=sys.stderr)
-    sys.exit(EXIT_USAGE)
+    sys.exit(EXIT_CANNOT_RUN)
 
 
 def _hang_up(number: int, _: object) -> None:

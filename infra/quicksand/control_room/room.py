@@ -54,7 +54,7 @@ class Room:
     def __init__(self, places: Places) -> None:
         self.places = places
         self._extension = extension.load()
-        self._sentences = self._extension.sentences()  # words the page's headline about the stack's state
+        self._headlines = self._extension.sentences()  # words the page's headline about the stack's state
         self._system = system.describe()
         self.options = self._extension.options or NoOptions
         self.rules = dict(sorted({**RULES, **self._extension.rules}.items()))
@@ -325,7 +325,7 @@ class Room:
         return {
             "now": now,
             "system": self._system,
-            "sentence": self._sentences.say(snapshot, broken)._asdict(),  # the page's headline
+            "sentence": self._headlines.say(snapshot, broken)._asdict(),  # the page's headline
             "seen": asdict(snapshot),
             "visitors": {
                 "per_second": traffic.per_second,

@@ -16,7 +16,7 @@ from functools import partial
 from chassis import durations
 from quicksand.base.errors import StackError
 from quicksand.cli.hints import BESIDE_CONTAINER
-from quicksand.clients.command import EXIT_USAGE, Parser
+from quicksand.clients.command import EXIT_CANNOT_RUN, Parser
 from quicksand.explore import actions, report, workers
 from quicksand.explore.actions import Workload
 from quicksand.explore.player import Player
@@ -52,11 +52,11 @@ def main() -> None:
         search.shrunk = search.shrunk or search.found  # report a failure even if it has not been shrunk yet
     except StackError as error:
         _status("")
-        parser.exit(EXIT_USAGE, f"{error}\n")
+        parser.exit(EXIT_CANNOT_RUN, f"{error}\n")
     _status("")
     print(report.text(search, parser.prog))
     unfinished = search.interrupted or (search.strict and not search.is_conclusive)
-    sys.exit(1 if not search.ok else EXIT_USAGE if unfinished else 0)
+    sys.exit(1 if not search.ok else EXIT_CANNOT_RUN if unfinished else 0)
 
 
 def _postgres() -> AbstractContextManager[str]:

@@ -12,7 +12,7 @@ from pathlib import Path
 from quicksand.base.checkout import CHECKOUT, KIT
 from quicksand.base.errors import StackError
 from quicksand.base.services import DECLARATION, DECLARED, SERVICES, Service
-from quicksand.cli.environment import find_packages
+from quicksand.cli.environment import write_pth_and_script
 from quicksand.dev.git import git
 from quicksand.dev.scaffold import dependency, template
 from quicksand.dev.scaffold.answers import Answers
@@ -76,7 +76,7 @@ def add(name: str, write: Callable[[Trial], None], *, dry_run: bool, page: str =
             " service, too: commit them first"
         )
     apply(changes)
-    find_packages()
+    write_pth_and_script()
     test = "quicksand test" if IN_PROJECT else ".venv/bin/python -m pytest"
     _print(NEXT.format(test=f"{test} services/{name}", manual=template.MANUAL, page=page))
 
@@ -104,7 +104,7 @@ def remove(names: Sequence[str], *, dry_run: bool) -> None:
         _print("nothing was removed")
         return
     apply(changes)
-    find_packages()
+    write_pth_and_script()
     for name in names:
         _print(f"{name} is gone. In a running stack quicksand up stops it,", end=" ")
         _print(f"and quicksand retire-service {name} removes its queues")

@@ -12,7 +12,7 @@ from collections.abc import Callable
 
 from quicksand.base import login, own_servers
 from quicksand.base.checkout import PYTHON
-from quicksand.base.parser import EXIT_USAGE, Parser
+from quicksand.base.parser import EXIT_CANNOT_RUN, Parser
 from quicksand.base.services import SERVICES
 from quicksand.base.simulators import SIMULATORS
 from quicksand.runtimes import select
@@ -45,8 +45,8 @@ def main() -> int:
             print(f"# WARNING {warning}")
     except StackError as error:
         print(error, file=sys.stderr)
-        return EXIT_USAGE
-    return EXIT_USAGE if EXIT_USAGE in statuses else int(any(statuses))
+        return EXIT_CANNOT_RUN
+    return EXIT_CANNOT_RUN if EXIT_CANNOT_RUN in statuses else int(any(statuses))
 
 
 def _simulator_warnings(name: str) -> list[str]:

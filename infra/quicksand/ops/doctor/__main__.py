@@ -16,7 +16,7 @@ from quicksand.base.checkout import CHECKOUT, KIT
 from quicksand.base.errors import StackError
 from quicksand.base.project import PROJECT
 from quicksand.clients.addresses import Addresses
-from quicksand.clients.command import EXIT_USAGE, Parser, sentences
+from quicksand.clients.command import EXIT_CANNOT_RUN, Parser, sentences
 from quicksand.clients.prometheus import SCRAPE_SECONDS
 from quicksand.ops.doctor import drift
 from quicksand.ops.doctor.examination import ExaminedStack, Report, examine
@@ -60,10 +60,10 @@ def document(report: Report) -> dict[str, object]:
 def status(report: Report, *, monitored: bool) -> int:
     """Return the exit status. Missing metrics are an error only if the stack is `monitored` by a Prometheus."""
     if report.overdue is None:
-        return EXIT_USAGE
+        return EXIT_CANNOT_RUN
     if report.broken:
         return 1
-    return EXIT_USAGE if report.unmeasured and monitored else 0
+    return EXIT_CANNOT_RUN if report.unmeasured and monitored else 0
 
 
 async def _examine_with_retries(patient: ExaminedStack) -> Report:
