@@ -38,12 +38,12 @@ COMPLETE_SINCE = text("""
                          - (SELECT CAST(min(applied_at) AS date) FROM applied_migrations)) AS age
     WHERE to_regclass(:parent || to_char(current_date - age, '_YYYYMMDD')) IS NULL
 """)
-MIN_RETENTION_DAYS = {"outbox": OUTBOX_RETENTION_DAYS, "inbox": INBOX_RETENTION_DAYS}
+LEAST_DAYS = {"outbox": OUTBOX_RETENTION_DAYS, "inbox": INBOX_RETENTION_DAYS}
 
 
 async def complete_since(database: Database, table: str) -> datetime | None:
     """Return the time since which the outbox or inbox is complete, or `None` if retention has dropped nothing."""
-    [row] = await database.fetch(COMPLETE_SINCE, {"parent": table, "days": MIN_RETENTION_DAYS[table]})
+    [row] = await database.fetch(COMPLETE_SINCE, {"parent": table, "days": LEAST_DAYS[table]})
     since: datetime | None = row[0]
     return since
 
