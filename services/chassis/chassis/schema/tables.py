@@ -132,7 +132,7 @@ CREATE TABLE heartbeat (
 );
 INSERT INTO heartbeat (timeline) SELECT {TIMELINE};
 
--- The instances that run (chassis.messaging.partitions.ownership).
+-- The instances that run (chassis.messaging.leases).
 CREATE TABLE members (
     name text PRIMARY KEY,
     available boolean NOT NULL,
