@@ -41,6 +41,7 @@ READ_ALL = {
     "MAKE_DUE": "once, when a dependency has recovered",
     "RETRIES": "ranks the due timers, only after a step in which some have failed",
     "WAITING": "counts what is pending",
+    "PENDING_BY_STATE": "counts what is pending",
     "SAMPLE": "counts what is pending",
     "SAMPLE_DRAINED": "counts what is pending",
     "UNPAID": "reads what is pending, which load shedding limits; only with a quota",

@@ -1,4 +1,4 @@
-"""The HTTP API of the notification service: the status of the emails about one subject, such as an order."""
+"""The HTTP API of the notification service: the status of the emails about one subject, such as a purchase."""
 
 from typing import Annotated
 from uuid import UUID

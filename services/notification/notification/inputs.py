@@ -8,7 +8,7 @@ from notification.message import Mailbox
 
 
 class MailRequested(MailContent):
-    """Send an email about the event's aggregate, such as an order. A repeat of the same kind and `key` is ignored."""
+    """Send an email about the event's aggregate, such as a purchase. A repeat of the same kind and `key` is ignored."""
 
     # Errors are logged, and the inputs contain email addresses.
     model_config = ConfigDict(extra="forbid", hide_input_in_errors=True)

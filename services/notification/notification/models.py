@@ -1,4 +1,4 @@
-"""A notification is one email about an aggregate, such as an order. That aggregate's id is called the subject."""
+"""A notification is one email about an aggregate, such as a purchase. That aggregate's id is called the subject."""
 
 from typing import Literal
 from uuid import UUID, uuid5

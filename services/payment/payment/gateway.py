@@ -2,7 +2,7 @@
 
 Every call may be repeated, and two instances may make the same call at the same time. Even so, the customer must be
 charged at most once for a `key`, and each refund made at most once. `key` is the payment's subject: the id of what is
-paid for, such as an order. `id_` is the provider's id of the charge, once the payment has stored that id.
+paid for, such as a purchase. `id_` is the provider's id of the charge, once the payment has stored that id.
 """
 
 from abc import ABC, abstractmethod

@@ -1,6 +1,6 @@
 """The inputs of a payment's state machine: requests, and the outcomes of calls to the provider.
 
-`mapping.py` creates the requests from consumed events. A `subject` is the id of what is paid for, such as an order.
+`mapping.py` creates the requests from consumed events. A `subject` is the id of what is paid for, such as a purchase.
 `ParkError` dead-letters the event, for an operator.
 """
 

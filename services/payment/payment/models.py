@@ -1,6 +1,6 @@
 """A payment's state machine, and its partial refunds.
 
-A payment's id is its subject: the id of what is paid for, such as an order. So a subject is charged at most once.
+A payment's id is its subject: the id of what is paid for, such as a purchase. So a subject is charged at most once.
 """
 
 from datetime import datetime

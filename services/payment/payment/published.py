@@ -1,4 +1,4 @@
-"""The events that the payment service publishes. Their `subject` is the id of what is paid for, such as an order."""
+"""The events that the payment service publishes. Their `subject` is the id of what is paid for, such as a purchase."""
 
 from chassis.messaging import Event
 

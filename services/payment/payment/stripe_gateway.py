@@ -1,6 +1,6 @@
 """Payments at Stripe, through PaymentIntents and the official library. Copy this file for another provider.
 
-A subject (the parameter `key`) is the id of what is paid for, such as an order. Four rules make every call safe to
+A subject (the parameter `key`) is the id of what is paid for, such as a purchase. Four rules make every call safe to
 retry, and to run twice at the same time:
 
 1. An intent is created first, and confirmed only after the saga has committed its id. An intent whose id was lost takes

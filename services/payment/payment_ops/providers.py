@@ -1,6 +1,6 @@
 """One client for the ledgers of the simulated provider and of Stripe. A stack that has switched has payments at both.
 
-A subject is the id of what was paid for, such as an order. It is the `key` of a ledger entry.
+A subject is the id of what was paid for, such as a purchase. It is the `key` of a ledger entry.
 """
 
 from collections import defaultdict

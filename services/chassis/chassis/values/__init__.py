@@ -1,7 +1,7 @@
-"""Helpers for three kinds of value: text, money and ids.
+"""Helpers for three kinds of value: text, amounts and ids.
 
 `plain`, `line`, `Code` and `typed` normalize user input, and `misfit` and `described` name an illegal character in it.
-`printable` sanitizes text from external systems. `amount` formats money, which is an integer in its currency's minor
+`printable` sanitizes text from external systems. `amount` formats an integer in its currency's minor
 unit, and `digits` returns a currency's number of decimals. `derived_id` computes a deterministic id.
 """
 
