@@ -118,6 +118,8 @@ def _write(payload: BaseModel, *, plain: bool, **options: Any) -> str:
 
 def _restore(value: Any, data: Any, config: ConfigDict) -> Any:
     """Put the secrets and floats that Pydantic has replaced back into `data`, the parsed JSON of `value`."""
+    if _is_json(_own_values(value) if isinstance(value, BaseModel) else value):
+        return data  # the value contains no secret, and no float that Pydantic replaces
     if isinstance(value, SECRETS) and data in (str(value), "**********"):
         return _json_of(value.get_secret_value(), config)
     if isinstance(value, float) and data is None and not math.isfinite(value):
@@ -144,6 +146,10 @@ def _json_of(value: Any, config: ConfigDict) -> Any:
 
 def _fields(value: Any) -> Mapping[str, FieldInfo]:
     return getattr(type(value), "__pydantic_fields__", {})
+
+
+def _own_values(model: BaseModel) -> dict[str, Any]:
+    return vars(model) | (model.model_extra or {})
 
 
 def _members(value: Any) -> dict[str, Any] | None:
@@ -183,7 +189,9 @@ def _read_back(payload: BaseModel, text: str) -> Iterator[str]:
                 " its validators must also accept what it writes"
             ) from error
     else:
-        yield from _losses(payload, got, model.__name__, None)
+        sent = _own_values(payload)
+        if not (_is_json(sent) and sent == _own_values(got)):  # equal plain values need no comparison by field
+            yield from _losses(payload, got, model.__name__, None)
 
 
 def _losses(sent: Any, got: Any, path: str, annotation: Any) -> Iterator[str]:  # noqa: C901  a branch for each shape
