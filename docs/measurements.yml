@@ -66,17 +66,28 @@ Performance:
   One handler:
     - command: quicksand bench handlers
       hardware: two cores of a 2.0 GHz Intel Xeon
-      commit: "319b316"
+      commit: "374ca94"
       results: |
         One process drains a backlog of 3,000 messages. For each event it locks one of 1,000 wallets, debits it, sets its `updated_at`, and writes a
-        child row, an inbox row and an outbox row. All three consumers keep each partition in order, and acknowledge after a
-        replicated commit. Only the chassis also publishes its outbox and records metrics. The median of three rounds:
+        child row, an inbox row and an outbox row. All three consumers keep each partition in order, acknowledge after a
+        replicated commit, and publish their outbox. Only the chassis records metrics. The median of three rounds, on a busy host:
 
         | consumer | its transactions | events/s | relative to plain, with the range |
         |---|---|---:|---:|
-        | chassis, `Changes` only | up to 100 events each, with set-wise statements | 1,393 | 4.84 (4.67 to 5.25) |
-        | chassis, SQLAlchemy session | one for each event | 150 | 0.51 (0.51 to 0.54) |
-        | plain consumer: aio-pika and SQLAlchemy | one for each event; the four partitions run concurrently | 289 | 1 |
+        | chassis, `Changes` only | up to 100 events each, with set-wise statements | 772 | 5.58 (5.16 to 6.88) |
+        | chassis, SQLAlchemy session | one for each event | 76 | 0.57 (0.52 to 0.60) |
+        | plain consumer: aio-pika and SQLAlchemy | one for each event; the four partitions run concurrently | 133 | 1 |
+  Live verification:
+    - command: .venv/bin/pytest -s loadtest/tests/test_verify_under_load.py -k million
+      hardware: two cores of a 2.0 GHz Intel Xeon
+      commit: "f91e262"
+      results: |
+        `verify --live` on a window of 2,000 orders, on a busy host. The lowest of three runs:
+
+        | earlier orders | memory | CPU time of `verify` | CPU time of the servers | duration |
+        |---:|---:|---:|---:|---:|
+        | 10,000 | 77 MB | 3.5 s | 3.9 s | 9.3 s |
+        | 1,000,000 | 77 MB | 3.0 s | 3.0 s | 9.6 s |
   Sidecar:
     - command: infra/offline/compose .venv/bin/pytest -s tests/sidecar/test_benchmark.py
       hardware: two cores of a 2.0 GHz Intel Xeon
