@@ -83,7 +83,7 @@ def test_each_command_has_its_help_with_the_libraries_that_it_declares(libraries
 @pytest.mark.slow
 def test_the_control_room_and_all_that_it_starts_need_only_what_up_installs() -> None:
     source = "".join(file.read_text() for file in (CHECKOUT / "infra/quicksand/control_room").glob("*.py"))
-    started = set(re.findall(r'(?:document|running)\(\s*"(quicksand[\w.]+)"', source))
+    started = set(re.findall(r'(?:run_for_json|run_module)\(\s*"(quicksand[\w.]+)"', source))
     assert started >= {"quicksand.drill.controlled", "quicksand.verify"}
     code = f"{only('tools')}; import runpy; [runpy.run_module(name) for name in {['quicksand.control_room', *started]}]"
     done = run(PYTHON, "-c", code)
