@@ -11,6 +11,7 @@ from uuid import UUID, uuid4
 
 import pytest
 from aiohttp import web
+from structlog.testing import capture_logs
 
 from chassis.data import uuid7
 from chassis.effects import RetryableError
@@ -221,6 +222,26 @@ async def test_a_failed_search_neither_charges_nor_voids(order_with, party, prox
     assert proxy.posts("") == []
     async with party.gateway(proxy.url, search=False) as order.gateway:
         assert (await order.charge()).status == "captured"
+
+
+@pytest.mark.needs("idempotency")
+@pytest.mark.parametrize(
+    "message",
+    ["The search feature is temporarily unavailable in your region.", "search feature unavailable for merchant"],
+)
+async def test_an_account_without_search_needs_no_setting_and_gets_a_warning(order_with, party, proxy, message):
+    order, proxy.search = await order_with("pays"), lambda: error(400, message)
+    order.key = subject_of(13)
+
+    with capture_logs() as lines:
+        assert (await order.void()).status == "voided"
+        assert (await order.charge()).status == "captured"
+
+    assert [(line["log_level"], line["subject"]) for line in lines] == [("warning", str(order.key))] * 2
+    order.id, order.body["payment_token"] = None, await party.token("pays")
+    with pytest.raises(ConflictError, match="other parameters"):
+        await order.charge()
+    assert await order.moves() == (1, 0)
 
 
 @pytest.mark.needs("idempotency")

@@ -30,6 +30,7 @@ from stripe import PaymentIntent, Refund, RequestOptions
 from stripe.params import PaymentIntentConfirmParams, PaymentIntentCreateParams, RefundCreateParams
 
 from chassis.effects import RateLimitedError, RetryableError
+from chassis.telemetry import get_logger
 from chassis.values import amount, digits
 from chassis.webhooks import Delivery, Sender, SignatureError
 from payment.gateway import (
@@ -58,6 +59,8 @@ HOUR_SECONDS = 3600
 # A subject younger than this needs no search: it is half the life of an idempotency key.
 RECENT_SECONDS = 12 * HOUR_SECONDS
 NEW_SECONDS = 600  # a subject this young is voided without a search, and so even while Stripe is down
+# Stripe has no error code for an account without search, as in India: https://docs.stripe.com/search
+NO_SEARCH = re.compile(r"search feature .*unavailable (in your region|for merchant)")
 ENDED = ("succeeded", "canceled")
 FAILED = ("failed", "canceled")  # the statuses of a refund that has returned no money
 # These reasons are shown as a generic decline, so that fraudsters cannot learn which cards are flagged:
@@ -67,6 +70,10 @@ CONCEALED_DECLINES = ("fraudulent", "lost_card", "merchant_blacklist", "stolen_c
 STRIPE_DIGITS = {"ISK": 2, "UGX": 2, "MGA": 0}
 # These currencies are rejected: Stripe documents no unit for them, and assuming two decimals would charge wrongly.
 UNKNOWN_UNIT = ("CLF", "IQD", "LYD", "UYI", "UYW")
+
+
+class NoSearchError(Exception):
+    """The account has no search, or the setting has turned it off."""
 
 
 class StripeEvent(BaseModel):
@@ -138,7 +145,7 @@ class StripeGateway(Gateway):
 
     async def charge(self, key: UUID, body: dict[str, Any], id_: str | None = None) -> Charge:
         if id_ is None:
-            earlier = None if _is_younger(key, RECENT_SECONDS) else await self._search(key)
+            earlier = None if _is_younger(key, RECENT_SECONDS) else await self._earlier(key)
             return same_charge(_charge(earlier or await self._create(key, body), "created"), body)
         intent = await self._retrieve(id_)
         if intent.status != "requires_confirmation":
@@ -158,7 +165,7 @@ class StripeGateway(Gateway):
 
     async def void(self, key: UUID, id_: str | None = None) -> Charge:
         if id_ is None:  # no intent was confirmed, unless a restore has lost its id
-            if _is_younger(key, NEW_SECONDS) or not (earlier := await self._search(key)):
+            if _is_younger(key, NEW_SECONDS) or not (earlier := await self._earlier(key)):
                 return Charge(status="voided")
             id_ = earlier.id
         intent = await self._cancel(await self._retrieve(id_))
@@ -236,22 +243,35 @@ class StripeGateway(Gateway):
             while (intent := await _post_once(attempt, create)) is None:
                 # Derive the next key, so that the same key is used again after a database restore.
                 attempt = str(uuid5(key, attempt))
-        except ConflictError:  # the key was used with other parameters, such as another card
-            if not self._settings.search:
-                raise
-            if (intent := await self._search(key)) is None:
+        except ConflictError as conflict:  # the key was used with other parameters, such as another card
+            try:
+                intent = await self._search(key)
+            except NoSearchError:
+                raise conflict from None
+            if intent is None:
                 raise RetryableError("the subject's earlier intent is not searchable yet", alive=True) from None
         return intent
 
-    async def _search(self, key: UUID) -> PaymentIntent | None:
-        """Search for the subject's most advanced intent. Raises `ConflictError` if the account has no search."""
-        if not self._settings.search:
+    async def _earlier(self, key: UUID) -> PaymentIntent | None:
+        """Find an intent whose id a restore has lost. Without search, warn that one may exist, and return `None`."""
+        try:
+            return await self._search(key)
+        except NoSearchError:
+            risk = "an earlier charge cannot be ruled out without Stripe's search: after a restore, run reconcile"
+            get_logger().warning(risk, subject=str(key))
             return None
+
+    async def _search(self, key: UUID) -> PaymentIntent | None:
+        """Search for the subject's most advanced intent. Raises `NoSearchError`, or `ConflictError` if rejected."""
+        if not self._settings.search:
+            raise NoSearchError
         query = f'metadata["{SUBJECT}"]:"{key}"'
         try:
             with _translated():
                 found = await self._client.v1.payment_intents.search_async({"query": query, "limit": PAGE})
         except RejectedError as error:
+            if NO_SEARCH.search(str(error)):
+                raise NoSearchError from None
             advice = "if the account has no search, set QS_STRIPE_SEARCH=false; then replay"
             raise ConflictError(f"the search for an earlier charge has failed ({error}): {advice}") from None
         # Any other status is in flight, and ranks 2.
