@@ -55,7 +55,7 @@ class Joined:
                 process.kill()
 
 
-def _free_port() -> int:
+def free_port() -> int:
     with socket.create_server(("127.0.0.1", 0)) as listener:
         return listener.getsockname()[1]
 
@@ -82,10 +82,18 @@ def _patch(file: Path, diff: str) -> None:
 
 
 @contextmanager
-def joining(directory: Path, runtime: str, server: Server, url_query: str = "") -> Iterator[Joined]:
-    """Follow the tutorial. The application and the stack run until the block ends."""
-    name, port = f"{os.environ.get('TEST_STACK', 'tests')}-library", _free_port()
-    project = made(directory / name, empty=True)
+def joining(
+    directory: Path,
+    runtime: str,
+    server: Server,
+    url_query: str = "",
+    *,
+    project: Path | None = None,
+    tutorial: str = TUTORIAL,
+) -> Iterator[Joined]:
+    """Follow the tutorial, by default in an empty project. The application and the stack run until the block ends."""
+    name, port = f"{os.environ.get('TEST_STACK', 'tests')}-library", free_port()
+    project = project or made(directory / name, empty=True)
     variables = {
         "PATH": f"{project}/.venv/bin:{server.programs}:{os.environ['PATH']}",
         "PYTHONDONTWRITEBYTECODE": "",
@@ -105,7 +113,7 @@ def joining(directory: Path, runtime: str, server: Server, url_query: str = "") 
         if runtime == "compose":
             stack.callback(images.remove_built, name)
         stack.callback(joined.shell, "quicksand down --volumes")
-        for file, language, content in BLOCK.findall(TUTORIAL):
+        for file, language, content in BLOCK.findall(tutorial):
             if language == "sh":
                 joined.printed = joined.shell(content)
             elif language == "python":
@@ -124,7 +132,7 @@ def joined(request, tmp_path_factory) -> Iterator[Joined]:
         have_images()
         addresses += f",{psutil.net_if_addrs()['docker0'][0].address}"
     with (
-        running(_free_port(), addresses) as server,
+        running(free_port(), addresses) as server,
         joining(tmp_path_factory.mktemp("sidecar"), request.param, server) as joined,
     ):
         yield joined

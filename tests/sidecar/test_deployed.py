@@ -17,7 +17,7 @@ from quicksand.runtimes.docker import images
 from quicksand.runtimes.kubernetes import lab
 from quicksand.runtimes.kubernetes.lab.layout import HOST_ADDRESS, POD_NETWORK
 from quicksand.runtimes.native import postgres
-from sidecar.conftest import BLOCK, TUTORIAL, Joined, _free_port, _install
+from sidecar.conftest import BLOCK, TUTORIAL, Joined, _install, free_port
 from sidecar.server import running
 
 pytestmark = [pytest.mark.long, pytest.mark.timeout(3600)]
@@ -51,7 +51,7 @@ def deployed(directory, runtime, address, variables):
     name, authority = f"{os.environ.get('TEST_STACK', 'tests')}-{runtime}", Authority(directory)
     project = made(directory / name, empty=True)
     with ExitStack() as stack:
-        server = stack.enter_context(running(_free_port(), f"127.0.0.1,{address}"))
+        server = stack.enter_context(running(free_port(), f"127.0.0.1,{address}"))
         server.require_tls(authority.issue(host_name="host.docker.internal"), POD_NETWORK)
         variables |= {
             "PATH": f"{project}/.venv/bin:{postgres.binaries()}:{os.environ['PATH']}",

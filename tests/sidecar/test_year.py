@@ -17,7 +17,7 @@ from quicksand.base.checkout import CHECKOUT
 from quicksand.base.ports import free_base
 from quicksand.base.waiting import until
 from quicksand.runtimes.native import postgres
-from sidecar.conftest import _free_port, joining
+from sidecar.conftest import free_port, joining
 from sidecar.server import running
 from sidecar.test_joined import ECHO, HOLDS, example, wait_for
 
@@ -54,7 +54,7 @@ def joined(tmp_path_factory):
     cache = {"XDG_CACHE_HOME": "/var/cache"} if postgres.user() else {}  # the server's user cannot enter root's home
     prefix = run(CHECKOUT, "infra/offline/conda", "postgresql=17.10", variables=cache).split()[-1]
     authority = Authority(directory)
-    with running(_free_port(), "127.0.0.1", Path(prefix, "bin")) as server:
+    with running(free_port(), "127.0.0.1", Path(prefix, "bin")) as server:
         server.require_tls(authority.issue())
         assert server.sql("SHOW server_version").startswith("17.")
         with joining(directory, "native", server, f"?sslmode=verify-full&sslrootcert={authority.file}") as joined:

@@ -1,4 +1,4 @@
-"""A project with copies of 1.3.0 works after the upgrade, is told what they lack, and can take the corrections."""
+"""A project with copies of 1.3.0 keeps its data in the upgrade, is told what they lack, and can take corrections."""
 
 import re
 import subprocess
@@ -10,22 +10,38 @@ from installed.conftest import UV, with_pip
 from outside.checkout import run
 from quicksand.base.checkout import CHECKOUT
 from quicksand.base.ports import free_base
+from sidecar.conftest import free_port, joining
+from sidecar.server import running
 from templates.conftest import BLOCK, CORRECTIONS, PAGE, project, shell
 
 pytestmark = [pytest.mark.long, pytest.mark.timeout(3600)]
 
 RELEASE = "9fb675e074c1dbfefd34a94d0c2aeb88e9f76fc9"
+HOLDS = "every invariant holds"
+USERS_FILES = ("services/*/*", "tests", "loadtest/scenarios", "conftest.py", "quicksand.toml", ":!*requirements.txt")
+TABLES = {"bookings": "bookings", "billing": "payments", "mail": "notifications", "approvals": "approvals"}
+BORROW = 'curl --fail --data book=Emma "$APP_URL/borrow"'
+BOOK = """curl --fail "localhost:$BASE_PORT/bookings" -H "Authorization: Bearer $(quicksand token ann)" \\
+    -H 'Idempotency-Key: in-flight' -H 'Content-Type: application/json' -d '{"slot": "in-flight"}'"""
 
 
 @pytest.fixture(scope="module")
-def old(user, installed, tmp_path_factory):
-    """Types today's `quicksand ..` in a project that has followed that release's page."""
+def released(user, tmp_path_factory):
+    """Types that release's `quicksand ..`."""
     source = tmp_path_factory.mktemp("release")
     run(CHECKOUT, "sh", "-c", 'git archive "$1" | tar -x -C "$2"', "-", RELEASE, str(source))
     subprocess.run([*UV, "build", "--wheel"], cwd=source, check=True)
-    released = with_pip(user, next(source.glob("dist/*.whl")), source / "environment")
-    page = (source / "docs" / "how-to" / "templates.md").read_text()
-    return replace(installed, directory=project(released, "inn", page).directory)
+    return with_pip(user, next(source.glob("dist/*.whl")), source / "environment")
+
+
+def released_page(path):
+    return run(CHECKOUT, "git", "show", f"{RELEASE}:docs/{path}")
+
+
+@pytest.fixture(scope="module")
+def old(released, installed):
+    """Types today's `quicksand ..` in a project that has followed that release's page."""
+    return replace(installed, directory=project(released, "inn", released_page("how-to/templates.md")).directory)
 
 
 @pytest.fixture(scope="module")
@@ -48,7 +64,7 @@ def test_it_passes_its_tests_and_its_demo(old):
     assert re.search(r"\b\d+ passed", old.types("test"))
     operator = old.having(*old.program, RUNTIME="native", BASE_PORT=str(free_base()))
     try:
-        assert "every invariant holds" in operator.types("demo")
+        assert HOLDS in operator.types("demo")
     finally:
         operator.types("down", "--volumes")
 
@@ -72,3 +88,37 @@ def test_the_corrections_are_taken_as_the_page_says(old):
     assert "services/billing is a copy" not in upgraded
     assert "services/mail is a copy" in upgraded
     old.types("test", "services/billing/tests/test_billing_mapping.py", "tests/test_system.py")
+
+
+def test_a_running_stack_with_a_sidecar_and_both_copies_upgrades_without_an_edit(released, installed, tmp_path):
+    directory = project(released, "lodge", released_page("how-to/templates.md")).directory
+    today, tutorial = replace(installed, directory=directory), released_page("tutorials/existing-application.md")
+
+    def rows():
+        select = "quicksand admin primary -d {} -Atc 'SELECT id, status, version FROM {}'"
+        return {table: set(joined.shell(select.format(name, table)).split()) for name, table in TABLES.items()}
+
+    with (
+        running(free_port(), "127.0.0.1") as server,
+        joining(tmp_path, "native", server, project=directory, tutorial=tutorial) as joined,
+    ):
+        shell(today).types("git add --all && git commit --message Sidecar")
+        assert "1.3.0" in joined.shell("quicksand --version")
+        assert HOLDS in joined.shell("quicksand demo")
+        finished = rows()
+        assert all(finished.values())
+        joined.shell(f"for name in billing mail library; do quicksand stop $name; done; {BOOK}; {BORROW}")
+
+        today.types("upgrade")
+        joined.shell(f"{BORROW}; quicksand up; {BORROW}")
+
+        assert "1.3.0" not in joined.shell("quicksand --version")
+        assert today.having("git").types("status", "--porcelain", "--", *USERS_FILES) == ""
+        assert HOLDS in joined.shell("quicksand verify --wait 120")
+        upgraded = rows()
+        assert all(finished[table] <= upgraded[table] for table in finished)
+        added = {table: [row.split("|")[1] for row in upgraded[table] - finished[table]] for table in finished}
+        assert (added["bookings"], added["payments"], added["notifications"]) == (["confirmed"], ["captured"], ["sent"])
+        assert server.sql("SELECT status, count(*) FROM loans_loan GROUP BY 1") == "approved|4"
+        joined.shell('quicksand sidecar-sql library | psql -v ON_ERROR_STOP=1 "$ADMIN_URL"; pg_dump "$DATABASE_URL"')
+        assert HOLDS in joined.shell("quicksand demo")
