@@ -24,10 +24,15 @@ from quicksand.load.series import Alert
 from quicksand.load.statistics import percentile
 from quicksand.load.tables import tables
 from quicksand.load.verdict import EXIT, judge
-from quicksand.observe.plot import ceiling
+from quicksand.observe.plot import Plot, ceiling
 from quicksand.observe.slos import OBJECTIVES, REQUEST_LATENCY, Objective
 
 STEADY = [placed(n / 10) for n in range(100)]
+
+
+def test_a_line_stays_inside_its_plot():
+    plot = Plot(left=0, top=10, width=20, height=100, start=0, end=2, high=2)
+    assert 'd="M0.0,110.0 10.0,60.0 20.0,10.0"' in plot.line([(0, -3), (1, 1), (2, 5)], "c0")
 
 
 def test_percentiles_are_values_that_were_measured() -> None:

@@ -160,7 +160,8 @@ rows:
     - title: Last etcd contact
       normal: A second or two. Without etcd, the primary continues while it reaches its standby, and no failover is possible.
       unit: s
-      queries: max by (name) (timestamp(patroni_dcs_last_seen) - patroni_dcs_last_seen)
+      # A sample has the time at which its scrape began, so a slow scrape can report a later contact.
+      queries: clamp_min(max by (name) (timestamp(patroni_dcs_last_seen) - patroni_dcs_last_seen), 0)
       colours: *nodes
       steps: {~: good, 10: bad}
       needs: Patroni

@@ -33,7 +33,9 @@ class Plot:
         return self.left + self.width * min(1.0, max(0.0, share))
 
     def y(self, value: float) -> float:
-        return self.top + self.height * (self.high - value) / (self.high - self.low)
+        """Return the y coordinate of a value. A value outside the range is clamped to the edge."""
+        share = (self.high - value) / (self.high - self.low)
+        return self.top + self.height * min(1.0, max(0.0, share))
 
     def line(self, points: Iterable[Point], colour: str) -> str:
         path, pen = "", "M"
