@@ -123,10 +123,10 @@ def test_an_invalid_payload_blocks_its_subject_until_it_is_dropped(joined):
 
 
 def test_a_row_that_the_application_has_locked_delays_only_its_reply(joined):
-    joined.server.sql("INSERT INTO loans_loan VALUES (1000, 'Emma', 'approved')")
-    with open_transaction(joined, "UPDATE loans_loan SET status = 'requested' WHERE id = 1000 RETURNING id"):
+    joined.server.sql("INSERT INTO loans_loan VALUES (1000, 'Emma', 'requested')")
+    with open_transaction(joined, "SELECT id FROM loans_loan WHERE id = 1000 FOR UPDATE"):
         joined.server.sql(f"{EMIT.format(1000, '1::text')}; {BORROW}")
-        all_are_approved(joined)
+        wait_for(joined, "array_agg(id::integer) = '{1000}' FROM loans_loan WHERE status <> 'approved'")
         wait_for(joined, "count(*) = 1 FROM library_sidecar.parked")
     all_are_approved(joined)
 
