@@ -42,7 +42,7 @@ async def saga(databases, subject):
 async def play_starter(system):
     """Its own demo, unchanged."""
     user = SimpleNamespace(post=system.user("demo").post, until=lambda *_, **__: system.advance(seconds=2))
-    demo = SimpleNamespace(user=lambda: user, show=lambda _: system.settle(), stack=system, frozen=system.paused)
+    demo = SimpleNamespace(user=lambda: user, show=lambda *_, **__: system.settle(), stack=system, frozen=system.paused)
     await PROJECT.module("demo").play(demo)
 
 
