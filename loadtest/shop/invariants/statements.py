@@ -89,7 +89,8 @@ RULES: Mapping[str, Rules] = {
         {"notification.failed.v1": ("reason",)},
         requested={"mail": "true"},
         applied={"mail": f"status IN ('sent', 'failed') OR {RESENT}"},
-        same="outbox.data ->> 'kind' = state.kind",
+        # An event of an earlier release has no key.
+        same="outbox.data ->> 'kind' = state.kind AND coalesce(outbox.data ->> 'key', '') = state.key",
         outdated=f"(sequence < version OR status = 'waiting') AND {RESENT}",
     ),
 }
