@@ -8,6 +8,7 @@ from quicksand.base.checkout import CHECKOUT
 
 PAGE = CHECKOUT / "docs" / "how-to" / "services.md"
 BLOCK = re.compile(r"^```(python|diff)\n# ([\w/.]+)(, a new file)?\n(.*?)^```", re.MULTILINE | re.DOTALL)
+SIDECAR_SECTION = re.compile(r"^## In a sidecar\n.*?(?=^## )", re.MULTILINE | re.DOTALL)
 
 
 @dataclass(frozen=True)
@@ -35,8 +36,8 @@ class Example:
 
 
 def of_page(source: Path = PAGE) -> list[Example]:
-    """All of them, in the page's order."""
-    page = source.read_text()
+    """All of them, in the page's order, except those for a sidecar, which is in another project."""
+    page = SIDECAR_SECTION.sub("", source.read_text())
     found = [Example(file, text, bool(new), kind == "diff") for kind, file, new, text in BLOCK.findall(page)]
     assert len(found) == page.count("```python") + page.count("```diff"), "a block does not name its file"
     return found

@@ -9,6 +9,7 @@ from pkgutil import resolve_name
 
 import pytest
 
+from outside import examples
 from quicksand.base import compose_files
 from quicksand.base.checkout import CHECKOUT
 from quicksand.base.ports import Ports
@@ -235,3 +236,8 @@ def test_quoted_code_is_in_the_file_that_the_block_names(page: Path) -> None:
     for name, quoted in QUOTED.findall(page.read_text()):
         if not name.startswith(ELSEWHERE):
             assert quoted in (CHECKOUT / name).read_text(), f"{name} has no longer:\n{quoted}"
+
+
+@pytest.mark.parametrize("name", ["services", "personal-data", "tenants", "timers", "webhooks"])
+def test_the_long_suites_can_read_the_examples_of_a_guide(name):
+    assert examples.of_page(CHECKOUT / "docs" / "how-to" / f"{name}.md")
