@@ -36,6 +36,7 @@ from quicksand.runtimes import compose
 from quicksand.runtimes.native import Stack
 from quicksand.runtimes.native.supervisor import Supervisor
 from quicksand.stack import StackError
+from quicksand.verify.checks import run as verify
 
 RECORDED = {"queue:messages_ready:partition"}
 PART = re.compile(r"_(bucket|sum|count)$")  # of a histogram
@@ -247,6 +248,32 @@ def test_a_drill_on_a_stack_names_what_was_not_seen(
         assert f"{NAME}: {sentence}" in said, said
         assert sentence.partition(":")[0] in report
     assert faults(stack) == {}
+
+
+@pytest.mark.long
+def test_a_drill_waits_for_a_standby_that_restarts_when_verify_begins(stack, drill, tmp_path, monkeypatch):
+    """A killed primary first returns as a standby, and then Patroni stops it again to rewind it."""
+    declare(tmp_path, monkeypatch, fault={"simulator": "provider", "faults": {"latency_ms": 1}})
+    monkeypatch.setattr(results, "SYMPTOM_SECONDS", 1.0)
+
+    async def without_standby(*arguments, **options):
+        monkeypatch.setattr("quicksand.verify.checks.run", verify)
+        [standby] = resolve_targets(stack, ["standby"])
+        stack.stop(standby)
+        try:
+            return await verify(*arguments, **options)
+        finally:
+            stack.start(standby)
+
+    monkeypatch.setattr("quicksand.verify.checks.run", without_standby)
+
+    _, said = drill("run", NAME, "--stack", stack.name, "--rate", "5", "--id", NAME)
+
+    verified = json.loads((RUNS / NAME / "results.json").read_text())["verify"]
+    shutil.rmtree(RUNS / NAME)
+    assert "cannot read database" in said
+    assert verified is not None, said
+    assert [row["ok"] for row in verified["invariants"] if row["name"] == "replica"] == [True]
 
 
 def test_a_fault_that_cannot_begin_is_refused_in_a_sentence(

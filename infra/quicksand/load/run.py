@@ -37,6 +37,8 @@ LOCUSTFILE = Path(__file__).with_name("locustfile.py")
 SAMPLE_SECONDS = 10.0
 DRAIN_SECONDS = 60.0  # the wait for the backlog ends at the next multiple of this above the profile's backlog limit
 ELECTION_SECONDS = 60  # the timeout for a new Postgres primary after an interrupted experiment
+REJOIN_SECONDS = 60.0  # after a fault, the timeout for the servers that `verify` reads, such as the former primary
+RETRY_SECONDS = 5.0
 FINISHING = "interrupted: waiting for the backlog and verify, then writing the report; Ctrl-\\ ends at once"
 LONG_HISTORY = "this stack has a long history, so verify may take minutes: --verify-window leaves that out"
 SPARE_FILES = 512  # file descriptors in addition to one per virtual user
@@ -84,7 +86,7 @@ async def run(target: Target, options: RunOptions, act: Act | None = None, panel
     _write(directory, "manifest.json", manifest(plan, target.stack, None if options.rate else capacity))
     interrupted = asyncio.Event()
     load = _generate(plan, target, act, interrupted)
-    measuring = asyncio.create_task(_measure(target, plan, load, before, panels, with_idle=act is None))
+    measuring = asyncio.create_task(_measure(target, plan, load, before, panels, has_experiment=act is not None))
     try:
         return await asyncio.shield(measuring)
     except asyncio.CancelledError:
@@ -101,7 +103,7 @@ async def _measure(
     before: Sample,
     panels: Sequence[Panel],
     *,
-    with_idle: bool,
+    has_experiment: bool,
 ) -> Verdict:
     """Sample the stack during the load, and evaluate the run."""
     directory = plan.directory
@@ -124,20 +126,27 @@ async def _measure(
     found = results.figures(directory)
     found |= {"backlog_seconds": backlog, "started": started, "events": events, "event_bytes": content}
     found["system"] = resources.consumption([before, *samples, after])
-    if with_idle and backlog is not None and not plan.interrupted:
+    if not has_experiment and backlog is not None and not plan.interrupted:
         found["system"]["idle_cores"] = await resources.idle_cores(target.stack)
     found["beside"] = [vars(check) for check in checks]
     seconds = found["seconds"] + (backlog or 0)
     lines = await asyncio.to_thread(_save_series, target, directory, started, seconds, panels)
     found["faults"] = sorted(lines[series.FAULTS])
     found["alerts"] = await asyncio.to_thread(series.fired, target.prometheus, started, time.time())
-    return await conclude(target, directory, found)
+    retry_seconds = REJOIN_SECONDS if has_experiment or found["faults"] else 0.0
+    return await conclude(target, directory, found, retry_seconds)
 
 
-async def conclude(target: Target, directory: Path, found: dict[str, Any]) -> Verdict:
-    """Verify the client history against the system's current state, judge the run, and write the results."""
-    plan = Plan.read(directory / "plan.json")
-    verified = await _verify(target, directory, plan)
+async def conclude(target: Target, directory: Path, found: dict[str, Any], retry_seconds: float = 0.0) -> Verdict:
+    """Verify the client history against the system's current state, judge the run, and write the results.
+
+    If `verify` reaches no result, it is retried for `retry_seconds`. A result is final, whether it passes or fails.
+    """
+    plan, deadline = Plan.read(directory / "plan.json"), time.monotonic() + retry_seconds
+    # Clients recover before the servers do. A former primary even accepts connections before it stops to be rewound.
+    while (verified := await _verify(target, directory, plan)) is None and time.monotonic() < deadline:
+        print(f"trying verify again in {RETRY_SECONDS:.0f} s", file=sys.stderr)
+        await asyncio.sleep(RETRY_SECONDS)
     found = found | {"interrupted": plan.interrupted}
     verdict = judge(plan.profile.gates, found, verified)
     results.write(directory, found | {"verify": verified, "verdict": verdict.document})
