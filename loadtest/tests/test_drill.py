@@ -357,7 +357,7 @@ def test_an_interrupted_drill_undoes_its_fault(
     interrupting.join()
 
     shutil.rmtree(RUNS / NAME)
-    assert (status, "injected the fault" in said, "has ended" in said) == (2, True, False), said
+    assert (status, "injecting the fault" in said, "has ended" in said) == (2, True, False), said
     assert faults(stack) == {}
 
 
