@@ -5,21 +5,21 @@
 Performance:
   Maximum throughput:
     - command: quicksand bench --rounds 3 --orders 3600
-      hardware: two cores of a 2.0 GHz Intel Xeon
-      commit: "7dc93a3"
+      hardware: two cores of a 2.45 GHz AMD EPYC
+      commit: "a6e9d0e"
       results: |
         A closed loop of 64 concurrent orders, from the first POST to the last email. Medians of the rounds, with the range:
 
         | | orders/s | Quicksand relative to it, per round |
         |---|---:|---:|
-        | Quicksand | 158 (130–179) | |
-        | [minimal saga](../minimal/README.md) | 34 (34–42) | 3.8 (3.8–5.2) |
-        | [baseline](../concepts/alternatives.md#dual-write), with a dual write | 54 (47–65) | 2.4 (2.4–3.8) |
-        | the same SQL alone | 238 (237–244) | 0.65 (0.55–0.76) |
+        | Quicksand | 335 (314–339) | |
+        | [minimal saga](../minimal/README.md) | 90 (81–91) | 3.8 (3.7–3.9) |
+        | [baseline](../concepts/alternatives.md#dual-write), with a dual write | 114 (114–128) | 2.8 (2.6–3.0) |
+        | the same SQL alone | 531 (494–605) | 0.63 (0.56–0.63) |
   Latency:
     - command: quicksand bench --rounds 3 --orders 3600 --chart docs/latency.svg
-      hardware: two cores of a 2.0 GHz Intel Xeon
-      commit: "7dc93a3"
+      hardware: two cores of a 2.45 GHz AMD EPYC
+      commit: "a6e9d0e"
       results: |
         ![Latency against throughput, for the POST and for the whole saga](../latency.svg)
 
@@ -28,41 +28,44 @@ Performance:
 
         | orders/s | | orders | POST p50 | POST p99 | POST to email p50 | POST to email p99 |
         |---:|---|---:|---:|---:|---:|---:|
-        | 2 | Quicksand | 120 | 14 (13–14) | 23 (23–47) | 71 (64–72) | 116 (89–144) |
-        | | minimal saga | 120 | 14 (13–15) | 22 (19–23) | 63 (60–66) | 87 (85–95) |
-        | | baseline | 120 | 14 (13–14) | 22 (19–25) | 43 (40–43) | 60 (57–60) |
-        | 20 | Quicksand | 900 | 46 (41–51) | 160 (131–180) | 142 (124–149) | 272 (240–399) |
-        | | minimal saga | 900 | 23 (19–26) | 70 (46–88) | 122 (99–144) | 301 (246–388) |
-        | | baseline | 900 | 17 (15–18) | 55 (53–59) | 53 (46–55) | 144 (137–153) |
-        | 50 | Quicksand | 900 | 88 (83–92) | 267 (190–277) | 230 (213–235) | 494 (413–610) |
-        | | baseline, in two rounds | 600 | 42 (35–50) | 242 (143–341) | 126 (100–152) | 696 (479–912) |
-        | 100 | Quicksand | 1,200 | 101 (95–210) | 210 (210–433) | 282 (270–899) | 505 (471–1,285) |
+        | 2 | Quicksand | 120 | 8 (7–8) | 26 (17–100) | 37 (33–38) | 81 (58–141) |
+        | | minimal saga | 120 | 7 (7–8) | 11 (9–13) | 33 (33–35) | 73 (41–77) |
+        | | baseline | 120 | 8 (8–9) | 11 (11–13) | 25 (24–25) | 30 (27–33) |
+        | 20 | Quicksand | 900 | 7 (7–7) | 36 (20–38) | 40 (37–40) | 76 (70–79) |
+        | | minimal saga | 900 | 7 (7–8) | 18 (15–21) | 40 (37–41) | 81 (80–91) |
+        | | baseline | 900 | 8 (8–9) | 14 (14–17) | 25 (24–28) | 38 (37–45) |
+        | 50 | Quicksand | 900 | 24 (18–28) | 71 (61–76) | 68 (64–76) | 130 (128–147) |
+        | | minimal saga | 900 | 12 (11–12) | 37 (34–48) | 67 (65–70) | 227 (177–238) |
+        | | baseline | 900 | 8 (7–10) | 26 (18–27) | 25 (24–33) | 63 (56–70) |
+        | 100 | Quicksand | 1,200 | 40 (37–40) | 92 (87–116) | 107 (103–108) | 214 (197–257) |
+        | | baseline | 1,200 | 20 (12–25) | 94 (40–107) | 62 (41–89) | 240 (142–289) |
+        | 200 | Quicksand | 2,400 | 58 (57–60) | 128 (125–149) | 178 (178–187) | 345 (317–354) |
     - command: quicksand bench --no-edge --rounds 3 --orders 1800 --rates 20
-      hardware: two cores of a 2.0 GHz Intel Xeon
-      commit: "7dc93a3"
+      hardware: two cores of a 2.45 GHz AMD EPYC
+      commit: "a6e9d0e"
       results: |
         Without the edge, at 20 orders/s:
 
         | | POST to email p50 | POST to email p99 |
         |---|---:|---:|
-        | Quicksand | 155 (130–167) | 297 (264–359) |
-        | minimal saga | 122 (119–213) | 571 (381–665) |
+        | Quicksand | 48 (43–50) | 91 (85–104) |
+        | minimal saga | 42 (36–43) | 81 (66–86) |
   CPU time per order:
     - command: quicksand bench --rounds 3 --orders 3600
-      hardware: two cores of a 2.0 GHz Intel Xeon
-      commit: "7dc93a3"
+      hardware: two cores of a 2.45 GHz AMD EPYC
+      commit: "a6e9d0e"
       results: |
         Milliseconds at saturation, with full batches and no browsing:
 
         | | Quicksand | minimal saga | baseline |
         |---|---:|---:|---:|
-        | order service | 3.2 | 14.8 | 10.3 |
-        | payment service | 1.7 | 8.6 | 5.1 |
-        | notification service | 2.0 | 7.8 | 4.7 |
-        | Postgres, both nodes | 2.7 | 7.5 | 5.5 |
-        | RabbitMQ | 0.5 | 3.6 | 2.7 |
-        | provider, mail server, edge, generator, the rest | 2.2 | 5.5 | 4.4 |
-        | all | 12.3 | 47.7 | 32.7 |
+        | order service | 1.4 | 6.0 | 4.6 |
+        | payment service | 0.8 | 3.7 | 2.3 |
+        | notification service | 0.9 | 3.2 | 2.0 |
+        | Postgres, both nodes | 1.0 | 3.2 | 3.1 |
+        | RabbitMQ | 0.2 | 1.4 | 1.0 |
+        | provider, mail server, edge, generator, the rest | 1.1 | 2.4 | 2.0 |
+        | all | 5.4 | 19.8 | 15.0 |
   One handler:
     - command: quicksand bench handlers
       hardware: two cores of a 2.0 GHz Intel Xeon
@@ -102,6 +105,29 @@ Performance:
         | from the commit to the subscriber, median and p95 | 68 ms, 115 ms |
         | publishing a backlog of 10,000 events; of 100,000 | 3.4 s; 35.1 s |
 
+Recovery:
+  Failover:
+    - command: quicksand drill primary-switched primary-killed primary-lost primary-frozen --rate 10
+      hardware: two cores of a 2.45 GHz AMD EPYC
+      commit: "a6e9d0e"
+      results: |
+        The longest gap between accepted orders, as the median of three runs with the range. No accepted order was lost.
+        A restart needs CPU, so it takes longer on a busy host, as in the [drills](#drills).
+
+        | the Postgres primary | seconds |
+        |---|---:|
+        | switches over | 1.0 (0.7–1.0) |
+        | is killed, and Patroni restarts it | 2.4 (2.0–2.6) |
+        | is lost with its node | 20.7 (20.7–23.3) |
+        | hangs | 24.2 (24.1–24.3) |
+  Backup and restore:
+    - command: RESTORE_GB=10 .venv/bin/pytest -s tests/restore/test_size.py
+      hardware: two cores of a 2.45 GHz AMD EPYC
+      commit: "a6e9d0e"
+      results: |
+        With 10 GB of data, a full backup takes 43 s and 2.5 GB. A restore in place stops the services
+        for 91 s. Both nodes and the backups are on one disk, and there is little WAL to replay.
+
 Resources:
   Memory:
     - command: docker stats --no-stream
@@ -121,10 +147,10 @@ Resources:
         | | | **sum** | **1,503** |
   Startup time:
     - command: quicksand up --runtime native
-      hardware: two cores of a 2.0 GHz Intel Xeon
-      commit: "7dc93a3"
+      hardware: two cores of a 2.45 GHz AMD EPYC
+      commit: "a6e9d0e"
       results: |
-        With all packages installed, the first start takes 45 s, and a later one 34 s.
+        With all packages installed, the first start takes 19 s, and a later one 15 s.
     - command: docker compose up --wait
       hardware: two cores of a 2.0 GHz Intel Xeon
       commit: "bb6dd1c"
@@ -134,19 +160,19 @@ Resources:
 Alternatives:
   Dual write:
     - command: quicksand contrast
-      hardware: two cores of a 2.0 GHz Intel Xeon
-      commit: "7dc93a3"
+      hardware: two cores of a 2.45 GHz AMD EPYC
+      commit: "a6e9d0e"
       results: |
         1,600 orders, while order, payment and the broker are killed:
 
         | | Quicksand | [minimal saga](../minimal/README.md) | dual write |
         |---|---:|---:|---:|
-        | orders accepted | 1,593 | 1,496 | 1,523 |
-        | neither confirmed nor cancelled | 0 | 0 | 549 |
-        | paid, but not confirmed | 0 | 0 | 46 |
-        | charged twice | 0 | 0 | 17 |
+        | orders accepted | 1,593 | 1,593 | 1,556 |
+        | neither confirmed nor cancelled | 0 | 0 | 454 |
+        | paid, but not confirmed | 0 | 0 | 45 |
+        | charged twice | 0 | 0 | 2 |
         | units oversold | 0 | 0 | 0 |
-        | finished without an email | 0 | 0 | 0 |
+        | finished without an email | 0 | 0 | 2 |
         | duplicate emails | 0 | 0 | 1 |
 
 Tools:
