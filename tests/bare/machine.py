@@ -76,7 +76,7 @@ class Machine:
         sources = _run(INFRA / "offline" / "debian", "sources", release).splitlines()
         options = [f"--aptopt={line}" for line in NETWORK_OF_APT.findall(_run("apt-config", "dump"))]
         options += ["--variant=apt", f"--include={','.join(PREREQUISITES)}"]
-        options += [] if self._account == ROOT else ["--include=sudo"]
+        options += [] if self._account == ROOT else ["--include=sudo,passwd"]  # Debian 13 lacks useradd otherwise
         _run(*self._enter, "mmdebstrap", *options, release, root, *sources)
         for source, target in (("/etc/hosts", "/etc/hosts"), (_certificates(), CERTIFICATES)):
             _run(*self._enter, "install", "--mode=0644", source, f"{root}{target}")
