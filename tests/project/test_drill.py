@@ -56,9 +56,9 @@ def test_a_custom_kind_of_fault_is_injected_and_undone(hotel, extended):
     lines = quicksand(hotel, "fault", "redis-full", "--seconds", "0.1").splitlines()
     assert [line.partition(":")[0] for line in lines] == [
         "read-only is on",
-        "fault in",
+        "injected the fault",
         "read-only is off",
-        "fault out",
+        "the fault has ended",
     ]
 
 
