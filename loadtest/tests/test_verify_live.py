@@ -11,12 +11,13 @@ from test_verify_command import verify
 from test_verify_damage import DAMAGES
 from verify_world import World, charged_again, red
 
+from outside.waiting import eventually
 from quicksand.base.errors import StackError
 from quicksand.clients.primary import primary
 from quicksand.metrics import gateway, verdict
 from quicksand.ops.doctor import overdue, unfinished
 from quicksand.ops.doctor.project import Declared
-from quicksand.verify import carryover, checks, live, own, window
+from quicksand.verify import carryover, checks, live, own, sagas, window
 from quicksand.verify.report import Report
 from shop.demo.stories import Stage
 from shop.history import client_record
@@ -50,6 +51,13 @@ async def check(world: World, *, since: datetime | None = None, **options: objec
     """By default, from the world's first order on."""
     began = datetime.fromtimestamp((world.paid.int >> 80) / 1000 - 1, UTC)
     return await live.run(world.addresses, since=since or began, **options)
+
+
+async def wait_until_quiescent(world: World, stage: Stage, order: UUID) -> None:
+    """A relay flags an event as published some time after its subscribers have it. Until then the saga is in flight."""
+    await stage.chains.complete(order)
+    async with primary(world.addresses) as node:
+        await eventually(lambda: sagas.unfinished(node), lambda subjects: order not in subjects)
 
 
 def violated(world: World) -> set[int]:
@@ -126,7 +134,7 @@ async def test_a_saga_that_moves_after_the_snapshot_is_no_violation(world, stage
         readings.extend(batch.subjects)
         if batch.subjects and batch.is_reread == (reading == "second"):
             await stage.shop.cancel(order)
-            await stage.chains.complete(order)
+            await wait_until_quiescent(world, stage, order)
         read = await facts(self, batch)
         if not batch.is_reread and reading == "second":
             read.ledger.clear()
