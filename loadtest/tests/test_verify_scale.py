@@ -12,9 +12,10 @@ from shop.bench.run import own_stack
 
 # Pages and slices that a thousand orders fill.
 SMALL = """
+from payment_ops import providers
 from shop.reconcile import witnesses
 from shop.invariants import facts, outside
-outside.PAGE = facts.SLICE = facts.ROWS_AT_A_TIME = witnesses.SLICE_ROWS = 250
+outside.PAGE = providers.PAGE = facts.SLICE = facts.ROWS_AT_A_TIME = witnesses.SLICE_ROWS = 250
 """
 GROWTH_MEGABYTES = 12  # SQLite's caches; to hold 9,000 orders takes `verify` 70
 UNHANDLED = "DELETE FROM inbox WHERE subject = (SELECT subject FROM inbox ORDER BY 1 DESC LIMIT 1) RETURNING subject"
