@@ -14,6 +14,7 @@ from aiohttp import ClientSession
 
 from faults.byhand import ByHand
 from faults.load import Load
+from outside.meters import Meters
 from outside.recording import RecordingShop
 from outside.release import Release
 from outside.shop import Shop
@@ -135,6 +136,11 @@ async def test_the_last_release_serves_while_its_databases_are_migrated(
 
     try:
         await asyncio.gather(*(instance.start() for instance in instances))
+        # The dump has an old unpublished event. Order sheds load until it is published, and the outbox sampled again.
+        unpublished = partial(own_stack.sql, "SELECT id FROM outbox WHERE published_at IS NULL", "orders")
+        await eventually(lambda: asyncio.to_thread(unpublished), lambda ids: not ids)
+        backlog = partial(Meters(own_stack, session).total, "order", "outbox_backlog_age_seconds")
+        await eventually(backlog, lambda seconds: seconds == 0)
         await shop.stock_up(100_000, sku="migrating")
         async with load.closed_loop(8), asyncio.TaskGroup() as group:
             group.create_task(load.run(100_000, 20, {"tok_ok": 1}))
