@@ -141,6 +141,6 @@ def test_removing_the_whole_shop_names_a_file_that_needs_it_and_recommends_init(
     said = run(
         clone, ".venv/bin/python", "-m", "quicksand", "remove-service", "order", "payment", "notification", status=1
     )
-    assert "\nloadtest/drills/" in said
+    assert "\nloadtest/shop/faults cannot be imported" in said
     assert "quicksand init" in said
     assert changed(clone) == before
