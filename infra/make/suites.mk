@@ -78,7 +78,7 @@ test-faults-all: dev  # test-faults at full length
 
 .PHONY: test-upgrade-last
 test-upgrade-last: dev  # test-upgrade for the last release, without running two versions side by side; programs of earlier releases
-	@$(PY) -m pytest -m upgrade -k "9fb675e or programs" tests/released/test_released_programs.py tests/released/test_released_services.py tests/released/test_upgraded_project.py
+	@$(PY) -m pytest -m upgrade -k "0273350 or programs" tests/released/test_released_programs.py tests/released/test_released_services.py tests/released/test_upgraded_project.py
 
 .PHONY: test-upgrade
 test-upgrade: dev  # each release: its services beside today's while orders flow; a user's project on it, upgraded with its data and backups
