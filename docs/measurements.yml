@@ -82,7 +82,7 @@ Performance:
         | chassis, SQLAlchemy session | one for each event | 76 | 0.57 (0.52 to 0.60) |
         | plain consumer: aio-pika and SQLAlchemy | one for each event; the four partitions run concurrently | 133 | 1 |
   Live verification:
-    - command: .venv/bin/pytest -s loadtest/tests/test_verify_under_load.py -k million
+    - command: .venv/bin/pytest -s tests/tools/verify/test_under_load.py -k million
       hardware: two cores of a 2.0 GHz Intel Xeon
       commit: "f91e262"
       results: |
@@ -93,7 +93,7 @@ Performance:
         | 10,000 | 77 MB | 3.5 s | 3.9 s | 9.3 s |
         | 1,000,000 | 77 MB | 3.0 s | 3.0 s | 9.6 s |
   Sidecar:
-    - command: infra/offline/compose .venv/bin/pytest -s tests/sidecar/test_benchmark.py
+    - command: infra/offline/compose .venv/bin/pytest -s tests/projects/sidecar/test_benchmark.py
       hardware: two cores of a 2.0 GHz Intel Xeon
       commit: "80e3837"
       results: |
@@ -121,7 +121,7 @@ Recovery:
         | is lost with its node | 20.7 (20.7–23.3) |
         | hangs | 24.2 (24.1–24.3) |
   Backup and restore:
-    - command: RESTORE_GB=10 .venv/bin/pytest -s tests/restore/test_size.py
+    - command: RESTORE_GB=10 .venv/bin/pytest -s tests/failures/restore/test_size.py
       hardware: two cores of a 2.45 GHz AMD EPYC
       commit: "a6e9d0e"
       results: |
@@ -177,7 +177,7 @@ Alternatives:
 
 Tools:
   Explore:
-    - command: pytest -s tests/explore
+    - command: pytest -s tests/projects/explore
       hardware: two cores of a 2.0 GHz Intel Xeon
       commit: "b9d5f0f"
       results: |

@@ -6,14 +6,13 @@ from pathlib import Path
 import aiohttp
 import pytest
 
-from faults.load import EDGE_SECONDS
 from outside.books import Books, open_books
 from outside.bus import Bus
 from outside.mailbox import Mailbox
 from outside.meters import Meters
 from outside.provider import Provider
 from outside.release import Release
-from outside.shop import Shop, fresh
+from outside.shop import EDGE_SECONDS, Shop, fresh
 from quicksand.clients.tokens import Tokens
 from quicksand.dev.compatibility.release import RELEASES
 from quicksand.runtimes.native import Stack

@@ -16,7 +16,7 @@ jobs:
       matrix:
         part:
           # generated: suites, by `make generate`
-          - compatibility test-grafana test-conda test-chart
+          - compatibility test-grafana test-chart
           - lint
           - types
           - test

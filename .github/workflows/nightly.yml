@@ -17,7 +17,6 @@ jobs:
         part:
           # generated: suites, by `make generate`
           - coverage
-          - test-conda-all
           - test-newest
           - test-scale
           - test-any-restore

@@ -1,4 +1,4 @@
-# Prometheus rules. Each alert has a runbook of its name in docs/runbooks, and its trials in grafana/tests/trials.yml.
+# Prometheus rules. Each alert has a runbook of its name in docs/runbooks, and its trials in tests/tools/observe/trials.yml.
 # The long window is for a service with few emails.
 - alert: EmailsFailing
   expr: >-

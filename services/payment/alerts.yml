@@ -1,4 +1,4 @@
-# Prometheus rules. Each alert has a runbook of its name in docs/runbooks, and its trials in grafana/tests/trials.yml.
+# Prometheus rules. Each alert has a runbook of its name in docs/runbooks, and its trials in tests/tools/observe/trials.yml.
 - alert: SettlementDiffers
   expr: max(settlement_differences) > 0
   labels: {severity: ticket}

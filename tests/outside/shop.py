@@ -12,6 +12,7 @@ from shop.client import Client, Items
 
 Document = dict[str, Any]
 
+EDGE_SECONDS = 45.0  # by then the edge has responded, even after its two retries
 TOKEN = history.TOKEN
 NO_TOKEN = {TOKEN: None}  # as the headers of a request: read without one, as who has written nothing
 

@@ -13,7 +13,7 @@ pytestmark = pytest.mark.long
 
 LINUX, MAC = "aarch64-manylinux_2_36", "aarch64-apple-darwin"  # Debian 12's glibc; macOS 13
 IMAGES_PYTHON = re.findall(r"python:(\d+\.\d+)", env_file.read(CHECKOUT / ".env")["IMAGE_PYTHON"])[0]
-OWN_PYTHON = {"tests/gateways/seahaven/requirements.txt": "3.14"}
+OWN_PYTHON = {"tests/shop/gateways/seahaven/requirements.txt": "3.14"}
 PLACES = ("", "infra/**/", "loadtest/", "services/*/", "tests/**/")
 LOCKS = sorted(str(file.relative_to(CHECKOUT)) for at in PLACES for file in CHECKOUT.glob(f"{at}requirements*.txt"))
 WITHOUT_WHEELS = ("localstripe", "python-etcd", "ydiff")  # on every platform; they are pure Python

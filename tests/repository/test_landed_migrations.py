@@ -14,7 +14,7 @@ from chassis.schema import chassis_migrations, create_sidecar_tables
 from chassis.schema.migrations import _scripts
 from quicksand.base.services import SERVICES
 
-LANDED = Path(__file__).parents[1] / "released" / "migrations.sha256"
+LANDED = Path(__file__).parents[1] / "upgrades/released/migrations.sha256"
 MIGRATIONS = {
     f"{service} {script.revision}": script
     for service in SERVICES

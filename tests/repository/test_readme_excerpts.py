@@ -9,7 +9,7 @@ from quicksand.base.checkout import CHECKOUT
 README = (CHECKOUT / "README.md").read_text()
 SOURCES = {
     "python": "infra/templates/starter/services/booking/booking/*.py",
-    "text": "docs/tutorials/explore.md",  # tests/explore/test_usage.py compares it with the output of `explore`
+    "text": "docs/tutorials/explore.md",  # tests/projects/explore/test_usage.py compares it with the output
 }
 
 

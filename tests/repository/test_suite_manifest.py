@@ -10,13 +10,6 @@ from quicksand.dev.repository import manifest
 MANIFEST = manifest.load()
 
 
-def test_each_folder_that_pytest_skips_is_in_a_suite_of_the_tier_all(pytestconfig: pytest.Config) -> None:
-    named = {word for name in MANIFEST.tier("all") for word in MANIFEST.suites[name].command.split()}
-    steps = (step for name in MANIFEST.tier("all") for lane in MANIFEST.suites[name].lanes for step in lane)
-    named |= {word for step in steps for word in step.split()}
-    assert {folder for folder in pytestconfig.getini("norecursedirs") if "/" in folder} - named == set()
-
-
 def test_the_core_and_the_tools_have_all_test_paths(pytestconfig: pytest.Config) -> None:
     words = [word for name in ("test", "test-tools") for step in MANIFEST.suites[name].shared for word in step.split()]
     ignored = {word.removeprefix("--ignore=") for word in words if word.startswith("--ignore=")}

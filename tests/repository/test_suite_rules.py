@@ -28,8 +28,8 @@ def test_long(request): assert request.node.get_closest_marker("timeout").args =
 @pytest.fixture
 def run(tmp_path):
     shutil.copy(CHECKOUT / "pyproject.toml", tmp_path)
-    (tmp_path / "tests" / "swarm").mkdir(parents=True)
-    (tmp_path / "tests" / "swarm" / "test_own_suite.py").write_text("def test_swarm(): pass\n")
+    (tmp_path / "tests/runtimes/swarm").mkdir(parents=True)
+    (tmp_path / "tests/runtimes/swarm" / "test_own_suite.py").write_text("def test_swarm(): pass\n")
     (tmp_path / "tests" / "test_core.py").write_text("def test_core(): pass\n")
 
     def run(text, *words, **variables):
@@ -54,7 +54,7 @@ def test_plain_pytest_runs_the_core_and_a_named_path_runs_whole(run):
     plain = run(MARKED).stdout
     assert "timeout: 300.0s" in plain
     assert "1 passed, 2 deselected" in plain
-    assert " 3 passed in " in run(MARKED, "tests/test_more.py", "tests/swarm").stdout
+    assert " 3 passed in " in run(MARKED, "tests/test_more.py", "tests/runtimes/swarm").stdout
 
 
 def test_a_test_that_hangs_in_the_event_loop_fails_alone(run):

@@ -2,10 +2,13 @@
 
 import subprocess
 
+import pytest
+
 from outside.conda import program
 from quicksand.base.checkout import CHECKOUT
 
 
+@pytest.mark.slow
 def test_the_workflows_pass_actionlint():
     workflows = sorted(CHECKOUT.glob(".github/workflows/*.yml"))
     assert workflows

@@ -35,7 +35,7 @@ GROUPS = {"requirements.txt": ("--no-default-groups",), "requirements-dev.txt": 
 # pip's arguments. They install only into this environment, whatever a pip.conf or PIP_USER says.
 INSTALL = "install --quiet --disable-pip-version-check --no-input --no-deps --require-hashes --no-user --target="
 FOREIGN_VARIABLES = ("PYTHONHOME", "PYTHONPATH", "PYTHONINSPECT")  # may be meant for another Python, so they are unset
-TEST_HELPERS = ("tests", "services/chassis/tests", "loadtest/tests")
+TEST_GROUPS = re.compile(r"^pythonpath = \[(.*)\]", re.MULTILINE)  # in pyproject.toml, which a merge may have broken
 SCRIPT = f"""#!/bin/sh
 unset {" ".join(FOREIGN_VARIABLES)}
 exec "$(dirname "$0")/python" -P -m quicksand "$@"
@@ -175,7 +175,13 @@ def source_directories() -> list[str]:
     """Return the directories of the repository's own packages, relative to the checkout."""
     services = {CHASSIS, *(file.parent for file in CHECKOUT.glob("services/*/pyproject.toml")), *_pinned_simulators()}
     ours = [path.relative_to(CHECKOUT).as_posix() for path in (*sorted(services), PACKAGE.parent)]
-    return [*ours, "loadtest", *(TEST_HELPERS if KIT == CHECKOUT else ["tests"])]
+    return [*ours, "loadtest", "tests", *(_test_helpers() if KIT == CHECKOUT else [])]
+
+
+def _test_helpers() -> list[str]:
+    """Return the directories from which Quicksand's own tests, and the programs that they start, import helpers."""
+    groups = "".join(TEST_GROUPS.findall(workspace.content(CHECKOUT / "pyproject.toml")))
+    return [*re.findall(r'"([^"]+)"', groups), "services/chassis/tests"]
 
 
 def _pinned_simulators() -> Iterator[Path]:

@@ -1,5 +1,5 @@
 # The template of a service. `quicksand new-service` answers these questions.
-# Files ending in .jinja are filled in, the others are copied. tests/scaffold/test_new_service.py compares it with the real services.
+# Files ending in .jinja are filled in, the others are copied. tests/projects/scaffold/test_new_service.py compares it with the real services.
 _min_copier_version: "9.0"
 _envops: {keep_trailing_newline: true, trim_blocks: true, lstrip_blocks: true}
 

@@ -1,4 +1,4 @@
-"""Which indexes the SQL of migrations leaves. tests/operations/test_indexes.py compares them with a database."""
+"""Which indexes the SQL of migrations leaves. tests/shop/operations/test_indexes.py compares them with a database."""
 
 import pytest
 

@@ -1,4 +1,4 @@
-"""Tokens of an OpenID Connect provider, which is a real HTTP server here. tests/login has a certified one."""
+"""Tokens of an OpenID Connect provider, which is a real HTTP server here. tests/shop/login has a certified one."""
 
 import asyncio
 import gzip

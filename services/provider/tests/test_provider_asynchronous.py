@@ -20,7 +20,7 @@ from provider.testing import RunningProvider
 from simulator.testing import free_port
 
 SECRET = "a secret for tests"
-RELEASED = sorted(Path(__file__).parents[3].glob("tests/released/*/ledger.sql"))
+RELEASED = sorted(Path(__file__).parents[3].glob("tests/upgrades/released/*/ledger.sql"))
 
 
 @dataclass(frozen=True)

@@ -11,9 +11,9 @@ from pathlib import Path
 
 import aiohttp
 
+from browser.chromium import chromium
+from browser.room import SENTENCE, Room
 from campaign.recording import CUSTOMERS, FILE, Observations
-from front.chromium import chromium
-from front.room import SENTENCE, Room
 from outside.waiting import eventually
 from quicksand.base.checkout import PYTHON
 from quicksand.clients.prometheus import RATE_SECONDS, SCRAPE_SECONDS, Prometheus, Window

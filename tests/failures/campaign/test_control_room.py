@@ -2,7 +2,7 @@
 
 import re
 
-from front.room import MOST_SERVER_MB
+from browser.room import MOST_SERVER_MB
 from quicksand.clients.prometheus import SCRAPE_SECONDS
 
 GENERAL = re.compile(r"Everything works|\d+ alerts? |Catching up|Orders are slow")

@@ -17,11 +17,10 @@ from uuid import UUID
 import aiohttp
 
 from outside.recording import RecordingShop
-from outside.shop import fresh
+from outside.shop import EDGE_SECONDS, fresh
 from quicksand.clients.history import Status
 
 TIMEOUT_SECONDS = 15.0  # the edge gives an instance ten
-EDGE_SECONDS = 45.0  # by then the edge has responded, even after its two retries
 PATIENCE_SECONDS = 120.0  # a customer asks again for this long: a lost primary takes a slow machine most of a minute
 PAUSE_SECONDS, LONGEST_PAUSE_SECONDS = 0.3, 2.0
 TOKENS = {"tok_ok": 86, "tok_declined": 6, "tok_down_once": 6, "tok_slow": 2}

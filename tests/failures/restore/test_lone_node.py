@@ -1,4 +1,4 @@
-"""Recovery and S3 on a Postgres node without a stack. The quicker ones are in infra/postgres/tests/test_archive.py."""
+"""Recovery and S3 on a Postgres node without a stack. The quicker ones are in tests/tools/archive/test_archive.py."""
 
 import json
 import shutil

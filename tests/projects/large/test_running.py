@@ -7,9 +7,9 @@ from pathlib import Path
 import aiohttp
 import pytest
 
-from front.chromium import Page
-from front.conftest import Keep, keep, page  # noqa: F401  fixtures
-from front.test_map import CLASHES, SIZES
+from browser.chromium import Page
+from browser.conftest import Keep, keep, page  # noqa: F401  fixtures
+from browser.test_map import CLASHES, SIZES
 from large.growth import NAMES, grow
 from outside.checkout import python
 from outside.project import made, quicksand

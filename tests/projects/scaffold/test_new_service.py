@@ -173,7 +173,7 @@ def test_it_passes_the_checks_of_all_code(copy: Path) -> None:
     python(copy, "-m", "ruff", "check", ".")
     python(copy, "-m", "ruff", "format", "--check", ".")
     python(copy, "-m", "mypy", "--cache-dir", str(CHECKOUT / ".mypy_cache"), "services/shipping")
-    rules = ("tests/repository/test_structure.py", "grafana/tests/test_generated.py", "infra/rabbitmq/tests")
+    rules = ("tests/repository/test_structure.py", "tests/tools/observe/test_generated.py", "tests/tools/topology")
     python(copy, "-m", "pytest", "-q", "-m", "not servers", *rules)
 
 

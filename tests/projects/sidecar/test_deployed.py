@@ -8,7 +8,7 @@ import psutil
 import pytest
 import yaml
 
-from containers.live.conftest import have_images
+from compose.live.conftest import have_images
 from outside.certificates import Authority
 from outside.project import made
 from quicksand.base.ports import free_base

@@ -10,9 +10,9 @@ from uuid import uuid4
 import pytest
 
 from outside.project import made, quicksand, running
-from project.conftest import NAME
-from project.test_stack import request, variables
-from project.test_verify import sql
+from starter.conftest import NAME
+from starter.test_stack import request, variables
+from starter.test_verify import sql
 
 pytestmark = [pytest.mark.servers, pytest.mark.long]
 

@@ -4,8 +4,8 @@ import pytest
 
 from outside.checkout import run
 from outside.project import made, quicksand, running
-from project.conftest import NAME
-from project.test_load import PROFILE
+from starter.conftest import NAME
+from starter.test_load import PROFILE
 
 pytestmark = [pytest.mark.long, pytest.mark.timeout(900)]
 

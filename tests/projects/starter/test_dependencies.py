@@ -15,10 +15,10 @@ import pytest
 
 from outside.checkout import python, run
 from outside.project import made, quicksand
-from project.test_init import GIT, changed, later
 from quicksand.base.checkout import CHECKOUT, PYTHON
 from quicksand.dev.project import requirements
 from released import project as released
+from starter.test_init import GIT, changed, later
 
 UV = str(PYTHON.with_name("uv"))
 TESTED = (CHECKOUT / requirements.DEV).read_text()

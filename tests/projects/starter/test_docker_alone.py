@@ -10,15 +10,15 @@ from pathlib import Path
 
 import pytest
 
-from containers.live.conftest import have_images
+from compose.live.conftest import have_images
 from installed.conftest import User
 from outside.privileges import require_root
 from outside.project import made
-from project.conftest import NAME
 from quicksand.base.checkout import CHECKOUT
 from quicksand.base.ports import free_base
 from quicksand.runtimes.docker import images, ports
 from quicksand.runtimes.docker.building import SYSTEM_BUNDLE
+from starter.conftest import NAME
 
 pytestmark = pytest.mark.long
 

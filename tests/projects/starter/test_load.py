@@ -6,7 +6,7 @@ import pytest
 
 from outside.checkout import python
 from outside.project import made, quicksand, running
-from project.conftest import NAME
+from starter.conftest import NAME
 
 PROBE = """
 import asyncio, sys

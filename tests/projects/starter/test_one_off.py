@@ -5,10 +5,10 @@ import re
 import pytest
 
 from outside.project import made, quicksand, running
-from project.conftest import NAME
-from project.test_verify import sql
 from quicksand.base.checkout import KIT
 from quicksand.base.waiting import until
+from starter.conftest import NAME
+from starter.test_verify import sql
 
 pytestmark = [pytest.mark.long, pytest.mark.servers]
 

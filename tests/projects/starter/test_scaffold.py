@@ -4,7 +4,7 @@ import pytest
 
 from outside.checkout import python
 from outside.project import made, quicksand
-from project.conftest import NAME
+from starter.conftest import NAME
 
 pytestmark = pytest.mark.long
 

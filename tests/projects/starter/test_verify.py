@@ -11,8 +11,8 @@ from uuid import uuid4
 import pytest
 
 from outside.project import quicksand
-from project.test_stack import request, variables
 from quicksand.base.waiting import until
+from starter.test_stack import request, variables
 
 pytestmark = pytest.mark.servers
 

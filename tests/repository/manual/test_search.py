@@ -9,7 +9,7 @@ from threading import Thread
 import pytest
 import yaml
 
-from front.chromium import chromium
+from browser.chromium import chromium
 from outside.checkout import run
 from quicksand.base.checkout import CHECKOUT
 

@@ -11,9 +11,9 @@ from pathlib import Path
 import pytest
 from packaging.utils import canonicalize_name
 
-from bare.machine import PREREQUISITES, ROOT, USER, Account, Machine, bare_machine
-from front.chromium import chromium
-from front.room import Room
+from browser.chromium import chromium
+from browser.room import Room
+from fresh_debian.machine import PREREQUISITES, ROOT, USER, Account, Machine, bare_machine
 from quicksand.base.ports import Ports
 
 RELEASES = {"Debian 12": "bookworm", "Debian 13": "trixie"}

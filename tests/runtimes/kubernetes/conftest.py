@@ -7,12 +7,11 @@ from pathlib import Path
 import aiohttp
 import pytest
 
-from containers.live.conftest import have_images, say
+from compose.live.conftest import have_images, say
 from faults import capacity
-from faults.load import EDGE_SECONDS
 from outside.recording import RecordingShop
 from outside.rotated import use_copy_of_secrets
-from outside.shop import Shop
+from outside.shop import EDGE_SECONDS, Shop
 from quicksand.base.ports import free_base
 from quicksand.clients.tokens import Tokens
 from quicksand.runtimes.kubernetes import lab, target

@@ -4,8 +4,8 @@ import asyncio
 
 import pytest
 
-from front.chromium import chromium
-from front.room import Room
+from browser.chromium import chromium
+from browser.room import Room
 from oncall.typed import run
 from outside.autoscale import autoscale
 from outside.waiting import eventually

@@ -19,7 +19,7 @@ from quicksand.base.ports import HOST
 from quicksand.clients.tokens import Tokens
 from quicksand.runtimes.docker import containers
 
-SERVERS = f"docker compose --env-file .env -p {NAME}-servers -f tests/managed/servers.compose.yml"
+SERVERS = f"docker compose --env-file .env -p {NAME}-servers -f tests/runtimes/managed/servers.compose.yml"
 # What the guide's example leaves to its section on TLS.
 MORE_SETTINGS = """\
 QS_BROKER_CA_FILE=/certificates/ca.pem

@@ -41,7 +41,9 @@ class ThirdParties:
             "issuer/realms/main/keys.json": json.dumps(keys.jwks(self._key)),
             "s3.json": json.dumps({"identities": [{"name": "shop", "credentials": credentials, "actions": ["Admin"]}]}),
             "outside.py": Path(__file__).with_name("stand_ins.py").read_text(),
-            "pay.py": (CHECKOUT / "tests/gateways/serve_localstripe.py").read_text().replace('"127.0.0.1"', "None"),
+            "pay.py": (CHECKOUT / "tests/shop/gateways/serve_localstripe.py")
+            .read_text()
+            .replace('"127.0.0.1"', "None"),
             "post.py": POST,
         }.items():
             host.save(place / name, text)

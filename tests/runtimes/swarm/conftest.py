@@ -13,11 +13,11 @@ from typing import Any
 import aiohttp
 import pytest
 
-from containers.live.conftest import have_images, say
-from faults.load import EDGE_SECONDS
+from compose.live.conftest import have_images, say
 from outside.http import Answer
 from outside.recording import RecordingShop
 from outside.rotated import use_copy_of_secrets
+from outside.shop import EDGE_SECONDS
 from quicksand.clients.tokens import Tokens
 from quicksand.runtimes.swarm import Stack, lab
 from quicksand.runtimes.swarm.machine import CGROUPS, HOME

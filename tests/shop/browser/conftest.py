@@ -7,8 +7,8 @@ from urllib.parse import urlsplit
 
 import pytest
 
-from front.chromium import Page, chromium
-from front.room import Room
+from browser.chromium import Page, chromium
+from browser.room import Room
 from quicksand.dev.stacks import lock_stack
 from quicksand.runtimes.native import Stack, free_base
 

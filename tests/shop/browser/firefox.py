@@ -13,7 +13,7 @@ from typing import Any, Self
 
 import aiohttp
 
-from front.chromium import LONGEST_MESSAGE, Page
+from browser.chromium import LONGEST_MESSAGE, Page
 from outside.waiting import eventually
 
 # Under remote control Firefox switches off most of its background connections. These are the others.

@@ -6,7 +6,7 @@ from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager
 from typing import Self
 
-from front.chromium import Page
+from browser.chromium import Page
 from outside.waiting import eventually
 from quicksand.runtimes.native import Stack
 

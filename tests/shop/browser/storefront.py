@@ -13,8 +13,8 @@ import aiohttp
 from aiohttp import web
 from multidict import CIMultiDictProxy
 
-from front.accessibility import violations
-from front.chromium import Page
+from browser.accessibility import violations
+from browser.chromium import Page
 from outside.provider import Provider
 from outside.shop import NO_TOKEN, Shop, fresh
 from outside.waiting import eventually

@@ -2,14 +2,14 @@
 
 import pytest
 
-from front.room import Room
+from browser.room import Room
 from quicksand.drill.declared import drills
 from quicksand.drill.offers import component_faults
 
 pytestmark = pytest.mark.long
 
-OF_SWARM = [name for name in drills() if name.startswith("machine-")]  # tests/swarm has these faults
-NATIVE = {name: drill for name, drill in drills().items() if name not in OF_SWARM}  # tests/campaign runs them all
+OF_SWARM = [name for name in drills() if name.startswith("machine-")]  # tests/runtimes/swarm has these faults
+NATIVE = {name: drill for name, drill in drills().items() if name not in OF_SWARM}  # the campaign runs them all
 ONE_OF_EACH_KIND = sorted({type(drill.fault): name for name, drill in NATIVE.items()}.values())
 
 

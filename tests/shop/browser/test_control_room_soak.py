@@ -10,7 +10,7 @@ from statistics import median
 
 import pytest
 
-from front.room import DRILL_SECONDS, MOST_SERVER_MB, Room
+from browser.room import DRILL_SECONDS, MOST_SERVER_MB, Room
 from outside.waiting import eventually
 from quicksand.base.checkout import PYTHON
 from quicksand.clients.prometheus import Prometheus

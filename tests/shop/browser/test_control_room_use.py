@@ -6,9 +6,9 @@ from pathlib import Path
 import aiohttp
 import pytest
 
-from front.accessibility import violations
-from front.chromium import chromium
-from front.room import DESK, DRILL_SECONDS, WORKS, Room
+from browser.accessibility import violations
+from browser.chromium import chromium
+from browser.room import DESK, DRILL_SECONDS, WORKS, Room
 from outside.waiting import eventually
 from quicksand.drill.declared import drills
 from quicksand.metrics import faults

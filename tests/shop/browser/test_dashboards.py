@@ -5,8 +5,8 @@ import json
 import os
 from urllib.parse import urlsplit
 
-from front.chromium import chromium
-from front.room import DRILL_SECONDS
+from browser.chromium import chromium
+from browser.room import DRILL_SECONDS
 from quicksand.clients.prometheus import Prometheus
 
 SCREEN, PHONE = (1280, 860), (360, 780)

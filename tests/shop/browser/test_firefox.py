@@ -8,13 +8,13 @@ from urllib.parse import urlsplit
 import aiohttp
 import pytest
 
-from front import storefront
-from front.accessibility import violations
-from front.chromium import Page
-from front.conftest import PHONE, Keep
-from front.firefox import firefox
-from front.room import DESK, Room
-from front.storefront import Storefront, part
+from browser import storefront
+from browser.accessibility import violations
+from browser.chromium import Page
+from browser.conftest import PHONE, Keep
+from browser.firefox import firefox
+from browser.room import DESK, Room
+from browser.storefront import Storefront, part
 from outside.provider import Provider
 from outside.shop import Shop
 from quicksand.base.checkout import CHECKOUT

@@ -11,9 +11,9 @@ import pytest
 from aiohttp import web
 from aiohttp.test_utils import TestServer
 
-from front.accessibility import violations
-from front.chromium import Page
-from front.conftest import Keep
+from browser.accessibility import violations
+from browser.chromium import Page
+from browser.conftest import Keep
 from large.growth import NAMES
 from quicksand.control_room.app import PAGE
 from quicksand.control_room.sentence import Sentences

@@ -8,8 +8,8 @@ import aiohttp
 import aiosmtplib
 import pytest
 
-from front.chromium import Page
-from front.conftest import DESK, PHONE, Keep
+from browser.chromium import Page
+from browser.conftest import DESK, PHONE, Keep
 from mailsink.testing import RunningMailsink
 from outside.waiting import eventually
 from provider.testing import RunningProvider

@@ -5,10 +5,10 @@ from collections.abc import AsyncIterator, Awaitable, Callable, Iterator
 import aiohttp
 import pytest
 
-from front import storefront
-from front.chromium import Page
-from front.conftest import Keep
-from front.storefront import DESK, PHONE, RETRY_AFTER_SECONDS, Customer, Storefront, killed, part
+from browser import storefront
+from browser.chromium import Page
+from browser.conftest import Keep
+from browser.storefront import DESK, PHONE, RETRY_AFTER_SECONDS, Customer, Storefront, killed, part
 from outside.provider import Provider
 from outside.shop import Shop, fresh
 from quicksand.runtimes.native import Stack

@@ -9,7 +9,7 @@ from collections import Counter
 import aiohttp
 import pytest
 
-from front.chromium import chromium
+from browser.chromium import chromium
 from outside.checkout import copied, python, run
 from outside.shop import Shop
 from quicksand.base.checkout import CHECKOUT

@@ -35,7 +35,7 @@ pytestmark = pytest.mark.long
 LIMIT_PER_SECOND = 20
 BATCH = 100
 CAPTURED = "SELECT count(*) FROM payments WHERE status = 'captured'"
-RELEASED = Path(__file__).parents[1] / "released" / "7" / "payments.sql"
+RELEASED = Path(__file__).parents[2] / "upgrades/released/7/payments.sql"
 
 
 async def place(database, count):

@@ -4,7 +4,7 @@ import json
 
 import pytest
 
-from front.chromium import chromium
+from browser.chromium import chromium
 from outside.shop import email_of, fresh
 from outside.waiting import eventually
 

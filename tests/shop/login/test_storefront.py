@@ -4,8 +4,8 @@ from urllib.parse import parse_qs, urlsplit
 
 import pytest
 
-from front.chromium import chromium
-from front.storefront import Storefront, part
+from browser.chromium import chromium
+from browser.storefront import Storefront, part
 from login.identity import API
 from login.journeys import log_in
 from outside.shop import fresh

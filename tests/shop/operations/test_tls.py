@@ -227,7 +227,7 @@ async def test_each_flaw_has_its_sentence(attempt: Attempt, flaw: str, authority
 async def test_a_broker_that_is_not_trusted_is_named_and_hears_no_password(
     flaw: str, authority: Authority, place: Path
 ) -> None:
-    """The handshake fails before any AMQP, so this needs no RabbitMQ; tests/managed has one."""
+    """The handshake fails before any AMQP, so this needs no RabbitMQ; tests/runtimes/managed has one."""
     case, heard = flawed(flaw, authority, place), []
 
     async def serve(reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:

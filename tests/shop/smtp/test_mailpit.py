@@ -32,6 +32,8 @@ from shop.invariants.mails import check_mails
 from shop.invariants.rows import Facts, Notification, Order
 from simulator.testing import free_port
 
+pytestmark = pytest.mark.slow  # it needs micromamba
+
 NAMES = (
     *("plain", "Mixed.Case+tag", "o'brien", "a=b?c", "!#$%&*/^_`{|}~", '"a..b"', '"a@b"', '"a,b;c:d"', '"(a)"'),
     *(r'"a\"b"', r'"a\\b"', r'"\a"', r'"\"a\""', r'"a\\"'),

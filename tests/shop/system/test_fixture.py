@@ -146,7 +146,7 @@ async def test_a_dead_letter_is_a_violation(system, order):
 
 async def test_a_500_names_its_exception_and_its_line(system, order, monkeypatch):
     monkeypatch.setattr(Order, "apply", lambda *_: 1 / 0)
-    with pytest.raises(ResponseError, match=r"500 ZeroDivisionError: .* \(tests/system/test_fixture.py:\d+\)"):
+    with pytest.raises(ResponseError, match=r"500 ZeroDivisionError: .* \(tests/shop/system/test_fixture.py:\d+\)"):
         await cancel(system, order)
     with pytest.raises(ViolationError, match="A route of order responds 500"):
         await system.verify()

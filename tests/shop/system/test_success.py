@@ -40,7 +40,7 @@ async def test_a_bug_in_a_performer_fails_although_the_saga_compensates(system_h
     charges_raise(monkeypatch, TypeError("a typo"))
     failed = await player(system_host, buy, successful_ends=CONFIRMED).replay([BUY])
     assert failed.violation.invariant == BUG
-    assert failed.violation.details[0].startswith("TypeError: a typo (tests/system/test_success.py:")
+    assert failed.violation.details[0].startswith("TypeError: a typo (tests/shop/system/test_success.py:")
 
     warned = await player(system_host, buy, strict=True).replay([BUY])
     assert warned.violation is None

@@ -1,4 +1,7 @@
-"""Backups and recovery with a real Postgres and pgBackRest, without a stack. The slower ones are in tests/restore."""
+"""Backups and recovery with a real Postgres and pgBackRest, without a stack.
+
+The slower ones are in tests/failures/restore.
+"""
 
 import hashlib
 import json

@@ -1,4 +1,7 @@
-"""The control room's dashboards, on canned series. tests/front/test_dashboards.py has a real stack and a browser."""
+"""The control room's dashboards, on canned series.
+
+tests/shop/browser/test_dashboards.py has a real stack and a browser.
+"""
 
 import asyncio
 import json

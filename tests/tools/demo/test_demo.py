@@ -14,7 +14,7 @@ from quicksand.runtimes.native.processes import is_frozen
 
 pytestmark = pytest.mark.long
 
-pytest_plugins = ("verify_fixtures",)
+pytest_plugins = ("tools.verify.fixtures",)
 
 COLUMNS = 100
 LIMIT_SECONDS = 90

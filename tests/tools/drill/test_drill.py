@@ -53,15 +53,15 @@ NOT_FIRED = {
     "MonitoringWritesFailing",  # takes a compaction or a snapshot, which are 15 minutes or more apart
     "PoolExhausted",  # needs a wrong setting, as a pool has more connections than commands may use at once
     "RelayHung",  # needs a defect in our own relay
-    "SidecarRestored",  # the shop has no sidecar; tests/sidecar/test_year.py restores one
-    "SnapshotHeld",  # takes five minutes; tests/oncall/test_symptoms.py holds a snapshot for one
-    "TimersOverdue",  # the shop has no timers; tests/scaffold/test_timers.py lets one fail
+    "SidecarRestored",  # the shop has no sidecar; tests/projects/sidecar/test_year.py restores one
+    "SnapshotHeld",  # takes five minutes; tests/failures/oncall/test_symptoms.py holds a snapshot for one
+    "TimersOverdue",  # the shop has no timers; tests/projects/scaffold/test_timers.py lets one fail
     "TokenIssuerDown",  # the default stack has no issuer
 }
 PASSED = {"started_at": 0, "symptom": 4.0, "alerts": 50.0, "resolved": 60.0, "recovery": 3.0}
 FIRED_BY_TESTS = {
-    "InvariantViolated",  # tests/campaign: no drill may break an invariant
-    *(incident.alert for incident in INCIDENTS),  # tests/oncall: what nobody expects from the list of drills
+    "InvariantViolated",  # tests/failures/campaign: no drill may break an invariant
+    *(incident.alert for incident in INCIDENTS),  # tests/failures/oncall: what nobody expects from the list of drills
 }
 Call = Callable[..., tuple[object, str]]
 

@@ -10,7 +10,6 @@ from math import inf
 from types import SimpleNamespace
 
 import pytest
-from load_kit import plan
 
 from quicksand.base.checkout import INFRA, PYTHON
 from quicksand.control_room.room import Room
@@ -22,6 +21,7 @@ from quicksand.drill.recovery import Recovery, Sample
 from quicksand.drill.safety import confirm_production
 from quicksand.load.run import _run_experiment
 from quicksand.stack import StackError
+from tools.load.kit import plan
 
 
 async def turns():

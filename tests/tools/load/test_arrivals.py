@@ -7,11 +7,11 @@ from pathlib import Path
 from statistics import fmean, pstdev
 
 import pytest
-from load_kit import plan
 
 from quicksand.load.arrivals import Phase, arrivals, rate_at
 from quicksand.load.profiles import PROFILES, capacity_for, fitted
 from shop.journeys.choices import draw_choices
+from tools.load.kit import plan
 
 
 def test_poisson_arrivals_have_the_rate_and_the_scatter_of_independent_people() -> None:

@@ -6,7 +6,6 @@ from random import Random
 from typing import Any
 
 import pytest
-from load_kit import HOLDS, placed, plan, run
 
 from chassis.messaging.saga import SAGA_BUCKETS
 from chassis.telemetry.metrics import HTTP_BUCKETS
@@ -26,6 +25,7 @@ from quicksand.load.tables import tables
 from quicksand.load.verdict import EXIT, judge
 from quicksand.observe.plot import Plot, ceiling
 from quicksand.observe.slos import OBJECTIVES, REQUEST_LATENCY, Objective
+from tools.load.kit import HOLDS, placed, plan, run
 
 STEADY = [placed(n / 10) for n in range(100)]
 

@@ -6,7 +6,6 @@ import signal
 import subprocess
 
 import pytest
-from load_kit import HOLDS, REST, placed, plan, run
 
 from outside.terminal import CTRL_C, terminal
 from quicksand.base.checkout import PYTHON
@@ -15,6 +14,7 @@ from quicksand.load.arrivals import Phase
 from quicksand.load.profiles import Gates
 from quicksand.load.runs import RUNS
 from quicksand.load.verdict import judge
+from tools.load.kit import HOLDS, REST, placed, plan, run
 
 NAME = "test-interrupted"
 SUMMARY = "interrupted: the load ran for"

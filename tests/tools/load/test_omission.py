@@ -11,7 +11,6 @@ from uuid import uuid4
 import aiohttp
 import pytest
 from aiohttp import web
-from load_kit import locust, plan
 
 from quicksand.base import keys
 from quicksand.base.ports import SPARE_BASE, free_base
@@ -22,6 +21,7 @@ from quicksand.load.results import PLACE
 from quicksand.load.run import LOCUSTFILE
 from quicksand.load.statistics import percentile
 from shop.history import client_record
+from tools.load.kit import locust, plan
 
 pytestmark = pytest.mark.long
 

@@ -5,7 +5,6 @@ import json
 from pathlib import Path
 
 import pytest
-from load_kit import locust, plan
 
 from quicksand.base import keys
 from quicksand.load import record
@@ -13,6 +12,7 @@ from quicksand.load.arrivals import Phase
 from quicksand.load.plan import VARIABLE
 from quicksand.load.run import LOCUSTFILE
 from shop.history import client_record
+from tools.load.kit import locust, plan
 
 # As from a service that is killed between the head of an answer and its body.
 BROKEN_OFF = b"HTTP/1.1 202 Accepted\r\nContent-Type: application/json\r\nContent-Length: 500\r\n\r\n{"

@@ -11,7 +11,6 @@ from contextlib import ExitStack
 from pathlib import Path
 
 import pytest
-from verify_world import confirmation, harmed, mail_copied
 
 from quicksand.base import keys
 from quicksand.base.checkout import PYTHON
@@ -24,6 +23,7 @@ from quicksand.load.verdict import judge
 from quicksand.runtimes.native import Stack
 from shop.history import client_record
 from shop.history.lines import Placed
+from tools.verify.world import confirmation, harmed, mail_copied
 
 pytestmark = pytest.mark.long
 

@@ -8,7 +8,6 @@ from types import SimpleNamespace
 
 import jwt
 import pytest
-from load_kit import HOLDS, placed, plan, run
 
 from quicksand.base import keys
 from quicksand.base.errors import StackError
@@ -23,6 +22,7 @@ from quicksand.load.runs import new_directory
 from quicksand.load.sagas import progress
 from quicksand.load.session import Session
 from quicksand.load.verdict import judge
+from tools.load.kit import HOLDS, placed, plan, run
 
 START = "POST /bookings"
 
@@ -112,7 +112,7 @@ def test_a_hurried_visit_skips_think_time_and_ends_at_the_first_wait_after_its_s
     ("work", "sentence"),
     [
         (lambda admin: admin.put("/full", {}), "/full responded 409"),
-        (lambda admin: admin.get("/").json["rooms"], r"KeyError: 'rooms' \(loadtest/tests/test_load_script.py, line"),
+        (lambda admin: admin.get("/").json["rooms"], r"KeyError: 'rooms' \(tests/tools/load/test_script.py, line"),
     ],
 )
 def test_a_failing_set_up_is_one_sentence(hotel, work, sentence):

@@ -1,4 +1,4 @@
-"""`infra/offline/conda` with a stand-in for micromamba; tests/conda uses the real one."""
+"""`infra/offline/conda` with a stand-in for micromamba; tests/shop/smtp uses the real one."""
 
 import shutil
 import subprocess
@@ -6,7 +6,7 @@ from pathlib import Path
 
 import pytest
 
-CONDA = Path(__file__).parents[1] / "conda"
+CONDA = Path(__file__).parents[3] / "infra/offline/conda"
 MICROMAMBA = """#!/bin/bash
 echo "$*" >> "$HOME/calls"
 while [ "$1" != --prefix ]; do shift; done

@@ -6,7 +6,7 @@ from pathlib import Path
 
 import pytest
 
-OFFLINE = Path(__file__).parents[1]
+OFFLINE = Path(__file__).parents[3] / "infra/offline"
 SCRIPTS = ["as-user", "build", "compose", "debian", "engine", "install", "master-worker", "registry", "rootfs"]
 NOBODY_LISTENS = "127.0.0.1:9"
 

@@ -1,4 +1,7 @@
-"""`check` on a Postgres that has no superuser for us, also behind a pooler; tests/managed has the other servers."""
+"""`check` on a Postgres that has no superuser for us, also behind a pooler.
+
+tests/runtimes/managed has the other servers.
+"""
 
 import asyncio
 from collections.abc import Iterator

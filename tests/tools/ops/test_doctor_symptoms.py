@@ -1,4 +1,7 @@
-"""When `doctor` calls something an outage, and what it blames. tests/oncall/test_symptoms.py has whole outages."""
+"""When `doctor` calls something an outage, and what it blames.
+
+tests/failures/oncall/test_symptoms.py has whole outages.
+"""
 
 from dataclasses import replace
 from types import SimpleNamespace

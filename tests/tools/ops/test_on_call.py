@@ -1,4 +1,4 @@
-"""What somebody on call types: `doctor`, `watch`, and one order's story. tests/oncall has whole incidents."""
+"""What somebody on call types: `doctor`, `watch`, and one order's story. tests/failures/oncall has whole incidents."""
 
 import asyncio
 import json

@@ -1,4 +1,4 @@
-"""`restore --in-place` names the jobs that will run again. tests/templates restores a real stack."""
+"""`restore --in-place` names the jobs that will run again. tests/projects/templates restores a real stack."""
 
 from datetime import UTC, datetime
 

@@ -1,4 +1,4 @@
-"""A signal or a failure at every step of a restore in place, on a fake stack. tests/restore has a real one."""
+"""A signal or a failure at every step of a restore in place, on a fake stack. tests/failures/restore has a real one."""
 
 import json
 import signal

@@ -1,4 +1,4 @@
-"""A real Prometheus that cannot write. tests/oncall fills a whole stack's disk."""
+"""A real Prometheus that cannot write. tests/failures/oncall fills a whole stack's disk."""
 
 import resource
 import subprocess

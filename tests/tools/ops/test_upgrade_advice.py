@@ -1,4 +1,4 @@
-"""What `up --upgrade` advises after Ctrl-C. The upgrades themselves run in tests/ageing."""
+"""What `up --upgrade` advises after Ctrl-C. The upgrades themselves run in tests/upgrades/servers."""
 
 from types import SimpleNamespace
 

@@ -9,7 +9,6 @@ from typing import NamedTuple, Self
 from uuid import UUID, uuid5
 
 import aiohttp
-from verify_world import simulator
 
 from notification.templates import compose
 from outside.recording import RecordingShop
@@ -17,6 +16,7 @@ from quicksand.clients.addresses import Addresses
 from quicksand.clients.tokens import Tokens
 from quicksand.runtimes.native import Stack
 from quicksand.verify import checks
+from tools.verify.world import simulator
 
 MOST = 1_000_000
 AT_A_TIME = 20_000

@@ -5,7 +5,6 @@ from pathlib import Path
 
 import aiohttp
 import pytest
-from verify_world import UNMAILABLE, World
 
 from quicksand.clients import broker, database
 from quicksand.clients.addresses import Addresses
@@ -19,6 +18,7 @@ from shop.demo.shop import Shop
 from shop.demo.stories import Stage
 from shop.history import client_record
 from shop.simulators import provider_faults
+from tools.verify.world import UNMAILABLE, World
 
 
 @pytest.fixture(scope="session")

@@ -10,7 +10,6 @@ from uuid import UUID
 
 import aiohttp
 import pytest
-from verify_world import harmed, red, simulator
 
 from outside.provider import Provider
 from outside.recording import RecordingShop
@@ -24,8 +23,9 @@ from quicksand.ops.doctor import overdue
 from quicksand.runtimes.native import Stack
 from quicksand.verify import checks
 from quicksand.verify.bounds import Bounds
+from tools.verify.world import harmed, red, simulator
 
-pytest_plugins = ("verify_fixtures",)
+pytest_plugins = ("tools.verify.fixtures",)
 pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("quickly")]
 
 CUSTOMER = fresh("confirming")

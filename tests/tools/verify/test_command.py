@@ -13,15 +13,15 @@ from itertools import chain, repeat
 from pathlib import Path
 
 import pytest
-from verify_world import World, harmed
 
 from quicksand.base.errors import StackError
 from quicksand.clients.addresses import SECRETS, SIMULATOR_VARIABLES, VARIABLES, Addresses
 from quicksand.verify.report import Report, Result, Wording
 from shop.history import client_record
 from shop.invariants import closed
+from tools.verify.world import World, harmed
 
-pytest_plugins = ("verify_fixtures",)
+pytest_plugins = ("tools.verify.fixtures",)
 
 ADDRESSES = (*VARIABLES.values(), *SIMULATOR_VARIABLES.values())
 LINE = (

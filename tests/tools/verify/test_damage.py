@@ -10,14 +10,14 @@ from uuid import UUID
 
 import aiohttp
 import pytest
-from verify_world import UNMAILABLE, World, confirmation, harmed, mail_copied, red, simulator
 
 from chassis.data.ids import uuid7
 from chassis.webhooks.inbox import SOURCE
 from quicksand.clients import http
 from shop.invariants import facts, outside
+from tools.verify.world import UNMAILABLE, World, confirmation, harmed, mail_copied, red, simulator
 
-pytest_plugins = ("verify_fixtures",)
+pytest_plugins = ("tools.verify.fixtures",)
 pytestmark = pytest.mark.usefixtures("quickly")
 
 Harm = Callable[[World], AbstractContextManager[None]]

@@ -7,9 +7,6 @@ from pathlib import Path
 from uuid import UUID
 
 import pytest
-from test_verify_command import verify
-from test_verify_damage import DAMAGES
-from verify_world import World, charged_again, red
 
 from outside.waiting import eventually
 from quicksand.base.errors import StackError
@@ -22,8 +19,11 @@ from quicksand.verify.report import Report
 from shop.demo.stories import Stage
 from shop.history import client_record
 from shop.invariants import live as shop
+from tools.verify.test_command import verify
+from tools.verify.test_damage import DAMAGES
+from tools.verify.world import World, charged_again, red
 
-pytest_plugins = ("verify_fixtures",)
+pytest_plugins = ("tools.verify.fixtures",)
 pytestmark = pytest.mark.usefixtures("quickly", "no_verdict")
 
 IN_CI = ("inbox", "mail lost", "effect", "parked", "payment's status", "key lost")

@@ -6,14 +6,14 @@ from typing import Any
 from uuid import UUID, uuid4
 
 import pytest
-from verify_world import World, harmed, red
 
 from quicksand.verify.bounds import UNBOUNDED, Bounds
 from shop.history.lines import Placed
 from shop.invariants.liveness import liveness
 from shop.invariants.rows import Ends, Order
+from tools.verify.world import World, harmed, red
 
-pytest_plugins = ("verify_fixtures",)
+pytest_plugins = ("tools.verify.fixtures",)
 
 STRICT = Bounds(max_unasked=0, max_gap_seconds=3600)
 

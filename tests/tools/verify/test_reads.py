@@ -3,15 +3,15 @@
 from typing import Any
 
 import pytest
-from verify_world import World, red
 
 from quicksand.clients.history import Fault, Line
 from quicksand.verify.report import Report
 from shop.history import client_record
 from shop.history.client_record import Record
 from shop.history.lines import Cancelled, OrderSeen, Placed, ProductPut, ProductSeen, StockSeen
+from tools.verify.world import World, red
 
-pytest_plugins = ("verify_fixtures",)
+pytest_plugins = ("tools.verify.fixtures",)
 pytestmark = pytest.mark.usefixtures("quickly")
 
 SKU, CENTS = "qs-test-concert-floor", 4500

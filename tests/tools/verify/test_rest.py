@@ -11,7 +11,6 @@ from types import SimpleNamespace
 
 import asyncpg
 import pytest
-from verify_world import World, harmed
 
 from outside.waiting import eventually
 from quicksand.base.errors import StackError
@@ -23,8 +22,9 @@ from quicksand.verify import quiescence, replication
 from quicksand.verify.quiescence import Sample, take_sample, wait
 from quicksand.verify.replication import differences
 from shop.demo.stories import Stage
+from tools.verify.world import World, harmed
 
-pytest_plugins = ("verify_fixtures",)
+pytest_plugins = ("tools.verify.fixtures",)
 STEPS = 100
 
 

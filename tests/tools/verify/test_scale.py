@@ -3,12 +3,12 @@
 import tracemalloc
 
 import pytest
-from verify_cost import Copies
 
 from quicksand.clients.addresses import Addresses
 from quicksand.clients.primary import primary
 from quicksand.ops.doctor import overdue
 from shop.bench.run import own_stack
+from tools.verify.cost import Copies
 
 # Pages and slices that a thousand orders fill.
 SMALL = """

@@ -7,15 +7,15 @@ from typing import Any
 from uuid import UUID, uuid4
 
 import pytest
-from verify_world import World, red
 
 from quicksand.clients.history import Fault, Line, Recorder, Status
 from quicksand.verify.report import Report
 from shop.history import client_record
 from shop.history.client_record import Record
 from shop.history.lines import OrderSeen, Placed
+from tools.verify.world import World, red
 
-pytest_plugins = ("verify_fixtures",)
+pytest_plugins = ("tools.verify.fixtures",)
 pytestmark = pytest.mark.usefixtures("quickly")
 
 STRANGER = UUID("00000000-0000-7000-8000-000000000000")

@@ -12,8 +12,6 @@ from uuid import UUID
 
 import aiohttp
 import pytest
-from verify_cost import Copies
-from verify_world import charged_again, confirmation, simulator
 
 from quicksand.base.errors import StackError
 from quicksand.clients.tokens import Tokens
@@ -22,6 +20,8 @@ from quicksand.verify.report import UUIDS
 from shop.bench.run import own_stack
 from shop.demo.shop import Product, Shop
 from shop.history import client_record
+from tools.verify.cost import Copies
+from tools.verify.world import charged_again, confirmation, simulator
 
 pytestmark = [pytest.mark.long, pytest.mark.timed]
 

@@ -6,14 +6,14 @@ from contextlib import contextmanager
 from datetime import datetime, timedelta
 
 import pytest
-from verify_world import World, confirmation, harmed, red, simulator
 
 from quicksand.clients.history import Fault
 from shop.history import client_record
 from shop.history.client_record import Record
 from shop.invariants import endings
+from tools.verify.world import World, confirmation, harmed, red, simulator
 
-pytest_plugins = ("verify_fixtures",)
+pytest_plugins = ("tools.verify.fixtures",)
 pytestmark = pytest.mark.usefixtures("quickly")
 
 COLUMNS = "message_id, subject, addresses, sender, size, received_at, read, snippet"

@@ -93,7 +93,7 @@ def test_its_stack_finishes_the_orders_that_were_half_way_and_restores_its_backu
         "RUNTIME": "native",
         "STACK": own_stack.name,
         "BASE_PORT": str(free_base()),
-        "ORDERS": str(CHECKOUT / "tests" / "released" / "orders.py"),
+        "ORDERS": str(CHECKOUT / "tests/upgrades/released/orders.py"),
     }
 
     def typed(command):

@@ -11,7 +11,6 @@ import aio_pika
 import aiohttp
 import pytest
 
-from ageing.brokers import rabbitmq
 from outside.bus import address
 from outside.shop import Shop, fresh
 from outside.waiting import eventually
@@ -21,6 +20,7 @@ from quicksand.dev.stacks import lock_stack
 from quicksand.runtimes.native import Stack, free_base
 from quicksand.stack import remembered
 from quicksand.topology.management import Management
+from servers.brokers import rabbitmq
 
 NAME = "ageing-broker"
 QUICKSAND = (str(PYTHON), "-m", "quicksand")

@@ -6,9 +6,6 @@ import signal
 
 import pytest
 
-from ageing import debian13
-from ageing.brokers import rabbitmq
-from ageing.upgraded import ORDERS, PENDING, Operator, commands
 from outside.checkout import run
 from quicksand.base.checkout import CHECKOUT
 from quicksand.dev.stacks import lock_stack
@@ -17,6 +14,9 @@ from quicksand.runtimes.native.reaper import send
 from quicksand.stack import remembered
 from quicksand.topology.management import Management
 from released import project
+from servers import debian13
+from servers.brokers import rabbitmq
+from servers.upgraded import ORDERS, PENDING, Operator, commands
 
 pytestmark = [pytest.mark.long, pytest.mark.timeout(3600)]
 
@@ -27,9 +27,9 @@ DOWN, UPGRADE, VERIFY = commands("Native")
 SEED = f"""
 import asyncio, json, os, pathlib, runpy
 from quicksand.native import Stack
-import verify_cost
+from tools.verify import cost as verify_cost
 verify_cost.AT_A_TIME = 5000
-orders = runpy.run_path("{CHECKOUT}/tests/released/orders.py")
+orders = runpy.run_path("{CHECKOUT}/tests/upgrades/released/orders.py")
 stack = Stack(os.environ["STACK"], base_port=int(os.environ["BASE_PORT"]))
 stack.up(settings=orders["SETTINGS"])
 copies = asyncio.run(verify_cost.Copies.of_one_order(stack, pathlib.Path("told.jsonl")))

@@ -80,8 +80,15 @@ def check_service_name(name: str) -> None:
         raise StackError(f"a component of the stack is called {name} already: choose another name")
     if reason := conflict(name):
         raise StackError(f"{reason}: choose another name")
-    if name in RESERVED_NAMES or find_spec(name) is not None:
+    if name in RESERVED_NAMES or _is_module(name):
         raise StackError(f"'{name}' is a Python module, or a word that a service's code needs: choose another name")
+
+
+def _is_module(name: str) -> bool:
+    """Whether Python can import this name. A folder of tests that is no package does not count."""
+    found = find_spec(name)
+    folders = found.submodule_search_locations if found and not found.origin else None
+    return bool(found) and not (folders and all(f.startswith(f"{CHECKOUT / 'tests'}") for f in folders))
 
 
 def _components() -> set[str]:

@@ -32,7 +32,7 @@ EXEMPT = re.compile(
     r"quicksand/former\.py|quicksand/dev/(compatibility/corrections\.yml|structure/.*)"
     r"|(?!templates/)(.*/)?tests/.*|(.*/)?(__pycache__|node_modules)/.*"
     r"|kubernetes/chart/files/.*|compose/secrets/.*|edge/pages/openapi\.json|rabbitmq/definitions\.json|redis/(functions\.rdb|rights)"
-    r"|make/.*"  # parts of this repository's Makefile
+    r"|make/.*|native/lock"  # parts of this repository's Makefile
     r"|offline/(images\.env|README\.md)"  # both list this repository's images, and no project gets these files
 )
 NOTICE = re.compile(r"(?:.*\n){0,2}\W*Generated (?:from|by) ")

@@ -7,8 +7,8 @@ from uuid import UUID, uuid4
 import aiohttp
 import pytest
 
-from front.chromium import chromium
-from front.storefront import Storefront
+from browser.chromium import chromium
+from browser.storefront import Storefront
 from gateways.parties import Localstripe
 from login.conftest import app_settings, origins  # noqa: F401  fixtures
 from login.identity import API, PROGRAM, IdentityProvider

@@ -9,7 +9,7 @@ from pathlib import Path
 import aiohttp
 import pytest
 
-from containers.live.conftest import compose, inside, starts
+from compose.live.conftest import compose, inside, starts
 from faults import capacity
 from faults.load import Load
 from outside.probing import REACHED, statuses_during

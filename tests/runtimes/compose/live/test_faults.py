@@ -8,7 +8,7 @@ from pathlib import Path
 import aiohttp
 import pytest
 
-from containers.live.conftest import memory, say
+from compose.live.conftest import memory, say
 from faults import capacity
 from faults.length import FULL
 from faults.load import Load

@@ -1,9 +1,9 @@
-"""Lost volumes of etcd and the Postgres nodes. tests/ageing has every combination, on the native runtime."""
+"""Lost volumes of etcd and the Postgres nodes. tests/upgrades/servers has every combination, on the native runtime."""
 
 import pytest
 
-from containers.live.conftest import compose
-from containers.live.test_runbooks import shell
+from compose.live.conftest import compose
+from compose.live.test_runbooks import shell
 from oncall import typed
 from quicksand.base.waiting import until
 from quicksand.runtimes import docker

@@ -5,8 +5,8 @@ from pathlib import Path
 
 import pytest
 
-from front.chromium import chromium
-from front.room import Room
+from browser.chromium import chromium
+from browser.room import Room
 from quicksand.runtimes.compose import Stack
 
 

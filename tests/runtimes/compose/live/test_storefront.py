@@ -1,4 +1,4 @@
-"""The storefront in a browser, served by the edge's container. tests/front has its other tests."""
+"""The storefront in a browser, served by the edge's container. tests/shop/browser has its other tests."""
 
 from collections.abc import AsyncIterator
 from pathlib import Path
@@ -6,9 +6,9 @@ from pathlib import Path
 import aiohttp
 import pytest
 
-from front import storefront
-from front.chromium import chromium
-from front.storefront import Customer
+from browser import storefront
+from browser.chromium import chromium
+from browser.storefront import Customer
 from outside.provider import Provider
 from outside.shop import Shop
 from quicksand.clients.tokens import Tokens

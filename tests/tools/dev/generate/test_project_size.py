@@ -1,4 +1,4 @@
-"""What the generators do for a large project. tests/large has a whole one."""
+"""What the generators do for a large project. tests/projects/large has a whole one."""
 
 import os
 

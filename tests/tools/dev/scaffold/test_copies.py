@@ -1,4 +1,7 @@
-"""`new-service --from`, without a project: the templates fit today's services. tests/templates has the whole way."""
+"""`new-service --from`, without a project: the templates fit today's services.
+
+tests/projects/templates has the whole way.
+"""
 
 import os
 import re

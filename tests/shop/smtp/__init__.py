@@ -1,1 +1,0 @@
-"""Tests with programs from conda-forge. They need `micromamba`, so `make test` leaves them out."""
