@@ -16,14 +16,14 @@ jobs:
       matrix:
         part:
           # generated: suites, by `make generate`
-          - compatibility test-grafana test-chart
+          - compatibility test-grafana test-kubernetes.short
           - lint
           - types
           - test
           - test-tools
           - test-slow
-          - test-init
           - test-compose
+          - test-starter.short
           # end of generated
     runs-on: ubuntu-24.04
     timeout-minutes: 60

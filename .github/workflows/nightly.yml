@@ -18,43 +18,29 @@ jobs:
           # generated: suites, by `make generate`
           - coverage
           - test-newest
-          - test-scale
-          - test-any-restore
-          - test-scaffold
-          - test-explore
-          - test-faults-all
-          - test-upgrade
-          - test-first-year
-          - test-templates
-          - test-large
-          - test-surge
-          - test-front
-          - test-room-drills
-          - test-room-parts
-          - test-campaign-1
-          - test-campaign-2
-          - test-campaign-3
+          - test-browser
+          - test-faults
+          - test-campaign
           - test-oncall
-          - test-ageing
           - test-restore
-          - test-managed
-          - test-sidecar
-          - test-login
-          - test-gateways
-          - test-project-all
-          - test-compose-all
-          - test-production
+          - test-compose.full
           - test-compose-oldest
-          - test-installed-all
-          - test-swarm-all
-          - test-kubernetes-faults
-          - test-lab
-          - test-bare-all
-          - test-room-soak
-          - test-docs
+          - test-production
+          - test-kubernetes.full
+          - test-swarm.full
+          - test-installed.full
+          - test-fresh-debian
+          - test-starter
+          - test-evolution
+          - test-scaffold
+          - test-templates
+          - test-sidecar
+          - test-explore
+          - test-released
+          - test-servers
           # end of generated
     runs-on: ubuntu-24.04
-    timeout-minutes: 180  # for each part of the matrix
+    timeout-minutes: 240  # for each part of the matrix
     steps:
       - uses: actions/checkout@v7
         with: {fetch-depth: 0}  # the releases

@@ -1,4 +1,4 @@
-# A tag such as v1.0.0 is a release: CONTRIBUTING.md says what to do before. `make test-compose-all` runs the same
+# A tag such as v1.0.0 is a release: CONTRIBUTING.md says what to do before. `make test-release` runs the same
 # commands with a registry on its own machine.
 name: release
 
@@ -21,10 +21,11 @@ jobs:
       matrix:
         part:
           # generated: suites, by `make generate`
-          - test-first-use
+          - test-compose.medium
           - test-kubernetes
-          - test-compose-all
           - test-installed
+          - test-fresh-debian.short
+          - test-starter.medium
           # end of generated
     runs-on: ubuntu-24.04
     timeout-minutes: 90

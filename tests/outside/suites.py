@@ -79,7 +79,7 @@ def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item
     items[:] = [
         item for _, folder in groupby(items, lambda item: item.path.parent) for item in sorted(folder, key=_phase)
     ]
-    own_suites = [config.rootpath / folder.rstrip("*") for folder in config.getini("norecursedirs") if "/" in folder]
+    own_suites = [config.rootpath / folder for folder in config.getini("norecursedirs") if "/" in folder]
     for item in items:
         for fixture, marker in MARKERS:
             if fixture in getattr(item, "fixturenames", ()):

@@ -122,6 +122,12 @@ def test_a_pass_does_not_count_if_the_files_changed_meanwhile(repository):
     assert run(repository, "--results", "--since=HEAD")[2] == [*["passed earlier"] * 2, "passed on other files"]
 
 
+def test_a_length_is_passed_to_make_and_has_a_result_of_its_own(repository):
+    (repository / "Makefile").write_text("first middle last:\n\t@echo $@$(LENGTH) >> ran\n")
+    run(repository)
+    assert run(repository, "--all", "first.full")[:2] == (0, ["firstfull"])
+
+
 def test_a_suite_over_its_budget_passes(repository):
     script = repository / ".ci" / "run"
     script.write_text(script.read_text().replace("budget=(", "budget=([middle]=-1 "))

@@ -17,6 +17,8 @@ MANIFEST = """
 [needs]
 [suites.test]
 about = "two lanes"
+tier = "core"
+budget_minutes = 1
 coverage = true
 markers = "not slow"
 lanes = [["test_first.py"], ["LANE=second test_second.py"]]
@@ -79,6 +81,27 @@ def test_one_total_counts_every_lane_and_a_failed_teardown(start):
     status, lines = outcome(start(PASSING, second))
     assert (status, lines[-1]) == (1, "core: 1 passed, 1 failed of 2 tests: FAILED")
     assert "FAILED test_second.py::test_it" in lines
+
+
+@pytest.mark.parametrize(
+    ("words", "status", "said"),
+    [
+        ((), 1, "1 passed, 1 failed"),
+        (("--length=short",), 0, "1 passed"),
+        (("--tests=test_second.py",), 1, "1 failed"),
+        (("--length=medium",), 1, ""),
+    ],
+)
+def test_a_length_or_named_tests_select_a_part(start, words, status, said):
+    short = 'lengths.short = { budget_minutes = 1, lanes = [["test_first.py"]] }'
+    code, lines = outcome(start(PASSING, "def test_it(): 1 / 0", *words, manifest=MANIFEST + short))
+    assert code == status
+    assert said in "".join(lines[-1:])
+
+
+def test_a_need_that_fails_runs_no_test(start):
+    manifest = MANIFEST.replace("[needs]", '[needs]\nengine = "exit 3"') + 'needs = ["engine"]'
+    assert outcome(start(PASSING, PASSING, manifest=manifest)) == (3, [])
 
 
 @pytest.mark.slow

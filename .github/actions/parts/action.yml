@@ -3,18 +3,16 @@ description: Runs parts of .ci/run on an Ubuntu runner, and keeps their reports
 
 inputs:
   parts:
-    description: make targets, separated by spaces
+    description: suites as .ci/run names them, separated by spaces
     required: true
 
+# Every job gets all that tests/suites.toml expects of a machine, so a test cannot lack what its suite forgot to name.
 runs:
   using: composite
   steps:
-    - uses: mamba-org/setup-micromamba@v2  # for Compose, Kubernetes, Mailpit and actionlint (infra/offline/conda)
+    - uses: mamba-org/setup-micromamba@v3  # for Compose, Kubernetes, Mailpit and others (infra/offline/conda)
       with: {init-shell: none}
     - name: Debian's keys, and the mirror that its own image uses
-      # generated: suites, by `make generate`
-      if: contains(inputs.parts, 'test-first-use') || contains(inputs.parts, 'test-chart') || contains(inputs.parts, 'test-kubernetes') || contains(inputs.parts, 'test-ageing') || contains(inputs.parts, 'test-sidecar') || contains(inputs.parts, 'test-compose-oldest') || contains(inputs.parts, 'test-kubernetes-faults') || contains(inputs.parts, 'test-lab') || contains(inputs.parts, 'test-bare') || contains(inputs.parts, 'test-bare-all')
-      # end of generated
       shell: bash
       run: |
         docker run --rm debian:trixie cat /usr/share/keyrings/debian-archive-keyring.gpg > "$RUNNER_TEMP/keyring"
@@ -30,7 +28,7 @@ runs:
         read -ra parts <<< "$PARTS"
         sudo git config --system --add safe.directory '*'
         sudo --preserve-env=CI,DEBIAN_MIRROR env PATH="$PATH" .ci/run "${parts[@]}"
-    - uses: actions/upload-artifact@v4
+    - uses: actions/upload-artifact@v7
       if: always()
       with:
         name: ${{ inputs.parts }}

@@ -1,4 +1,4 @@
-"""How long the fault suite's tests are: short ones in `make test-faults`, full ones in `make test-faults-all`."""
+"""How long the fault suite's tests are: short, unless FAULTS_LENGTH=full."""
 
 import os
 from typing import TypeVar

@@ -1,6 +1,6 @@
 """Random faults, one or two at a time, while customers order the same few products and ask again for two minutes.
 
-One run of two minutes in `make test-faults`, three of ten minutes in `make test-faults-all`.
+One run of two minutes, or three of ten minutes with FAULTS_LENGTH=full.
 """
 
 import time

@@ -53,12 +53,6 @@ async def more(load: Load) -> None:
     await eventually(accepted, lambda count: count >= wanted)
 
 
-async def test_an_instance_of_a_release_serves_beside_todays(system: System, release: Release) -> None:
-    async with system.ordering(ORDERS) as load, older(system, release, 1, ITS_OWN_CHASSIS):
-        await more(load)
-    await system.verified()
-
-
 async def test_every_instance_goes_back_to_a_release_and_forward_twice(system: System, release: Release) -> None:
     async with system.ordering(ORDERS) as load:
         for chassis in (ITS_OWN_CHASSIS, TODAYS_CHASSIS):

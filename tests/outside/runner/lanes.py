@@ -18,7 +18,6 @@ from quicksand.dev.repository.manifest import Suite
 INTERRUPTED = 130
 REFRESH_SECONDS = 1
 CLAIMS = "TEST_CLAIMS"  # in a shared step: the name of its directory of claims, beside the progress file
-AS_USER = ".ci/as-user"
 
 
 class Step(NamedTuple):
@@ -26,36 +25,53 @@ class Step(NamedTuple):
 
     variables: dict[str, str]
     arguments: list[str]
-    as_user: bool = False
+    wrapper: str
+
+    @property
+    def command(self) -> list[str]:
+        """A wrapper may run it in a copy of the checkout, so it gets a relative path."""
+        python = [str(ROOT / self.wrapper), ".venv/bin/python"] if self.wrapper else [sys.executable]
+        return [*python, "-m", "pytest", *self.arguments]
 
 
 def plan(suite: Suite) -> tuple[list[list[Step]], list[Step]]:
     """The steps of each lane, and those that run alone afterwards."""
     untimed = "not timed" if suite.timed else ""
     shared = [f"{CLAIMS}=claims-{number} {step}" for number, step in enumerate(suite.shared)]
-    lanes = [[_parse(step, suite.markers, untimed) for step in (*lane, *shared)] for lane in suite.lanes]
-    return lanes, [_parse(suite.timed, suite.markers, "timed")] if suite.timed else []
+    lanes = [
+        [_parse(suite, step, suite.markers, untimed) for step in (*lane, *shared)]
+        for lane in suite.lanes or [suite.folders]
+    ]
+    return lanes, [_parse(suite, suite.timed, suite.markers, "timed")] if suite.timed else []
 
 
-def _parse(step: str, *markers: str) -> Step:
+def steps(suite: Suite) -> list[Step]:
+    """All processes of the suite. A shared one is there once for each lane."""
+    lanes, alone = plan(suite)
+    return [step for lane in (*lanes, alone) for step in lane]
+
+
+def only(suite: Suite, arguments: str) -> Suite:
+    """The suite with one process, which selects its tests by these arguments alone."""
+    return suite.model_copy(update={"lanes": [[arguments]], "shared": (), "timed": "", "markers": ""})
+
+
+def _parse(suite: Suite, step: str, *markers: str) -> Step:
+    """A process of the suite, as tests/suites.toml writes it, which selects only tests with these markers."""
     words, variables = shlex.split(step), {}
     while words and re.match(r"[A-Z_]+=", words[0]):
         name, _, value = words.pop(0).partition("=")
         variables[name] = value
-    if as_user := words[:1] == [AS_USER]:
-        words = words[1:]
     if words[:1] == ["-m"]:
         markers, words = (words[1], *markers), words[2:]
-    return Step(variables, ["-m", " and ".join(f"({each})" for each in markers if each), *words], as_user)
+    expression = " and ".join(f"({each})" for each in markers if each)
+    return Step(variables, ["-m", expression, *shlex.split(suite.options), *words], suite.wrapper)
 
 
 def run(name: str, suite: Suite, lane_variables: Mapping[str, str]) -> int:
     """Prints the progress, each process' output and one total. Returns 0, 1 if a process failed, or `INTERRUPTED`."""
     with tempfile.TemporaryDirectory(prefix="quicksand-suite-") as directory:
         (file := Path(directory, "progress")).touch()
-        if any(step.as_user for steps in plan(suite)[0] for step in steps):  # that user appends to it, too
-            file.parent.chmod(0o711)
-            file.chmod(0o622)
         return asyncio.run(_Run(name, file).complete(suite, lane_variables))
 
 
@@ -95,10 +111,10 @@ class _Run:
         for step in steps:
             if self._signals:
                 return
-            python = (ROOT / AS_USER, ".venv/bin/python") if step.as_user else (sys.executable,)
             with tempfile.TemporaryFile("w+", errors="replace") as log:  # no pipe: a kept stack would hold it open
                 process = await asyncio.create_subprocess_exec(
-                    *(*python, "-m", "pytest", "--quiet", *step.arguments),
+                    *step.command,
+                    "--quiet",
                     env={**self._environment, **variables, **step.variables},
                     stdin=asyncio.subprocess.DEVNULL,
                     stdout=log,

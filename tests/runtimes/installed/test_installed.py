@@ -1,4 +1,4 @@
-"""The installed command runs the shop from an empty directory. `make test-installed-all` runs the long tests, too."""
+"""The installed command runs the shop from an empty directory."""
 
 import os
 import re

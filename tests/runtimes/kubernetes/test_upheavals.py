@@ -6,12 +6,11 @@ import time
 import aiohttp
 import pytest
 
-from kubernetes.watched import LOW_RATE, NODE_FAULTS, RECOVERY_SECONDS, under_load
+from kubernetes.watched import LOW_RATE, NODE_FAULTS, RECOVERY_SECONDS, SIMULATORS_NODE, under_load
 from outside.probing import REACHED, statuses_during
 from outside.rotated import passwords, rotate_by_hand
 from outside.waiting import eventually
 from quicksand.clients.prometheus import Prometheus
-from quicksand.runtimes.kubernetes import lab
 from quicksand.stack import StackError
 from restore.story import Scene, deleted_and_restored
 
@@ -26,11 +25,11 @@ def loaded(stack, shop, told, request, rate):
     return under_load(stack, shop, told, request, rate)
 
 
-@pytest.mark.parametrize("node", lab.NODES)
 @pytest.mark.parametrize("fault", NODE_FAULTS)
-async def test_a_node_fails(loaded, node, fault):
+async def test_the_simulators_node_fails(loaded, fault):
+    """test_faults.py has the other two nodes."""
     async with loaded as watched:
-        await watched.fail_node(node, fault)
+        await watched.fail_node(SIMULATORS_NODE, fault)
 
 
 async def test_the_primary_is_deleted(stack, loaded):

@@ -1,1 +1,1 @@
-"""The shop on servers that behave as managed ones do: `make test-managed`."""
+"""The shop on servers that behave as managed ones do."""

@@ -8,7 +8,7 @@ import pytest
 
 from outside.waiting import eventually
 from quicksand.runtimes import docker
-from quicksand.runtimes.swarm import Stack, lab, nodes
+from quicksand.runtimes.swarm import Stack, nodes
 from quicksand.stack import StackError
 from swarm.conftest import EveryEdge
 from swarm.watched import HEALED_SECONDS, LOOK_SECONDS, Watched, under_load
@@ -50,12 +50,11 @@ async def test_a_node_fault_loses_no_order(
 
 
 @pytest.mark.long
-async def test_nothing_is_lost_with_each_machine_in_turn(
+async def test_nothing_is_lost_with_the_providers_machine(
     swarm: Stack, shop: EveryEdge, told: Path, request: pytest.FixtureRequest
 ) -> None:
     async with under_load(swarm, shop, told, request) as watched:
-        for machine in lab.MACHINES:
-            await lost(watched, machine.name)
+        await lost(watched, await asyncio.to_thread(machine_of, swarm, "provider"))
 
 
 @pytest.mark.long

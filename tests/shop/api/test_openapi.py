@@ -1,5 +1,6 @@
-"""What `openapi.json` says of the API is so; `make test-front` asks ten thousand times."""
+"""What `openapi.json` says of the API is so. EXAMPLES=800 makes ten thousand requests, and SEED= other ones."""
 
+import os
 from pathlib import Path
 
 import pytest
@@ -11,9 +12,10 @@ from quicksand.runtimes.native import Stack
 
 pytestmark = pytest.mark.long
 
-SEED = 1  # the same requests every time
+SEED = int(os.environ.get("SEED") or 1)
+EXAMPLES = int(os.environ.get("EXAMPLES") or 50)  # of each operation
 
 
 async def test_every_answer_is_as_documented(stack: Stack, shop: Shop, tokens: Tokens, tmp_path: Path) -> None:
-    sku, token = await shop.stock_up(1_000_000), tokens.of(fresh("tester"), ADMIN)
-    assert hold_to_documentation(stack.url("edge"), token, sku, tmp_path, seed=SEED, examples=10) > 100
+    sku, token = await shop.stock_up(1_000_000_000), tokens.of(fresh("tester"), ADMIN)
+    assert hold_to_documentation(stack.url("edge"), token, sku, tmp_path, seed=SEED, examples=EXAMPLES) > 10 * EXAMPLES

@@ -107,7 +107,7 @@ def _plain(remote: dict[str, Any]) -> Any:
 async def firefox(directory: Path, *, dark: bool = False) -> AsyncIterator[Page]:
     """A browser without a past, which keeps its files in `directory`, and a tab. It resolves no host name."""
     program = shutil.which("firefox-esr") or shutil.which("firefox")
-    assert program is not None, "there is no Firefox: make test-front installs one"
+    assert program is not None, "there is no Firefox: make test-browser installs one"
     preferences = PREFERENCES | {"ui.systemUsesDarkTheme": int(dark), "ui.useOverlayScrollbars": 1}
     lines = (f"user_pref({json.dumps(name)}, {json.dumps(value)});\n" for name, value in preferences.items())
     (directory / "user.js").write_text("".join(lines))

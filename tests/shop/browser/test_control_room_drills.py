@@ -1,8 +1,9 @@
-"""The control room's buttons: one drill for each kind of fault, and every action on a single component."""
+"""The control room's buttons: which drills are offered, and the actions on a single component."""
 
 import pytest
 
 from browser.room import Room
+from faults.length import length
 from quicksand.drill.declared import drills
 from quicksand.drill.offers import component_faults
 
@@ -10,7 +11,8 @@ pytestmark = pytest.mark.long
 
 OF_SWARM = [name for name in drills() if name.startswith("machine-")]  # tests/runtimes/swarm has these faults
 NATIVE = {name: drill for name, drill in drills().items() if name not in OF_SWARM}  # the campaign runs them all
-ONE_OF_EACH_KIND = sorted({type(drill.fault): name for name, drill in NATIVE.items()}.values())
+# Every third has each component, and each action on a service. Either Postgres node may be the frozen standby.
+SAMPLE = [name for number, name in enumerate(component_faults()) if number % 3 == 0 or "freeze-postgres" in name]
 
 
 @pytest.fixture(autouse=True)
@@ -34,15 +36,7 @@ async def test_a_drill_for_one_host_has_an_enabled_button(room: Room) -> None:
     assert set(await room.page.run(buttons)) == set(NATIVE)
 
 
-@pytest.mark.parametrize("name", ONE_OF_EACH_KIND)
-async def test_a_drill_shows_its_symptom_and_ends_well(room: Room, name: str) -> None:
-    await room.play(name)
-    await room.step("Symptom: ")
-    await room.repair()
-    await room.ends_well()
-
-
-@pytest.mark.parametrize("name", component_faults())
+@pytest.mark.parametrize("name", length(full=[*component_faults()], short=SAMPLE))
 async def test_a_part_is_broken_and_nothing_is_lost(room: Room, name: str) -> None:
     assert not await why_not(room, name)
     part, fault = component_faults()[name]

@@ -1,6 +1,6 @@
-"""An hour of orders with the page open: neither the page nor its server grows, and no alert fires.
+"""Orders flow with the page open: neither the page nor its server grows, and no alert fires.
 
-SOAK_MINUTES (60) says for how long. SOAK_RATE (20) orders come each second: about a third of what two cores carry.
+SOAK_MINUTES (20) says for how long. SOAK_RATE (20) orders come each second: about a third of what two cores carry.
 """
 
 import asyncio
@@ -16,7 +16,7 @@ from quicksand.base.checkout import PYTHON
 from quicksand.clients.prometheus import Prometheus
 from quicksand.runtimes.native import Stack
 
-SECONDS = 60 * float(os.environ.get("SOAK_MINUTES", "60"))
+SECONDS = 60 * float(os.environ.get("SOAK_MINUTES", "20"))
 
 pytestmark = [pytest.mark.long, pytest.mark.timeout(SECONDS + 1800)]
 

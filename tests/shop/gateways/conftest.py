@@ -9,16 +9,17 @@ from gateways.order import Order
 from gateways.parties import CAPABILITIES, PARTIES
 from gateways.proxy import Proxy
 
-QUICK = "fake,simulator,localstripe"
+# Seahaven needs a Python of its own, from micromamba.
+STAND_INS = ("fake", "simulator", "localstripe", pytest.param("seahaven", marks=pytest.mark.long))
 
 
 def pytest_generate_tests(metafunc):
     if "party" not in metafunc.fixturenames:
         return
-    chosen = (os.environ.get("GATEWAYS") or QUICK).split(",")
+    chosen = os.environ["GATEWAYS"].split(",") if os.environ.get("GATEWAYS") else []
     if unknown := [name for name in chosen if name not in PARTIES]:
         raise pytest.UsageError(f"GATEWAYS has '{unknown[0]}': choose from {', '.join(PARTIES)}")
-    metafunc.parametrize("party", chosen, indirect=True, scope="session")
+    metafunc.parametrize("party", chosen or STAND_INS, indirect=True, scope="session")
 
 
 def pytest_collection_modifyitems(config, items):

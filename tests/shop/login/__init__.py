@@ -1,1 +1,1 @@
-"""Login at a certified OpenID Connect provider, from a browser on another origin: `make test-login`."""
+"""Login at a certified OpenID Connect provider, from a browser on another origin."""

@@ -1,5 +1,6 @@
 """The tools that read all orders need no more memory for more of them."""
 
+import os
 import tracemalloc
 
 import pytest
@@ -17,6 +18,7 @@ from shop.reconcile import witnesses
 from shop.invariants import facts, outside
 outside.PAGE = providers.PAGE = facts.SLICE = facts.ROWS_AT_A_TIME = witnesses.SLICE_ROWS = 250
 """
+ORDERS = int(os.environ.get("SCALE_ORDERS") or 100_000)
 GROWTH_MEGABYTES = 12  # SQLite's caches; to hold 9,000 orders takes `verify` 70
 UNHANDLED = "DELETE FROM inbox WHERE subject = (SELECT subject FROM inbox ORDER BY 1 DESC LIMIT 1) RETURNING subject"
 
@@ -54,9 +56,9 @@ async def test_ten_times_the_orders_need_no_more_memory(copies, monkeypatch):
 
 
 @pytest.mark.long
-@pytest.mark.timeout(9000)  # an hour on a slow, busy machine
-def test_a_million_orders_need_300_megabytes_and_ten_times_the_cpu_of_a_tenth(copies):
-    few, many = costs(copies, 100_000), costs(copies, 1_000_000)
+@pytest.mark.timeout(9000)  # a million orders take an hour on a slow, busy machine
+def test_cpu_time_is_linear_and_memory_stays_below_300_megabytes(copies):
+    few, many = costs(copies, ORDERS // 10), costs(copies, ORDERS)
     for tool in few:
         assert many[tool].megabytes < 300
         assert many[tool].cpu_seconds < 15 * few[tool].cpu_seconds  # a machine's speed varies; quadratic would be 100

@@ -77,8 +77,8 @@ def check_out(clone: Path, commit: str) -> None:
 def upgrade(clone: Path) -> None:
     """Merge what is committed here. Where both sides have edited `notification`, the user's edit is made again."""
     today = run(CHECKOUT, "git", "rev-parse", "HEAD").strip()
-    (options,) = re.findall(r"^git merge (.*)v\d", UPGRADING.read_text(), re.MULTILINE)
-    merge = (*GIT, "merge", *options.split(), "--no-ff", "--no-commit", today)
+    (options,) = re.findall(r"^git (.*merge .*)v\d", UPGRADING.read_text(), re.MULTILINE)
+    merge = (*GIT, *options.split(), "--no-ff", "--no-commit", today)
     run(clone, "sh", "-c", '"$@"; test -f .git/MERGE_HEAD', "-", *merge)
     unmerged = run(clone, "git", "diff", "--name-only", "--diff-filter=U").split()
     if own := [name for name in unmerged if name.startswith((one_more_event.SERVICE, one_more_event.TESTS))]:

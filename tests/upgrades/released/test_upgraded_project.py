@@ -17,6 +17,7 @@ from released.orders import ENDS
 
 pytestmark = [pytest.mark.long, pytest.mark.upgrade]
 
+WITH_CHASSIS = [each for each in RELEASES if "chassis" not in each.without]
 WITH_INIT = RELEASES[3:]
 WAIT_SECONDS = "120"
 ORDERS = "SELECT customer, status, reason FROM orders"
@@ -42,7 +43,7 @@ customer.place("unpublished")
 """
 
 
-@pytest.fixture(params=[each for each in RELEASES if "chassis" not in each.without], ids=lambda each: each.name)
+@pytest.fixture(params=WITH_CHASSIS, ids=lambda each: each.name)
 def clone(request, tmp_path):
     project.make(tmp_path / "clone", request.param.commit)
     return tmp_path / "clone"
@@ -58,7 +59,9 @@ def own_stack():
             stack.down(volumes=True)
 
 
+@pytest.mark.parametrize("clone", [WITH_CHASSIS[0], WITH_CHASSIS[-1]], ids=lambda each: each.name, indirect=True)
 def test_it_passes_its_tests_lint_and_types(clone, database_address):
+    """The longest and the most common upgrade. The test of the stack merges every release."""
     project.upgrade(clone)
 
     run(clone, "git", "grep", "-l", "^<<<<<<< ", status=1)

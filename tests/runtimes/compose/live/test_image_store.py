@@ -32,10 +32,18 @@ JOB = "secrets"  # its image is built without a network, and all servers wait fo
 
 
 @pytest.fixture(scope="module")
-def engine() -> Iterator[str]:
+def offline_images() -> Iterator[None]:
+    """The engine cannot pull, and an official base image that only BuildKit has pulled cannot be saved for it."""
+    with pytest.MonkeyPatch.context() as patch:
+        patch.setenv("IMAGE_SET", "today")
+        have_images()
+        yield
+
+
+@pytest.fixture(scope="module")
+def engine(offline_images: None) -> Iterator[str]:
     """Its address. It has the image that the job's is built from."""
     need_own_engine()
-    have_images()
     with tempfile.TemporaryDirectory() as made:  # short enough for a socket
         directory, host = Path(made), f"unix://{made}/engine"
         download = [CHECKOUT / "infra" / "offline" / "debian", "download", "forky", made, "docker.io", "containerd"]
