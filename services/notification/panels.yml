@@ -6,7 +6,7 @@
   colours: {sent: good, failed: bad}
   stacked: true
 - title: Ignored email requests
-  normal: About 0. Each had the subject, kind and key of an earlier email. If it was meant as a further one, give it a key.
+  normal: About 0. Each had the subject, kind, key and variables of an earlier email. A further email needs another key.
   unit: suffix:/s
   queries:
     duplicates: sum(rate(email_duplicates_total[$__rate_interval]))

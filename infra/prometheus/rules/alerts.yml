@@ -173,6 +173,17 @@ groups:
           summary: an external call of {{ $labels.service }} ({{ $labels.kind }}) has been pending for {{ $value | humanizeDuration }}
           runbook_url: "{{ $externalURL }}/user/runbooks.html#EffectsStalled"
           dashboard_url: "{{ $externalLabels.grafana_url }}/d/resilience"
+      # The first line is for a rejection before an instance's first scrape, which `increase` does not see.
+      - alert: RepeatRejected
+        expr: >-
+          sum by (service) (
+          (repeats_rejected_total and on (instance) time() - process_start_time_seconds < 120)
+          or increase(repeats_rejected_total[2m])) > 0
+        labels: {severity: ticket}
+        annotations:
+          summary: "{{ $labels.service }} has rejected a request that differs from an earlier one with the same key"
+          runbook_url: "{{ $externalURL }}/user/runbooks.html#RepeatRejected"
+          dashboard_url: "{{ $externalLabels.grafana_url }}/d/messaging"
       # After downtime, an instance gives effects up before its first scrape, which `increase` does not see.
       - alert: EffectsGivenUp
         expr: >-

@@ -8,6 +8,7 @@ from quicksand.explore.points import Point
 from quicksand.system import ViolationError
 from quicksand.system.clock import EPOCH
 from quicksand.system.journal import Entry, summarized
+from quicksand.system.logs import Warnings
 from quicksand.system.transitions import Transition
 
 SHORT_STORY = 12  # a report summarizes a history that has more steps than this
@@ -36,6 +37,7 @@ class History:
     ended: set[tuple[str, str, str]] = field(default_factory=set)  # a service, a table, and the last status of a row
     emitted: set[str] = field(default_factory=set)  # event types
     warnings: dict[str, ViolationError] = field(default_factory=dict)
+    logged: Warnings = field(default_factory=Warnings)  # in the process that played this history, so far
     reached: set[Transition] = field(default_factory=set)
     succeeded: set[str] = field(default_factory=set)  # the names of the actions that succeeded
     rejections: dict[str, str] = field(default_factory=dict)  # the last rejection of each action

@@ -89,6 +89,7 @@ class Playback:
         history.reached, history.ran, history.ended = world.reached, world.ran, endings.statuses(world)
         history.emitted = {event.type for event in world.broker.published}
         history.rejections, history.warnings = self._clients.rejections, self._clients.warnings
+        history.logged = world.host.warnings
         history.succeeded = {action for action, _ in self._clients.results}
         return history
 

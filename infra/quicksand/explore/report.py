@@ -20,6 +20,11 @@ MAX_DETAILS = 5
 
 
 def text(search: Search, command: str = "quicksand explore") -> str:
+    logged = "\n".join(search.logged.lines())
+    return "\n\n".join(filter(None, [_result(search, command), logged]))
+
+
+def _result(search: Search, command: str) -> str:
     if search.divergence:
         lines = [*_nondeterminism(search.divergence, search.found), ""]
     elif search.unreached:

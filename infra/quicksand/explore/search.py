@@ -26,6 +26,7 @@ from quicksand.explore.paths import Paths
 from quicksand.explore.player import Player
 from quicksand.explore.shrinking import Shrinker
 from quicksand.system import ViolationError
+from quicksand.system.logs import Warnings
 
 # The first 3 histories and every 50th are played twice, to detect nondeterminism.
 REPLAYED_FIRST, REPLAYED_EVERY = 3, 50
@@ -60,6 +61,7 @@ class Search:
     seconds: float = 0  # the search's duration, not counting the shrinking
     coverage: Coverage = field(default_factory=Coverage)
     warnings: dict[str, ViolationError] = field(default_factory=dict)  # the first warning for each invariant
+    logged: Warnings = field(default_factory=Warnings)
     found: History | None = None  # the first failing history
     shrunk: History | None = None
     divergence: Divergence | None = None
@@ -145,6 +147,7 @@ class Search:
         self.steps += len(history.entries)
         self.coverage.add(history, is_path=self.phase == "paths")
         self.warnings = history.warnings | self.warnings
+        self.logged.include(history.logged)
         if history.violation:
             self.found = history
             return

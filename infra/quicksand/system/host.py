@@ -22,6 +22,7 @@ class Host:
         self.secrets = secrets
         self.instances: dict[str, Instance] = {}
         self.fakes = Fakes()
+        self.warnings = logs.Warnings()  # of all runs in this process
 
     def offline(self, service: str | None = None) -> AbstractContextManager[None]:
         """Return a context that allows connections only to Postgres, and records other attempts in `fakes.missing`."""
@@ -45,7 +46,11 @@ async def hosted(address: str) -> AsyncIterator[Host]:
         host = Host({node for each in databases.values() for node in each.settings.nodes}, secrets)
         parts = AsyncExitStack()
         try:
-            with logs.captured(lambda _: None), host.offline(), _without_collection():
+            with (
+                logs.captured(lambda _: None, partial(host.warnings.add, "a service")),
+                host.offline(),
+                _without_collection(),
+            ):
                 await _start(host, databases, parts)
             yield host
         finally:
@@ -85,7 +90,7 @@ def _starting(host: Host, service: str) -> Iterator[None]:
     """Block the network while a service starts, and turn a startup failure into a `StackError`."""
     host.fakes.missing = ""
     try:
-        with host.offline(service):
+        with host.offline(service), logs.captured(lambda _: None, partial(host.warnings.add, service)):
             yield
     except (Exception, SystemExit) as error:
         host.fakes.check()

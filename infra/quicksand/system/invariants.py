@@ -2,6 +2,7 @@
 
 from contextlib import AsyncExitStack
 
+from chassis.messaging import repeats
 from quicksand.base.project import PROJECT
 from quicksand.system.errors import ViolationError
 from quicksand.system.world import World
@@ -10,7 +11,7 @@ from quicksand.verify.own import check_own
 
 
 def check_safety(world: World) -> None:
-    """Check after every step that no route has failed, and nothing is dead-lettered."""
+    """Check after every step that no route has failed, nothing is dead-lettered, and no repeat was rejected."""
     for status, entry in world.server_errors:
         errors = (note.detail.strip() for note in entry.notes if note.fact == "raises")
         raise ViolationError(f"A route of {entry.service} responds {status}", errors)
@@ -18,6 +19,10 @@ def check_safety(world: World) -> None:
         for item in state.parked:
             if item.state == "dead":
                 raise ViolationError(f"{item.type} is dead-lettered in {service}", [_line(world, item.reason)])
+    for event in world.broker.published:
+        if event.type.endswith(repeats.SUFFIX):
+            reason = _line(world, str(event.data.get("reason")))
+            raise ViolationError(f"{event.source} rejects a repeat that differs", [reason])
 
 
 def check_progress(world: World) -> None:

@@ -153,7 +153,8 @@ class System:
     async def verify(self) -> None:
         """Settle, then check the invariants. Raises `ViolationError` for the first invariant that is violated.
 
-        No route may have failed, no event may be parked, no work may keep failing, and `services/*/checks` must pass.
+        No route may have failed, no event may be parked, no repeat may have been rejected, no work may keep failing,
+        and `services/*/checks` must pass.
         """
         await self.settle()
         invariants.check_safety(self.world)
@@ -203,7 +204,8 @@ class User:
 async def started(host: Host) -> AsyncIterator[System]:
     """Reset the services and databases to their state just after startup, and yield a `System`. Not reentrant."""
     world, before = World(host), Peer.transport
-    with world.clock.installed(), logs.captured(world.note_error), transitions.recorded(world.note_transition):
+    log = logs.captured(world.note_error, world.note_warning)
+    with world.clock.installed(), log, transitions.recorded(world.note_transition):
         await world.reset()
         Peer.transport = partial(requests.query_peer, world)
         try:

@@ -2,7 +2,7 @@
 
 import asyncio
 from collections import Counter
-from collections.abc import AsyncIterator, Awaitable, Callable
+from collections.abc import AsyncIterator, Awaitable, Callable, Mapping
 from contextlib import asynccontextmanager
 from datetime import datetime
 from typing import Any
@@ -108,6 +108,10 @@ class World:
 
     def note_error(self, error: str) -> None:
         self._note(Note("raises", f" {error}"))
+
+    def note_warning(self, fields: Mapping[str, object]) -> None:
+        """Keep it out of the journal: the chassis logs some warnings only once, so a replay would differ."""
+        self.host.warnings.add(self._entry.service if self._entry else "a service", fields)
 
     def _note(self, note: Note) -> None:
         if self._entry and note not in self._entry.notes:  # skip duplicates: a split batch reruns its handlers

@@ -24,6 +24,9 @@ UNFIRED = """
     SELECT 'never fired', 'timer ' || kind || ' of ' || aggregate_id || coalesce(': ' || error, '') FROM timers
     WHERE due_at <= now() AND (error IS NOT NULL OR due_at < now() - interval '5 seconds')
 """
+REJECTED_REPEATS = """
+    SELECT id, subject, data ->> 'reason' AS reason FROM outbox WHERE type LIKE '%.repeat\\_rejected.v1' AND id >= $1
+"""
 BACKWARD = """
     SELECT id, source, subject, sequence, before
     FROM (SELECT *, lag(sequence) OVER (PARTITION BY source, subject ORDER BY position) AS before FROM inbox) AS row
@@ -53,7 +56,10 @@ async def check_events(snapshot: Snapshot) -> list[Result]:
 
 
 async def check_leftovers(snapshot: Snapshot) -> Result:
-    """Invariant 6: there is no unpublished event, open effect, due timer, dead letter or unexpected parked event."""
+    """Invariant 6: there is no unpublished event, open effect, due timer or dead letter.
+
+    A parked event or a rejected repeat must be explained.
+    """
     result = Result(6, "leftovers")
     found = [
         *(await snapshot.fetch(LEFTOVERS, PROJECT.subject, project.invariants().polls)).items(),
@@ -68,6 +74,10 @@ async def check_leftovers(snapshot: Snapshot) -> Result:
         if not snapshot.is_explained(row)
     ]
     result.blame("parked: needs an operator (python -m chassis parked list ..)", unexplained)
+    for service, rows in (await snapshot.fetch(REJECTED_REPEATS, snapshot.since)).items():
+        rejected = (row for row in rows if not snapshot.is_explained(row))
+        names = [f"event {row['id']} of {PROJECT.subject} {row['subject']}: {row['reason']}" for row in rejected]
+        result.blame(f"{service}: rejected a repeat that differs (runbook RepeatRejected)", names)
     dead = {queue: count for queue, count in snapshot.ready.items() if queue.endswith(DEAD)}
     result.blame("dead letters", [f"{count} in {queue}" for queue, count in dead.items()])
     result.counts = {

@@ -1,10 +1,13 @@
 """The shop's part of invariant 10: every emitted event is in the outbox, and every event in the inbox took effect."""
 
+import re
 from collections import Counter
 from uuid import UUID
 
 from quicksand.verify.report import Result
 from shop.invariants.rows import Facts, GlobalFacts
+
+UNCOUNTED = re.compile(r"erasure|repeat_rejected")  # the event types that increase no `version` of an order's rows
 
 
 def check_forgotten(whole: GlobalFacts) -> Result:
@@ -27,7 +30,8 @@ def check_versions(facts: Facts) -> Result:
     for row in facts.notifications.values():
         emitted["notification"][row.order_id] += row.version
     for service, versions in emitted.items():
-        kept = Counter(event.subject for event in facts.published[service] if "erasure" not in event.type)
+        changes = (event for event in facts.published[service] if not UNCOUNTED.search(event.type))
+        kept = Counter(event.subject for event in changes)
         wrong = [
             f"order {id_}: {count} emitted, {kept[id_]} in the outbox"
             for id_, count in versions.items()

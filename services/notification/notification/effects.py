@@ -74,7 +74,7 @@ class MailSender(Performer[SendMail, Outcome]):
         fields = effect.model_dump()
         try:
             if attach := ATTACHMENTS.get(effect.template):
-                fields["attachments"] = await self._produce_attachments(attach, fields.get("variables", {}) | fields)
+                fields["attachments"] = await self._produce_attachments(attach, fields | fields.get("variables", {}))
             mail = compose(attempt.aggregate_id, templates=self._templates, sender=self._sender, **fields)
             reply = await self._mailer.send(mail)
         except BrokenTemplateError as error:

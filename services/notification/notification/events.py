@@ -8,7 +8,7 @@ from chassis.messaging import Contract, Event
 from chassis.personal import ErasureRequested, erasure_report
 from chassis.values import digits
 from notification.outcomes import MailAccepted, MailRefused
-from notification.published import PUBLISHED, NotificationFailed, NotificationSent
+from notification.published import PUBLISHED, NotificationFailed, NotificationSent, RepeatRejected
 
 __all__ = ["MailAccepted", "MailRefused", "NotificationFailed", "NotificationSent"]  # released under this module's name
 
@@ -66,5 +66,6 @@ CONTRACT = Contract(
         "orders": (OrderConfirmed, OrderCancelled, ErasureRequested),
         "payments": (PaymentRefunded,),
     },
+    without_subscribers=(RepeatRejected,),
     owners={"orders": "order", "payments": "payment"},
 )

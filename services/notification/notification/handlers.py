@@ -4,7 +4,7 @@ from uuid import UUID
 
 from chassis.data import Changes
 from chassis.effects import request
-from chassis.messaging import Consumer, Envelope, Event
+from chassis.messaging import Consumer, Envelope, Event, reject_repeat
 from chassis.personal import ERASED, ErasureParticipant, ErasureRequested
 from chassis.telemetry import get_logger
 from notification.effects import SendMail
@@ -12,6 +12,7 @@ from notification.events import CONTRACT
 from notification.mapping import EVENTS, KINDS, SKIP_HISTORY, to_request
 from notification.metrics import Duplicates
 from notification.models import Notification, notification_id
+from notification.published import RepeatRejected
 
 
 def _id_without_key(envelope: Envelope) -> UUID:
@@ -21,7 +22,7 @@ def _id_without_key(envelope: Envelope) -> UUID:
 
 consumer = Consumer(CONTRACT, Notification, key=_id_without_key, timeout_seconds=1)
 if ErasureRequested.type in CONTRACT.homes:
-    erasures = ErasureParticipant(consumer, subjects=[Notification.order_id])
+    erasures = ErasureParticipant(consumer, subjects=[Notification.order_id], also=["variables_digest"])
 
 
 @consumer.on(*EVENTS, skip_history=SKIP_HISTORY)
@@ -30,17 +31,23 @@ async def notify(event: Event, changes: Changes) -> None:
     wanted, kind = to_request(event), KINDS[event.type]
     if wanted is None or wanted.email == ERASED:
         return
+    id_ = notification_id(event.subject, kind, wanted.key)
+    digest = wanted.digest(id_)
     notification = await changes.locked_or_draft(
         Notification,
-        notification_id(event.subject, kind, wanted.key),
+        id_,
         order_id=event.subject,
         kind=kind,
         key=wanted.key,
         customer=wanted.customer,
         email=wanted.email,
+        variables_digest=digest,
     )
     if notification.apply(wanted, changes):
         request(changes, notification, SendMail.of(wanted, kind, event.subject), tenant=wanted.customer)
-    else:
+    elif notification.variables_digest in (None, digest):
         get_logger().info("ignored a duplicate request", kind=kind, key=wanted.key)
         changes.state(Duplicates).count += 1
+    else:
+        reason = f"an earlier email {kind} had the same key and other variables: give each its own key in mapping.py"
+        reject_repeat(changes, notification, RepeatRejected.of(notification, reason=reason))

@@ -1,4 +1,4 @@
-"""Maps each consumed event to an email. A kind's templates are `mails/KIND.txt` and `mails/KIND.html`."""
+"""Maps each consumed event to an email. A kind's template is `mails/KIND.txt`, with an optional `KIND.html`."""
 
 from typing import Any, Literal
 

@@ -1,17 +1,19 @@
 """An email as it goes over the wire: RFC 5322 and MIME, in ASCII.
 
-Headers and text are written by hand, because the `email` package needs about 1 ms more CPU time per message, half of
-this service's total. That package writes only the attachments, whose file names are hard to encode.
+It is written by hand, because the `email` package needs about 1 ms more CPU time per message, half of this service's
+total. That package also decodes what looks like an encoded word (`=?utf-8?q?..?=`, RFC 2047) in a file name.
 """
 
 import re
+import textwrap
 from base64 import encodebytes
 from collections.abc import Awaitable, Callable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
+from datetime import UTC, datetime
 from email.header import Header
-from email.message import MIMEPart
-from email.utils import formataddr, formatdate
+from email.utils import format_datetime, formataddr
 from typing import Any, Self
+from urllib.parse import quote
 from uuid import UUID
 
 ATOM_CHARACTER = r"[\w!#$%&'*+/=?^`{|}~-]"
@@ -22,8 +24,11 @@ RECIPIENT = re.compile(rf'(?=.{{3,254}}$)(({ATOM_CHARACTER}|\.)+|"([ !#-\[\]-~]|
 MEDIA_TYPE = re.compile(r"(?!multipart/|message/)[\w.+-]+/[\w.+-]+", re.ASCII | re.IGNORECASE)
 NAMED = re.compile(r'(?:"(?P<quoted>[^"\\]*)"|(?P<name>[^"<>@]*?)) *<(?P<address>.*)>')
 LONGEST_NAME = 100
-# For all attachments together; mail servers have limits, and sending needs several copies in memory.
-MAX_ATTACHED_BYTES = 10_000_000
+# Mail clients decode it even inside an address, where it cannot be escaped.
+ENCODED_WORD = re.compile(r"=\?.*\?[bq]\?", re.IGNORECASE)
+MAX_MESSAGE_BYTES = 10_000_000  # as sent; Postmark allows 10 MB, and Postfix by default 10,240,000 bytes
+MAX_ATTACHED_BYTES = MAX_MESSAGE_BYTES * 57 // 78  # base64 turns 57 bytes into a line of 78
+PLAIN_FILE_NAME = re.compile(r"[\w .,()+-]{1,64}", re.ASCII)
 PLAIN = re.compile(r"(?=.{1,66}$)[!->@-~]+( [!->@-~]+)*")  # a subject line that needs no encoding or folding
 BOUNDARY = "=_part"  # base64 has no underscore, so no content contains it
 OUTER_BOUNDARY = "=_mixed"
@@ -42,12 +47,14 @@ class Mailbox:
         name, address = "", text.strip()
         if named := NAMED.fullmatch(address):
             name, address = named["quoted"] or named["name"] or "", named["address"]
-        if not ADDRESS.fullmatch(address):
+        if not ADDRESS.fullmatch(address) or ENCODED_WORD.search(address):
             raise ValueError(f"is {text!r}: write one address in ASCII, as ann@example.com or Ann <ann@example.com>")
         if not name.isprintable() or len(name) > LONGEST_NAME:
             raise ValueError(f"is {text!r}: write a name of at most {LONGEST_NAME} printable characters")
         if name.isascii():
-            return cls(address, formataddr((name, address)))
+            # Keep it in one word, because some parsers insert a space between two.
+            shown = Header(name, "utf-8").encode(maxlinelen=0) if "=?" in name else name
+            return cls(address, formataddr((shown, address)))
         return cls(address, f"{Header(name, 'utf-8', header_name='Reply-To').encode()}\n <{address}>")
 
 
@@ -112,31 +119,34 @@ def write(
 ) -> bytes:
     """Encode the message. With `html` it is multipart/alternative. No subject or content can add a header or a part.
 
-    Raises `ValueError` unless `email` is one address in ASCII, and if the attachments are too large.
+    Raises `ValueError` unless `email` is one address in ASCII, and if the message is too large.
     """
     if sum(len(file.content) for file in attachments) > MAX_ATTACHED_BYTES:
         raise ValueError(f"its attachments have more than {MAX_ATTACHED_BYTES:,} bytes: send a link instead")
-    if not RECIPIENT.fullmatch(email):
+    if not RECIPIENT.fullmatch(email) or ENCODED_WORD.search(email):
         raise ValueError(f"{email!r} is no address")
     shown = subject if PLAIN.fullmatch(subject) else Header(subject, "utf-8", header_name="Subject").encode()
-    content = _part("plain", body) if html is None else _alternatives(body, html)
+    content = _part("text/plain", body.encode()) if html is None else _alternatives(body, html)
     lines = (
         f"From: {(sender.shown_author or sender.author).header}",
         *([f"Reply-To: {sender.reply_to.header}"] if sender.reply_to else ()),
         f"To: {email}",
         f"Subject: {shown}",
-        f"Date: {formatdate(usegmt=True)}",
+        f"Date: {format_datetime(datetime.now(UTC))}",
         f"Message-ID: <{id_}@{sender.author.address.rpartition('@')[2]}>",
         "X-PM-KeepID: true",  # or Postmark replaces the Message-ID, by which a duplicate is recognized
         "MIME-Version: 1.0",
         _multipart("mixed", OUTER_BOUNDARY, content, *map(_attached, attachments)) if attachments else content,
     )
-    return "\n".join(lines).replace("\n", "\r\n").encode("ascii")
+    message = "\n".join(lines).replace("\n", "\r\n").encode("ascii")
+    if len(message) > MAX_MESSAGE_BYTES:
+        raise ValueError(f"it has more than {MAX_MESSAGE_BYTES:,} bytes in base64: send a link instead")
+    return message
 
 
 def _alternatives(body: str, html: str) -> str:
     """Build a multipart/alternative. The HTML comes last, because clients prefer the last part (RFC 2046, 5.1.4)."""
-    return _multipart("alternative", BOUNDARY, _part("plain", body), _part("html", html))
+    return _multipart("alternative", BOUNDARY, _part("text/plain", body.encode()), _part("text/html", html.encode()))
 
 
 def _multipart(subtype: str, boundary: str, *parts: str) -> str:
@@ -145,12 +155,19 @@ def _multipart(subtype: str, boundary: str, *parts: str) -> str:
 
 
 def _attached(file: Attachment) -> str:
-    part, (maintype, subtype) = MIMEPart(), file.media_type.lower().split("/")
-    charset = {"charset": "utf-8"} if maintype == "text" else {}
-    part.set_content(file.content, maintype, subtype, filename=file.filename, params=charset)
-    return part.as_string()
+    disposition = f"Content-Disposition: attachment;\n {_file_name(file.filename)}\n"
+    return disposition + _part(file.media_type.lower(), file.content)
 
 
-def _part(subtype: str, content: str) -> str:
-    headers = f'Content-Type: text/{subtype}; charset="utf-8"\nContent-Transfer-Encoding: base64\n'
-    return f"{headers}\n{encodebytes(content.encode()).decode()}"
+def _file_name(name: str) -> str:
+    """Return the parameter `filename`. An unusual name is percent-encoded, in lines of whole characters (RFC 2231)."""
+    if PLAIN_FILE_NAME.fullmatch(name):
+        return f'filename="{name}"'
+    characters = " ".join(["utf-8''", *(quote(each, safe="") for each in name)])
+    lines = (line.replace(" ", "") for line in textwrap.wrap(characters, 60))
+    return ";\n ".join(f"filename*{number}*={line}" for number, line in enumerate(lines))
+
+
+def _part(media_type: str, content: bytes) -> str:
+    charset = '; charset="utf-8"' if media_type.startswith("text/") else ""
+    return f"Content-Type: {media_type}{charset}\nContent-Transfer-Encoding: base64\n\n{encodebytes(content).decode()}"

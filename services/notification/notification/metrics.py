@@ -11,7 +11,7 @@ EMAILS_TOTAL = Counter(
     "emails_total", "Emails that ended, by result (sent; failed: not retried any more).", ("result",)
 )
 DUPLICATES_TOTAL = Counter(
-    "email_duplicates_total", "Requests that were ignored, because their subject had an email of that kind and key."
+    "email_duplicates_total", "Requests that were ignored, because they repeated an earlier request for an email."
 )
 RESULTS = {NotificationSent.type: "sent", NotificationFailed.type: "failed"}
 

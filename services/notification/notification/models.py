@@ -41,6 +41,7 @@ class Notification(StateMachine):
     key: Mapped[str] = mapped_column(default="")
     reason: Mapped[str | None]
     email: Mapped[str]
+    variables_digest: Mapped[UUID | None]  # `None` after an erasure, and in the rows of earlier releases
 
     @property
     def subject(self) -> UUID:

@@ -18,4 +18,12 @@ class NotificationFailed(Event, type="notification.failed.v1"):
     key: str = ""
 
 
-PUBLISHED = (NotificationSent, NotificationFailed)
+class RepeatRejected(Event, type="notification.repeat_rejected.v1"):
+    """A request was not sent, because its subject has an email of this kind and key with other variables."""
+
+    kind: str
+    reason: str
+    key: str = ""
+
+
+PUBLISHED = (NotificationSent, NotificationFailed, RepeatRejected)

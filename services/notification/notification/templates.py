@@ -1,8 +1,12 @@
-"""The emails' content, from Jinja templates: `KIND.txt` has the subject and the text, `KIND.html` the HTML part."""
+"""The emails' content, from Jinja templates: `KIND.txt` has the subject and the text.
+
+The HTML part is `KIND.html`, or else the text inside `layout.html`.
+"""
 
 import codecs
 import traceback
 from collections.abc import Mapping, Sequence
+from contextlib import suppress
 from functools import cache, partial
 from pathlib import Path
 from typing import NamedTuple, get_args
@@ -18,11 +22,19 @@ from jinja2 import (
 )
 
 from chassis.values import amount
+from notification.inputs import RESERVED
 from notification.mapping import SAMPLES, Kind
 from notification.message import DEFAULT_SENDER, Attachment, Mail, Sender, write
 
 BUILT_IN = Path(__file__).with_name("mails")
 SAMPLE = {"order_id": UUID(int=0), "email": "customer@example.com"}
+LAYOUT = "layout.html"
+FROM_TEXT = "(from the text).html"
+FROM_TEXT_SOURCE = """{% extends "layout.html" -%}
+{% block heading %}{{ subject }}{% endblock -%}
+{% block message %}{% for line in _lines %}{{ line | urlize }}{% if not loop.last %}<br>
+{% endif %}{% endfor %}{% endblock %}"""
+SOFT_BREAK = "\v"  # Jinja's filters treat it like a line feed, but it does not end the subject line
 
 
 class BrokenTemplateError(Exception):
@@ -58,6 +70,11 @@ class Templates:
             if name.removesuffix(".txt") in kinds:
                 files.pop(f"{file.stem}.html", None)
         self._sources = {name: (_read(file), str(file), None) for name, file in (files | custom).items()}
+        self._sources[FROM_TEXT] = (FROM_TEXT_SOURCE, FROM_TEXT, None)
+        # The built-in layout has another brand, so a custom text gets only a custom layout.
+        framed = files | custom if LAYOUT in custom else files.keys() - custom.keys() if LAYOUT in files else ()
+        self._html: dict[str, str] = {kind: FROM_TEXT for kind in kinds if f"{kind}.txt" in framed}
+        self._html |= {kind: f"{kind}.html" for kind in kinds if f"{kind}.html" in self._sources}
         self._environment = Environment(
             loader=FunctionLoader(self._sources.get),
             undefined=StrictUndefined,
@@ -72,7 +89,7 @@ class Templates:
                 raise self._explained(name, error) from error
         for kind in kinds:
             for sample in SAMPLES.get(kind) or [{}]:
-                if reserved := sorted(sample.keys() & {*SAMPLE, "money", "subject"}):
+                if reserved := sorted(sample.keys() & RESERVED):
                     raise BrokenTemplateError(
                         f"the service sets the variable {reserved[0]} itself: rename that of {kind}"
                     )
@@ -80,14 +97,28 @@ class Templates:
 
     def render(self, kind: str, variables: dict[str, object]) -> Content:
         """Render one kind of email. Values are escaped in the HTML part. Raises `BrokenTemplateError`."""
-        text_name, html_name = f"{kind}.txt", f"{kind}.html"
-        first, _, rest = self._render(text_name, variables).partition("\n")
+        text_name = f"{kind}.txt"
+        first, rest = self._split(text_name, variables)
         gap, _, text = rest.partition("\n")
-        if not (subject := first.strip()) or gap.strip():
+        if not (subject := " ".join(first.splitlines()).strip()) or gap.strip():
             reason = "the first line must be the subject, and the second one empty"
             raise _broken(self._sources[text_name][1], 2 if subject else 1, reason)
-        html = self._render(html_name, {**variables, "subject": subject}) if html_name in self._sources else None
-        return Content(subject, text, html)
+        if (html_name := self._html.get(kind)) is None:
+            return Content(subject, text, None)
+        lines = {"_lines": text.strip().splitlines()} if html_name == FROM_TEXT else {}
+        return Content(subject, text, self._render(html_name, {**variables, **lines, "subject": subject}))
+
+    def _split(self, name: str, variables: dict[str, object]) -> tuple[str, str]:
+        """Render a text, and split it at the template's first line break. One inside a value does not count."""
+        text = self._render(name, variables)
+        if (softened := {key: _softened(value) for key, value in variables.items()}) != variables:
+            # This rendering fails or differs only if the template itself looks for line feeds in the value.
+            with suppress(BrokenTemplateError):
+                line = self._render(name, softened).partition("\n")[0]
+                if text.replace("\n", SOFT_BREAK).startswith(line):
+                    return line, text[len(line) + 1 :]
+        first, _, rest = text.partition("\n")
+        return first, rest
 
     def _render(self, name: str, variables: dict[str, object]) -> str:
         try:
@@ -105,6 +136,14 @@ class Templates:
         places = [(frame.f_code.co_filename, line) for frame, line in traceback.walk_tb(error.__traceback__)]
         file, line = next((place for place in reversed(places) if place[0] in files), (self._sources[name][1], 1))
         return _broken(file, line, f"there is no template {error}" if isinstance(error, TemplateNotFound) else error)
+
+
+def _softened(value: object) -> object:
+    if isinstance(value, dict):
+        return {_softened(key): _softened(each) for key, each in value.items()}
+    if isinstance(value, list):
+        return [*map(_softened, value)]
+    return value.replace("\n", SOFT_BREAK) if isinstance(value, str) else value
 
 
 def _broken(file: object, line: int, reason: object) -> BrokenTemplateError:

@@ -1,6 +1,7 @@
 """Custom templates replace the built-in ones, values are escaped, and a mistake is named with its file and line."""
 
 import os
+import shutil
 import subprocess
 import sys
 from email import message_from_bytes, policy
@@ -12,7 +13,8 @@ from chassis.effects import EffectSettings, RetryableError, effect_guard
 from chassis.testing import attempt_at
 from notification.effects import MailSender, SendMail
 from notification.mail import Mailer
-from notification.templates import BrokenTemplateError, Templates, compose
+from notification.mapping import SAMPLES
+from notification.templates import BUILT_IN, BrokenTemplateError, Templates, compose
 
 FACTS = {"template": "order_confirmed", "order_id": uuid4(), "amount_cents": 2500, "currency": "EUR"}
 TEXT, HTML = "order_confirmed.txt", "order_confirmed.html"
@@ -46,6 +48,42 @@ def test_a_custom_layout_surrounds_the_built_in_content(custom):
 
 def test_a_custom_text_is_not_hidden_behind_the_built_in_html(custom):
     assert sent(custom({TEXT: "Danke\n\nSchön\n"})) == ["Danke", "Schön\n"]
+
+
+def test_the_html_part_is_made_from_the_text(custom):
+    text = "Paid <now>\n\n{{ money(amount_cents, currency) }} & <b>\n\nSee https://shop.example/?a=1&b=2.\n"
+    layout = "<h1>{% block heading %}{% endblock %}</h1>{% block message %}{% endblock %}"
+    link = "https://shop.example/?a=1&amp;b=2"
+    assert sent(custom({TEXT: text, "layout.html": layout}))[2] == (
+        f'<h1>Paid &lt;now&gt;</h1>25.00 EUR &amp; &lt;b&gt;<br>\n<br>\nSee <a href="{link}" rel="noopener">{link}</a>.'
+    )
+
+
+@pytest.mark.parametrize("layout", [True, False])
+def test_a_built_in_text_without_html_gets_the_layout_if_there_is_one(tmp_path, monkeypatch, layout):
+    for file in [*BUILT_IN.glob("*.txt"), *(BUILT_IN.glob("layout.html") if layout else ())]:
+        shutil.copy(file, tmp_path)
+    monkeypatch.setattr("notification.templates.BUILT_IN", tmp_path)
+    _, _, *html = sent(Templates())
+    assert ["We have received 25.00 EUR" in each for each in html] == [True] * layout
+
+
+@pytest.mark.parametrize(
+    ("expression", "name", "shown"),
+    [
+        ("name", "Ann\nSmith", "Ann Smith"),
+        ("name", "Ann\n\nCall 555", "Ann  Call 555"),
+        ("name", "Ann\r\nSmith\u2028Jr", "Ann  Smith Jr"),
+        ("names[0].full | upper | trim", "Ann\nSmith\n", "ANN SMITH"),
+        ("name | replace('\\n', ', ')", "Ann\nSmith", "Ann, Smith"),
+        ("name.split('\\n')[1]", "Ann\nSmith", "Smith"),
+    ],
+)
+def test_a_line_break_in_a_variable_stays_in_the_subject(custom, monkeypatch, expression, name, shown):
+    variables = {"name": name, "names": [{"full": name}]}
+    monkeypatch.setitem(SAMPLES, "order_confirmed", [variables])
+    templates = custom({TEXT: "{% if name -%}\nHello {{ " + expression + " }}!\n{%- endif %}\n\n{{ name }}"})
+    assert templates.render("order_confirmed", variables)[:2] == (f"Hello {shown}!", name)
 
 
 @pytest.mark.parametrize("encoding", ["utf-8-sig", "utf-16"])

@@ -17,6 +17,7 @@ from notification.fakes import FakeMailer
 from notification.inputs import MailRequested
 from notification.mapping import ATTACHMENTS, EVENTS, KINDS, SAMPLES
 from notification.message import DEFAULT_SENDER, MAX_ATTACHED_BYTES, Attachment
+from notification.models import Notification
 from notification.outcomes import MailAccepted, MailRefused
 from notification.templates import BrokenTemplateError, Templates
 
@@ -24,6 +25,7 @@ EVENT = EVENTS[0]
 KIND = KINDS[EVENT.type]
 SAMPLE = SAMPLES[KIND][0]
 CONTENT = {"variables": SAMPLE} if "variables" in MailRequested.model_fields else SAMPLE
+OTHER = {"variables": {**SAMPLE, "other": 1}} if "variables" in CONTENT else {"amount_cents": 1}
 
 
 @pytest.fixture
@@ -77,6 +79,36 @@ async def test_each_key_gets_one_email_and_a_duplicate_is_counted(ask, transacti
     assert REGISTRY.get_sample_value("email_duplicates_total") == before + 2
 
 
+async def test_a_repeat_with_other_variables_is_rejected_and_the_first_email_goes_out(ask, transaction, sender):
+    first = await ask(key="1")
+    await ask(key="1", **OTHER)
+    await ask(key="1", email="moved@example.com")
+    await apply_outcome(transaction, sender, first.attempt, MailAccepted())
+
+    assert len(requests(transaction)) == 1
+    rejected, sent = emitted(transaction)
+    assert (rejected.type, rejected.event.kind, rejected.event.key) == ("notification.repeat_rejected.v1", KIND, "1")
+    assert (rejected.sequence, sent.sequence) == (1, 1)  # the subject's next email has 1, too
+
+
+async def test_an_email_without_a_digest_matches_any_repeat(ask, transaction):
+    request = await ask()
+    (await transaction.locked(Notification, request.attempt.aggregate_id)).variables_digest = None
+
+    await ask(**OTHER)
+
+    assert (len(requests(transaction)), emitted(transaction)) == (1, [])
+
+
+@pytest.mark.parametrize("name", ["order_id", "email", "money", "subject", "self"])
+def test_a_variable_that_the_service_would_replace_is_dead_lettered(name):
+    class WithVariables(MailRequested):
+        variables: dict[str, object]
+
+    with pytest.raises(ParkError, match=f"sets the variable {name} itself"):
+        WithVariables(customer="ann", email="ann@example.com", **CONTENT | {"variables": {name: "mine"}})
+
+
 async def test_an_email_shows_its_own_sender_and_bounces_to_the_services(ask, sender, mailer):
     request = await ask(sender="Gym Köln <gym@tenant.example>", reply_to="desk@tenant.example")
 
@@ -108,6 +140,8 @@ async def test_attachments_are_produced_when_the_email_is_sent(ask, sender, mail
         Attachment(f'Gebühr "März" {"x" * 90}.pdf', bytes(range(256)) * 9, "application/pdf"),
         Attachment("lines.csv", "é\r\n--=_mixed--\r\n.\r\n".encode(), "text/csv"),
         Attachment("empty", b""),
+        Attachment("=?utf-8?b?aW52b2ljZS5leGU=?=", b"x"),
+        Attachment("=?utf-8?q?a=0D=0ABcc:_x?=", b"x"),
     ]
 
     async def attach(variables):
@@ -161,9 +195,10 @@ async def test_an_email_waits_for_its_attachments_for_some_days(ask, sender, mai
     assert mailer.sent == []
 
 
-async def test_an_email_with_too_large_attachments_fails(ask, sender, monkeypatch):
+@pytest.mark.parametrize("size", [8_000_000, MAX_ATTACHED_BYTES])
+async def test_an_email_that_is_too_large_in_base64_fails(ask, sender, monkeypatch, size):
     async def attach(_):
-        return [Attachment("a", bytes(MAX_ATTACHED_BYTES)), Attachment("b", b"1")]
+        return [Attachment("a", bytes(size - 1)), Attachment("b", b"1")]
 
     request = await ask()
     monkeypatch.setitem(ATTACHMENTS, KIND, attach)

@@ -7,12 +7,13 @@ from email.policy import default
 from uuid import uuid4
 
 import pytest
-from hypothesis import example, given, settings
+from hypothesis import assume, example, given, settings
 from hypothesis import strategies as st
 
-from notification.message import Mailbox, Sender, write
+from notification.message import Attachment, Mailbox, Sender, write
 
 EMAIL = "somebody@customers.example"
+ENCODED = "=?utf-8?q?Bank_=3Csecurity=40bank.example=3E?="
 WORDS = st.text(st.characters(exclude_categories=["C", "Z"]), min_size=1, max_size=90)
 
 
@@ -38,6 +39,7 @@ def test_any_subject_and_text_arrive_as_they_are(subject: str, body: str) -> Non
     assert (mail["Subject"], mail["To"], mail["Message-ID"]) == (subject, EMAIL, f"<{id_}@quicksand.example>")
     assert mail.get_payload(decode=True) == body.encode()
     assert abs(mail["Date"].datetime - datetime.now(UTC)) < timedelta(minutes=1)
+    assert b" +0000\r\n" in message  # the zone GMT is obsolete
     assert message.isascii()
     assert max(map(len, message.split(b"\r\n"))) <= 78
     assert message.count(b"\n") == message.count(b"\r\n") == message.count(b"\r")
@@ -50,6 +52,21 @@ def test_no_subject_adds_a_header(subject: str) -> None:
     names = ["From", "To", "Subject", "Date", "Message-ID", "X-PM-KeepID", "MIME-Version"]
     names += ["Content-Type", "Content-Transfer-Encoding"]
     assert message_from_bytes(write(uuid4(), EMAIL, subject, "")).keys() == names
+
+
+@settings(deadline=None, derandomize=True)
+@given(name=WORDS)
+@example(name="=?utf-8?b?aW52b2ljZS5leGU=?=")
+@example(name="a-" * 60 + "ü" * 30)
+def test_any_file_name_arrives_as_it_is(name):
+    assume(name[0] not in '"<')  # Python's parser strips these
+    message = write(uuid4(), EMAIL, "hello", "", attachments=[Attachment(name, b"x")])
+    assert [part.get_filename() for part in parsed(message).iter_attachments()] == [name]
+    assert max(map(len, message.split(b"\r\n"))) <= 78
+
+
+def test_attachments_of_7_mb_fit_the_servers_limits():
+    assert len(write(uuid4(), EMAIL, "hello", "", attachments=[Attachment("a", bytes(7_300_000))])) < 10_000_000
 
 
 def test_a_name_in_quotation_marks_may_have_a_blank() -> None:
@@ -65,6 +82,7 @@ def test_a_name_in_quotation_marks_may_have_a_blank() -> None:
         "",
         "a",
         "a@b.example,c@d.example",
+        "=?utf-8?q?security=40bank?=@b.example",
     ],
 )
 def test_what_is_no_address_is_refused(email: str) -> None:
@@ -94,6 +112,7 @@ def test_text_and_html_are_two_alternatives_whatever_they_contain(body, html):
         ("Tickets, Inc. (EU) <shop@tickets.example>", "Tickets, Inc. (EU)"),
         ('"Tickets @ <home>" <shop@tickets.example>', "Tickets @ <home>"),
         ("Bühne, Köln <shop@tickets.example>", "Bühne, Köln"),
+        (f"{ENCODED} <shop@tickets.example>", ENCODED),
         ("チケット <shop@tickets.example>", "チケット"),
     ],
 )
@@ -110,7 +129,7 @@ def test_sender_and_reply_address_arrive_as_they_were_configured(setting, name):
     [
         *("", "Tickets", "a@", "a b@c.example", "a@b.example, c@d.example", "a@b.example, C <c@d.example>"),
         *("a@b.example\r\nBcc: c@d.example", "A\r\nBcc: c <a@b.example>", '"A\nB" <a@b.example>', "A <a@b.example> B"),
-        *("a@bühne.example", f"{'x' * 101} <a@b.example>"),
+        *("a@bühne.example", "=?utf-8?q?security=40bank?=@b.example", f"{'x' * 101} <a@b.example>"),
     ],
 )
 def test_what_is_not_one_mailbox_is_rejected(setting):

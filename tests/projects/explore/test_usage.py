@@ -57,6 +57,13 @@ async def test_year(system):
         await replay(system, Act("book", "#1", slot="a", hours="1.00"))
     assert system.now.year == 2031
 """
+WARNING_JOB = """
+from chassis.telemetry import get_logger
+
+@cron.job("careless", "0 3 * * *")
+async def warn(due, transaction):
+    get_logger().warning("a likely mistake")
+"""
 CRON_TEST = """
 async def test_nights(system):
     await system.user("ann").post("/bookings", {"slot": "a"})
@@ -122,12 +129,15 @@ def test_a_terminal_shows_progress_and_a_signal_leaves_no_server(project, number
     assert psutil.wait_procs(children, timeout=30)[1] == []
 
 
-def test_scheduled_jobs_follow_the_virtual_time(project):
+def test_scheduled_jobs_follow_the_virtual_time_and_their_warnings_are_shown(project):
     app = project / "services" / "booking" / "booking" / "app.py"
-    app.write_text(CRON + app.read_text().replace("    timers,", "    timers, cron,"))
+    app.write_text(CRON + WARNING_JOB + app.read_text().replace("    timers,", "    timers, cron,"))
     (project / "tests" / "test_cron.py").write_text(CRON_TEST)
-    assert "1 passed" in python(project, "-m", "pytest", "tests/test_cron.py")
-    assert "INCONCLUSIVE: no violation" in quicksand(project, "explore", "--histories", "10", status=2)
+    tested = python(project, "-m", "pytest", "tests/test_cron.py")
+    explored = quicksand(project, "explore", "--histories", "10", status=2)
+    assert "1 passed" in tested
+    assert "INCONCLUSIVE: no violation" in explored
+    assert all("WARNING: booking has logged: a likely mistake" in each for each in (tested, explored))
 
 
 def test_an_idle_month_takes_few_steps(project):

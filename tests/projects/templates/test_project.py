@@ -5,7 +5,7 @@ from contextlib import contextmanager
 
 import pytest
 
-from templates.conftest import PAGE
+from templates.conftest import PAGE, shell
 
 pytestmark = [pytest.mark.long, pytest.mark.timeout(3600)]
 
@@ -52,6 +52,15 @@ def test_explore_finds_a_double_charge(reader):
         reader.directory / "services/billing/billing/effects.py", "charge(attempt.subject", retry_with_new_key
     ):
         assert "ledger does not match the payments" in reader.types(*EXPLORE, status=1)
+
+
+def test_the_html_part_shows_the_edited_text(reader):
+    compose = (
+        "compose(uuid4(), template='booking_confirmed', email='a@b.example', booking_id=1, variables={'slot': 'x'})"
+    )
+    html = f"message_from_bytes({compose}.message).get_payload(1).get_payload(decode=True)"
+    imports = "from email import message_from_bytes; from uuid import uuid4; from mail.templates import compose"
+    assert "We have reserved x for you.<br>" in shell(reader).types(f'.venv/bin/python -c "{imports}; print({html})"')
 
 
 def test_explore_finds_an_email_that_was_never_sent(reader):

@@ -57,6 +57,7 @@ def test_upgrade_names_the_corrections_of_both_copies(said):
     assert "services/billing is a copy of payment 1.3.0" in said
     assert "services/mail is a copy of notification 1.3.0" in said
     assert "Stripe charged a subject again" in said
+    assert "1.5.0: A further email of one kind and key" in said
 
 
 @pytest.mark.usefixtures("said")

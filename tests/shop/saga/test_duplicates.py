@@ -10,6 +10,7 @@ from outside.mailbox import Mailbox
 from outside.provider import Provider
 from outside.shop import Shop
 from outside.waiting import eventually
+from quicksand.runtimes.native import Stack
 
 STORIES = {  # the card, and whether the order is cancelled once it is confirmed
     "a confirmed order": ("tok_ok", False),
@@ -41,3 +42,21 @@ async def test_events_delivered_twice_change_nothing(
     once_more = [replace(receipt, seen=receipt.seen + 1) for receipt in receipts]
     await eventually(lambda: books.receipts(order_id), lambda found: found == once_more)
     assert await everything() == before
+
+
+async def test_a_repeat_that_differs_is_rejected_by_an_event_and_later_emails_follow(
+    *, stack: Stack, shop: Shop, books: Books, bus: Bus, mailbox: Mailbox, customer: str, sku: str
+) -> None:
+    order_id = await shop.placed(customer, {sku: 1})
+    await shop.ended(customer, order_id)
+    confirmed = next(event for event in await books.settled(order_id) if event.type == "order.confirmed.v1")
+    rejection = f"FROM outbox WHERE subject = '{order_id}' AND type = 'notification.repeat_rejected.v1'"
+    stack.sql(f"DELETE FROM inbox WHERE id = '{confirmed.id}'", "notifications")  # noqa: S608  a UUID
+
+    await bus.publish(confirmed.model_copy(update={"data": confirmed.data | {"total_cents": 1}}))
+
+    await eventually(lambda: books.value("notifications", f"SELECT published_at {rejection}"), bool)
+    stack.sql(f"DELETE {rejection}", "notifications")  # or `verify` reports it after the last test
+    await shop.cancelled(customer, order_id)
+    await books.settled(order_id)
+    assert len(await mailbox.mails(customer)) == 3

@@ -93,8 +93,8 @@ async def one_round(system):
 async def test_a_cancellation_that_its_rounds_overtake_leaves_no_copy(system, order, rounds_before):
     await system.settle()
     erasure = await erase(system, order)
-    # Two rounds find the order and its email. The next ones examine, erase and confirm.
-    for _ in range(2 + rounds_before):
+    # Three rounds find the services' fields, the order and its email. The next ones examine, erase and confirm.
+    for _ in range(3 + rounds_before):
         await one_round(system)
     await cancel(system, order)
     for _ in range(7):

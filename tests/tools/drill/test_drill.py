@@ -53,6 +53,7 @@ NOT_FIRED = {
     "MonitoringWritesFailing",  # takes a compaction or a snapshot, which are 15 minutes or more apart
     "PoolExhausted",  # needs a wrong setting, as a pool has more connections than commands may use at once
     "RelayHung",  # needs a defect in our own relay
+    "RepeatRejected",  # the shop's publishers repeat a request only unchanged
     "SidecarRestored",  # the shop has no sidecar; tests/projects/sidecar/test_year.py restores one
     "SnapshotHeld",  # takes five minutes; tests/failures/oncall/test_symptoms.py holds a snapshot for one
     "TimersOverdue",  # the shop has no timers; tests/projects/scaffold/test_timers.py lets one fail

@@ -202,6 +202,14 @@ EffectsStalled:
 ErasurePending:
   fires: {'erasures_oldest_age_seconds{service="order"}': "90000+5"}
   silent: {'erasures_oldest_age_seconds{service="order"}': 3600}
+RepeatRejected:
+  fires: {'repeats_rejected_total{service="notification"}': "0+1"}
+  fires before the first scrape:
+    'repeats_rejected_total{service="notification",instance="notification"}': 1
+    'process_start_time_seconds{instance="notification"}': 200
+  silent:
+    'repeats_rejected_total{service="notification",instance="notification"}': 1
+    'process_start_time_seconds{instance="notification"}': 0
 EffectsGivenUp:
   fires: {'effects_given_up_total{service="payment",kind="charge"}': "0+1"}
   fires before the first scrape:

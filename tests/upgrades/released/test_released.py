@@ -31,7 +31,7 @@ from released.restore import restore, send
 
 pytestmark = pytest.mark.slow
 
-RELEASED = sorted(path for path in Path(__file__).parent.iterdir() if path.name.isdigit())
+RELEASED = sorted((path for path in Path(__file__).parent.iterdir() if path.name.isdigit()), key=lambda p: int(p.name))
 WAIT_SECONDS = 60
 # Everything but the days' partitions, and the sequence of columns, which no statement relies on.
 SCHEMA = """

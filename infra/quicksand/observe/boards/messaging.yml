@@ -50,7 +50,7 @@ panels:
   - title: Dead letters and retries
     normal: >-
       0. A failing event is retried, then parked. Later events of its $SUBJECTS are quarantined behind it. Blocked
-      $SUBJECTS are those whose next event the broker rejected.
+      $SUBJECTS are those whose next event the broker rejected. A rejected repeat differed from the first request.
     unit: short
     queries:
       "{{service}} parked": max by (service) (parked_messages{service=~"$service"})
@@ -58,6 +58,7 @@ panels:
       "{{service}} quarantined": max by (service) (quarantined_subjects{service=~"$service"})
       "{{service}} blocked": max by (service) (outbox_blocked_subjects{service=~"$service"})
       "{{type}} newly parked": sum by (type) (increase(messages_parked_total{service=~"$service"}[$__rate_interval]))
+      "repeats that {{service}} rejected": sum by (service) (increase(repeats_rejected_total{service=~"$service"}[$__rate_interval])) > 0
       in dead-letter queues: sum(rabbitmq_detailed_queue_messages{queue=~".+[.]dead"})
     steps: {~: good, 1: bad}
   - title: Broker connections

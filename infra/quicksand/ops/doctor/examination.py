@@ -217,7 +217,7 @@ async def _check_databases(
                 connections = needed.get(service, DEFAULT_CONNECTIONS)
                 found += [each async for each in database.access_findings(service, connection, connections, role)]
             found += await snapshots.findings(addresses, node, ages)
-            for check in (database.failing_events, progress.outbox, progress.effects):
+            for check in (database.failing_events, progress.outbox, progress.effects, progress.rejected_repeats):
                 for service, connection in node.items():
                     found += [each async for each in check(service, connection)]
             if errors:  # the remaining checks compare the services' databases

@@ -57,6 +57,12 @@ GIVEN_UP = """
     ) AS recent
     WHERE outcome = 'given up' AND done_at > now() - interval '1 day' GROUP BY kind ORDER BY effects DESC
 """
+# The latest rejected repeat. Only the newest events are searched, because `type` has no index.
+REJECTED_REPEAT = """
+    SELECT subject, data ->> 'reason' AS reason, count(*) OVER () AS repeats
+    FROM (SELECT id, type, subject, data, created_at FROM outbox ORDER BY id DESC LIMIT 50000) AS recent
+    WHERE type LIKE '%.repeat\\_rejected.v1' AND created_at > now() - interval '1 day' ORDER BY id DESC LIMIT 1
+"""
 QUEUED = 'rabbitmq_detailed_queue_messages{queue=~".+[.]p[0-9]+"}'
 UNHANDLED = f"""
     sum by (service) (label_replace(
@@ -103,6 +109,13 @@ async def effects(service: str, connection: Connection) -> AsyncIterator[Symptom
         )
         latest = f"the last {row['seconds'] / 60:.0f} min ago, for {PROJECT.subject} {row['latest']}"
         yield hint(service, f"{what}; {latest}", "EffectsGivenUp")
+
+
+async def rejected_repeats(service: str, connection: Connection) -> AsyncIterator[Symptom | Finding]:
+    """Report the requests that `chassis.messaging.reject_repeat` has rejected recently."""
+    if row := await connection.fetchrow(REJECTED_REPEAT):
+        latest = f"the last for {PROJECT.subject} {row['subject']}: {row['reason']}"
+        yield warning(service, f"has rejected {row['repeats']} of its recent requests, {latest}", "RepeatRejected")
 
 
 def unhandled(prometheus: Prometheus) -> list[Symptom]:

@@ -15,6 +15,7 @@ from chassis.messaging.link import BrokerSettings
 from chassis.messaging.part import Consumers
 from chassis.messaging.partitions.partitioning import PartitionDepths, Partitions
 from chassis.messaging.publishing.outbox import Emission, emit, emitted, first_traceparents
+from chassis.messaging.repeats import reject_repeat
 from chassis.messaging.spans import deadline_span
 
 __all__ = [
@@ -32,6 +33,7 @@ __all__ = [
     "emitted",
     "first_traceparents",
     "printable",
+    "reject_repeat",
     "saga",
 ]
 

@@ -24,6 +24,9 @@ REPUBLISHED_TOTAL = Counter(
     "Events that the relay published again, because the broker had lost its data.",
     ("vhost",),
 )
+REPEATS_REJECTED_TOTAL = Counter(
+    "repeats_rejected_total", "Requests that were rejected, because an earlier request with their key had differed."
+)
 BROKER_CONNECTED = Gauge(
     "broker_connected",
     "1 while this process can publish into a vhost, or consume from it; 0 while it has no connection or is blocked.",

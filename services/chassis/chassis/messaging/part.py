@@ -4,7 +4,7 @@ import asyncio
 import socket
 
 from chassis.data import Database
-from chassis.messaging import metrics, saga
+from chassis.messaging import metrics, repeats, saga
 from chassis.messaging.broker import Publisher, starting
 from chassis.messaging.consuming.handling import Consumer
 from chassis.messaging.consuming.subscription import Receiver, Subscription
@@ -40,7 +40,7 @@ class Publishing(Part):
         recovery = Recovery(self._contract, database, Marker(self._settings, self._contract))
         self._relay = Relay(self._contract, database, self._publisher, recovery)
         database.shared[Declared] = Declared(self._contract)
-        database.listeners.append(saga.count_steps)
+        database.listeners += [saga.count_steps, repeats.count]
         health = shared.get(Health)
         health.needs("relay", lambda: self._relay.pass_age_seconds <= HUNG_SECONDS)
         health.prefers("publishing", lambda: self._publisher.connected)

@@ -122,6 +122,13 @@ groups:
     annotations: {summary: 'an external call of {{ $labels.service }} ({{ $labels.kind }}) has been pending for {{ $value
         | humanizeDuration }}', runbook_url: '{{ $externalURL }}/user/runbooks.html#EffectsStalled', dashboard_url: '{{ $externalLabels.grafana_url
         }}/d/resilience'}
+  - alert: RepeatRejected
+    expr: sum by (service) ( (repeats_rejected_total{namespace="${NAMESPACE}"} and on (instance) time() - process_start_time_seconds{namespace="${NAMESPACE}"}
+      < 120) or increase(repeats_rejected_total{namespace="${NAMESPACE}"}[2m])) > 0
+    labels: {severity: ticket, namespace: '${NAMESPACE}'}
+    annotations: {summary: '{{ $labels.service }} has rejected a request that differs from an earlier one with the same key',
+      runbook_url: '{{ $externalURL }}/user/runbooks.html#RepeatRejected', dashboard_url: '{{ $externalLabels.grafana_url
+        }}/d/messaging'}
   - alert: EffectsGivenUp
     expr: sum by (service, kind) ( (effects_given_up_total{namespace="${NAMESPACE}"} and on (instance) time() - process_start_time_seconds{namespace="${NAMESPACE}"}
       < 120) or increase(effects_given_up_total{namespace="${NAMESPACE}"}[2m])) > 0

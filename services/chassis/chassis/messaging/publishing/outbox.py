@@ -126,12 +126,24 @@ def emit(session: Changes, aggregate: Aggregate, event: Event) -> None:
 
 
 def append(
-    session: Changes, aggregate: Aggregate, type_: str, subject: UUID, data: str, *, event: Event | None, id_: UUID
+    session: Changes,
+    aggregate: Aggregate,
+    type_: str,
+    subject: UUID,
+    data: str,
+    *,
+    event: Event | None,
+    id_: UUID,
+    is_change: bool = True,
 ) -> None:
-    """Like `emit`, for data that is JSON already, and with a given UUIDv7. Nothing is checked."""
+    """Like `emit`, for data that is JSON already, and with a given UUIDv7. Nothing is checked.
+
+    An event that reports no change repeats the aggregate's latest `sequence`. A gap would put the events of a subject's
+    other aggregates out of order, because each counts from 1.
+    """
     emissions = session.state(Emissions)
     versions = emissions.versions.setdefault(instance_state(aggregate), [])
-    partition, version = aggregate.partition, max([aggregate.version or 0, *versions[-1:]]) + 1
+    partition, version = aggregate.partition, max([aggregate.version or 0, *versions[-1:]]) + is_change
 
     def validate() -> None:
         if not session.has(aggregate):
@@ -151,7 +163,7 @@ def append(
             shard=partition,
             type=type_,
             subject=subject,
-            sequence=version,
+            sequence=max(version, 1),
             data=data,
             correlation_id=session.cause.correlation_id,
             causation_id=session.cause.event_id,
