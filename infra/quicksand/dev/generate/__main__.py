@@ -11,6 +11,7 @@ from collections.abc import Iterator
 from contextlib import suppress
 from importlib import import_module
 from pathlib import Path
+from types import ModuleType
 
 from launcher import write
 from quicksand.base import extras
@@ -124,22 +125,31 @@ def _reject_conflicts() -> None:
         raise StackError(f"the merge has left conflicts in {names}: resolve those in your own text, then run {COMMAND}")
 
 
+def _generators() -> list[ModuleType]:
+    return [*filter(None, [*map(import_module, GENERATORS), PROJECT.module("generated")])]
+
+
+def patterns() -> list[str]:
+    """Return the patterns of the paths that only generators write."""
+    from quicksand.runtimes.kubernetes import chart_files  # noqa: PLC0415  see `main`
+
+    return [pattern for module in (*_generators(), chart_files) for pattern in module.PATTERNS]
+
+
 def generated() -> tuple[dict[Path, bytes], set[Path]]:
     """Return the expected content of each generated file, and the stale files that are no longer generated."""
     from quicksand.runtimes.kubernetes import chart_files  # noqa: PLC0415  see `main`
 
-    modules = [*filter(None, [*map(import_module, GENERATORS), PROJECT.module("generated")])]
-    patterns = [pattern for module in (*modules, chart_files) for pattern in module.PATTERNS]
     output = {
         str(path): content.encode() if isinstance(content, str) else content
-        for module in modules
+        for module in _generators()
         for path, content in module.files().items()
     }
-    static = project_files.static(patterns)
+    static = project_files.static(patterns())
     if "kubernetes" in extras.chosen():
         output |= chart_files.files(_chart_sources() | static | output, version())
     if KIT == CHECKOUT:
-        found = {path for pattern in patterns for path in CHECKOUT.glob(pattern) if path.is_file()}
+        found = {path for pattern in patterns() for path in CHECKOUT.glob(pattern) if path.is_file()}
     else:
         output = project_files.complete(static | output)
         found = {*project_files.listed()}
@@ -151,8 +161,8 @@ def _chart_sources() -> dict[str, bytes]:
     """Return the project's hand-written files from which the Helm chart is derived."""
     from quicksand.base.frontends import FRONTENDS  # noqa: PLC0415  see `main`
 
-    patterns = (".env", "services/*/compose.yml", *(f"{one.place}/**/*" for one in FRONTENDS.values()))
-    found = (file for pattern in patterns for file in CHECKOUT.glob(pattern) if file.is_file())
+    sources = (".env", "services/*/compose.yml", *(f"{one.place}/**/*" for one in FRONTENDS.values()))
+    found = (file for pattern in sources for file in CHECKOUT.glob(pattern) if file.is_file())
     return {file.relative_to(CHECKOUT).as_posix(): file.read_bytes() for file in found}
 
 

@@ -2,14 +2,16 @@
 
 from quicksand.base.checkout import CHECKOUT
 from quicksand.base.parser import Parser
-from quicksand.dev.repository import manifest, suites, tables
+from quicksand.dev.repository import attributes, manifest, suites, tables
 from quicksand.dev.repository.api import contents
 from quicksand.dev.repository.api.markdown import FOLDER, Reference
 
 
 def files() -> dict[str, str]:
     """Return the text of each generated file, by its path in the repository."""
-    return suites.files(manifest.load()) | Reference(contents.load().pages).files() | tables.files()
+    return (
+        suites.files(manifest.load()) | Reference(contents.load().pages).files() | tables.files() | attributes.files()
+    )
 
 
 def main() -> None:

@@ -11,6 +11,7 @@ from quicksand.dev.repository.regions import fill
 
 # The command that runs each tier (a cumulative group of suites).
 COMMANDS = {"core": "make test", "ci": ".ci/run", "release": "make test-release", "all": "make test-all"}
+MAKEFILE = "infra/make/suites.mk"
 SHORT_MINUTES = 1  # suites this short share one CI job, because setting up a runner takes longer than they do
 
 
@@ -25,7 +26,7 @@ def files(manifest: Manifest) -> dict[str, str]:
         "docs/testing.md": {"tiers": _tier_table(manifest), "suites": _suite_table(manifest)},
     }
     texts = {path: fill(path, lines) for path, lines in regions.items()}
-    return texts | {"infra/make/suites.mk": "\n".join([*_make_targets(manifest), ""])}
+    return texts | {MAKEFILE: "\n".join([*_make_targets(manifest), ""])}
 
 
 def _make_targets(manifest: Manifest) -> Iterator[str]:
