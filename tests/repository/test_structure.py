@@ -1,19 +1,36 @@
 """The chassis and the tools stay in layers, without import cycles, and know nothing of the shop."""
 
+import sys
 from pathlib import Path
 
 import pytest
 
+from outside.checkout import copy_code, run
 from quicksand.base.checkout import KIT
-from quicksand.dev.structure import chassis, kit
+from quicksand.dev.structure import chassis, kit, layers
 
 
 def test_the_chassis_keeps_to_its_structure() -> None:
-    assert list(chassis.Structure.read().broken()) == []
+    assert list(chassis.violations()) == []
 
 
-def test_the_tools_keep_to_their_layers_and_know_no_shop() -> None:
-    assert [str(each) for each in kit.violations(KIT)] == []
+def test_the_tools_know_no_shop() -> None:
+    assert list(kit.violations(KIT)) == []
+
+
+def test_both_keep_to_their_layers() -> None:
+    assert "\n".join(layers.broken()) == ""
+
+
+def test_a_broken_contract_and_a_cycle_are_found(tmp_path: Path) -> None:
+    copy_code(KIT / "services/chassis/chassis", tmp_path / "chassis")
+    (tmp_path / "chassis/values/a.py").write_text("def f():\n    import chassis.data, chassis.values.b, shop")
+    (tmp_path / "chassis/values/b.py").write_text("from chassis.values import a")
+    code = "from quicksand.dev.structure import layers; print(*layers.broken())"
+    said = run(tmp_path, sys.executable, "-c", code, variables={"PYTHONPATH": str(tmp_path), "COLUMNS": "200"})
+    assert "chassis.values.a -> chassis.data" in said
+    assert "chassis.values.a -> shop" in said
+    assert "chassis.values.a imports chassis.values.b" in said
 
 
 def test_in_the_chassis_order_is_only_forbidden_in_identifiers() -> None:
@@ -55,29 +72,17 @@ REGION = "# generated: paths\n/orders\n# end of generated\n"
 
 
 @pytest.mark.parametrize(
-    ("files", "rules"),
+    ("name", "text", "count"),
     [
-        ({"quicksand/load/a.py": "import quicksand.base.b", "edge/a.cfg": REGION}, []),
-        ({"edge/a.cfg": "# Generated from services\n/orders", "edge/tests/test_a.py": "order = 1"}, []),
-        ({"quicksand/base/a.py": "def f():\n    from quicksand.load import b"}, ["layers"]),
-        ({"quicksand/ops/a.py": "import quicksand.cli"}, ["layers"]),
-        ({"quicksand/runtimes/docker/a.py": "import quicksand.runtimes.swarm.b"}, ["layers"]),
-        ({"quicksand/novel/a.py": ""}, ["layers"]),
-        (
-            {"quicksand/ops/a.py": "from quicksand.ops import b", "quicksand/ops/b.py": "import quicksand.ops.a"},
-            ["cycle"],
-        ),
-        ({"quicksand/load/a.py": "from hotel.journeys import visit"}, ["import"]),
-        ({"quicksand/load/a.py": "import booking.models"}, ["import"]),
-        ({"quicksand/control_room/a.js": "fetch('/orders')"}, ["word"]),
-        ({"quicksand/ops/payment.py": ""}, ["word"]),
-        ({"edge/a.cfg": f"{REGION}backend payment"}, ["word"]),
+        ("edge/a.cfg", REGION, 0),
+        ("edge/a.cfg", "# Generated from services\n/orders", 0),
+        ("edge/tests/test_a.py", "order = 1", 0),
+        ("quicksand/control_room/a.js", "fetch('/orders')", 1),
+        ("quicksand/ops/payment.py", "", 1),
+        ("edge/a.cfg", f"{REGION}backend payment", 1),
     ],
 )
-def test_each_kind_of_violation_is_found(tmp_path: Path, files: dict[str, str], rules: list[str]) -> None:
-    project = {"../loadtest/hotel/__init__.py": "", "../services/booking/booking/__init__.py": ""}
-    for name, text in (project | files).items():
-        file = (tmp_path / "infra" / name).resolve()
-        file.parent.mkdir(parents=True, exist_ok=True)
-        file.write_text(text)
-    assert [each.rule for each in kit.violations(tmp_path)] == rules
+def test_only_hand_written_text_counts(tmp_path: Path, name: str, text: str, count: int) -> None:
+    (file := tmp_path / "infra" / name).parent.mkdir(parents=True)
+    file.write_text(text)
+    assert len([*kit.violations(tmp_path)]) == count
