@@ -25,6 +25,7 @@ jobs:
           - test-restore
           - test-compose.full
           - test-compose-oldest
+          - test-registry
           - test-production
           - test-kubernetes.full
           - test-swarm.full

@@ -55,6 +55,10 @@ test-compose: dev  # one Compose stack (IMAGE_SET=): the README, a drill, the co
 test-compose-oldest: dev  # repeats the Compose tests that depend on a server's version on the oldest supported servers, those of Debian 13
 	@tests/run compose-oldest $(call given,--length,LENGTH) $(call given,--tests,TESTS)
 
+.PHONY: test-registry
+test-registry: dev  # the README's commands on an empty engine, through a slow stand-in for Docker Hub; each cause of a failed pull
+	@tests/run registry $(call given,--length,LENGTH) $(call given,--tests,TESTS)
+
 .PHONY: test-production
 test-production: dev  # the production checklist as printed, under Compose; servers that behave as managed ones, with TLS and a pooler
 	@tests/run production $(call given,--length,LENGTH) $(call given,--tests,TESTS)

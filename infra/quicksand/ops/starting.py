@@ -57,7 +57,7 @@ def _start(
     login.check_origins()
     login.check_hsts()
     faults.clear_metrics(name)
-    runtime, why = for_up(name)
+    runtime, why = for_up(name, report)
     if runtime == "native" and login.is_production():
         raise StackError(
             "the native runtime is for development, and ENVIRONMENT=production: give --runtime compose, or take it out"

@@ -3,9 +3,11 @@
 import os
 import re
 import sys
+from contextlib import suppress
 from importlib import import_module
 
 from quicksand.base.checkout import CHECKOUT
+from quicksand.runtimes.docker.pulling import RegistryError
 from quicksand.runtimes.kubernetes import target
 from quicksand.stack import Report, Stack, StackError, remembered
 
@@ -63,32 +65,41 @@ def running(name: str | None = None, report: Report = lambda _: None) -> Stack:
     raise StackError(reason)
 
 
-def for_up(name: str) -> tuple[str, str]:
+def for_up(name: str, report: Report = lambda line: print(line, file=sys.stderr)) -> tuple[str, str]:
     """Return the runtime for `up`, and the reason for the choice.
 
     In order of precedence: RUNTIME, the runtime where the stack runs, where it has data, or the first usable one.
+    Only a pull shows whether containers are usable, so the last case pulls the missing images. Raises `StackError`.
     """
     if len(allowed := _allowed(name)) == 1:
         why = "its cluster is named" if allowed == ("kubernetes",) else "the native runtime needs Linux"
         return allowed[0], "RUNTIME says so" if os.environ.get("RUNTIME") else why
-    try:
+    with suppress(StackError):
         return running(name).runtime, "it runs that way already"
-    except StackError:
-        reasons: list[str] = []
     if holders := _runtimes_with_data(name):
         others = [f"; {PLACES[other]} have data of '{name}', too (RUNTIME={other})" for other in holders[1:]]
         return holders[0], "".join(["its data is there", *others])
-    for runtime in PLACES:
-        try:
-            why = implementation(runtime)(name).check_requirements()
-        except StackError as error:
-            reasons.append(str(error))
-            continue
-        if reasons:  # give only the short cause, because Docker's full error message would look like a failure of `up`
-            cause = re.split(r" \(|: ", reasons[0])[0]
-            why = f"starting without containers, because {cause} (RUNTIME=compose has the details)"
-        return runtime, why
-    raise StackError("; ".join(reasons))
+    try:
+        containers = implementation("compose")(name, report=report)
+        why = containers.check_requirements()
+    except StackError as error:
+        return _native_instead(name, error)
+    try:
+        containers.prepare()
+    except RegistryError as error:
+        if os.environ.get("IMAGE_SET"):  # the user wants containers
+            raise
+        return _native_instead(name, error)
+    return "compose", why
+
+
+def _native_instead(name: str, obstacle: StackError) -> tuple[str, str]:
+    try:
+        implementation("native")(name).check_requirements()
+    except StackError as error:
+        raise StackError(f"{obstacle}; {error}") from None
+    cause = re.split(r" \(|: ", str(obstacle))[0]  # Docker's full error message would look like a failure of `up`
+    return "native", f"starting without containers, because {cause} (RUNTIME=compose has the details)"
 
 
 def for_down(name: str | None) -> str:

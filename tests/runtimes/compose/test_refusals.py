@@ -1,6 +1,7 @@
 """What keeps a project from coming up is one sentence that names it and says what to do."""
 
 import json
+import re
 import shutil
 import socket
 import sys
@@ -17,7 +18,7 @@ from quicksand.clients.tokens import Tokens
 from quicksand.ops import lifecycle, starting
 from quicksand.runtimes import select
 from quicksand.runtimes.compose import Stack
-from quicksand.runtimes.docker import containers, engine, images, preflight
+from quicksand.runtimes.docker import containers, engine, images, preflight, pulling
 from quicksand.runtimes.docker.images import Images
 from quicksand.runtimes.native import NativeStack, StackError, postgres
 from quicksand.runtimes.native.layout import Layout
@@ -44,7 +45,8 @@ for words in (sys.argv[1], "-".join(sys.argv[1:3])):
     if (here / words).exists():
         print((here / words).read_text(), end="")
         sys.exit(0)
-print("Cannot connect to the Docker daemon", file=sys.stderr)
+error = here / f"{{sys.argv[1]}}.error"
+print(error.read_text() if error.exists() else "Cannot connect to the Docker daemon", file=sys.stderr)
 sys.exit(1)
 """
     )
@@ -149,10 +151,70 @@ def test_an_old_or_missing_compose(docker: Path, version: str | None, words: str
         engine.check_requirements()
 
 
-def test_no_image_and_no_registry(docker: Path) -> None:
+def test_an_empty_engine_gets_the_official_images_without_a_probe(docker: Path) -> None:
     answers(docker, image="")
-    with pytest.raises(StackError, match=r"is not here and no registry has responded .*infra/offline/build"):
-        images.choose()
+    assert images.choose() == images.SETS["official"]
+
+
+def pull_fails(place: Path, error: str) -> None:
+    """An empty engine, and a project that runs Redis and builds on Python."""
+    values = images.SETS["official"].variables
+    services = {"redis": {"image": values["IMAGE_REDIS"]}, "mine": {"image": "mine:1"}}
+    services["order"] = {"image": "x-order", "build": {"args": {"IMAGE_PYTHON": values["IMAGE_PYTHON"]}}}
+    answers(place, image="", **{"compose---env-file": json.dumps({"services": services}), "pull.error": error})
+
+
+NO_NETWORK = 'Error response from daemon: Get "https://registry.example/v2/": dial tcp: lookup: no such host'
+FULL_DISK = "0123456789ab: Download complete\nfailed to register layer: write /bin/sh: no space left on device"
+
+
+@pytest.mark.usefixtures("remembering")
+def test_up_pulls_the_pinned_images_that_the_project_uses(docker: Path) -> None:
+    pull_fails(docker, "")
+    answers(docker, pull="")
+    reported = []
+    assert for_up("there-is-none", reported.append)[0] == "compose"
+    assert re.fullmatch(r"pulling python:\S+, redis:\S+", reported[0])
+
+
+@pytest.mark.parametrize(
+    ("error", "advice"),
+    [
+        (NO_NETWORK, "cannot reach the registry .* proxy in Docker Desktop's Settings, Resources$"),
+        (FULL_DISK, r"disk is full \(failed to register layer.* limit in Docker Desktop's Settings"),
+        ("tls: failed to verify certificate: x509: unknown authority", "your system's trusted certificates"),
+        ("toomanyrequests: You have reached your pull rate limit", "rate limit is reached .* docker login"),
+        ("unauthorized: incorrect username or password", r"\(unauthorized: .* until docker pull redis:8 works"),
+    ],
+)
+def test_advice_after_a_failed_pull_fits_macos(docker, monkeypatch, error, advice):
+    monkeypatch.setattr(sys, "platform", "darwin")
+    pull_fails(docker, error)
+    answers(docker, info="Docker Desktop\n")
+    with pytest.raises(StackError, match=advice) as raised:
+        pulling.pull(["redis:8"], print)
+    assert not re.search("native|offline|\n", str(raised.value))
+
+
+@pytest.mark.usefixtures("remembering")
+@pytest.mark.parametrize(("error", "variables"), [(FULL_DISK, {}), (NO_NETWORK, {"IMAGE_SET": "official"})])
+def test_a_failed_pull_that_does_not_lead_to_the_native_runtime(docker, monkeypatch, error, variables):
+    pull_fails(docker, error)
+    for name, value in variables.items():
+        monkeypatch.setenv(name, value)
+    with pytest.raises(StackError, match=r"^the Docker engine"):
+        for_up("there-is-none")
+
+
+def test_offline_images_are_never_requested_from_a_registry(docker: Path) -> None:
+    answers(docker, image="", pull="")
+    with pytest.raises(StackError, match=r"is in no registry: build it with .*offline/build'? today"):
+        pulling.pull([images.SETS["today"].variables["IMAGE_REDIS"]], print)
+
+
+def test_an_image_is_found_under_its_short_name(docker: Path) -> None:
+    answers(docker, image=listed("redis:8") + listed("prom/prometheus:latest"))
+    assert images.missing(["docker.io/library/redis:8", "docker.io/prom/prometheus", "redis:9"]) == ["redis:9"]
 
 
 def test_the_offline_images_are_taken_when_they_are_all_there_is(docker: Path) -> None:
@@ -160,14 +222,12 @@ def test_the_offline_images_are_taken_when_they_are_all_there_is(docker: Path) -
     assert images.choose().files == (images.OFFICIAL, images.OFFLINE)
 
 
-def test_an_image_with_a_digest_is_here_under_that_alone(docker: Path, tmp_path: Path) -> None:
+def test_an_image_with_a_digest_is_here_under_that_alone(docker: Path) -> None:
     pinned = f"registry:5000/redis:8.2.10@sha256:{'a' * 64}"
-    (tmp_path / "pinned.env").write_text(f"IMAGE_REDIS={pinned}\nCOMPOSE_PROFILES=\n")
-    chosen = Images((tmp_path / "pinned.env",), "")
     answers(docker, image=listed(pinned))
-    assert images._missing(chosen) == []
+    assert images.missing([pinned]) == []
     answers(docker, image=listed(pinned.replace("a" * 64, "b" * 64)) + listed(images.tagged(pinned)))
-    assert images._missing(chosen) == [pinned]
+    assert images.missing([pinned]) == [pinned]
 
 
 def test_machines_of_a_swarm_get_it_under_its_tag(docker: Path) -> None:
@@ -202,11 +262,11 @@ def test_a_project_that_runs_stays_in_containers(docker: Path, state: str) -> No
 
 
 def test_a_project_that_has_stopped_may_become_a_native_stack(docker: Path) -> None:
-    answers(docker, image="")
+    pull_fails(docker, NO_NETWORK)
     running(docker, "redis:8.0.3", "exited")
     chosen, why = for_up("there-is-none")
     assert chosen == "native"
-    assert "no registry has responded" in why
+    assert "because the Docker engine cannot reach the registry (RUNTIME=compose" in why
 
 
 @pytest.mark.parametrize(

@@ -1,5 +1,6 @@
 """The `Stack` implementation for a Docker Compose project."""
 
+import json
 import os
 import re
 import time
@@ -19,7 +20,7 @@ from quicksand.runtimes.compose.extra import Extra
 from quicksand.runtimes.compose.mounted import Mounted
 from quicksand.runtimes.compose.reconfigure import configured
 from quicksand.runtimes.compose.update import WAIT_OPTIONS, Change, UpFailedError, reload_edge
-from quicksand.runtimes.docker import building, container_stack, containers, engine, images, ports, preflight
+from quicksand.runtimes.docker import building, container_stack, containers, engine, images, ports, preflight, pulling
 from quicksand.runtimes.docker.containers import LOCALHOST, Container
 from quicksand.runtimes.docker.images import Images
 from quicksand.stack import Settings, StackError
@@ -41,6 +42,23 @@ class ComposeStack(container_stack.ContainerStack):
 
     def check_requirements(self) -> str:
         return f"{engine.check_requirements()} are available, with {self.image_set.where}"
+
+    def prepare(self) -> None:
+        """Pull the missing images that the active profiles run or build on, if a variable `IMAGE_..` names them.
+
+        Raises `RegistryError` or `StackError`. Compose pulls any other image itself, by that container's own settings.
+        """
+        engine.check_requirements()
+        chosen, variables = self.image_set, self.environment()
+        try:
+            project = docker.run("compose", *chosen.options, "config", "--format", "json", environment=variables)
+        except StackError:  # `up` reports that, with better advice
+            return
+        services = json.loads(project)["services"].values()
+        used = {one.get("image") for one in services if "build" not in one and "platform" not in one}
+        used |= {value for one in services for value in one.get("build", {}).get("args", {}).values()}
+        named = {value for name, value in chosen.effective.items() if name.startswith("IMAGE_") and value}
+        pulling.pull(named & used, self._report)
 
     def up(self, *, replicas: int | None = None, settings: Settings | None = None) -> bool:
         started = time.monotonic()
@@ -204,7 +222,7 @@ class ComposeStack(container_stack.ContainerStack):
 
     @property
     def image_set(self) -> Images:
-        """The images in use, or else the first available set of images. Raises `StackError` if no set is available."""
+        """The set of images in use, or else the one that `up` would choose."""
         return images.in_use(one.image for one in self.containers.values() if one.runs) or images.choose()
 
     def environment(self) -> dict[str, str]:

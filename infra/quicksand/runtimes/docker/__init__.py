@@ -3,6 +3,7 @@
 import json
 import shutil
 import subprocess
+import sys
 import time
 from collections.abc import Callable, Mapping
 from contextlib import suppress
@@ -15,6 +16,7 @@ from quicksand.stack import StackError
 
 TIMEOUT_SECONDS = 60.0
 ATTEMPTS, BACKOFF_SECONDS = 10, 0.5
+OR_NATIVE = ", or use RUNTIME=native" if sys.platform == "linux" else ""  # the end of an error's advice
 
 
 def run(
@@ -89,7 +91,5 @@ def command_line(*arguments: str) -> list[str]:
 def _binary() -> str:
     binary = shutil.which("docker")
     if binary is None:
-        raise StackError(
-            "there is no docker command here: install Docker with its Compose plugin, or use RUNTIME=native"
-        )
+        raise StackError(f"there is no docker command here: install Docker with its Compose plugin{OR_NATIVE}")
     return binary

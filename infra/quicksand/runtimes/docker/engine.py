@@ -3,13 +3,13 @@
 import re
 
 from quicksand.runtimes import docker
+from quicksand.runtimes.docker import OR_NATIVE
 from quicksand.stack import StackError
 
 MIN_COMPOSE = (2, 25)  # older versions reject `extends` in an included file, or cannot find the extended file
 MIN_MEMORY_BYTES = 3 * 1024**3  # 1 GiB for the stack, the rest for builds and load
 FIXED_IN = 28  # before this version, hosts on the same network could connect to ports published on loopback
 TIMEOUT_SECONDS = 5.0
-NATIVE = "or use RUNTIME=native"
 
 
 def check_requirements() -> str:
@@ -33,20 +33,25 @@ def exposure_warning() -> str:
     )
 
 
+def is_desktop() -> bool:
+    """Whether the engine is Docker Desktop's, which may also serve Linux or WSL. Raises `StackError`."""
+    return "Docker Desktop" in docker.run("info", "--format", "{{.OperatingSystem}}", timeout_seconds=TIMEOUT_SECONDS)
+
+
 def _engine() -> str:
     try:
         output = docker.run("info", "--format", "{{.ServerVersion}}\t{{.MemTotal}}", timeout_seconds=TIMEOUT_SECONDS)
     except StackError as error:
         if "no docker command" in str(error):
             raise
-        raise StackError(f"no Docker engine responds ({error}): start it, {NATIVE}") from None
+        raise StackError(f"no Docker engine responds ({error}): start it{OR_NATIVE}") from None
     version, _, memory = output.strip().partition("\t")
     if not version:
-        raise StackError(f"no Docker engine responds: start it, {NATIVE}")
+        raise StackError(f"no Docker engine responds: start it{OR_NATIVE}")
     if memory.isdigit() and int(memory) < MIN_MEMORY_BYTES:
         raise StackError(
             f"the Docker engine has {int(memory) / 1024**3:.1f} GiB of memory, the stack needs"
-            f" {MIN_MEMORY_BYTES >> 30} GiB: give it more (Docker Desktop: Settings, Resources), {NATIVE}"
+            f" {MIN_MEMORY_BYTES >> 30} GiB: give it more (Docker Desktop: Settings, Resources){OR_NATIVE}"
         )
     return f"Docker engine {version}"
 
@@ -55,9 +60,9 @@ def _compose() -> str:
     try:
         text = docker.run("compose", "version", "--short", timeout_seconds=TIMEOUT_SECONDS).strip()
     except StackError:
-        raise StackError(f"docker has no Compose plugin: install docker-compose-plugin, {NATIVE}") from None
+        raise StackError(f"docker has no Compose plugin: install docker-compose-plugin{OR_NATIVE}") from None
     found = re.match(r"v?(\d+)\.(\d+)", text)
     if found and (int(found[1]), int(found[2])) < MIN_COMPOSE:
         least = ".".join(map(str, MIN_COMPOSE))
-        raise StackError(f"Compose {text} is too old: install {least} or newer, {NATIVE}")
+        raise StackError(f"Compose {text} is too old: install {least} or newer{OR_NATIVE}")
     return f"Compose {text.removeprefix('v')}"

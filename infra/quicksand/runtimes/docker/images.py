@@ -23,7 +23,7 @@ BUILT = (  # the images that a project builds itself
     *(() if "monitoring" in extras.chosen() else ("prometheus", "alertmanager", "grafana", "tempo")),
 )
 OPTIONAL = {"IMAGE_GRAFANA": "grafana", "IMAGE_TEMPO": "tracing"}  # image variable -> the profile that needs it
-REGISTRY_SECONDS = 8.0
+BUILD = "infra/offline/build"
 
 
 @dataclass(frozen=True)
@@ -39,6 +39,19 @@ class Images:
         return env_file.read(*self.files)
 
     @property
+    def required(self) -> list[str]:
+        """The images that make the set complete. Base images count, because `up` always builds."""
+        values = self.variables
+        profiles = values.get("COMPOSE_PROFILES", "").split(",")
+        unwanted = {name for name, profile in OPTIONAL.items() if profile not in profiles}
+        return [value for name, value in values.items() if name.startswith("IMAGE_") and name not in unwanted]
+
+    @property
+    def effective(self) -> dict[str, str]:
+        """The variables as Compose sees them: the shell overrides the files."""
+        return self.variables | os.environ
+
+    @property
     def options(self) -> list[str]:
         """The options that pass the env files to `docker compose`."""
         return [arg for file in self.files for arg in ("--env-file", str(file))]
@@ -52,30 +65,30 @@ SETS = {  # keyed by the value of IMAGE_SET
 
 
 def choose() -> Images:
-    """Return the set that IMAGE_SET names, or else the first available one. Raises `StackError` without any."""
+    """Return the set that IMAGE_SET names, or the first complete one, or the official one. Asks no registry."""
     if name := os.environ.get("IMAGE_SET"):
         if name not in SETS:
             raise StackError(f"IMAGE_SET={name} is invalid: choose one of {', '.join(SETS)}")
         return SETS[name]
+    here = _here()
     for one in SETS.values():
-        if all(file.exists() for file in one.files) and not _missing(one):
+        if all(file.exists() for file in one.files) and here.issuperset(map(_listed, one.required)):
             return replace(one, where=f"{one.where}, which are here")
-    return from_registry()
+    return SETS["official"]
 
 
-def from_registry() -> Images:
-    """Return the official set. Raises `StackError` if an image is missing and its registry does not respond."""
-    official = SETS["official"]
-    missing = _missing(official)
-    try:
-        if missing:
-            docker.run("manifest", "inspect", missing[0], timeout_seconds=REGISTRY_SECONDS)
-    except StackError:
-        raise StackError(
-            f"{missing[0]} is not here and no registry has responded within {REGISTRY_SECONDS:.0f} s: build the images"
-            f" without one ({script('infra/offline/build')}), or use RUNTIME=native"
-        ) from None
-    return replace(official, where=f"{official.where}, from their registry")
+def missing(wanted: Iterable[str]) -> list[str]:
+    """Return those of the images that the engine lacks, sorted."""
+    here = _here()
+    return sorted({image for image in wanted if _listed(image) not in here})
+
+
+def offline_build(image: str) -> str:
+    """Return the command that builds an image of an offline set, or an empty string for any other image."""
+    for file, arguments in ((OFFLINE, ""), (TODAY, " today")):
+        if file.exists() and image in env_file.read(file).values():
+            return script(BUILD) + arguments
+    return ""
 
 
 def in_use(running: Iterable[str]) -> Images | None:
@@ -101,19 +114,9 @@ def remove_built(project: str) -> None:
         docker.run("image", "rm", "--force", *here)
 
 
-def _missing(one: Images) -> list[str]:
-    """Return the images of a set that the engine lacks.
-
-    Base images are required even if the project's images exist: `up` always builds, and the builder then requests a
-    missing base image from the registry, even with a full build cache.
-    """
-    values = one.variables
-    profiles = values.get("COMPOSE_PROFILES", "").split(",")
-    unwanted = {name for name, profile in OPTIONAL.items() if profile not in profiles}
-    wanted = [value for name, value in values.items() if name.startswith("IMAGE_") and name not in unwanted]
+def _here() -> set[str]:
     rows = docker.rows("image", "ls", "--digests")
-    here = {f"{row['Repository']}{mark}" for row in rows for mark in (f":{row['Tag']}", f"@{row.get('Digest')}")}
-    return [image for image in wanted if _listed(image) not in here]
+    return {f"{row['Repository']}{mark}" for row in rows for mark in (f":{row['Tag']}", f"@{row.get('Digest')}")}
 
 
 def tagged(image: str) -> str:
@@ -123,8 +126,10 @@ def tagged(image: str) -> str:
 
 def _listed(image: str) -> str:
     """Return the name under which the engine lists an image. An image pulled by digest has no tag."""
-    _, at, digest = image.partition("@")
-    return f"{_repository(image)}@{digest}" if at else image
+    name, at, digest = image.removeprefix("docker.io/").removeprefix("library/").partition("@")
+    if ":" not in name.rpartition("/")[2]:
+        name += ":latest"
+    return f"{_repository(name)}@{digest}" if at else name
 
 
 def _repository(image: str) -> str:

@@ -1,7 +1,6 @@
 """Builds the project's images, and pushes them to a registry or loads them into the lab (the local test cluster)."""
 
 import os
-from collections.abc import Mapping
 
 import yaml
 
@@ -10,7 +9,7 @@ from quicksand.base.errors import StackError
 from quicksand.base.services import ROOM, SERVICES
 from quicksand.base.simulators import SIMULATORS
 from quicksand.runtimes import docker
-from quicksand.runtimes.docker import building
+from quicksand.runtimes.docker import building, pulling
 from quicksand.runtimes.docker import images as sets
 from quicksand.runtimes.kubernetes import lab
 from quicksand.runtimes.kubernetes.chart_files import CHART
@@ -22,6 +21,7 @@ LOCAL = "local"  # the value of --registry for a cluster that shares this host's
 BUILT = {name: name for name in (*SERVICES, ROOM, "tools")} | {"postgres": "postgres-1"}
 BUILT |= {one.name: one.container for one in SIMULATORS.values() if one.built}
 UNUSED = {"python", "postgres", "debian", "tempo"}  # the images in .env that the chart does not run
+BASES = ("IMAGE_PYTHON", "IMAGE_POSTGRES")  # the variables of the images that these are built from
 ARCHITECTURE = "kubernetes.io/arch"
 TRANSFER_SECONDS = 1800.0
 
@@ -40,8 +40,10 @@ def provide(stack: str, cluster: Cluster, registry: str, report: Report, values:
     A tag is the image's id, so only pods whose image has changed are replaced. `values` are the user's Helm values.
     """
     chosen = sets.choose()
-    _build(stack, chosen, report)
     others = _third_party(chosen)
+    bases = [chosen.effective[name] for name in BASES]
+    pulling.pull([*bases, *others.values()] if cluster.is_lab else bases, report)  # only the lab cannot pull by itself
+    _build(stack, chosen, report)
     pushes = not cluster.is_lab and registry != LOCAL
     if pushes:
         built = docker.run("image", "inspect", "--format", "{{.Architecture}}", f"{stack}-tools").strip()
@@ -50,7 +52,6 @@ def provide(stack: str, cluster: Cluster, registry: str, report: Report, values:
     tags = {name: _id(f"{stack}-{name}") for name in BUILT}
     copies = {f"{prefix}{name}:{tag}": f"{stack}-{name}" for name, tag in tags.items()}
     if cluster.is_lab:
-        _pull(others)
         copies |= {sets.tagged(image): image for image in others.values() if "@" in image}
         others = {name: sets.tagged(image) for name, image in others.items()}
     elif pushes and chosen.files != sets.SETS["official"].files:  # also push the images that infra/offline built
@@ -103,7 +104,7 @@ def _build(stack: str, chosen: sets.Images, report: Report) -> None:
 
 def _third_party(chosen: sets.Images) -> dict[str, str]:
     """Return the third-party images by their names in the chart. Grafana is included only if its profile is on."""
-    variables = chosen.variables | {name: value for name, value in os.environ.items() if name in chosen.variables}
+    variables = chosen.effective
     known = yaml.safe_load((CHECKOUT / CHART / "files" / "project.yaml").read_bytes())["images"].keys() - UNUSED
     if "grafana" not in variables.get("COMPOSE_PROFILES", "").split(","):
         known -= {"grafana"}
@@ -112,11 +113,3 @@ def _third_party(chosen: sets.Images) -> dict[str, str]:
 
 def _id(image: str) -> str:
     return docker.run("image", "inspect", "--format", "{{.Id}}", image).strip().removeprefix("sha256:")[:12]
-
-
-def _pull(images: Mapping[str, str]) -> None:
-    for image in images.values():
-        try:
-            _id(image)
-        except StackError:
-            docker.run("pull", "--quiet", image, timeout_seconds=TRANSFER_SECONDS)

@@ -3,6 +3,7 @@
 import os
 import sys
 from collections.abc import Callable
+from functools import partial
 from pathlib import Path
 
 from quicksand.base.parser import Parser
@@ -47,7 +48,9 @@ def _deploy(name: str, registry: str, manager: str, *, encrypted: bool) -> None:
     port = os.environ.get("EDGE_PORT") or edge_port(name, run_docker)  # the only published port; may be 443
     certificate = encryption.certificate(secrets)
     encrypted = encryption.networks_are_encrypted(name, run_docker, wanted=encrypted)
-    variables = images.build(name, parse_base(os.environ.get("BASE_PORT")))
+    variables = images.build(
+        name, parse_base(os.environ.get("BASE_PORT")), image_references(), partial(print, flush=True)
+    )
     variables["EDGE_PORT"] = port or variables["EDGE_PORT"]
     print("the images are built", flush=True)
     pushed = {key: images.push(image, registry) for key, image in images.named(image_references(), variables).items()}

@@ -9,20 +9,25 @@ from string import Template
 from quicksand.base.ports import DEFAULT_BASE
 from quicksand.runtimes import compose, docker
 from quicksand.runtimes.docker import images as sets
+from quicksand.runtimes.docker import pulling
 from quicksand.runtimes.docker.ports import block
 from quicksand.runtimes.swarm.machine import HOME, Machine
-from quicksand.stack import StackError
+from quicksand.stack import Report, StackError
 
+BASES = ("${IMAGE_PYTHON}", "${IMAGE_POSTGRES}", "${IMAGE_DEBIAN}")  # the images that ours are built from
 COPY_SECONDS = 600.0  # enough to copy a gigabyte on a slow disk
 
 
-def build(stack: str, base_port: int | None) -> dict[str, str]:
-    """Build Quicksand's images, and return the values of the variables in infra/swarm/stack.yml."""
+def build(stack: str, base_port: int | None, wanted: Iterable[str] = (), report: Report = print) -> dict[str, str]:
+    """Pull or build the `wanted` images of infra/swarm/stack.yml, and return the values of that file's variables."""
     chosen = sets.choose()
     environment = compose.ComposeStack(stack).environment()
+    variables = {**chosen.variables, **environment, **block(base_port or DEFAULT_BASE)}
+    third_party = [image for image in (*BASES, *wanted) if image.startswith("${IMAGE_")]
+    pulling.pull((Template(image).substitute(variables) for image in third_party), report)
     if docker.show("compose", *chosen.options, "build", environment=environment):
         raise StackError("the images could not be built: see above")
-    return {**chosen.variables, **environment, **block(base_port or DEFAULT_BASE), "COMPOSE_PROJECT_NAME": stack}
+    return variables
 
 
 def named(wanted: Iterable[str], variables: Mapping[str, str]) -> dict[str, str]:
@@ -52,7 +57,8 @@ def push(image: str, registry: str) -> str:
     """Push an image, and return its new name: `prom/prometheus:v3` becomes `<registry>/prometheus:v3`."""
     pushed = f"{registry}/{image.rpartition('/')[2]}"
     docker.run("tag", image, pushed)
-    docker.run("push", "--quiet", pushed, timeout_seconds=COPY_SECONDS)
+    if docker.show("push", pushed):  # shows its progress, and takes as long as the uplink needs
+        raise StackError(f"{pushed} could not be pushed: see above")
     return pushed
 
 

@@ -53,7 +53,7 @@ class SwarmStack(deployed.DeployedStack):
         self._report(f"{self.name}: {self.check_requirements()}")
         preflight.check_environment()
         preflight.check_secrets(self.secrets, (*preflight.SECRETS, *preflight.ETCD))
-        variables = images.build(self.name, self._base_port)
+        variables = images.build(self.name, self._base_port, image_references(), self._report)
         variables["SIMULATOR_HOST"] = lab.MACHINES[VOLUME_NODE - 1].address
         found = images.named(image_references(), variables)
         lab.up()

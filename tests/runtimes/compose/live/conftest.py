@@ -8,6 +8,7 @@ import os
 import shutil
 import subprocess
 from collections.abc import AsyncIterator, Iterator
+from contextlib import suppress
 from pathlib import Path
 
 import pytest
@@ -18,8 +19,8 @@ from quicksand.base.checkout import CHECKOUT
 from quicksand.clients.history import record_fault
 from quicksand.runtimes import docker
 from quicksand.runtimes.compose import Stack
-from quicksand.runtimes.docker import engine, images
-from quicksand.runtimes.native import StackError, free_base
+from quicksand.runtimes.docker import engine, images, pulling
+from quicksand.runtimes.native import free_base
 
 NAME = os.environ.get("COMPOSE_STACK", "quicksand-test")
 APART = ("unshare", "--net", "--mount", "--pid", "--fork", "--kill-child", "--mount-proc")
@@ -67,15 +68,19 @@ def told(tmp_path_factory: pytest.TempPathFactory) -> Path:
 
 
 def have_images() -> None:
-    """Choose the set, and build it if no registry has it."""
+    """Pull or build the set that IMAGE_SET names. By default the official one, unless this machine works offline."""
+    official = images.SETS["official"]
     if "IMAGE_SET" not in os.environ:
-        try:
-            images.from_registry()
-            os.environ["IMAGE_SET"] = "official"
-        except StackError:
-            os.environ["IMAGE_SET"] = "today"
-    words = {"official": None, "today": ["today"], "debian13": []}[os.environ["IMAGE_SET"]]
-    if words is not None:
+        works_online = images.choose().files == official.files
+        os.environ["IMAGE_SET"] = "today"
+        with suppress(pulling.RegistryError):
+            if works_online:
+                pulling.pull(official.required, print)
+                os.environ["IMAGE_SET"] = "official"
+    if os.environ["IMAGE_SET"] == "official":
+        pulling.pull(official.required, print)
+    else:
+        words = {"today": ["today"], "debian13": []}[os.environ["IMAGE_SET"]]
         subprocess.run([CHECKOUT / "infra" / "offline" / "build", *words], check=True)
 
 
