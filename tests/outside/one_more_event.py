@@ -20,7 +20,7 @@ def follow(checkout: Path, page: Path, only: Collection[str] | None = None) -> N
     event, *code, due, words, _ = BLOCK.findall(section)
     if "`mapping.py`" in section:
         case, mail, test = code
-        of_service = _mapping(case)
+        of_service = _mapping(case, (checkout / SERVICE / "mapping.py").read_text())
     else:
         moves, handler, mail, test, expected = code
         of_service = _before_1_4(moves, handler, expected)
@@ -48,12 +48,17 @@ def follow(checkout: Path, page: Path, only: Collection[str] | None = None) -> N
         (checkout / TESTS / "test_notification_placed.py").write_text(test)
 
 
-def _mapping(case: str) -> Edits:
+def _mapping(case: str, text: str) -> Edits:
+    if IMPORTED[0] in text:  # 1.4 has these lists on one line each
+        imported, kind = IMPORTED, _before('"order_confirmed", "order_cancelled"', '"order_placed", ')
+    else:
+        imported = _before("    PaymentRefunded,\n", "    OrderPlaced,\n")
+        kind = _before('    "order_confirmed",\n', '    "order_placed",\n')
     return {
         f"{SERVICE}/mapping.py": (
-            IMPORTED,
-            _before("OrderConfirmed, OrderCancelled, PaymentRefunded)", "OrderPlaced, "),
-            _before('"order_confirmed", "order_cancelled"', '"order_placed", '),
+            imported,
+            _before("OrderConfirmed, OrderCancelled, PaymentRefunded", "OrderPlaced, "),
+            kind,
             _before("    OrderConfirmed.type:", '    OrderPlaced.type: "order_placed",\n'),
             _before('    "order_confirmed": [', '    "order_placed": [MONEY],\n'),
             _before("        case OrderConfirmed():", case),

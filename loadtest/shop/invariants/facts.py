@@ -6,7 +6,7 @@ order ids, at a time (`Facts`). External records wait in a spool, which is a tem
 
 import asyncio
 from collections import Counter
-from collections.abc import AsyncIterator, Collection
+from collections.abc import AsyncIterator, Collection, Iterable
 from contextlib import AsyncExitStack, asynccontextmanager
 from dataclasses import dataclass
 from typing import Any, NamedTuple
@@ -54,13 +54,17 @@ FIRST_EXPIRIES = """
     SELECT subject, CAST(data ->> 'expires_at' AS timestamptz) FROM outbox
     WHERE subject = ANY($1) AND type = 'order.placed.v1'
 """
+# The newer columns are read through `to_jsonb`, as above, and only once a refund was requested.
 PAYMENTS = """
     SELECT id, version, status, amount_cents, currency, reason, provider_id,
            CASE WHEN waits THEN EXISTS (SELECT FROM timers WHERE aggregate_id = payment.id AND kind = 'poll')
                OR EXISTS (SELECT FROM effects WHERE subject = payment.id AND kind = 'check' AND done_at IS NULL) END,
            CASE WHEN waits THEN (SELECT max(created_at) FROM effects
-               WHERE subject = payment.id AND kind = 'check' AND outcome = 'done') END
-    FROM (SELECT *, status IN ('requires_action', 'refund_pending') AS waits FROM payments) AS payment
+               WHERE subject = payment.id AND kind = 'check' AND outcome = 'done') END,
+           newer ->> 'max_failures' IS NOT NULL, coalesce(CAST(newer ->> 'owed_cents' AS bigint), 0),
+           coalesce(CAST(newer ->> 'repaid_cents' AS bigint), 0)
+    FROM (SELECT *, status IN ('requires_action', 'refund_pending') AS waits,
+                 CASE WHEN starts_with(status, 'refund') THEN to_jsonb(payments) END AS newer FROM payments) AS payment
     WHERE id BETWEEN $1 AND $2
 """
 CHALLENGES = """
@@ -72,7 +76,7 @@ REFUNDS = """
     WHERE subject BETWEEN $1 AND $2 AND type = 'payment.refunded.v1' GROUP BY subject
 """
 NOTIFICATIONS = """
-    SELECT notifications.id, version, order_id, kind, status, reason, email, attempts, coalesce(exact, false)
+    SELECT notifications.id, version, order_id, kind, status, reason, email, attempts, coalesce(exact, false), key
     FROM notifications LEFT JOIN (
         SELECT aggregate_id, sum(attempt - untried) AS attempts, bool_and(payload ? 'decimals') AS exact
         FROM effects WHERE kind = 'mail' AND subject BETWEEN $1 AND $2 GROUP BY 1
@@ -172,12 +176,13 @@ async def read_facts(
     wanted = subjects if snapshot.subjects is None else snapshot.subjects
     record, attempts = on_disk.read(snapshot.history.spool, wanted, whole.record)
     challenged = [row["id"] for row in orders if row["action_required_at"]]
+    stored = {row[0]: rows.Payment._make(row) for row in payments}
     return Facts(
         whole=whole,
         record=record,
         attempts=attempts,
         orders={row[0]: rows.Order._make(row) for row in orders},
-        payments={row[0]: rows.Payment._make(row) for row in payments},
+        payments=stored,
         notifications={row[0]: rows.Notification._make(row) for row in notifications},
         keys={(who, key): rows.Key(who, key, UUID(id_), answer) for who, key, id_, answer in from_json(array(keys))},
         published=events.published,
@@ -186,11 +191,23 @@ async def read_facts(
         first_expiries={row[0]: row[1] for row in await order.fetch(FIRST_EXPIRIES, challenged)},
         refunds={row[0]: row[1] for row in await payment.fetch(REFUNDS, *subjects)},
         charges=charges.parse(external.charges),
-        ledger=outside.ledger_of(external.entries),
+        ledger=_with_repayments(outside.ledger_of(external.entries), stored.values()),
         provider_requests=outside.requests_of(external.requests),
         mails=outside.mails_of(external.mails),
         unread=Counter(external.unread),
     )
+
+
+def _with_repayments(
+    ledger: dict[str, list[rows.Entry]], payments: Iterable[rows.Payment]
+) -> dict[str, list[rows.Entry]]:
+    """Book a refund for each charge that an operator has repaid outside the provider, as Stripe's marker does."""
+    for payment in (each for each in payments if each.repaid_cents):
+        entries = ledger.get(str(payment.id), [])
+        others_cents = sum(entry.amount_cents for entry in entries if entry.kind == "other_refund")
+        if all(entry.kind != "refund" for entry in entries):
+            entries.append(rows.Entry("refund", payment.repaid_cents + others_cents, payment.currency))
+    return ledger
 
 
 async def read_whole(snapshot: Snapshot, record: Record, **given: Any) -> GlobalFacts:

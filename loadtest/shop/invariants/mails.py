@@ -26,6 +26,8 @@ WORDS = {  # what a mail of each kind says in its subject or its text
     "order_confirmed": "confirmed",
     "order_cancelled": "cancelled",
     "payment_refunded": "refunded",
+    "refund_owed": "still owe",
+    "refund_settled": "have paid",
 }
 REASONS = {  # the phrase that a cancellation email must have for each reason
     "customer_request": "you asked for it",
@@ -43,7 +45,10 @@ CLAIMS: dict[str, Collection[str]] = {  # each phrase, and the email kinds or re
     "not charged": {"expired", "provider_unavailable", "payment_declined"},
     "on its way back": {"customer_request", "staff_request", "payment_refunded"},
     "We have refunded": {"payment_refunded"},
+    "still owe": {"refund_owed"},
+    "We have paid": {"refund_settled"},
 }
+DEBTS = ("refund_owed", "refund_settled")  # an order can have several of each, with the key FAILURES/AMOUNT
 ORDER_ID = re.compile(r"\b[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}\b")
 NUMBER = r"\d+(?:[.,]\d+)*"
 AMOUNT = re.compile(rf"[-+]?{NUMBER} [A-Z]{{3}}\b")
@@ -103,7 +108,19 @@ def check_mails(facts: Facts) -> Result:
 
 def _expected(facts: Facts) -> Expected:
     """Return every email that should exist."""
-    return {uuid5(order.id, kind): (order, kind) for order in facts.orders.values() for kind in _kinds(facts, order)}
+    once = {uuid5(order.id, kind): (order, kind) for order in facts.orders.values() for kind in _kinds(facts, order)}
+    return once | dict(_about_debts(facts))
+
+
+def _about_debts(facts: Facts) -> Iterator[tuple[UUID, tuple[Order, str]]]:
+    """Yield the emails about refunds that have failed for good: all that were requested, and at least one of a kind."""
+    for payment in (each for each in facts.payments.values() if each.has_owed and each.id in facts.orders):
+        rows = [row for row in facts.notifications.values() if row.order_id == payment.id]
+        for kind in DEBTS:
+            names = [f"{kind}/{row.key}" for row in rows if row.kind == kind]
+            is_due = kind == "refund_owed" or not payment.owed_cents
+            for name in names or [kind] * is_due:
+                yield uuid5(payment.id, name), (facts.orders[payment.id], kind)
 
 
 def _kinds(facts: Facts, order: Order) -> Iterator[str]:
@@ -181,7 +198,8 @@ def _violations(facts: Facts, expected: Expected, unlogged: set[UUID], row: Noti
         yield "delivered to the wrong recipient"
     if order:
         recorded = placed if placed and placed.total_cents is not None else order
-        amounts = _amounts(recorded.total_cents or 0, recorded.currency, exact=row.exact)
+        cents = int(row.key.partition("/")[2] or 0) if row.kind in DEBTS else recorded.total_cents
+        amounts = _amounts(cents or 0, recorded.currency, exact=row.exact)
         yield from {
             phrase
             for mail in copies

@@ -38,7 +38,11 @@ def check_money(facts: Facts) -> Result:
     result.blame("a payment without an order", set(payments) - set(orders))
     result.blame(NO_PAYMENT, set(ledger) - set(map(str, payments)))
     kept = [id_ for id_, order in orders.items() if order.status == "cancelled" and facts.kept(id_)]
-    result.blame("cancelled, but the provider keeps the money (after a restore: quicksand reconcile)", kept)
+    owed = [id_ for id_ in kept if id_ in payments and payments[id_].owed_cents]
+    result.blame("its refund has failed for good, and the customer is owed money (quicksand parked list payment)", owed)
+    result.blame(
+        "cancelled, but the provider keeps the money (after a restore: quicksand reconcile)", {*kept} - {*owed}
+    )
     judged = (payment for id_, payment in payments.items() if not facts.excused(id_))
     result.judge(judged, partial(_payment_violations, facts), partial(_describe_payment, facts))
     return result
@@ -46,7 +50,7 @@ def check_money(facts: Facts) -> Result:
 
 def _payment_violations(facts: Facts, payment: Payment) -> Iterator[str]:
     status, amount = payment.status, (payment.amount_cents, payment.currency)
-    if status not in ENDED and status not in WAITING:
+    if status not in ENDED and status not in WAITING and not payment.owed_cents:
         yield "its payment is not in a terminal state"
     if order := facts.orders.get(payment.id):
         if order.status == "confirmed" and status != "captured":

@@ -47,7 +47,8 @@ class Payment(NamedTuple):
     """A payment, which has the id of its order.
 
     `polled` and `checked_at` are set only while the payment waits for the provider. `polled` says whether a poll is
-    scheduled or in flight. `checked_at` is the time at which the last finished poll began.
+    scheduled or in flight. `checked_at` is the time at which the last finished poll began. `has_owed` says whether a
+    refund has ever failed for good. `repaid_cents` is what an operator has paid outside the provider.
     """
 
     id: UUID
@@ -59,6 +60,9 @@ class Payment(NamedTuple):
     provider_id: str | None = None
     polled: bool | None = None
     checked_at: datetime | None = None
+    has_owed: bool = False
+    owed_cents: int = 0
+    repaid_cents: int = 0
 
     @property
     def amount(self) -> str:
@@ -80,6 +84,7 @@ class Notification(NamedTuple):
     email: str
     attempts: int | None
     exact: bool
+    key: str = ""
 
 
 class Key(NamedTuple):

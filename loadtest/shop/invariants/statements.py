@@ -38,6 +38,7 @@ SAME_TRANSACTION = """EXISTS (
 # A void that finds the charge captured starts a refund, without a captured event or a refund effect.
 VOID = "EXISTS (SELECT FROM effects AS void WHERE void.subject = state.id AND void.kind = 'void')"
 REFUNDING = "status IN ('refunding', 'refund_pending', 'refunded')"
+OWING = "CASE status WHEN 'refunding' THEN to_jsonb(state) ->> 'owed_cents' <> '0' END"  # also on an older schema
 # An operator has resent the email. Each request to send the email ends with its own event.
 RESENT = "state.id IN (SELECT aggregate_id FROM effects WHERE kind = 'mail' GROUP BY 1 HAVING count(*) > 1)"
 BUYER = ("customer", "total_cents", "currency", "email")
@@ -66,6 +67,7 @@ RULES: Mapping[str, Rules] = {
             "payment.declined.v1": f"status = 'declined' OR ({VOIDED} OR {REFUNDING}) AND {GIVEN_UP}",
             "payment.voided.v1": f"{VOIDED} AND ({GIVEN_UP}) IS NOT TRUE",
             "payment.refunded.v1": "status = 'refunded'",
+            "payment.refund_owed.v1": OWING,
         },
         {
             "payment.captured.v1": ("amount_cents", "currency"),
@@ -79,7 +81,7 @@ RULES: Mapping[str, Rules] = {
         applied={
             "charge": f"status IN ('captured', 'declined') OR {REFUNDING} OR {GIVEN_UP} OR provider_id IS NOT NULL",
             "void": f"status = 'voided' OR {REFUNDING}",
-            "refund": "status IN ('refund_pending', 'refunded')",
+            "refund": f"status IN ('refund_pending', 'refunded') OR {OWING}",
         },
     ),
     "notification": Rules(

@@ -1,7 +1,7 @@
 """Classifies the disagreements between the databases and the external records of an order, and picks a remedy.
 
 Money is judged only by the provider's ledger and the order's status: a charge without a confirmed order is refunded.
-The payment service's state is ignored, because a restore rewinds it.
+The payment service's status is ignored, because a restore rewinds it.
 """
 
 from collections.abc import Mapping
@@ -45,6 +45,8 @@ def _case(id_: UUID, observed: Observed, order: Stored | None) -> Case | None:
     whose = f"{status}, of {observed.email or 'an unknown customer'}{mailed}"
     if status == "pending" and (observed.kept_cents or observed.voided):
         return Case(id_, f"{whose}: the provider has had its charge", "wait")
+    if order and order.with_operator and status == "cancelled":  # a refund could pay the customer twice
+        return _mailed(id_, observed, order)
     if status != "confirmed" and observed.kept_cents:
         return Case(id_, f"{whose}: {format_amount(observed.kept_cents, observed.currency)} were taken", "refund")
     if order is None or (status == "cancelled" and observed.refunded and not order.may_be_charged):

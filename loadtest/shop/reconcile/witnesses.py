@@ -24,7 +24,12 @@ SLICE_ROWS = 5_000
 KINDS = ("order_confirmed", "order_cancelled", "payment_refunded")
 ORDERS = "SELECT id, customer, status FROM orders WHERE id = ANY($1)"
 # `aware` is true if the payment may have been charged. The currency XXX marks one that was cancelled before its charge.
-PAYMENTS = "SELECT id, customer, status <> 'declined' AND currency <> 'XXX' AS aware FROM payments WHERE id = ANY($1)"
+PAYMENTS = """
+    SELECT id, customer, status <> 'declined' AND currency <> 'XXX' AS aware, CASE WHEN starts_with(status, 'refund')
+        THEN NOT to_jsonb(payments) @> '{"owed_cents": 0, "repaid_cents": 0}' AND to_jsonb(payments) ? 'owed_cents'
+        END AS with_operator
+    FROM payments WHERE id = ANY($1)
+"""
 NOTIFICATIONS = "SELECT id, order_id FROM notifications WHERE order_id = ANY($1)"
 
 
@@ -56,6 +61,7 @@ class Stored(NamedTuple):
     customer: str
     mails: frozenset[str]  # the Message-IDs of the order's emails, without the domain
     may_be_charged: bool = True  # whether the payment service has a payment that may have been charged
+    with_operator: bool = False  # its refund has failed for good, so an operator pays it, or has done so
 
 
 async def collect(spool: Spool, client: aiohttp.ClientSession, ledger: outside.Pages, mailsink: str) -> None:
@@ -120,9 +126,12 @@ async def read_stored(node: Node, ids: list[UUID]) -> dict[UUID, Stored]:
     """Read these orders from the databases. The order database is written first, so reading it last misses no order."""
     paid = await node["payment"].fetch(PAYMENTS, ids)
     aware, mails = {row["id"] for row in paid if row["aware"]}, defaultdict(set)
+    owed = {row["id"] for row in paid if row["with_operator"]}
     for row in await node["notification"].fetch(NOTIFICATIONS, ids):
         mails[row["order_id"]].add(str(row["id"]))
     return {
-        row["id"]: Stored(row.get("status", ""), row["customer"], frozenset(mails[row["id"]]), row["id"] in aware)
+        row["id"]: Stored(
+            row.get("status", ""), row["customer"], frozenset(mails[row["id"]]), row["id"] in aware, row["id"] in owed
+        )
         for row in (*paid, *await node["order"].fetch(ORDERS, ids))
     }

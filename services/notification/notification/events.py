@@ -41,6 +41,26 @@ class PaymentRefunded(Event, type="payment.refunded.v1"):
     email: str
 
 
+class PaymentRefundOwed(Event, type="payment.refund_owed.v1"):
+    """A refund has failed for good, and the customer is owed this amount."""
+
+    customer: str
+    amount_cents: int
+    currency: str
+    email: str
+    failed_attempts: int
+
+
+class PaymentRefundSettled(Event, type="payment.refund_settled.v1"):
+    """The amount that was owed has been paid."""
+
+    customer: str
+    amount_cents: int
+    currency: str
+    email: str
+    failed_attempts: int
+
+
 class MailContent(BaseModel):
     """The variables of an email's templates. Another release may read them, so changes must be additive."""
 
@@ -64,7 +84,7 @@ CONTRACT = Contract(
     publishes=(*PUBLISHED, erasure_report("notification")),
     consumes={
         "orders": (OrderConfirmed, OrderCancelled, ErasureRequested),
-        "payments": (PaymentRefunded,),
+        "payments": (PaymentRefunded, PaymentRefundOwed, PaymentRefundSettled),
     },
     without_subscribers=(RepeatRejected,),
     owners={"orders": "order", "payments": "payment"},

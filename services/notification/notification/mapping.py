@@ -4,16 +4,30 @@ from typing import Any, Literal
 
 from chassis.data import ParkError
 from chassis.messaging import Event
-from notification.events import OrderCancelled, OrderConfirmed, PaymentRefunded
+from notification.events import (
+    OrderCancelled,
+    OrderConfirmed,
+    PaymentRefunded,
+    PaymentRefundOwed,
+    PaymentRefundSettled,
+)
 from notification.inputs import MailRequested
 from notification.message import Attach
 
-EVENTS = (OrderConfirmed, OrderCancelled, PaymentRefunded)
-Kind = Literal["order_confirmed", "order_cancelled", "payment_refunded"]
+EVENTS = (OrderConfirmed, OrderCancelled, PaymentRefunded, PaymentRefundOwed, PaymentRefundSettled)
+Kind = Literal[
+    "order_confirmed",
+    "order_cancelled",
+    "payment_refunded",
+    "refund_owed",
+    "refund_settled",
+]
 KINDS: dict[str, Kind] = {
     OrderConfirmed.type: "order_confirmed",
     OrderCancelled.type: "order_cancelled",
     PaymentRefunded.type: "payment_refunded",
+    PaymentRefundOwed.type: "refund_owed",
+    PaymentRefundSettled.type: "refund_settled",
 }
 
 MONEY = {"amount_cents": 2500, "currency": "EUR", "reason": None}
@@ -23,15 +37,23 @@ SAMPLES: dict[Kind, list[dict[str, Any]]] = {
     "order_confirmed": [MONEY],
     "order_cancelled": [{**MONEY, "reason": reason} for reason in REASONS],
     "payment_refunded": [MONEY],
+    "refund_owed": [MONEY],
+    "refund_settled": [MONEY],
 }
 
 ATTACHMENTS: dict[Kind, Attach] = {}  # by kind, the function that produces them when the email is sent
-SUPERSEDED_BY: dict[Kind, Kind] = {"order_confirmed": "order_cancelled"}  # `resend` skips the first after the second
+# `resend` skips the first after the second.
+SUPERSEDED_BY: dict[Kind, Kind] = {
+    "order_confirmed": "order_cancelled",
+    "payment_refunded": "refund_owed",
+    "refund_owed": "refund_settled",
+}
 SKIP_HISTORY = False  # this service is as old as the events' publishers
 
 
 def to_request(event: Event) -> MailRequested | None:
     """Return `None` for an event that needs no email."""
+    key = ""
     match event:
         case OrderConfirmed():
             cents, reason = event.total_cents, None
@@ -39,8 +61,10 @@ def to_request(event: Event) -> MailRequested | None:
             cents, reason = event.total_cents, event.reason
         case PaymentRefunded():
             cents, reason = event.amount_cents, None
+        case PaymentRefundOwed() | PaymentRefundSettled():  # a debt can change, or arise again
+            cents, reason, key = event.amount_cents, None, f"{event.failed_attempts}/{event.amount_cents}"
         case _:
             raise ParkError(f"{event.type} has no case in mapping.py: add one, then replay")
     return MailRequested(
-        customer=event.customer, email=event.email, amount_cents=cents, currency=event.currency, reason=reason
+        customer=event.customer, email=event.email, amount_cents=cents, currency=event.currency, reason=reason, key=key
     )

@@ -5,7 +5,7 @@ from datetime import UTC, date, datetime
 from typing import Any
 from uuid import UUID
 
-from payment.gateway import Action, Charge, LedgerEntry, Part, RejectedError, same_charge
+from payment.gateway import Action, Charge, LedgerEntry, OtherRefunds, Part, RejectedError, same_charge
 from payment.provider import Provider
 
 PAYING = ("tok_ok", "tok_declined_later", "tok_3ds_later")
@@ -51,30 +51,44 @@ class FakeProvider(Provider):
 
     async def void(self, key: UUID, id_: str | None = None) -> Charge:
         charge = self.charges.setdefault(key, Charge(status="voided"))
-        if charge.status == "captured":
+        if charge.is_kept:
             self._book(key, "refund", self._left_cents(key))
-        if charge.status in ("captured", "requires_action"):
+        if charge.is_kept or charge.status == "requires_action":
             charge.status = "voided"
         return self._snapshot(key)
 
     async def refund(self, key: UUID, id_: str | None = None) -> Charge:
         charge = self._refundable(key)
-        if charge.status == "captured":
+        if charge.is_kept:
             self._book(key, "refund", self._left_cents(key))
             charge.status = "refunded"
         return self._snapshot(key)
 
     async def refund_part(self, key: UUID, id_: str | None, refund_id: UUID, amount_cents: int) -> Charge:
         charge = self._refundable(key)
-        if refund_id not in charge.parts:
-            if amount_cents > self._left_cents(key):
-                raise RejectedError(f"only {self._left_cents(key)} of the charge are left to refund")
-            charge.parts[refund_id] = Part(status="succeeded", amount_cents=amount_cents)
-            self._book(key, "refund", amount_cents, str(refund_id))
-            charge.status = "captured" if self._left_cents(key) else "refunded"
-        elif charge.parts[refund_id].amount_cents != amount_cents:
+        part = charge.parts.get(refund_id) or Part(status="failed", amount_cents=amount_cents)
+        if part.amount_cents != amount_cents:
             raise RejectedError(f"the refund {refund_id} was made with another amount")
+        if part.status == "failed":
+            self._refund_some(key, amount_cents, str(refund_id))
+            charge.parts[refund_id] = part.model_copy(update={"status": "succeeded"})
         return self._snapshot(key)
+
+    def refund_by_hand(self, key: UUID, amount_cents: int) -> None:
+        """Simulate a refund in the provider's dashboard. Raises `RejectedError` if less is left of the charge."""
+        self._refundable(key)
+        self._refund_some(key, amount_cents)
+
+    def fail_refund(self, key: UUID) -> None:
+        """Simulate that the customer's bank returns the charge's latest refund."""
+        charge, entry = self.charges[key], self._refunds(key)[-1]
+        self.ledger = [each for each in self.ledger if each is not entry]
+        if entry.part:
+            part = charge.parts[UUID(entry.part)]
+            part.status, part.failures = "failed", part.failures + 1
+        else:
+            charge.failed_refunds += 1
+        charge.status = "refund_failed" if charge.failed_refunds else "captured"
 
     async def look_up(self, key: UUID, id_: str | None = None) -> Charge | None:
         return self._snapshot(key) if key in self.charges else None
@@ -83,17 +97,27 @@ class FakeProvider(Provider):
         yield [entry for entry in self.ledger if entry.at.date() == day]
 
     def _snapshot(self, key: UUID) -> Charge:
-        return self.charges[key].model_copy(deep=True)
+        others = OtherRefunds(succeeded_cents=sum(each.amount_cents for each in self._refunds(key) if not each.part))
+        return self.charges[key].model_copy(update={"other_refunds": others}, deep=True)
+
+    def _refunds(self, key: UUID) -> list[LedgerEntry]:
+        return [entry for entry in self.ledger if (entry.key, entry.kind) == (str(key), "refund")]
+
+    def _refund_some(self, key: UUID, cents: int, part: str | None = None) -> None:
+        if cents > (left_cents := self._left_cents(key)):
+            raise RejectedError(f"only {left_cents} of the charge are left to refund")
+        self._book(key, "refund", cents, part)
+        if cents == left_cents:
+            self.charges[key].status = "refunded"
 
     def _refundable(self, key: UUID) -> Charge:
-        if key not in self.charges or self.charges[key].status not in ("captured", "refunded"):
+        if key not in self.charges or self.charges[key].status not in ("captured", "refund_failed", "refunded"):
             raise RejectedError("only a captured charge can be refunded")
         return self.charges[key]
 
     def _left_cents(self, key: UUID) -> int:
         charge = self.charges[key]
-        refunded_cents = sum(part.amount_cents for part in charge.parts.values())
-        return charge.amount_cents - refunded_cents if charge.status == "captured" else 0
+        return charge.amount_cents - sum(each.amount_cents for each in self._refunds(key)) if charge.is_kept else 0
 
     def _book(self, key: UUID, kind: str, cents: int, part: str | None = None) -> None:
         currency, now = self.charges[key].currency, datetime.now(UTC)

@@ -27,6 +27,7 @@ ChargeStatus = Literal[
     "refund_failed",  # the latest refund has failed, so the provider has the money
     "refunded",
 ]
+GIVEN_BACK = ("refunded", "voided")
 
 
 class Action(BaseModel, frozen=True):
@@ -44,6 +45,13 @@ class Part(BaseModel):
     failures: int = 0
 
 
+class OtherRefunds(BaseModel):
+    """The sums of a charge's refunds that are not our partial refunds: full refunds, and those that a person made."""
+
+    succeeded_cents: int = 0
+    pending_cents: int = 0
+
+
 class Charge(BaseModel):
     """A charge as it is now at the provider. It stays `captured` until partial refunds add up to its amount."""
 
@@ -57,6 +65,30 @@ class Charge(BaseModel):
     # The token for later charges without the customer present; set once the charge is captured.
     saved_card: str | None = Field(default=None, repr=False)
     parts: dict[UUID, Part] = Field(default_factory=dict)  # the partial refunds, keyed by their ids
+    other_refunds: OtherRefunds | None = None  # `None` means unknown: then only `status` tells of a full refund
+
+    @property
+    def is_kept(self) -> bool:
+        """Whether the provider holds money of this charge that is not being refunded."""
+        return self.status in ("captured", "refund_failed")
+
+    @property
+    def returned_cents(self) -> int:
+        """The sum of the refunds that are known to have succeeded."""
+        return self._parts_cents("succeeded") + (self.other_refunds.succeeded_cents if self.other_refunds else 0)
+
+    @property
+    def returning_cents(self) -> int:
+        """The sum of the refunds that are known to be pending."""
+        return self._parts_cents("pending") + (self.other_refunds.pending_cents if self.other_refunds else 0)
+
+    @property
+    def failures(self) -> int:
+        """The number of failed attempts at a refund, full or partial."""
+        return self.failed_refunds + sum(part.failures for part in self.parts.values())
+
+    def _parts_cents(self, status: str) -> int:
+        return sum(part.amount_cents for part in self.parts.values() if part.status == status)
 
 
 class LedgerEntry(BaseModel):

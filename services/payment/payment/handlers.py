@@ -1,5 +1,7 @@
 """The payment service's steps of the saga: one function for each request, webhook and timer."""
 
+from sqlalchemy import func, select
+
 from chassis.data import Changes, ParkError, Transaction
 from chassis.effects import request
 from chassis.messaging import Consumer, Event, emit
@@ -7,13 +9,13 @@ from chassis.personal import ErasureParticipant, ErasureRequested
 from chassis.timers import Timers
 from chassis.webhooks import Delivery
 from payment import metrics
-from payment.effects import ChargeCard, CheckCharge, RefundCharge, RefundPart, VoidCharge
+from payment.calls import ChargeCard, CheckCharge, RefundCharge, RefundPart, VoidCharge
 from payment.events import CONTRACT
 from payment.inputs import CancelRequested, ChargeRequested, DeadlinePassed, RefundRequested, Request
 from payment.mapping import EVENTS, SKIP_HISTORY, to_request
 from payment.models import NO_CURRENCY, Payment, Refund
 from payment.polling import Poll
-from payment.published import PaymentDeclined, PaymentRefundRejected
+from payment.published import PaymentDeclined, PaymentPartiallyRefunded, PaymentRefundRejected
 
 consumer = Consumer(CONTRACT, Payment, timeout_seconds=1)
 timers = Timers(Payment)
@@ -65,15 +67,26 @@ async def refund_part(wanted: RefundRequested, transaction: Transaction) -> None
         raise ParkError(f"{wanted.subject} has no payment to refund: {advice}")
     refund = Refund.of(wanted)
     earlier = await transaction.session.get(Refund, refund.id)
-    if earlier and earlier.amount_cents == refund.amount_cents:
+    if earlier and earlier.amount_cents == refund.amount_cents and not earlier.key:
+        earlier.key = refund.key  # the refund was made before a restore, and found at the provider since
+        if earlier.status != "pending":
+            done = PaymentPartiallyRefunded.of(payment, key=refund.key, amount_cents=refund.amount_cents)
+            emit(transaction, payment, done)
+    elif earlier and earlier.amount_cents == refund.amount_cents:
         transaction.state(metrics.Duplicates).append(("refund", payment.id, refund.key))
-    elif reason := "key_reused" if earlier else payment.why_not_refundable(refund.amount_cents):
+    elif reason := "key_reused" if earlier else await _why_not_refundable(payment, refund, transaction):
         rejected = PaymentRefundRejected.of(payment, key=refund.key, amount_cents=refund.amount_cents, reason=reason)
         emit(transaction, payment, rejected)
     else:
         transaction.session.add(refund)
         payment.refunding_cents += refund.amount_cents
-        request(transaction, payment, RefundPart.of(payment, refund))
+        request(transaction, payment, RefundPart.of(payment, refund), supersedes=CheckCharge)
+
+
+async def _why_not_refundable(payment: Payment, refund: Refund, transaction: Transaction) -> str | None:
+    by_hand = select(func.sum(Refund.amount_cents)).filter_by(payment_id=payment.id, resolution="refunded")
+    by_hand_cents = await transaction.scalar(by_hand) if payment.external_cents else 0
+    return payment.why_not_refundable(refund.amount_cents, int(by_hand_cents or 0))
 
 
 async def cancel_payment(wanted: CancelRequested, changes: Changes) -> None:
@@ -85,9 +98,10 @@ async def cancel_payment(wanted: CancelRequested, changes: Changes) -> None:
     match payment.status:
         case "voiding":
             request(changes, payment, VoidCharge(provider_id=payment.provider_id), supersedes=unfinished)
-        # Partial refunds are pending, so also request a check that finds out how they ended.
-        case "refunding" if payment.refunding_cents:
-            request(changes, payment, RefundCharge(provider_id=payment.provider_id), supersedes=RefundPart)
+        # A part may have been paid in another way, so what is left is known only after reading the charge.
+        case "refunding" if payment.has_parts:
+            read = RefundCharge(provider_id=payment.provider_id, read_only=True)
+            request(changes, payment, read, supersedes=RefundPart)
             request(changes, payment, CheckCharge(provider_id=payment.provider_id), supersedes=CheckCharge)
         case "refunding":
             request(changes, payment, RefundCharge(provider_id=payment.provider_id), supersedes=unfinished)
@@ -96,7 +110,10 @@ async def cancel_payment(wanted: CancelRequested, changes: Changes) -> None:
 async def check_charge(delivery: Delivery, changes: Changes) -> None:
     """Handle a webhook by requesting a check at the provider. So late, duplicate or reordered webhooks do no harm."""
     payment = await changes.locked(Payment, delivery.subject)
-    if payment and (payment.has_parts or payment.status not in ("pending", "captured", "declined")):
+    if payment is None or payment.status in ("pending", "declined"):
+        return
+    # Providers also send a webhook for every capture, which is no news and would cost each payment a further call.
+    if payment.status != "captured" or payment.has_parts or "refund" in delivery.type:
         check = CheckCharge(provider_id=payment.provider_id, trigger="webhook")
         # Replace a queued poll, which could be waiting for a rate limit.
         request(changes, payment, check, supersedes=CheckCharge)

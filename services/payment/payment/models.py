@@ -7,7 +7,7 @@ from datetime import datetime
 from typing import Literal, Self, get_args
 from uuid import UUID, uuid5
 
-from sqlalchemy import BigInteger
+from sqlalchemy import BigInteger, Text
 from sqlalchemy.orm import Mapped, mapped_column
 
 from chassis.data import Base, Changes, StateMachine, Verdict, table
@@ -34,6 +34,11 @@ Status = Literal[
 ]
 WaitingFor = Literal["customer", "refund"]
 WAITING: dict[str, WaitingFor] = {"requires_action": "customer", "refund_pending": "refund"}
+CANCELLED = ("voiding", "voided", "refunding", "refund_pending", "refunded")  # all money is to go back
+# What an operator has said about a refund that failed for good, or `needed` until then. See `resolve.py`.
+Resolution = Literal["needed", "refunded", "repaid"]
+
+MAX_FAILED_REFUNDS = 3  # after this many, the card is probably closed, and a person must repay the customer another way
 
 IGNORE = Verdict.IGNORE
 
@@ -66,10 +71,10 @@ TRANSITIONS = table(
         ChargeGivenUp: {"pending": "voiding", "requires_action": "voiding", **SUPERSEDED},
         ChargeVoided: {"voiding": "voided"},
         # A void refunds a charge that was captured before it arrived.
-        RefundPending: {"voiding": "refund_pending", "refunding": "refund_pending"},
+        RefundPending: dict.fromkeys(("voiding", "voided", "refunding", "refunded"), "refund_pending"),
         ChargeRefunded: {"refunding": "refunded", "refund_pending": "refunded"},
         RefundedInParts: {"captured": "refunded"},
-        RefundFailed: dict.fromkeys(("voiding", "voided", "refunding", "refund_pending", "refunded"), "refunding"),
+        RefundFailed: dict.fromkeys(CANCELLED, "refunding"),
         CallRejected: {},
     },
 )
@@ -88,9 +93,17 @@ class Payment(StateMachine):
     currency: Mapped[str] = mapped_column(default=NO_CURRENCY)
     email: Mapped[str] = mapped_column(default="")
     off_session: Mapped[bool] = mapped_column(default=False)
-    # The sums of the payment's succeeded partial refunds, and of its pending ones.
+    # The sums of the partial refunds whose money has gone back, and of the others.
     refunded_cents: Mapped[int] = mapped_column(BigInteger, default=0)
     refunding_cents: Mapped[int] = mapped_column(BigInteger, default=0)
+    # Refunds have failed for good, so the customer still lacks `owed_cents`. An operator must resolve
+    # `unresolved_cents` of that, and has paid `repaid_cents` outside the provider.
+    owed_cents: Mapped[int] = mapped_column(BigInteger, default=0)
+    unresolved_cents: Mapped[int] = mapped_column(BigInteger, default=0)
+    repaid_cents: Mapped[int] = mapped_column(BigInteger, default=0)
+    # Set once the full refund has failed for good. It then replaces `MAX_FAILED_REFUNDS`, and a retry raises it.
+    max_failures: Mapped[int | None]
+    external_cents: Mapped[int] = mapped_column(BigInteger, default=0)  # refunded by others while it was captured
 
     def apply(self, event: object, changes: Changes) -> bool:
         """Make the transition, and store the input's reason and provider id."""
@@ -107,11 +120,12 @@ class Payment(StateMachine):
                 self.reason = NOT_CONFIRMED if unconfirmed else PROVIDER_UNAVAILABLE
         return True
 
-    def why_not_refundable(self, cents: int) -> str | None:
-        """The reason to reject a partial refund of this amount, if there is one."""
+    def why_not_refundable(self, cents: int, by_hand_cents: int = 0) -> str | None:
+        """The reason to reject a partial refund, if any. `by_hand_cents` is the sum of the parts that a person made."""
         if self.status != "captured":
             return "not_captured"
-        return "exceeds_charge" if self.refunded_cents + self.refunding_cents + cents > self.amount_cents else None
+        used_cents = self.refunded_cents + self.refunding_cents + max(0, self.external_cents - by_hand_cents)
+        return "exceeds_charge" if used_cents + cents > self.amount_cents else None
 
     @property
     def has_parts(self) -> bool:
@@ -132,7 +146,8 @@ class Payment(StateMachine):
 class Refund(Base):
     """A partial refund. Change it only while its payment is locked.
 
-    `status` is `pending`, `succeeded`, or `included` if a refund of the whole charge has returned its money instead.
+    `status` is `pending`, `succeeded`, or `included` if its money has gone back in another way. `key` is empty if no
+    request is known: a restore has lost it, or the refund is the rest of a cancelled charge.
     """
 
     __tablename__ = "partial_refunds"
@@ -143,6 +158,8 @@ class Refund(Base):
     amount_cents: Mapped[int] = mapped_column(BigInteger)
     status: Mapped[str]
     refunded_at: Mapped[datetime | None]  # only while it is `succeeded`
+    max_failures: Mapped[int | None]  # as in `Payment`
+    resolution: Mapped[Resolution | None] = mapped_column(Text)
 
     @classmethod
     def of(cls, wanted: RefundRequested) -> Self:

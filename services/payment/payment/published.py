@@ -62,6 +62,29 @@ class PaymentRefundRejected(Event, type="payment.refund_rejected.v1"):
     reason: str
 
 
+class PaymentRefundOwed(Event, type="payment.refund_owed.v1"):
+    """A refund has failed for good, even if it was published as done. The customer is owed this amount in all.
+
+    `failed_attempts` counts the charge's failed refunds, and so tells one debt from a later one.
+    """
+
+    customer: str
+    amount_cents: int
+    currency: str
+    email: str
+    failed_attempts: int
+
+
+class PaymentRefundSettled(Event, type="payment.refund_settled.v1"):
+    """The amount that was owed has been paid, by a refund or in another way. Nothing is owed any more."""
+
+    customer: str
+    amount_cents: int
+    currency: str
+    email: str
+    failed_attempts: int
+
+
 PUBLISHED = (
     PaymentActionRequired,
     PaymentCaptured,
@@ -71,4 +94,6 @@ PUBLISHED = (
     PaymentCardSaved,
     PaymentPartiallyRefunded,
     PaymentRefundRejected,
+    PaymentRefundOwed,
+    PaymentRefundSettled,
 )

@@ -40,6 +40,7 @@ from payment.gateway import (
     ConflictError,
     Gateway,
     LedgerEntry,
+    OtherRefunds,
     Part,
     RejectedError,
     same_charge,
@@ -161,7 +162,7 @@ class StripeGateway(Gateway):
                 intent = await self._cancel(intent)
                 if intent.status == "canceled":
                     raise
-        return _charge(intent, "captured") if intent.status == "succeeded" else await self._outcome(intent)
+        return _paid(intent, []) if intent.status == "succeeded" else await self._outcome(intent)
 
     async def void(self, key: UUID, id_: str | None = None) -> Charge:
         if id_ is None:  # no intent was confirmed, unless a restore has lost its id
@@ -191,7 +192,7 @@ class StripeGateway(Gateway):
             if part and part.status != "failed":
                 return charge
             started = sum(each.amount for each in refunds if each.status not in FAILED)
-            if not _is_kept(charge) or started + params["amount"] > intent.amount:
+            if not charge.is_kept or started + params["amount"] > intent.amount:
                 raise RejectedError(f"less than the refund's amount is left of {id_}")
             attempt = f"{refund_id}/{part.failures if part else 0}/{spent_keys}"
             if (refund := await _post_once(attempt, create, may_run_twice=False)) is not None:
@@ -328,14 +329,14 @@ class StripeGateway(Gateway):
     async def _refund(self, key: UUID, intent: PaymentIntent) -> Charge:
         """Refund what is left of the intent, unless such a refund is pending or done."""
         refunds = await self._refunds(intent)
-        if not _is_kept(charge := _paid(intent, refunds)):
+        if not (charge := _paid(intent, refunds)).is_kept:
             return charge
         params: RefundCreateParams = {"payment_intent": intent.id, "metadata": {SUBJECT: str(key)}}
         create = partial(self._client.v1.refunds.create_async, params)
         try:
             return _paid(intent, [*refunds, await _post(f"{intent.id}/refund/{len(refunds)}", create)])
         except RejectedError:  # another call may have been faster
-            if _is_kept(charge := _paid(intent, await self._refunds(intent))):
+            if (charge := _paid(intent, await self._refunds(intent))).is_kept:
                 raise
             return charge
 
@@ -430,7 +431,12 @@ def _paid(intent: PaymentIntent, refunds: list[Refund]) -> Charge:
         status = "refunded"
     elif sums["succeeded"] + sums["pending"] + sums["requires_action"] >= intent.amount:
         status = "refund_pending"
-    return _charge(intent, status, failed_refunds=failed, parts=_parts(refunds))
+    others = [refund for refund in refunds if refund.status not in FAILED and not _part_id(refund)]
+    other_refunds = OtherRefunds(
+        succeeded_cents=sum(_our_amount(refund) for refund in others if refund.status == "succeeded"),
+        pending_cents=sum(_our_amount(refund) for refund in others if refund.status != "succeeded"),
+    )
+    return _charge(intent, status, failed_refunds=failed, parts=_parts(refunds), other_refunds=other_refunds)
 
 
 def _parts(refunds: list[Refund]) -> dict[UUID, Part]:
@@ -444,11 +450,6 @@ def _parts(refunds: list[Refund]) -> dict[UUID, Part]:
             else:
                 part.status = "succeeded" if refund.status == "succeeded" else "pending"
     return parts
-
-
-def _is_kept(charge: Charge) -> bool:
-    """Whether the provider holds money of this charge that is not being refunded."""
-    return charge.status in ("captured", "refund_failed")
 
 
 def _charge(intent: PaymentIntent, status: ChargeStatus, **more: Any) -> Charge:

@@ -11,11 +11,21 @@ from payment_ops.providers import Providers
 from payment_ops.stripe_account import Document
 from quicksand.clients.database import Connection
 
+# What is left of each payment, and how much of that the provider may or may not keep: refunds that are pending or, once
+# the payment has ended, what an operator has repaid outside the provider. A part that is `included` has no refund of
+# its own there.
 PAYMENTS = """
-    SELECT id::text, upper(currency), status, amount_cents - refunded_cents, refunding_cents FROM payments
+    SELECT id::text, upper(currency), status, left_cents, CASE
+        WHEN status = 'captured' THEN refunding_cents
+        WHEN status IN ('refunding', 'refund_pending') THEN left_cents
+        ELSE repaid_cents END
+    FROM payments, LATERAL (
+        SELECT amount_cents - external_cents - refunded_cents + coalesce(CASE WHEN refunded_cents > 0 THEN (
+            SELECT sum(amount_cents)::bigint FROM partial_refunds
+            WHERE payment_id = payments.id AND status = 'included') END, 0) AS left_cents) AS sums
     WHERE $1::uuid[] IS NULL OR id = ANY($1)
 """
-SIGNS = {"capture": 1, "refund": -1}
+SIGNS = {"capture": 1, "refund": -1, "other_refund": -1}
 MISSING = "missing"
 UNPAID = (MISSING, "declined", "voided", "refunded")
 
@@ -56,8 +66,8 @@ class Ledger:
         payments = {(key, currency): rest for key, currency, *rest in await database.fetch(PAYMENTS, subjects)}
         found = []
         for key, currency in payments.keys() | self.kept.keys():
-            status, cents, refunding_cents = payments.get((key, currency), (MISSING, 0, 0))
-            due, kept = 0 if status in UNPAID else cents, self.kept[key, currency]
-            if not (max(0, due - refunding_cents) <= kept <= due or (not kept and status != "captured")):
+            status, cents, leeway_cents = payments.get((key, currency), (MISSING, 0, 0))
+            due, kept = min(cents, leeway_cents) if status in UNPAID else cents, self.kept[key, currency]
+            if not (max(0, due - leeway_cents) <= kept <= due or (not kept and status != "captured")):
                 found.append(Difference(key, currency, status, due, kept))
         return sorted(found)

@@ -47,7 +47,7 @@ async def reconcile(stack: str | None, *, apply: bool) -> int:
 
 
 async def _repair(difference: Difference, databases: Node, providers: Providers, *, apply: bool) -> str:
-    if difference.status not in UNPAID:
+    if difference.status not in UNPAID or difference.due_cents:  # a full refund would include what was repaid
         return _advice(difference)
     try:
         key = UUID(difference.key)

@@ -25,6 +25,7 @@ SUBJECT = "quicksand_order_id"  # the metadata key for an intent's subject: the 
 PART = "quicksand_refund_id"  # the metadata key that marks a partial refund made by the payment service
 PAID_BACK = "quicksand_paid_back"  # the metadata key that marks an intent whose customer was repaid outside Stripe
 PAGE = 100
+API_VERSION = "2026-12-16.endive"  # that of the service's library; without it, the account's default would apply
 # How many ISO 4217 minor units equal 100 of Stripe's units, where they differ: https://docs.stripe.com/currencies
 PER_HUNDRED = {"ISK": 1, "UGX": 1, "MGA": 10_000}
 LATEST_INTENT = "SELECT provider_id FROM payments WHERE starts_with(provider_id, 'pi_') ORDER BY id DESC LIMIT 1"
@@ -100,7 +101,7 @@ class StripeAccount:
             refunds["data"] += page["data"]
 
     async def _request(self, client: aiohttp.ClientSession, method: str, path: str, **options: Any) -> Any:
-        url, headers = f"{self.url}/v1/{path}", {"Authorization": f"Bearer {self.key}"}
+        url, headers = f"{self.url}/v1/{path}", {"Authorization": f"Bearer {self.key}", "Stripe-Version": API_VERSION}
         try:
             async with client.request(
                 method, url, headers=headers, allow_redirects=False, middlewares=[self.retry], **options
@@ -138,7 +139,8 @@ async def account_of(
 def _entries(intent: Document) -> Iterator[Document]:
     """Yield an intent's ledger entries. The kind `open` means that the customer can still pay.
 
-    An intent that was never confirmed has no entry, because its client secret was never handed out.
+    `other_refund` is the sum of the refunds that are not our partial refunds, while they leave some of the charge. An
+    intent that was never confirmed has no entry, because its client secret was never handed out.
     """
     subject, currency = intent["metadata"].get(SUBJECT), intent["currency"].upper()
     if not subject or intent["status"] == "requires_confirmation":
@@ -149,12 +151,17 @@ def _entries(intent: Document) -> Iterator[Document]:
     yield entry | {"kind": {"succeeded": "capture", "canceled": "decline"}.get(intent["status"], "open")}
     if intent["status"] != "succeeded":
         return
+    other_cents = 0
     for refund in intent["latest_charge"]["refunds"]["data"]:
         if refund["status"] == "succeeded" and (refund["metadata"] or {}).get(PART):
             cents -= _our_amount(refund)
             yield entry | {"kind": "refund", "amount_cents": _our_amount(refund)}
+        elif refund["status"] == "succeeded":
+            other_cents += _our_amount(refund)
     if cents and _refund_status(intent) == "done":
         yield entry | {"kind": "refund", "amount_cents": cents}
+    elif other_cents:
+        yield entry | {"kind": "other_refund", "amount_cents": other_cents}
 
 
 def _our_amount(move: Document) -> int:

@@ -28,15 +28,13 @@ class Bank(FakeProvider):
     is_slow = False
 
     async def refund_part(self, key, id_, refund_id, amount_cents):
-        parts = self.charges[key].parts
-        failures = parts.pop(refund_id).failures if refund_id in parts else 0
         await super().refund_part(key, id_, refund_id, amount_cents)
-        parts[refund_id].status, parts[refund_id].failures = "pending" if self.is_slow else "succeeded", failures
+        self.charges[key].parts[refund_id].status = "pending" if self.is_slow else "succeeded"
         return await self.look_up(key)
 
-    def end(self, key, status):
+    def end(self, key):
         [part] = self.charges[key].parts.values()
-        part.status, part.failures = status, part.failures + (status == "failed")
+        part.status = "succeeded"
 
 
 class Service:
@@ -186,7 +184,7 @@ async def test_a_pending_part_is_polled_and_published_once_it_has_succeeded(paid
     assert await paid.refund("a", 900) == await paid.poll(seconds=5) == {}
     assert (await paid.payment()).waiting_for == "refund"
 
-    paid.provider.end(paid.subject, "succeeded")
+    paid.provider.end(paid.subject)
     assert [*await paid.poll(seconds=10)] == ["partially_refunded"]
     assert (await paid.payment()).waiting_for is None
 
@@ -194,12 +192,12 @@ async def test_a_pending_part_is_polled_and_published_once_it_has_succeeded(paid
 async def test_a_part_that_fails_later_is_made_again_until_its_third_failure(paid):
     await paid.refund("a", 900)
     for _ in range(2):
-        paid.provider.end(paid.subject, "failed")
+        paid.provider.fail_refund(paid.subject)
         assert [*await paid.webhook()] == ["partially_refunded"]
         assert (await paid.payment()).refunded_cents == 900
 
-    paid.provider.end(paid.subject, "failed")
-    with pytest.raises(ParkError, match="has failed 3 times"):
+    paid.provider.fail_refund(paid.subject)
+    with pytest.raises(ParkError, match=r"9\.00 EUR cannot be refunded"):
         await paid.webhook()
 
 
@@ -207,18 +205,16 @@ async def test_a_cancellation_does_not_wait_for_a_pending_part(paid):
     paid.provider.is_slow = True
     await paid.refund("a", 900)
 
-    assert [*await paid.cancel()] == ["refunded", "partially_refunded"]
-    assert [each.supersedes for each in requests(paid.transaction)[-2:]] == ["refund_part", "check"]
+    assert [*await paid.cancel()] == ["partially_refunded", "refunded"]
+    assert "refund_part" in [each.supersedes for each in requests(paid.transaction)]
     assert (await paid.payment()).waiting_for is None
 
 
 async def test_a_part_that_fails_after_the_full_refund_is_refunded_again(paid):
     await paid.refund("a", 2900)
-    paid.provider.end(paid.subject, "failed")
-    paid.provider.charges[paid.subject].status = "captured"
+    paid.provider.fail_refund(paid.subject)
 
-    assert [*await paid.webhook()] == ["refunded"]
-    assert [*await paid.poll(seconds=5)] == ["partially_refunded"]
+    assert [*await paid.webhook()] == ["partially_refunded", "refunded"]
     assert paid.provider.charges[paid.subject].status == "refunded"
 
 

@@ -79,7 +79,7 @@ MOVES: dict[tuple[str | None, type], tuple[str, Effect | None, str | None]] = {
     ("requires_action", ChargeGivenUp): ("voiding", VoidCharge(), None),
     ("requires_action", CancelRequested): ("voiding", VoidCharge(), None),
     ("voiding", RefundPending): ("refund_pending", None, None),
-    ("refunding", RefundPending): ("refund_pending", None, None),
+    **{(state, RefundPending): ("refund_pending", None, None) for state in ("refunding", "refunded", "voided")},
     ("refund_pending", ChargeRefunded): ("refunded", None, "payment.refunded.v1"),
     **{(state, RefundFailed): ("refunding", RefundCharge(), None) for state in GIVING_BACK},
 }

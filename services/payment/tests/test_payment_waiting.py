@@ -23,8 +23,20 @@ from payment.provider import Provider
 
 GUARD = effect_guard("provider", EffectSettings())
 CARD = ChargeCard(amount_cents=9, currency="EUR", payment_token="tok_ok")
+PARKED = "parked"
 # The payment's status and the charge's -> the payment's next status. Nothing else moves it.
 CHECKED = {
+    ("pending", "requires_action"): "requires_action",
+    ("pending", "captured"): "captured",
+    ("pending", "declined"): "declined",
+    **{("pending", theirs): PARKED for theirs in ("voided", "refund_pending", "refund_failed", "refunded")},
+    **{("voiding", theirs): "voided" for theirs in ("declined", "voided", "refunded")},
+    ("voiding", "refund_pending"): "refund_pending",
+    ("voiding", "refund_failed"): "refunding",
+    ("refunding", None): PARKED,
+    ("refunding", "refund_pending"): "refund_pending",
+    ("refunding", "refunded"): "refunded",
+    ("refunding", "voided"): "refunded",
     ("requires_action", "captured"): "captured",
     ("requires_action", "declined"): "declined",
     ("requires_action", "voided"): "declined",
@@ -79,8 +91,12 @@ def effects(transaction):
 async def test_a_check_moves_only_a_payment_whose_charge_has_changed(transaction, status):
     for theirs in (None, *get_args(ChargeStatus)):
         payment = await given(transaction, status)
-        await checked(transaction, payment, theirs and Charge(status=theirs))
-        assert payment.status == CHECKED.get((status, theirs), status), theirs
+        try:
+            await checked(transaction, payment, theirs and Charge(status=theirs))
+            result = payment.status
+        except ParkError:
+            result = PARKED
+        assert result == CHECKED.get((status, theirs), status), theirs
 
 
 async def test_polls_back_off_until_the_customer_has_confirmed(transaction):
@@ -193,10 +209,14 @@ async def test_a_compensation_is_retried_while_the_provider_has_or_may_take_the_
         await performer(Responding(status=theirs), GUARD).perform(effect, attempt_at(uuid7()))
 
 
-async def test_the_third_failed_refund_is_parked(transaction):
-    payment = await given(transaction, "refund_pending")
-    with pytest.raises(ParkError, match="3 refunds have failed"):
-        await checked(transaction, payment, Charge(status="refund_failed", failed_refunds=3))
+async def test_the_third_failed_refund_is_recorded_and_then_parked(transaction):
+    payment, charge = await given(transaction, "refund_pending"), Charge(status="refund_failed", failed_refunds=3)
+    await checked(transaction, payment, charge)
+    assert (payment.status, payment.owed_cents) == ("refunding", 9)
+    assert effects(transaction) == [CheckCharge(provider_id="ch_1")]
+
+    with pytest.raises(ParkError, match=f"resolve-refund {payment.id} 9 HOW"):
+        await checked(transaction, payment, charge)
 
 
 @pytest.mark.parametrize(

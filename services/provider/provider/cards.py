@@ -11,6 +11,7 @@ TOK_HANGS = "tok_hangs"
 TOK_3DS = "tok_3ds"
 TOK_SLOW_REFUND = "tok_slow_refund"
 TOK_REFUND_FAILS_ONCE = "tok_refund_fails_once"
+TOK_REFUND_FAILS_THRICE = "tok_refund_fails_thrice"
 TOK_DECLINED_LATER = "tok_declined_later"
 TOK_3DS_LATER = "tok_3ds_later"
 SLOW_SECONDS = 3.0  # longer than the payment service's timeout of 2 s
@@ -28,6 +29,7 @@ DECLINE_REASONS: Mapping[str, str | None] = {
     TOK_3DS: None,
     TOK_SLOW_REFUND: None,
     TOK_REFUND_FAILS_ONCE: None,
+    TOK_REFUND_FAILS_THRICE: None,
     TOK_DECLINED_LATER: None,
     TOK_3DS_LATER: None,
 }
@@ -38,13 +40,22 @@ SAVED_CARD = re.compile(r"card_\w+\.(tok_\w+)")
 
 @dataclass(frozen=True, slots=True)
 class SlowRefund:
-    """A refund that stays pending for `seconds`. With `fails`, the first refund of a charge then fails."""
+    """A refund that stays pending for `seconds`. With `fails`, the first `times` attempts at it then fail."""
 
     seconds: float = REFUND_SECONDS
     fails: bool = False
+    times: int = 1
+
+    def fails_after(self, failures: int) -> bool:
+        """Whether the attempt that follows this many failed ones will fail."""
+        return self.fails and failures < self.times
 
 
-SLOW_REFUNDS: Mapping[str, SlowRefund] = {TOK_SLOW_REFUND: SlowRefund(), TOK_REFUND_FAILS_ONCE: SlowRefund(fails=True)}
+SLOW_REFUNDS: Mapping[str, SlowRefund] = {
+    TOK_SLOW_REFUND: SlowRefund(),
+    TOK_REFUND_FAILS_ONCE: SlowRefund(fails=True),
+    TOK_REFUND_FAILS_THRICE: SlowRefund(fails=True, times=3),
+}
 # A charge stores these tokens, because they affect its later steps.
 STORED_WITH_CHARGE = frozenset({TOK_3DS, *SLOW_REFUNDS})
 

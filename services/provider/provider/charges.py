@@ -271,7 +271,7 @@ def refund(before: Charge, slow: SlowRefund | None = None) -> Outcome:
 
 
 def refund_part(before: Charge, key: str, amount_cents: int, slow: SlowRefund | None = None) -> Outcome:
-    """Refund this amount, unless the refund with this key is pending or done. Only its first attempt can fail."""
+    """Refund this amount, unless the refund with this key is pending or done."""
     earlier = next((part for part in before.parts if part.key == key), Part(key, amount_cents, "failed"))
     if earlier.amount_cents != amount_cents:
         raise Problem(422, "this key was used with another amount: use a new one", "Idempotency-Key")
@@ -285,7 +285,7 @@ def refund_part(before: Charge, key: str, amount_cents: int, slow: SlowRefund | 
         )
     part = replace(earlier, status="succeeded")
     if slow := SLOW_REFUNDS.get(before.card or "", slow):
-        part = replace(part, status="pending", due=time.time() + slow.seconds, fails=slow.fails and not part.failures)
+        part = replace(part, status="pending", due=time.time() + slow.seconds, fails=slow.fails_after(part.failures))
     return _with_parts(Outcome(before, (), before.status), part)
 
 
@@ -317,12 +317,12 @@ def end_refund(before: Charge) -> Outcome:
 
 
 def _void_or_refund(before: Charge, command: Command, slow: SlowRefund | None) -> Outcome:
-    """Void or refund at once, unless the card or a fault delays the refund. Only a charge's first refund can fail."""
+    """Void or refund at once, unless the card or a fault delays the refund."""
     immediate = _transition(before, command)
     slow = SLOW_REFUNDS.get(before.card or "", slow)
     if slow is None or Entry.REFUND not in immediate.entries:
         return immediate
-    fails = slow.fails and not before.failed_refunds
+    fails = slow.fails_after(before.failed_refunds)
     pending = replace(before, refund_due=time.time() + slow.seconds, refund_fails=fails)
     return _transition(before, Command.START_REFUND, pending)
 

@@ -8,6 +8,7 @@ import pytest
 from gateways.order import Order
 from gateways.parties import CAPABILITIES, PARTIES
 from gateways.proxy import Proxy
+from gateways.subject import Subject
 
 # Seahaven needs a Python of its own, from micromamba.
 STAND_INS = ("fake", "simulator", "localstripe", pytest.param("seahaven", marks=pytest.mark.long))
@@ -65,3 +66,10 @@ def order_with(party, gateway):
         return Order(gateway, party, body | options)
 
     return make
+
+
+@pytest.fixture
+def subject(system, monkeypatch):
+    """A subject that is not charged yet. Only the payment service runs."""
+    with system.paused("order"), system.paused("notification"):
+        yield Subject(system, monkeypatch)

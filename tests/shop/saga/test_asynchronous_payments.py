@@ -1,5 +1,10 @@
 """The bank asks the customer to confirm a payment (3-D Secure), and refunds take their time."""
 
+import asyncio
+import os
+import re
+import subprocess
+import sys
 from datetime import datetime
 
 import pytest
@@ -86,6 +91,30 @@ async def test_the_customer_hears_of_a_refund_that_fails_once_only_when_the_mone
     assert await provider.ledger(order_id) == ["capture", "refund"]
     outcomes = [row["outcome"] for row in await provider.asked(order_id) if row["command"] == "refund"]
     assert outcomes.count("refund_pending") >= 2
+
+
+@pytest.mark.slow
+async def test_a_refund_that_fails_for_good_is_owed_until_an_operator_has_repaid_it(
+    stack, shop, books, provider, mailbox, customer, sku
+):
+    order_id = await shop.placed(customer, {sku: 1}, token="tok_refund_fails_thrice")
+    cents = (await shop.ended(customer, order_id))["total_cents"]
+    await shop.cancelled(customer, order_id)
+    letters = "SELECT reason FROM parked WHERE subject = $1"
+    reason = await eventually(lambda: books.value("payments", letters, order_id), bool)
+    kinds = ["order_confirmed", "order_cancelled", f"refund_owed/3/{cents}"]
+    await mailbox.got(customer, *(message_id(order_id, kind) for kind in kinds))
+
+    printed = re.search("`quicksand (.*?)`", reason)[1].replace("HOW", "repaid").split()
+    command, environment = [sys.executable, "-m", "quicksand", *printed], {"STACK": stack.name, "RUNTIME": "native"}
+    done = await asyncio.to_thread(
+        subprocess.run, command, env=os.environ | environment, capture_output=True, text=True
+    )
+
+    assert (done.returncode, done.stderr) == (0, "")
+    kinds += ["payment_refunded", f"refund_settled/3/{cents}"]
+    await mailbox.got(customer, *(message_id(order_id, kind) for kind in kinds))
+    assert (await provider.ledger(order_id), await books.value("payments", letters, order_id)) == (["capture"], None)
 
 
 @pytest.mark.long

@@ -71,7 +71,7 @@ async def test_nondeterminism_is_reported_as_such(system_host):
     said = await searched(system_host, differ)
     assert said.startswith("FAILED: order is not deterministic")
     assert "The first difference is in step 1: POST /orders" in said
-    assert "outcome: ChargeDeclined" in said.partition("Then, in one run:")[2]
+    assert "outcome: Charge, declined" in said.partition("Then, in one run:")[2]
 
 
 async def test_a_search_whose_requests_are_all_rejected_does_not_pass(system_host):

@@ -20,15 +20,16 @@ from sqlalchemy.ext.asyncio import AsyncConnection
 from sqlalchemy.orm import Mapped, mapped_column
 
 from chassis.data import Base, Database
-from payment.gateway import Gateway, LedgerEntry
+from payment.gateway import GIVEN_BACK, Gateway, LedgerEntry
 
 DAY = timedelta(days=1)
 KINDS = ("capture", "refund")
 
 TRY_LOCK = text("SELECT pg_try_advisory_lock(hashtext('settlement'))")
 UNLOCK = text("SELECT pg_advisory_unlock(hashtext('settlement'))")
-# A partial refund is compared by itself, under the key PAYMENT/REFUND. A full refund covers the remaining amount.
-REST = """payments.amount_cents - (
+# A partial refund is compared by itself, under the key PAYMENT/REFUND. A full refund covers the remaining amount, less
+# what was repaid outside the provider.
+REST = """payments.amount_cents - payments.repaid_cents - (
     SELECT CAST(coalesce(sum(amount_cents), 0) AS bigint) FROM partial_refunds
     WHERE payment_id = payments.id AND status = 'succeeded')"""
 BOOKED = text(f"""
@@ -43,11 +44,11 @@ BOOKED = text(f"""
 """)  # noqa: S608  our own constant
 KNOWN = text(f"""
     SELECT CAST(id AS text) AS key, id, provider_id, status, amount_cents, {REST} AS refund_cents, currency,
-           captured_at, refunded_at, CAST(NULL AS uuid) AS part
+           captured_at, refunded_at, CAST(NULL AS uuid) AS part, repaid_cents
     FROM payments WHERE id = ANY(CAST(:ids AS uuid[]))
     UNION ALL
     SELECT concat(payment_id, '/', part.id), payment_id, provider_id, 'refunding', 0, part.amount_cents, currency,
-           NULL, part.refunded_at, part.id
+           NULL, part.refunded_at, part.id, 0
     FROM partial_refunds AS part JOIN payments ON payments.id = payment_id
     WHERE payment_id = ANY(CAST(:ids AS uuid[]))
 """)  # noqa: S608  our own constant
@@ -57,8 +58,7 @@ ID = re.compile(r"[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}")
 # The provider must have refunded whatever it has captured for a payment in one of these statuses.
 CLEARED = ("voiding", "voided", "declined")
 UNDECIDED = ("pending", "requires_action")
-# Statuses of the provider's charges: the money was given back, or was captured at some time.
-GIVEN_BACK = ("voided", "refunded")
+# The statuses of a charge that was captured at some time.
 TAKEN = ("captured", "refund_pending", "refund_failed", *GIVEN_BACK)
 
 
@@ -205,7 +205,10 @@ async def _provider_amount(ledger: Gateway, payment: Row[Any], kind: str) -> Mon
     parts = {id_: part.amount_cents for id_, part in charge.parts.items() if part.status == "succeeded"}
     if payment.part:
         return (parts[payment.part], charge.currency) if payment.part in parts else None
-    return (charge.amount_cents - sum(parts.values()), charge.currency) if charge.status in GIVEN_BACK else None
+    if charge.status in GIVEN_BACK and not payment.repaid_cents:
+        return charge.amount_cents - sum(parts.values()), charge.currency
+    others = charge.other_refunds
+    return (others.succeeded_cents, charge.currency) if others and others.succeeded_cents else None
 
 
 async def _compare_their_unmatched(books: Books, ledger: Gateway, payments: dict[str, Row[Any]], day: date) -> None:

@@ -15,9 +15,12 @@ from quicksand.clients.http import session
 
 PROVIDER_IDS = "SELECT id, provider_id FROM payments WHERE id = ANY($1)"
 AMOUNTS = "SELECT id::text, amount_cents FROM payments WHERE id = ANY($1)"
+# A poll helps only a payment that waits for the provider or the customer.
 STUCK = """
-    SELECT id, status FROM payments
-    WHERE ($1::uuid[] IS NULL OR id = ANY($1)) AND status IN ('pending', 'voiding', 'refunding')
+    SELECT id, status FROM payments, LATERAL (
+        SELECT status IN ('requires_action', 'refund_pending') OR refunding_cents > 0 AS waits) AS polls
+    WHERE ($1::uuid[] IS NULL OR id = ANY($1)) AND (waits OR status IN ('pending', 'voiding', 'refunding'))
+    AND NOT (waits AND EXISTS (SELECT FROM timers WHERE aggregate_id = payments.id))
     AND NOT EXISTS (SELECT FROM effects WHERE subject = payments.id AND done_at IS NULL)
     AND NOT EXISTS (SELECT FROM parked WHERE subject = payments.id)
 """
@@ -62,5 +65,5 @@ async def check_fake_ledger(databases: Node, fake: Callable[[type], Any]) -> lis
 
 
 async def check_progress(databases: Node, subjects: list[UUID] | None) -> list[Any]:
-    """A payment waits for a call that was not requested."""
+    """A payment or a partial refund waits, without a call, a timer or a dead letter."""
     return await databases["payment"].fetch(STUCK, subjects)

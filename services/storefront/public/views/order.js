@@ -25,6 +25,8 @@ const EMAILS = {
   order_confirmed: "Confirmation email",
   order_cancelled: "Cancellation email",
   payment_refunded: "Refund email",
+  refund_owed: "Email about the failed refund",
+  refund_settled: "Email about the repayment",
 };
 
 export async function order(visit, id) {
@@ -134,6 +136,7 @@ function payment(order, found) {
   if (order.status === "confirmed") return ["Paid", "good"];
   if (order.status === "pending") return [order.action ? "Waiting for your confirmation" : "In progress", "wait"];
   if (order.reason === "payment_declined") return PAYMENT_OF_CANCELLED.declined;
+  if (found?.owed_cents) return [`Refund failed: we owe you ${money(found.owed_cents, found.currency)}`, "bad"];
   return PAYMENT_OF_CANCELLED[found?.status] ?? ["Being cancelled", "wait"];
 }
 

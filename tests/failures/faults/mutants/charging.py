@@ -9,7 +9,8 @@ from chassis.effects import Attempt
 from faults.mutants.mutant import Singles
 from faults.mutants.patching import around
 from faults.mutants.victims import Hits, alias
-from payment.effects import Charged, Charger, VoidCharge, Voider
+from payment.decision import Outcome
+from payment.effects import Charger, VoidCharge, Voider
 from payment.events import ChargeCaptured, ChargeDeclined, ChargeVoided
 from payment.gateway import Charge
 from payment.provider import Provider
@@ -61,11 +62,11 @@ def half_charged(hits: Hits) -> None:
     _charged(hits, half)
 
 
-def _answered(hits: Hits, instead: Charged) -> None:
+def _answered(hits: Hits, instead: Outcome) -> None:
     """Take the provider's answer to a victim's charge for another one."""
 
     def settling(settle: Callable[..., Awaitable[None]]) -> Any:
-        async def settled(charger: Charger, attempt: Attempt, outcome: Charged, session: Any) -> None:
+        async def settled(charger: Charger, attempt: Attempt, outcome: Outcome, session: Any) -> None:
             await settle(charger, attempt, instead if hits.order(attempt.subject) else outcome, session)
 
         return settled

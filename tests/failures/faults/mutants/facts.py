@@ -31,6 +31,7 @@ SCENARIOS: Mapping[str, Scenario] = {
     "notification.failed.v1": "refused",
 }
 UNUSED = ("payment.card_saved.v1", "payment.partially_refunded.v1", "payment.refund_rejected.v1")  # by the shop
+WITH_OPERATOR = ("payment.refund_owed.v1", "payment.refund_settled.v1")  # a dead letter would hide the mutant
 NAMED_ELSEWHERE = {"payment_token": 15}  # no row keeps it
 LEFT_OUT_NAMED = {"payment.action_required.v1": (12, 16)}  # the payment has left that state when the order has expired
 LEFT_OUT_HARMS = {
@@ -49,7 +50,7 @@ def mutants() -> list[Mutant]:
         mutant
         for contract in CONTRACTS
         for event in contract.publishes
-        if "erasure" not in event.type and event.type not in UNUSED
+        if "erasure" not in event.type and event.type not in (*UNUSED, *WITH_OPERATOR)
         for mutant in (_left_out(contract, event), *(_misled(contract, event, field) for field in _fields(event)))
     ]
 

@@ -74,6 +74,7 @@ UNREACHABLE = {
     ("payment", "captured", payment.RefundedInParts),
     ("payment", "requires_action", payment.ChargeGivenUp),
     *(("payment", state, payment.RefundFailed) for state in ("voiding", "voided", "refunding", "refunded")),
+    *(("payment", state, payment.RefundPending) for state in ("voided", "refunded")),
 }
 
 

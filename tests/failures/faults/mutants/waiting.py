@@ -38,7 +38,7 @@ def confirmed_without_asking(hits: Hits) -> None:
 
 @SINGLES.add("payment", "paid", "is asked to confirm a payment that is made", 16)
 def asked_without_the_bank(hits: Hits) -> None:
-    _misread(hits, Charger, lambda captured: ActionRequired(captured.provider_id, "https://bank.example"))
+    _misread(hits, Charger, lambda captured: ActionRequired(captured.id, "https://bank.example"))
 
 
 @SINGLES.add("payment", "paid", "a refund would go to another charge", 3)

@@ -24,7 +24,7 @@ JINJA = Environment(loader=MACROS, undefined=StrictUndefined, trim_blocks=True, 
 PAGE = r"(?<![\w/])docs/(?=how-to/)"  # a reference to the manual, in a comment or a message
 MARKER = r"^@pytest\.mark\.(?:slow|long)\n"  # pytest markers that a project does not declare
 TRIALS = r", and its trials in \S+yml"  # a mention of the alerts' tests in alerts.yml
-UNUSED_NOQA = r"  # noqa: [A-Z]+\d+  "  # a suppression of a lint rule that projects lack; its reason is kept
+UNUSED_NOQA = r"  # noqa: [A-Z\d, ]+?  "  # a suppression of lint rules that projects lack; its reason is kept
 
 
 def make(root: Path, python: Callable[..., object], plan: Plan) -> None:

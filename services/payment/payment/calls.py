@@ -1,0 +1,86 @@
+"""The calls that a payment can request from the provider. Each is an effect (a durable job): see `effects.py`."""
+
+from typing import Any, Literal, Self
+from uuid import UUID
+
+from chassis.effects import Effect
+from payment.gateway import Charge, Part
+from payment.models import MAX_FAILED_REFUNDS, Payment, Refund
+
+
+class ChargeCard(Effect, kind="charge"):
+    """Charge a card."""
+
+    amount_cents: int
+    currency: str
+    payment_token: str
+    provider_id: str | None = None
+    save_card: bool = False
+    off_session: bool = False
+
+    @classmethod
+    def of(cls, payment: Payment, payment_token: str, *, save_card: bool) -> Self:
+        return cls(
+            amount_cents=payment.amount_cents,
+            currency=payment.currency,
+            payment_token=payment_token,
+            provider_id=payment.provider_id,
+            save_card=save_card,
+            off_session=payment.off_session,
+        )
+
+    def body(self) -> dict[str, Any]:
+        """Return the `body` argument for `Gateway.charge`."""
+        return self.model_dump(exclude={"provider_id"}, exclude_defaults=True)
+
+
+class VoidCharge(Effect, kind="void"):
+    """Cancel the charge, or refund it if it was captured."""
+
+    provider_id: str | None = None
+
+
+class RefundCharge(Effect, kind="refund"):
+    """Refund what is left of the charge. With `read_only`, only read it, so that `decide` can plan the refund."""
+
+    provider_id: str | None = None
+    read_only: bool = False
+
+
+class RefundPart(Effect, kind="refund_part"):
+    """Make a partial refund, if a fresh read of the charge still allows it.
+
+    All refunds of the charge, including this one, must stay within `limit_cents`.
+    """
+
+    provider_id: str | None
+    refund_id: UUID
+    amount_cents: int
+    limit_cents: int | None = None  # `None`: the charge's amount
+    max_failures: int = MAX_FAILED_REFUNDS
+
+    @classmethod
+    def of(cls, payment: Payment, refund: Refund) -> Self:
+        limit_cents = payment.amount_cents - payment.repaid_cents - payment.owed_cents
+        return cls(
+            provider_id=payment.provider_id,
+            refund_id=refund.id,
+            amount_cents=refund.amount_cents,
+            limit_cents=limit_cents,
+        )
+
+    def may_start(self, charge: Charge) -> bool:
+        """Whether the part is new or has failed, has an attempt left, and fits into the charge."""
+        part = charge.parts.get(self.refund_id) or Part(status="failed", amount_cents=self.amount_cents)
+        if part.status != "failed" or part.failures >= self.max_failures or part.amount_cents != self.amount_cents:
+            return False
+        limit_cents = charge.amount_cents if self.limit_cents is None else self.limit_cents
+        return charge.is_kept and charge.returned_cents + charge.returning_cents + self.amount_cents <= limit_cents
+
+
+class CheckCharge(Effect, kind="check"):
+    """Read the charge. `polls` is the number of polls since the last change."""
+
+    provider_id: str | None = None
+    trigger: Literal["webhook", "poll"] = "poll"
+    polls: int = 0

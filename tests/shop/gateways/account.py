@@ -1,0 +1,135 @@
+"""A model of a Stripe account, which stands in for the library's client. It shares no code with the gateway.
+
+It assumes what Stripe documents:
+
+- A charge is refunded in any number of parts, and never beyond its amount: https://docs.stripe.com/api/refunds/create
+- A refund may be pending, and may fail after it has succeeded: https://docs.stripe.com/refunds#failed-refunds
+- An idempotency key replays its first response: https://docs.stripe.com/api/idempotent_requests
+"""
+
+from collections import Counter
+from copy import deepcopy
+from types import SimpleNamespace
+
+import stripe
+
+PART = "quicksand_refund_id"
+
+
+class Page:
+    def __init__(self, data):
+        self.data = data
+
+    async def auto_paging_iter(self):
+        for each in self.data:
+            yield each
+
+
+class Account:
+    """The account of one subject. `statuses` has the first statuses of the coming refunds; by default they succeed."""
+
+    def __init__(self):
+        self.intents, self.refunds, self.statuses = {}, [], []
+        self.is_readable, self.responses_to_lose = True, 0
+        self.repaid = 0  # what an operator has paid by bank transfer
+        self.excesses = []  # the refunds through the API that have exceeded what the customer lacked
+        self.requests = Counter()
+        self._responses = {}
+        intents = {"create": self._create, "retrieve": self._retrieve, "confirm": self._confirm}
+        self.v1 = SimpleNamespace(
+            payment_intents=self._service("payment_intents", **intents, search=self._search, cancel=self._cancel),
+            refunds=self._service("refunds", create=self._refund, list=self._list, update=self._update),
+        )
+
+    @property
+    def intent(self):
+        [intent] = self.intents.values()
+        return intent
+
+    @property
+    def left(self):
+        return self.intent["amount"] - self.total("pending", "succeeded")
+
+    def total(self, *statuses):
+        return sum(each["amount"] for each in self.refunds if each["status"] in statuses)
+
+    def attempts(self, part):
+        return [each for each in self.refunds if each["metadata"].get(PART) == str(part)]
+
+    def refund(self, amount=None, metadata=None):
+        """What a person does in the Dashboard, and the API does."""
+        if not 0 < (amount := amount or self.left) <= self.left:
+            raise stripe.InvalidRequestError("greater than the unrefunded amount", "amount", http_status=400)
+        status = self.statuses.pop(0) if self.statuses else "succeeded"
+        refund = {"id": f"re_{len(self.refunds)}", "amount": amount, "currency": "eur", "status": status}
+        self.refunds.append(refund | {"metadata": metadata or {}})
+        return self.refunds[-1]
+
+    def expanded(self):
+        """The intent with its refunds, as `verify` requests it."""
+        return self.intent | {"latest_charge": {"refunds": {"data": self.refunds}}}
+
+    def _service(self, resource, **methods):
+        def endpoint(name, method):
+            async def call(*arguments):
+                self.requests[f"{resource}.{name}"] += 1
+                return method(*arguments)
+
+            return call
+
+        return SimpleNamespace(**{f"{name}_async": endpoint(name, method) for name, method in methods.items()})
+
+    def _once(self, options, kind, act):
+        key = options.get("idempotency_key") or object()
+        if key not in self._responses:
+            self._responses[key] = deepcopy(act())
+        if self.responses_to_lose:
+            self.responses_to_lose -= 1
+            raise stripe.APIConnectionError("the response is lost")
+        return kind.construct_from(self._responses[key], "key")
+
+    def _create(self, params, options):
+        def create():
+            id_ = f"pi_{len(self.intents)}"
+            self.intents[id_] = dict(params, id=id_, status="requires_confirmation", last_payment_error=None)
+            return self.intents[id_]
+
+        return self._once(options, stripe.PaymentIntent, create)
+
+    def _retrieve(self, id_):
+        if not self.is_readable:
+            raise stripe.InvalidRequestError("No such payment_intent", "id", http_status=404)
+        return stripe.PaymentIntent.construct_from(self.intents[id_], "key")
+
+    def _search(self, params):
+        return Page([stripe.PaymentIntent.construct_from(each, "key") for each in self.intents.values()])
+
+    def _confirm(self, id_, params, options):
+        return self._once(options, stripe.PaymentIntent, lambda: self._end(id_, "succeeded"))
+
+    def _cancel(self, id_):
+        return stripe.PaymentIntent.construct_from(self._end(id_, "canceled"), "key")
+
+    def _end(self, id_, status):
+        if self.intents[id_]["status"] != "requires_confirmation":
+            raise stripe.InvalidRequestError("unexpected state", None, http_status=400)
+        self.intents[id_]["status"] = status
+        return self.intents[id_]
+
+    def _refund(self, params, options):
+        def refund():
+            lacking = self.left - self.repaid
+            made = self.refund(params.get("amount"), params["metadata"])
+            if made["amount"] > lacking:
+                self.excesses.append(made)
+            return made
+
+        return self._once(options, stripe.Refund, refund)
+
+    def _list(self, params):
+        return Page([stripe.Refund.construct_from(each, "key") for each in reversed(self.refunds)])
+
+    def _update(self, id_, params):
+        [found] = [each for each in self.refunds if each["id"] == id_]
+        found["metadata"] = found["metadata"] | params["metadata"]
+        return stripe.Refund.construct_from(found, "key")

@@ -1,0 +1,141 @@
+"""One subject of the real payment service and `StripeGateway`, on the model of an account, with its operator."""
+
+import re
+import runpy
+from datetime import timedelta
+
+from chassis.messaging import Consumer
+from chassis.messaging.parked import replaying
+from chassis.testing import uuid7
+from gateways.account import Account
+from payment import handlers
+from payment.events import OrderCancelled, OrderPlaced
+from payment.inputs import RefundRequested
+from payment.provider import Provider
+from payment.resolve import resolve
+from payment.settings import StripeSettings
+from payment.stripe_gateway import StripeGateway
+from payment_ops import stripe_account
+from payment_ops.ledger import Ledger
+from quicksand.base.checkout import CHECKOUT
+
+PRICE = 2900
+COMMAND = re.compile(r"`quicksand resolve-refund (\S+) (\d+) HOW`")
+RESTORED = ("payments", "partial_refunds", "effects", "timers", "parked", "quarantine")
+COLUMNS = """
+    SELECT string_agg(quote_ident(attname), ', ') FROM pg_attribute
+    WHERE attrelid = $1::text::regclass AND attnum > 0 AND NOT attisdropped AND attgenerated = ''
+"""
+CHECKS = runpy.run_path(str(CHECKOUT / "services/payment/template/checks/money.py"))
+
+
+class AtStripe(Provider):
+    """Passes the service's calls to the real `StripeGateway`."""
+
+    def __init__(self, account):
+        gateway = type("Gateway", (StripeGateway,), {"_client": account})(StripeSettings(api_key="sk_test_none"))
+        for name in ("charge", "void", "refund", "refund_part", "look_up"):
+            setattr(self, name, getattr(gateway, name))
+
+
+class Subject:
+    """As in a copy's mapping.py, an event refunds a part: here, one with the token `refund/KEY`."""
+
+    def __init__(self, system, monkeypatch):
+        self.system, self.stripe, self.id = system, Account(), uuid7()
+        self.instance = system.world.instances["payment"]
+        system.use(AtStripe(self.stripe))
+        to_request = handlers.to_request
+
+        def with_parts(event):
+            if getattr(event, "payment_token", "").startswith("refund/"):
+                return RefundRequested(
+                    subject=event.subject, key=event.payment_token[7:], amount_cents=event.total_cents
+                )
+            return to_request(event)
+
+        monkeypatch.setattr(handlers, "to_request", with_parts)
+
+    def charge(self, card="pm_card", cents=PRICE):
+        buyer = {"customer": "ann", "email": "ann@shop.example", "expires_at": self.system.now + timedelta(days=1)}
+        self.system.publish(
+            OrderPlaced(subject=self.id, total_cents=cents, currency="EUR", payment_token=card, **buyer)
+        )
+
+    def credit(self, key, cents):
+        self.charge(f"refund/{key}", cents)
+
+    def cancel(self):
+        self.system.publish(OrderCancelled(subject=self.id))
+
+    async def webhook(self, type_="refund.updated"):
+        body = {"type": type_, "data": {"key": self.id}, "timestamp": self.system.now}
+        await self.system.webhook("/payments/webhooks", body)
+
+    async def fail(self, refund):
+        """The customer's bank returns the refund."""
+        refund["status"] = "failed"
+        await self.webhook()
+        await self.system.settle()
+
+    async def payment(self):
+        [row] = await self.rows("payments")
+        return row
+
+    async def rows(self, table):
+        return [dict(row) for row in await self.system.fetch("payment", f"SELECT * FROM {table}")]  # noqa: S608  our own names
+
+    def published(self, name):
+        return [each.data for each in self.system.events if each.type == f"payment.{name}.v1"]
+
+    async def letters(self):
+        """The reasons of the dead letters of calls, oldest first."""
+        rows = await self.system.fetch("payment", "SELECT reason FROM parked WHERE source = 'effect' ORDER BY position")
+        return [reason for [reason] in rows]
+
+    async def asked_cents(self):
+        """The amount in the command that the latest dead letter prints, if it prints one."""
+        found = COMMAND.search("".join((await self.letters())[-1:]))
+        assert not found or found[1] == str(self.id)
+        return found and int(found[2])
+
+    async def resolve(self, how, cents=None):
+        """`quicksand resolve-refund`, as the dead letter prints it."""
+        cents = cents or await self.asked_cents()
+        async with self.instance.database.transaction("resolve") as transaction:
+            await resolve(transaction, self.id, cents, how)
+        self.stripe.repaid += cents if how == "repaid" else 0
+        await self.replay()
+
+    async def replay(self):
+        """`quicksand parked replay payment`."""
+        await replaying.replay(self.instance.database, self.instance.shared.get(Consumer))
+        await self.system.world.read("payment")
+        await self.system.settle()
+
+    async def drop(self):
+        await replaying.drop(self.instance.database, self.id)
+        await self.system.world.read("payment")
+
+    async def backup(self):
+        query = "SELECT coalesce(json_agg({0}), '[]')::text FROM {0}"
+        return {table: (await self.system.fetch("payment", query.format(table)))[0][0] for table in RESTORED}
+
+    async def restore(self, backup):
+        """Rewind the payment's tables. The outbox stays, as the record of what subscribers have received."""
+        connection, version = self.instance.storage.connection, (await self.payment())["version"]
+        for table, rows in backup.items():
+            columns = await connection.fetchval(COLUMNS, table)
+            await connection.execute(f"DELETE FROM {table}")  # noqa: S608  likewise
+            await connection.execute(
+                f"INSERT INTO {table} ({columns}) OVERRIDING SYSTEM VALUE"  # noqa: S608  likewise
+                f" SELECT {columns} FROM json_populate_recordset(NULL::{table}, $1::text::json)",
+                rows,
+            )
+        await self.system.fetch("payment", "UPDATE payments SET version = $1", version)
+
+    async def findings(self):
+        """What a copy's checks report in `verify`."""
+        payments = (await self.system.world.databases())["payment"]
+        ledger = Ledger(stripe_account._entries(self.stripe.expanded()))
+        return [*await ledger.differences(payments), *await CHECKS["check_progress"]({"payment": payments}, None)]

@@ -1,0 +1,197 @@
+"""A stateful property test: whatever customers, banks, staff and operators do, the payment ends equal to the account.
+
+Each seed is one history. `HISTORIES=500` runs more of them.
+"""
+
+import os
+import random
+from uuid import uuid5
+
+import pytest
+
+from gateways.account import PART
+from gateways.subject import PRICE
+
+PARTS = {"a": 900, "b": 500, "c": 1500, "d": 2000}  # together they exceed the charge
+STEPS = 16
+
+
+class History:
+    def __init__(self, subject, seed):
+        self.subject, self.system, self.stripe = subject, subject.system, subject.stripe
+        self.chance = random.Random(seed)  # noqa: S311  repeatable, and no secret
+        self.failure_rate = self.chance.choice([0, 0.3, 0.8])
+        self.requests = []  # every request so far, for a repeat after a restore
+        self.has_webhook = False  # one is on its way
+        self.backup = None
+        self.retries = 0
+        self.done = []
+
+    def __repr__(self):
+        return f"{self.done}, refunds: {self.stripe.refunds}"
+
+    async def play(self):
+        self.request(self.subject.charge)
+        self.stripe.responses_to_lose = self.chance.choice([0, 0, 1, 2])
+        await self.system.advance(seconds=3)
+        await self.save()
+        weights = {
+            self.credit: 4,
+            self.cancel: 1,
+            self.end_pending: 3,
+            self.fail_late: 3,
+            self.refund_by_hand: 1,
+            self.deliver_webhook: 3,
+            self.lose_responses: 1,
+            self.unreadable: 1,
+            self.wait: 2,
+            self.operate: 4,
+            self.save: 1,
+            self.restore: 1,
+        }
+        for step in self.chance.choices([*weights], [*weights.values()], k=STEPS):
+            self.stripe.statuses = [self.status() for _ in range(8)]
+            self.done.append(step.__name__)
+            await step()
+            if self.chance.random() < 0.7:
+                await self.system.settle()
+
+    def status(self):
+        return "failed" if self.chance.random() < self.failure_rate else self.chance.choice(["pending", "succeeded"])
+
+    def request(self, send, *arguments):
+        self.requests.append((send, arguments))
+        send(*arguments)
+
+    def refunds(self, status):
+        return [each for each in self.stripe.refunds if each["status"] == status]
+
+    async def credit(self):
+        self.request(self.subject.credit, *self.chance.choice([*PARTS.items()]))
+
+    async def cancel(self):
+        self.request(self.subject.cancel)
+
+    async def end_pending(self):
+        for refund in self.refunds("pending")[:1]:
+            refund["status"] = "failed" if self.chance.random() < self.failure_rate else "succeeded"
+            # Polls make up for the lost webhook of a partial refund.
+            self.has_webhook |= PART not in refund["metadata"] or self.chance.random() < 0.5
+
+    async def fail_late(self):
+        if succeeded := self.refunds("succeeded"):
+            self.chance.choice(succeeded)["status"], self.has_webhook = "failed", True
+
+    async def refund_by_hand(self):
+        if self.stripe.left:
+            self.stripe.refund(min(self.stripe.left, self.chance.choice([300, 900, PRICE])))
+            self.has_webhook = True
+
+    async def deliver_webhook(self):
+        self.has_webhook = False
+        await self.subject.webhook()
+
+    async def lose_responses(self):
+        self.stripe.responses_to_lose = self.chance.randint(1, 2)
+
+    async def unreadable(self):
+        self.stripe.is_readable = False
+        await self.deliver_webhook()
+        await self.system.settle()
+        self.stripe.is_readable = True
+
+    async def wait(self):
+        await self.system.advance(seconds=self.chance.choice([1, 6, 20]))
+
+    async def operate(self):
+        """Do what the latest dead letter says."""
+        await self.subject.replay()  # the amount may be out of date
+        if not (cents := await self.subject.asked_cents()):
+            return
+        how = self.chance.choice(["retry", "refunded", "repaid"])
+        self.done.append(f"{how} {cents}")
+        self.retries += how == "retry"
+        if how == "refunded":
+            self.stripe.refund(cents)
+            self.has_webhook = True
+        await self.subject.resolve(how)
+        if how != "retry":  # the provider cannot tell a restored database what an operator has said
+            await self.save()
+
+    async def save(self):
+        self.backup = await self.subject.backup()
+
+    async def restore(self):
+        await self.system.settle()
+        await self.subject.restore(self.backup)
+        for send, arguments in self.requests:
+            send(*arguments)
+        self.has_webhook = True
+
+    async def come_to_rest(self):
+        """The bank and the network recover, and every webhook that was not lost arrives."""
+        self.failure_rate, self.stripe.statuses, self.stripe.responses_to_lose = 0, [], 0
+        await self.system.advance(seconds=11)
+        while self.refunds("pending"):
+            await self.end_pending()
+        if self.has_webhook:
+            await self.deliver_webhook()
+        await self.system.advance(minutes=5)
+
+
+@pytest.mark.parametrize("seed", range(int(os.environ.get("HISTORIES") or 12)))
+async def test_at_rest_the_payment_equals_the_account(subject, seed):
+    history, stripe = History(subject, seed), subject.stripe
+    await history.play()
+    await history.come_to_rest()
+    assert await subject.letters() or not await subject.findings(), history
+    assert await subject.letters() or not (await subject.payment())["owed_cents"], history
+    for _ in range(len(PARTS) + 2):
+        if await subject.letters():
+            await history.operate()
+            await history.come_to_rest()
+    assert await subject.rows("parked") == [], history
+
+    payment, parts = await subject.payment(), await subject.rows("partial_refunds")
+    assert [each["status"] for each in stripe.intents.values()] == ["succeeded"]
+    assert stripe.excesses == [], history
+    assert await subject.findings() == [], history
+    assert (payment["refunding_cents"], payment["owed_cents"], payment["repaid_cents"]) == (0, 0, stripe.repaid), (
+        history
+    )
+    check_parts(history, parts)
+    check_customer(history, payment, parts)
+    check_events(history, parts)
+
+
+def check_parts(history, parts):
+    """Each part is refunded at most once, and is recorded as the account has it."""
+    recorded = {str(part["id"]): part["amount_cents"] for part in parts if part["status"] == "succeeded"}
+    made = [(each["metadata"].get(PART), each["amount"]) for each in history.refunds("succeeded")]
+    assert sorted(each for each in made if each[0]) == sorted(recorded.items()), history
+    for part in parts:
+        assert len(history.stripe.attempts(part["id"])) <= 3 + history.retries, history
+
+
+def check_customer(history, payment, parts):
+    """The customer has received every accepted part, or everything after a cancellation."""
+    subject, received = history.subject, history.stripe.total("succeeded") + history.stripe.repaid
+    assert payment["refunded_cents"] == sum(part["amount_cents"] for part in parts), history
+    if payment["status"] != "captured" or (subject.cancel, ()) in history.requests:
+        assert (payment["status"], received >= PRICE) == ("refunded", True), history
+    else:
+        others = sum(each["amount"] for each in history.refunds("succeeded") if PART not in each["metadata"])
+        assert (payment["external_cents"], received >= min(PRICE, payment["refunded_cents"])) == (others, True), history
+
+
+def check_events(history, parts):
+    """Every request has its event, and the last word about a debt is that it is settled."""
+    subject, stored = history.subject, {part["id"] for part in parts}
+    done, rejected = (
+        {each["key"] for each in subject.published(name)} for name in ("partially_refunded", "refund_rejected")
+    )
+    for key in {arguments[0] for _, arguments in history.requests if arguments}:
+        assert key in (done if uuid5(subject.id, key) in stored else rejected), history
+    names = [each.type for each in history.system.events if "refund_owed" in each.type or "refund_settled" in each.type]
+    if "restore" not in history.done:
+        assert names[-1:] in ([], ["payment.refund_settled.v1"]), history

@@ -1,0 +1,172 @@
+"""Refunds that fail, and what people do about them: the payment service on the model of a Stripe account."""
+
+import pytest
+import stripe
+
+from gateways.subject import PRICE
+from payment import handlers
+from payment.resolve import NotResolvedError
+from payment_ops.stripe_account import API_VERSION
+
+
+@pytest.fixture
+async def paid(subject, system):
+    subject.charge()
+    await system.settle()
+    return subject
+
+
+@pytest.fixture(params=["at once", "later"])
+async def owing(request, paid, system):
+    """A part of 900 has failed three times."""
+    paid.stripe.statuses = ["failed"] * 3 if request.param == "at once" else []
+    paid.credit("note-1", 900)
+    await system.settle()
+    for _ in range(3 * (request.param == "later")):
+        await paid.fail(paid.stripe.refunds[-1])
+    assert await paid.asked_cents() == (await paid.payment())["owed_cents"] == 900
+    return paid
+
+
+def amounts(events):
+    return [each["amount_cents"] for each in events]
+
+
+async def test_a_paid_subject_takes_three_requests_despite_its_webhook(paid, system):
+    await paid.webhook("payment_intent.succeeded")
+    await system.advance(hours=1)
+
+    assert paid.stripe.requests == {f"payment_intents.{name}": 1 for name in ("create", "retrieve", "confirm")}
+
+
+async def test_a_replay_does_not_try_a_failed_part_again(owing):
+    owing.stripe.refund(900)
+    await owing.replay()
+
+    assert (owing.stripe.total("succeeded"), await owing.asked_cents()) == (900, 900)
+    assert amounts(owing.published("refund_owed")) == [900]
+
+
+@pytest.mark.parametrize(("how", "at_stripe"), [("retry", PRICE), ("refunded", PRICE), ("repaid", PRICE - 900)])
+async def test_a_resolved_part_is_paid_once_and_a_cancellation_refunds_the_rest(owing, system, how, at_stripe):
+    if how == "refunded":
+        owing.stripe.refund(900)
+    await owing.resolve(how)
+    assert owing.stripe.total("succeeded") + owing.stripe.repaid == (await owing.payment())["refunded_cents"] == 900
+    assert (amounts(owing.published("refund_settled")), await owing.findings()) == ([900], [])
+
+    owing.cancel()
+    await system.settle()
+    assert (owing.stripe.total("succeeded"), (await owing.payment())["status"]) == (at_stripe, "refunded")
+    assert (await owing.letters(), await owing.findings()) == ([], [])
+
+
+async def test_a_part_whose_dead_letter_was_dropped_is_withheld_from_a_cancellation(owing, system):
+    await owing.drop()
+    owing.cancel()
+    await system.settle()
+
+    assert (owing.stripe.total("succeeded"), await owing.asked_cents()) == (PRICE - 900, 900)
+
+
+async def test_a_refund_by_hand_that_does_not_exist_leaves_the_money_owed(owing):
+    await owing.resolve("refunded")
+
+    assert (owing.stripe.total("succeeded"), await owing.asked_cents()) == (0, 900)
+
+
+async def test_a_wrong_amount_or_a_repeat_is_rejected(owing):
+    with pytest.raises(NotResolvedError, match=r"the amount that waits is 9\.00 EUR"):
+        await owing.resolve("repaid", 9)
+    await owing.resolve("repaid")
+    with pytest.raises(NotResolvedError, match=r"no refund of .* waits for an operator"):
+        await owing.resolve("repaid", 900)
+
+    assert (await owing.payment())["repaid_cents"] == 900
+
+
+async def test_a_rejected_part_can_be_paid_in_another_way(paid, system, monkeypatch):
+    def reject(*_):
+        raise stripe.InvalidRequestError("the charge is too old", None, http_status=400)
+
+    with monkeypatch.context() as patch:
+        patch.setattr(paid.stripe, "refund", reject)
+        paid.credit("note-1", 900)
+        await system.settle()
+        await paid.resolve("repaid")
+    paid.cancel()
+    await system.settle()
+
+    assert (paid.stripe.total("succeeded"), await paid.letters()) == (PRICE - 900, [])
+
+
+@pytest.mark.parametrize("is_whole", [True, False])
+async def test_a_refund_that_fails_while_its_charge_is_unreadable_is_not_forgotten(paid, system, is_whole):
+    paid.cancel() if is_whole else paid.credit("note-1", 900)
+    await system.settle()
+    paid.stripe.is_readable = False
+    await paid.fail(paid.stripe.refunds[0])
+    paid.stripe.is_readable = True
+    assert "then replay" in str(await paid.letters())
+
+    await paid.replay()
+    assert paid.stripe.total("succeeded") == (PRICE if is_whole else 900)
+
+
+async def test_a_part_that_was_included_in_a_refund_that_fails_is_made(paid, system):
+    by_hand = paid.stripe.refund()
+    paid.credit("note-1", 900)
+    await system.settle()
+    assert amounts(paid.published("partially_refunded")) == [900]
+
+    await paid.fail(by_hand)
+    assert paid.stripe.total("succeeded") >= 900
+
+
+async def test_a_copys_checks_find_a_part_that_nothing_will_refund(paid, system, monkeypatch):
+    monkeypatch.setattr(handlers, "request", lambda *_, **__: None)
+    paid.credit("note-1", 900)
+    await system.settle()
+
+    assert [tuple(row) for row in await paid.findings()] == [(paid.id, "captured")]
+
+
+@pytest.mark.parametrize("how", ["retry", "refunded", "repaid", "marked"])
+async def test_a_full_refund_that_fails_three_times_is_owed_until_it_is_paid(paid, system, how):
+    paid.cancel()
+    await system.settle()
+    for _ in range(3):
+        await paid.fail(paid.stripe.refunds[-1])
+    [shown] = (await system.user("ann").get(f"/payments?order_id={paid.id}"))["payments"]
+    assert (shown["status"], shown["owed_cents"]) == ("refunding", PRICE)
+    assert system.events[-1].type == "payment.refund_owed.v1"
+
+    if how == "refunded":
+        paid.stripe.refund()
+    if how == "marked":
+        paid.stripe.intent["metadata"]["quicksand_paid_back"] = "yes"
+    await (paid.replay() if how == "marked" else paid.resolve(how))
+    payment = await paid.payment()
+    assert (payment["status"], payment["owed_cents"], await paid.letters()) == ("refunded", 0, [])
+    assert (amounts(paid.published("refund_settled")), await paid.findings()) == ([PRICE], [])
+
+
+@pytest.mark.parametrize(("cents", "event"), [(900, "partially_refunded"), (800, "refund_rejected")])
+@pytest.mark.parametrize("is_seen_first", [True, False])
+async def test_a_part_whose_row_a_restore_has_lost_is_adopted(paid, system, is_seen_first, cents, event):
+    backup = await paid.backup()
+    paid.credit("note-1", 900)
+    await system.settle()
+    await paid.restore(backup)
+    if is_seen_first:
+        paid.credit("note-2", 100)
+        await system.settle()
+    paid.credit("note-1", cents)
+    await system.settle()
+
+    assert (system.events[-1].type, system.events[-1].data["key"]) == (f"payment.{event}.v1", "note-1")
+    assert paid.stripe.total("succeeded") == (await paid.payment())["refunded_cents"] == 900 + 100 * is_seen_first
+
+
+def test_verify_reads_the_version_of_the_api_that_the_gateway_uses():
+    assert stripe.api_version == API_VERSION
