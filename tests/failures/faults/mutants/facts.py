@@ -30,7 +30,10 @@ SCENARIOS: Mapping[str, Scenario] = {
     "notification.sent.v1": "paid",
     "notification.failed.v1": "refused",
 }
-UNUSED = ("payment.card_saved.v1", "payment.partially_refunded.v1", "payment.refund_rejected.v1")  # by the shop
+UNUSED = (  # by the shop
+    *("payment.card_saved.v1", "payment.partially_refunded.v1", "payment.refund_rejected.v1"),
+    "notification.repeat_rejected.v1",
+)
 WITH_OPERATOR = ("payment.refund_owed.v1", "payment.refund_settled.v1")  # a dead letter would hide the mutant
 NAMED_ELSEWHERE = {"payment_token": 15}  # no row keeps it
 LEFT_OUT_NAMED = {"payment.action_required.v1": (12, 16)}  # the payment has left that state when the order has expired
