@@ -3,6 +3,8 @@
 // - A request is retried after a network error, a timeout, 408, 429 or 5xx, with backoff, and never before Retry-After.
 // - An order is stored with its Idempotency-Key before it is sent, until its outcome is known. So a retry, a double
 //   click, a reload or a second tab sends the same key, and the shop places one order.
+// - All tabs share the key of a product's next order, and know its latest order. So a form that was open in another tab
+//   can tell that its purchase has been made.
 // - Reads send the consistency token of the latest write, so they include that write.
 //
 // Each request takes the options { signal, onRetry }. It rejects with an ApiError, or with the signal's reason.
@@ -79,10 +81,23 @@ export class Api {
     return stored && Date.now() - stored.createdAt < KEY_LIFETIME_MS ? stored : null;
   }
 
+  /**
+   * The key of the latest order of this product that this browser may have placed, or null. Call it when a form opens,
+   * and again before `prepareOrder`: if it has changed, another tab has made the purchase.
+   */
+  latestOrder(sku) {
+    return this.#purchase(sku).latest;
+  }
+
   /** Stores an order for `sendOrder`, unless one is unfinished. `context` is what the page needs to show it again. */
   prepareOrder(body, context) {
-    const order = this.unfinishedOrder ?? { key: randomKey(), body, context, createdAt: Date.now() };
+    const unfinished = this.unfinishedOrder;
+    if (unfinished) return unfinished;
+    const { sku } = body.items[0];
+    const { next, latest } = this.#purchase(sku);
+    const order = { key: next, follows: latest, body, context, createdAt: Date.now() };
     this.#storage.setItem(this.#unfinishedName, JSON.stringify(order));
+    this.#setLatest(sku, order.key);
     return order;
   }
 
@@ -100,7 +115,11 @@ export class Api {
       return accepted;
     } catch (error) {
       // A 401 says nothing about earlier attempts: the key is needed again after the login.
-      if (error instanceof ApiError && !error.retryable && error.status !== 401) this.forgetOrder(order);
+      if (error instanceof ApiError && !error.retryable && error.status !== 401) {
+        const { sku } = order.body.items[0];
+        if (this.latestOrder(sku) === order.key) this.#setLatest(sku, order.follows ?? null);
+        this.forgetOrder(order);
+      }
       throw error;
     }
   }
@@ -108,6 +127,21 @@ export class Api {
   /** Gives up an unfinished order. The shop may have placed it. */
   forgetOrder(order) {
     if (this.unfinishedOrder?.key === order.key) this.#storage.removeItem(this.#unfinishedName);
+  }
+
+  // The next key exists before any click, because a tab sees another tab's writes only after a moment.
+  #purchase(sku) {
+    return JSON.parse(this.#storage.getItem(this.#purchaseName(sku))) ?? this.#setLatest(sku, null);
+  }
+
+  #setLatest(sku, latest) {
+    const purchase = { latest, next: randomKey() };
+    this.#storage.setItem(this.#purchaseName(sku), JSON.stringify(purchase));
+    return purchase;
+  }
+
+  #purchaseName(sku) {
+    return `purchase:${this.#session?.customer ?? ""}:${sku}`;
   }
 
   get #unfinishedName() {

@@ -144,20 +144,27 @@ async def chromium(directory: Path) -> AsyncIterator[Page]:
         start_new_session=True,  # Debian's program is a shell that starts the browser: they end together
     )
     try:
-        port = (await eventually(lambda: _port(directory), bool)).split()[0]
-        async with aiohttp.ClientSession(f"http://127.0.0.1:{port}") as session:
-            async with session.get("/json/list") as answer:
-                tab = (await answer.json())[0]
-            async with session.ws_connect(tab["webSocketDebuggerUrl"], max_msg_size=LONGEST_MESSAGE) as socket:
-                page = Page(socket)
-                listening = asyncio.create_task(page.listen())
-                for domain in ("Page", "Network", "Runtime", "Log"):
-                    await page.tell(f"{domain}.enable")
-                yield page
-                listening.cancel()
+        async with tab(directory, new=False) as page:
+            yield page
     finally:
         os.killpg(process.pid, signal.SIGKILL)
         await process.wait()
+
+
+@asynccontextmanager
+async def tab(directory: Path, *, new: bool = True) -> AsyncIterator[Page]:
+    """A further tab, or the first one, of the browser that keeps its files in `directory`."""
+    port = (await eventually(lambda: _port(directory), bool)).split()[0]
+    async with aiohttp.ClientSession(f"http://127.0.0.1:{port}") as session:
+        async with session.put("/json/new") if new else session.get("/json/list") as answer:
+            target = await answer.json() if new else (await answer.json())[0]
+        async with session.ws_connect(target["webSocketDebuggerUrl"], max_msg_size=LONGEST_MESSAGE) as socket:
+            page = Page(socket)
+            listening = asyncio.create_task(page.listen())
+            for domain in ("Page", "Network", "Runtime", "Log"):
+                await page.tell(f"{domain}.enable")
+            yield page
+            listening.cancel()
 
 
 async def _port(directory: Path) -> str:

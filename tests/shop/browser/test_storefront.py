@@ -1,12 +1,13 @@
 """The storefront in a real browser. With PICTURES=DIRECTORY, each view is kept: light and dark, desktop and phone."""
 
 from collections.abc import AsyncIterator, Awaitable, Callable, Iterator
+from pathlib import Path
 
 import aiohttp
 import pytest
 
 from browser import storefront
-from browser.chromium import Page
+from browser.chromium import Page, tab
 from browser.conftest import Keep
 from browser.storefront import DESK, PHONE, RETRY_AFTER_SECONDS, Customer, Storefront, killed, part
 from outside.provider import Provider
@@ -93,6 +94,62 @@ async def test_a_double_click_and_reloads_while_payment_is_killed_charge_once(
     buyer: Customer, stack: Stack, provider: Provider
 ) -> None:
     await storefront.buy_while_payment_is_killed(buyer, stack, provider)
+
+
+@pytest.fixture
+async def second(buyer: Customer, sku: str, tmp_path: Path) -> AsyncIterator[Storefront]:
+    """A second tab of the buyer's browser, with the checkout open."""
+    async with tab(tmp_path) as page:
+        second = Storefront(page, buyer.url.removesuffix("/shop"))
+        await page.screen(DESK)
+        await second.go(f"checkout/{sku}")
+        await second.says("Pay €12.50")
+        yield second
+        assert page.complaints == []
+
+
+@pytest.mark.parametrize("reloaded", [False, True])
+async def test_a_second_tab_orders_again_only_on_purpose(
+    buyer: Customer, second: Storefront, sku: str, provider: Provider, *, reloaded: bool
+) -> None:
+    await buyer.buy(sku)
+    first = await buyer.order_id()
+    if reloaded:
+        await second.reload()
+
+    await second.click(part("pay"), times=2)
+    await second.says("We have not placed a second order")
+    await second.page.until("document.forms[0].dataset.state == 'editing'")
+    await buyer.has_paid_once(provider)
+
+    await second.click(part("pay"))
+    again = await second.order_id()
+    await buyer.buy(sku)
+    assert len({first, again, await buyer.order_id()}) == 3
+
+
+async def test_two_tabs_that_pay_at_the_same_moment_send_one_key(
+    buyer: Customer, second: Storefront, sku: str, provider: Provider
+) -> None:
+    # It sees the storage as it was before the first tab's click.
+    await second.page.run(
+        "{ const seen = {...localStorage}; Storage.prototype.getItem = (name) => seen[name] ?? null }"
+    )
+    await buyer.buy(sku)
+    first = await buyer.order_id()
+    await second.click(part("pay"))
+    assert await second.order_id() == first
+    await buyer.has_paid_once(provider)
+
+
+async def test_a_rejection_in_one_tab_is_no_order_for_the_other(buyer: Customer, second: Storefront, sku: str) -> None:
+    await buyer.go(f"checkout/{sku}")
+    await buyer.says("Pay €12.50")
+    await buyer.page.run("document.forms[0].email.value = 'a..b@shop.example'")
+    await buyer.click(part("pay"))
+    await buyer.says("Please check your email address")
+    await second.click(part("pay"))
+    await second.says("Your tickets are booked")
 
 
 async def test_a_lost_response_is_retried_with_its_key_and_retry_after_is_honoured(

@@ -5,11 +5,17 @@ import { availability, money } from "../format.js";
 
 const STOCK_POLL_MS = 3_000;
 const DOUBLE_CLICK_MS = 1_000;
+const ORDERED_ELSEWHERE =
+  "You have ordered tickets for this event since you opened this page: see My orders. " +
+  "We have not placed a second order. If you want one, pay again.";
 
 export async function checkout(visit, sku) {
   const { api } = visit;
   const unfinished = api.unfinishedOrder;
   if (unfinished && unfinished.context.sku !== sku) return location.replace(`#/checkout/${unfinished.context.sku}`);
+  // The history entry knows which orders came before this form, because a browser may reload a tab in the background.
+  const noteLatestOrder = () => history.replaceState({ latestOrder: api.latestOrder(sku) }, "");
+  if (!history.state) noteLatestOrder();
   // The stored product lets the form come back after a reload while the shop is down.
   let product = unfinished?.context ?? (await visit.load((options) => api.product(sku, options)));
   if (product.withdrawn) return showWithdrawn(visit, product);
@@ -24,7 +30,7 @@ export async function checkout(visit, sku) {
     setText(pay, `Pay ${total}`);
   }
 
-  // States: editing, sending, repriced, unknown. The button is never `disabled`, which would drop the keyboard's focus.
+  // States: editing, sending, asking, unknown. The button is never `disabled`, which would drop the keyboard's focus.
   function enter(state, notice = "") {
     form.dataset.state = state;
     fields.disabled = state !== "editing";
@@ -63,8 +69,9 @@ export async function checkout(visit, sku) {
       location.replace(`#/orders/${id}`); // Back does not return to the form
     } catch (failure) {
       if (!(failure instanceof ApiError) || failure.status === 401) throw failure;
+      if (!failure.retryable) noteLatestOrder();
       if (failure.problem.reason === "withdrawn") return showWithdrawn(visit, product);
-      if (failure.problem.reason === "price_changed") return askAgain(failure.problem);
+      if (failure.problem.reason === "price_changed") return reprice(failure.problem);
       enter(failure.retryable ? "unknown" : "editing");
       if (failure.retryable) parts.retry.focus();
       else say(error, rejection(failure));
@@ -72,13 +79,17 @@ export async function checkout(visit, sku) {
   }
 
   // The price comes from the rejection, because a cache may still have the old one.
-  async function askAgain({ total_cents, currency }) {
+  function reprice({ total_cents, currency }) {
     const [before, now] = [parts.total.textContent, money(total_cents, currency)];
     const notice = `The price has changed: your total is now ${now}, not ${before}. You were not charged.`;
     product = { ...product, price_cents: total_cents / quantity.value, currency };
     showTotal();
-    // Neither a held Enter key nor the second half of a double click may accept the new price.
-    enter("repriced", notice);
+    return askAgain(notice);
+  }
+
+  // Neither a held Enter key nor the second half of a double click may answer the notice.
+  async function askAgain(notice) {
+    enter("asking", notice);
     error.focus();
     await sleep(DOUBLE_CLICK_MS, visit.signal);
     enter("editing", notice);
@@ -101,6 +112,10 @@ export async function checkout(visit, sku) {
       expected: { total_cents: product.price_cents * quantity.value, currency: product.currency },
     };
     visit.run(() => {
+      if (!api.unfinishedOrder && api.latestOrder(sku) !== history.state?.latestOrder) {
+        noteLatestOrder();
+        return askAgain(ORDERED_ELSEWHERE);
+      }
       const order = api.prepareOrder(body, product); // or the one that another tab has begun
       return order.context.sku === sku ? send(order) : location.replace(`#/checkout/${order.context.sku}`);
     });
