@@ -9,7 +9,7 @@ import pytest
 from chassis_calls import Ask
 from chassis_kit import REFUSED, Note, Noted, Thing, contract_of, envelope, make, round_trips
 from chassis_requests import post
-from sqlalchemy import func, insert, select, text
+from sqlalchemy import delete, func, insert, select, text
 from sqlalchemy.event import listen
 from sqlalchemy.exc import DBAPIError, IntegrityError
 from sqlalchemy.orm.exc import StaleDataError
@@ -132,6 +132,19 @@ async def test_a_row_that_was_read_without_a_lock_does_not_overwrite_a_silent_ch
             else:
                 await transaction.session.delete(thing)
     assert await lone_sql.fetchval(LABEL, id_) == "theirs"
+
+
+async def test_the_second_deletion_of_a_row_names_the_statement_that_ignores_the_first(lone, lone_sql, id_):
+    async def purge(how):
+        async with lone.transaction("test") as transaction:
+            thing = await transaction.session.get(Thing, id_)
+            await lone_sql.execute("CREATE TEMPORARY TABLE IF NOT EXISTS kept AS TABLE things; DELETE FROM things")
+            await how(transaction.session, thing)
+
+    with pytest.raises(StaleDataError, match=r"delete\(Thing\)\.where\("):
+        await asyncio.create_task(purge(lambda session, thing: session.delete(thing)))  # its retry would lock the row
+    await lone_sql.execute("INSERT INTO things TABLE kept; DROP TABLE kept")
+    await purge(lambda session, _: session.execute(delete(Thing).where(Thing.id == id_)))
 
 
 async def test_an_expression_is_no_conflict(lone, lone_sql, id_):

@@ -13,7 +13,7 @@ from chassis_kit import EMPTY, Note, Noted, Thing, connected, contract_of, envel
 from chassis_requests import post
 from fastapi import APIRouter, Request
 from pydantic import SecretStr
-from sqlalchemy import Engine, event, select, text
+from sqlalchemy import Engine, event, func, select, text
 from sqlalchemy.exc import DBAPIError, NoResultFound
 from sqlalchemy.orm import Mapped, Session, mapped_column, with_loader_criteria
 from structlog.processors import add_log_level
@@ -269,6 +269,64 @@ async def test_each_outcome_locks_the_row_of_its_own_tenant(app, owner, listen):
     results = [Result(attempt, tenants[attempt.aggregate_id]) for attempt in await leased(app, 2)]
     await Results(app, {Ask.kind: performer}, Thing).write_all(results)
     assert sorted(seen) == [("a", "a"), ("b", "b")]
+
+
+BATCHES = """
+    CREATE OR REPLACE PROCEDURE in_batches(INOUT seen text[] DEFAULT '{}') LANGUAGE plpgsql AS $$ BEGIN
+        FOR batch IN 1..2 LOOP
+            INSERT INTO a.leak_files VALUES ('batch');
+            seen := seen || ARRAY(SELECT tenant FROM public.leak_files) || current_setting('lock_timeout');
+            COMMIT;
+        END LOOP;
+    END $$;
+    CREATE OR REPLACE FUNCTION enter_locally(text) RETURNS text RETURN set_config('app.tenant', $1, true);
+    TRUNCATE a.leak_files
+"""
+SETTING_A_TENANT = {
+    "a literal name": lambda tenant: ENTER.bindparams(tenant=tenant),
+    "a bound name": lambda tenant: select(func.set_config("app.tenant", tenant, True)),  # noqa: FBT003  SQL's argument
+    "SET LOCAL": lambda tenant: text(f"""SET LOCAL "app"."tenant" = '{tenant}'"""),
+    "a function": lambda tenant: select(func.enter_locally(tenant)),
+}
+
+
+@pytest.mark.parametrize("setting", SETTING_A_TENANT.values(), ids=SETTING_A_TENANT)
+async def test_a_procedure_that_commits_has_its_tenant_in_each_batch(app, owner, listen, setting):
+    def enter_if_known(_session, _transaction, connection):
+        if tenant := TENANT.get():
+            connection.execute(setting(tenant))
+            connection.execute(text("SET LOCAL lock_timeout = '7s'"))
+
+    await owner.execute(BATCHES)
+    listen(Session, "after_begin", enter_if_known)
+    try:
+        for tenant in "ab":
+            TENANT.set(tenant)
+            assert await app.fetch(text("CALL in_batches()")) == [([tenant, "7s"] * 2,)]
+        assert await owner.fetchval("SELECT count(*) FROM a.leak_files") == 4
+    finally:
+        await owner.execute("TRUNCATE a.leak_files")
+    TENANT.set("")
+    assert not any(await asyncio.gather(*(app.fetch(VISIBLE) for _ in range(12))))
+
+
+async def test_a_procedure_that_commits_keeps_the_role_of_a_listener(owner, owner_settings, listen):
+    listen(Session, "after_begin", lambda *arguments: arguments[-1].execute(text("SET LOCAL ROLE leaks_app")))
+    database = Database(owner_settings)
+    try:
+        with pytest.raises(DBAPIError, match="as leaks_app"):
+            await database.fetch(text("DO $$ BEGIN COMMIT; RAISE 'as %', current_user; END $$"))
+        assert await database.upkeep.fetch(text("SELECT current_user = session_user")) == [(True,)]
+    finally:
+        await database.close()
+
+
+async def test_a_table_that_fetch_creates_from_a_query_has_the_tenants_rows(app, owner, listen):
+    await owner.execute("GRANT CREATE ON SCHEMA b TO leaks_app")
+    listen(Session, "after_begin", enter)
+    TENANT.set("a")
+    await app.fetch(text("CREATE TABLE b.copied AS\nSELECT * FROM leak_files"))
+    assert await owner.fetch("SELECT * FROM b.copied") == [("a",)]
 
 
 async def test_a_cancellation_arrives_inside_the_context():

@@ -19,6 +19,7 @@ from sqlalchemy.ext.asyncio import AsyncEngine, AsyncSession
 from sqlalchemy.orm.exc import StaleDataError
 from tenacity import AsyncRetrying, retry_if_exception, stop_after_delay, stop_never, wait_random_exponential
 
+from chassis.data import autocommit
 from chassis.data.aggregate import Aggregate, Base
 from chassis.data.changes import Cause, Listener
 from chassis.data.cluster import TIMELINE, Clock, Cluster
@@ -54,8 +55,8 @@ TransactionT = TypeVar("TransactionT", bound=Transaction)
 Pool = Literal["api", "primary", "replica", "reserve"]
 POOLS: dict[Pool, Role] = {"api": "primary", "primary": "primary", "replica": "replica"}  # each has `pool_size`
 RESERVE_CONNECTIONS = 3
-# Matches maintenance and DDL statements, some of which cannot run inside a transaction.
-NO_TRANSACTION = re.compile(r"\s*(vacuum|reindex|cluster|create|alter|drop)\b", re.IGNORECASE)
+# Matches maintenance and DDL, which need no tenant, unless they store a query's rows.
+NO_TENANT = re.compile(r"(?is)\s*(vacuum|reindex|cluster|alter|drop|create(?!.*\b(table|view)\b.*\bas\b))\b")
 
 
 class Database:
@@ -194,16 +195,24 @@ class Database:
         than in `Database.query`. A write that is cancelled here may be committed on the primary only, and lost in a
         failover. Pass `reset=False` if the statement changes no session setting: the pool then skips the round trip
         that resets the connection.
-        If the service has SQLAlchemy listeners, for example to set a tenant, the statement runs through
-        `Database.query`.
+
+        If the service has SQLAlchemy listeners, for example to set a tenant, the statement runs in a transaction with
+        them. If Postgres rejects that, as for a procedure that commits, the attempt is rolled back, and the statement
+        runs again in autocommit mode, with the listeners' settings.
 
         ```python
         rows = await database.fetch(text("SELECT id FROM bookings WHERE slot = :slot"), {"slot": "a"})
         ```
         """
-        if self._has_listeners() and not NO_TRANSACTION.match(getattr(statement, "text", "")):
-            async with self.query(pool) as query:
-                return await SessionAccess(query).fetch(statement, parameters or {})  # type: ignore[arg-type]  # it has `execute`
+        if self._has_listeners() and not NO_TENANT.match(getattr(statement, "text", "")):
+            try:
+                async with self.query(pool) as query:
+                    return await SessionAccess(query).fetch(statement, parameters or {})  # type: ignore[arg-type]  # it has `execute`
+            except DBAPIError as error:
+                if not autocommit.needs_autocommit(error):
+                    raise
+            async with AsyncSession(self._queries[pool], **SESSION_OPTIONS) as session:
+                return await autocommit.fetch(session, statement, parameters or {})
         if compiled(statement) is None:
             async with AsyncSession(self._queries[pool], **SESSION_OPTIONS) as session:
                 return await SessionAccess(session).fetch(statement, parameters or {})

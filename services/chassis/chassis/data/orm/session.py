@@ -245,7 +245,10 @@ class TrackingSession(Session):
             elif unlocked.conflicts(connection, state, stored.get(state), deleting=deleting or state in deleted):
                 for each in states:
                     self.owner.contended.setdefault(each.mapper.base_mapper, set()).add(each.identity)
-                raise StaleDataError(f"a {state.class_.__name__} was changed by another transaction after it was read")
+                name = state.class_.__name__
+                advice = f": retry, or purge with delete({name}).where(..), which ignores that"
+                advice = advice if deleting or state in deleted else ""
+                raise StaleDataError(f"a {name} was changed by another transaction after it was read{advice}")
 
     def _lock_contended(self, execution: ORMExecuteState) -> None:
         """Lock the rows of earlier conflicts just before they are read. Any sooner, the tenant might not be set yet."""
