@@ -2,6 +2,7 @@
 
 import shutil
 from pathlib import Path
+from pkgutil import resolve_name
 
 import pytest
 
@@ -46,6 +47,28 @@ CHANGES = (
         '"why"',
         ("GET /payments: 200.payments[].reason is gone",),
     ),
+    ("infra/quicksand/clients/command.py", '["CANNOT", ', "[", ()),  # the name still imports
+    ("infra/quicksand/cli/commands.py", "MISTAKE", "ERROR", ("quicksand.cli.commands.MISTAKE is gone",)),
+    (
+        "infra/quicksand/stack/stack.py",
+        "def fitness(",
+        "def fit(",
+        (
+            "quicksand.stack: Stack.fitness: Public object was removed",
+            *(
+                f"quicksand.runtimes: {name}Stack.fitness: Public object was removed"
+                for name in ("Compose", "Native", "Swarm")
+            ),
+        ),
+    ),
+    (  # only the manual names this class
+        "infra/quicksand/drill/recovery.py",
+        "def completed(",
+        "def ended(",
+        ("quicksand.drill: Recovery.completed: Public object was removed",),
+    ),
+    ("infra/quicksand/stack/stack.py", "*args: str", "*words: str", ()),
+    ("infra/quicksand/ops/backup/restore.py", "def in_place(", "def over(", ()),  # neither exported nor in the manual
     ("infra/make/aliases.mk", "\ndoctor:", "\nphysician:", ("make doctor: is gone",)),
     ("infra/quicksand/cli/commands.toml", "\nchaos =", "\nhavoc =", ("quicksand chaos: is gone",)),
     (
@@ -133,9 +156,16 @@ def test_a_command_and_an_option_of_a_release_without_a_tag_are_guarded(copy: Pa
     listed = release.find("3ba0b57")
     assert listed in release.RELEASES
 
-    found = compare([listed._replace(without=("chassis", "commands", "configuration", "contracts"))], copy)
+    found = compare([listed._replace(without=("chassis", "commands", "configuration", "contracts", "tools"))], copy)
 
     assert {"quicksand chaos: is gone", "quicksand down: --volumes is gone"} <= {*found["3ba0b57"]}
+
+
+@pytest.mark.parametrize(
+    "name", ["clients.command:CANNOT", "cli.commands:MISTAKE", "cli.commands:MORE", "stack:Stack.fitness"]
+)
+def test_a_name_that_a_release_has_exported_can_be_imported(name: str) -> None:
+    assert resolve_name(f"quicksand.{name}") is not None
 
 
 def test_a_correction_counts_for_its_release_and_earlier_ones_only() -> None:

@@ -13,7 +13,9 @@ from quicksand.base.errors import StackError
 from quicksand.base.parser import EXIT_CANNOT_RUN, Parser
 from quicksand.topology.management import ManagementError
 
-__all__ = ["EXIT_CANNOT_RUN", "Parser", "positive", "sentences"]
+__all__ = ["CANNOT", "EXIT_CANNOT_RUN", "Parser", "positive", "sentences"]
+
+CANNOT = EXIT_CANNOT_RUN  # its name in released versions
 
 
 @contextmanager

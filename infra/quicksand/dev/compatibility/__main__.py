@@ -15,7 +15,7 @@ import yaml
 
 from quicksand.base.checkout import CHECKOUT
 from quicksand.base.errors import StackError
-from quicksand.dev.compatibility import chassis, commands, configuration, contracts, make
+from quicksand.dev.compatibility import chassis, commands, configuration, contracts, make, tools
 from quicksand.dev.compatibility.release import RELEASES, Release, find, unpack
 
 CORRECTIONS = Path(__file__).with_name("corrections.yml")
@@ -26,6 +26,7 @@ KINDS = {
     "contracts": contracts.breaks,
     "make": make.breaks,
     "subcommands": commands.subcommands,
+    "tools": tools.breaks,
 }
 # These checks run in threads, because they mostly wait for subprocesses. The other checks run in the main thread,
 # because parsing Python source is not thread-safe.

@@ -11,10 +11,13 @@ COLOUR = re.compile(r"\x1b\[\d+m")
 
 def breaks(old: Path, new: Path) -> Iterator[str]:
     """Yield each name that a service can no longer import, call or extend as before."""
-    for found in griffe.find_breaking_changes(_public(old), _public(new)):
-        # Drop the file name with which griffe's explanation begins.
-        _, _, explanation = COLOUR.sub("", found.explain(griffe.ExplanationStyle.ONE_LINE)).partition(": ")
-        yield f"{'.'.join(found.obj.path.split('.')[:2])}: {explanation}"
+    return map(explain, griffe.find_breaking_changes(_public(old), _public(new)))
+
+
+def explain(found: griffe.Breakage) -> str:
+    """Return griffe's explanation, with the package's name in place of the file's."""
+    _, _, explanation = COLOUR.sub("", found.explain(griffe.ExplanationStyle.ONE_LINE)).partition(": ")
+    return f"{'.'.join(found.obj.path.split('.')[:2])}: {explanation}"
 
 
 def _public(tree: Path) -> griffe.Object:

@@ -39,3 +39,6 @@
   "PUT /products/{sku}: body.currency takes the listed values only": Nobody could pay in a currency that does not exist.
   "python -m quicksand.compose.audit: the command is gone": >
     It compared official images with a record of them, which `.env` and the first run on every change replace.
+"9fb675e":
+  "quicksand.metrics: LoadMeter.__init__(starts): Parameter default was changed: (PLACE,) -> (DEFAULT_START,)":
+    The constant has a new name, and the same value.
