@@ -82,12 +82,15 @@ class Room:
                 await stack.enter_async_context(aiohttp.ClientSession(timeout=aiohttp.ClientTimeout(total=seconds)))
                 for seconds in (POLL_TIMEOUT_SECONDS, REQUEST_SECONDS)
             ]
-            directory = stack.enter_context(tempfile.TemporaryDirectory(prefix="quicksand-room-"))
+            if journal := self.places.journal:  # beside it, because systems delete old files in /tmp
+                (directory := journal.with_name("control-room-history")).mkdir(parents=True, exist_ok=True)
+            else:
+                directory = Path(stack.enter_context(tempfile.TemporaryDirectory(prefix="quicksand-room-")))
             self._poller = Poller(self._poll_http, self.places, self.failures, self._extension)
             self.traffic = TrafficGenerator(
                 traffic_http,
                 self.places,
-                Path(directory),
+                directory,
                 self.failures,
                 kind=self._extension.client,
                 options=self.options(),

@@ -72,6 +72,13 @@ async def test_a_missing_library_is_shown_until_it_is_there_and_logged_once(
         await until(room, lambda state: said not in state["failures"])
 
 
+async def test_the_client_history_is_not_where_the_system_cleans_up(places: Places, tmp_path: Path) -> None:
+    room = Room(replace(places, journal=tmp_path / "fault.json"))
+    async with room.open():
+        assert room.traffic.told.exists()
+        assert room.traffic.told.is_relative_to(tmp_path)
+
+
 async def test_a_defect_in_a_drill_is_shown_and_logged(
     places: Places, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
 ) -> None:
