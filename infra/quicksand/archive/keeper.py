@@ -140,8 +140,10 @@ def _serve(keeper: Keeper, listen: str) -> None:
             self.do_HEAD()
             if self.path == peers.PATH:
                 self.wfile.write(json.dumps(peers.own()).encode())
-                return
-            self.wfile.write((_disk_metrics() + keeper.metrics() + relay.metrics).encode(errors="replace"))
+            elif self.path == "/operation":
+                self.wfile.write(node.operation().encode())
+            else:
+                self.wfile.write((_disk_metrics() + keeper.metrics() + relay.metrics).encode(errors="replace"))
 
         def log_message(self, *_: object) -> None:
             """Do not log scrapes."""

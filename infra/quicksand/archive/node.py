@@ -46,6 +46,15 @@ def locked(name: str, *, wait: bool = True) -> Iterator[None]:
         yield
 
 
+def operation(site: Path = Path("/tmp")) -> str:  # noqa: S108  the container's own
+    """Return "busy: " and the operation that holds the stack's lock here, or an empty string.
+
+    This serves the control room, which cannot enter a container. See `quicksand.stack.lock`.
+    """
+    probe = subprocess.run(["flock", "-s", "-n", "-E", "9", site, "true"], check=False)  # noqa: S603, S607  the system's flock
+    return f"busy: {(site / 'operation').read_text().strip()}" if probe.returncode == 9 else ""
+
+
 def program(name: str) -> str:
     """Return the path of a PostgreSQL program."""
     return str(Path(os.environ["PATRONI_POSTGRESQL_BIN_DIR"], name))

@@ -1,6 +1,13 @@
-"""Keeps Ctrl-C away from subprocesses while this process ignores it."""
+"""Keeps Ctrl-C away from subprocesses."""
 
 import signal
+import subprocess
+from typing import Any
+
+DETACHED: dict[str, Any] = {  # `Popen` options that keep the terminal's signals from the child
+    "start_new_session": True,
+    "creationflags": getattr(subprocess, "CREATE_NEW_PROCESS_GROUP", 0),  # the equivalent on Windows
+}
 
 
 def ignores_ctrl_c() -> bool:

@@ -1,14 +1,14 @@
-"""Asks for confirmation before a command writes test data to a production stack, or injects faults into one."""
+"""Guards a stack against a command: asks before test data or faults in production, and holds the stack's lock."""
 
 import argparse
 import os
 import sys
-from collections.abc import Sequence
-from contextlib import suppress
+from collections.abc import Iterator, Sequence
+from contextlib import contextmanager, suppress
 
 from quicksand.base import login
 from quicksand.base.errors import StackError
-from quicksand.cli.table import GUARDED
+from quicksand.cli.table import GUARDED, Command
 
 _confirmed: set[str] = set()  # the stacks already confirmed, so that a command asks only once
 
@@ -17,6 +17,28 @@ def before(impact: str, arguments: Sequence[str]) -> None:
     """Call `confirm` if the command targets a production stack, and its `impact` (from commands.toml) is risky."""
     if impact in GUARDED and not {"--help", "-h"} & {*arguments} and (name := _production_stack(arguments)):
         confirm(name, impact)
+
+
+@contextmanager
+def locked(command: Command, arguments: Sequence[str]) -> Iterator[None]:
+    """Share the stack's lock during the block, if the command needs it. Raises `StackError` during an operation."""
+    stack = None
+    if command.shares_lock and not {"--help", "-h"} & {*arguments}:
+        from quicksand.runtimes import select  # noqa: PLC0415  `--help` must work without libraries
+        from quicksand.stack import lock  # noqa: PLC0415  likewise
+
+        name = _stack_name([*command.runs.split(), *arguments])
+        with suppress(StackError):  # the command reports a wrong name or runtime itself
+            stack = select.implementation(select.for_down(name))(name)  # finds a stack that an upgrade has stopped, too
+    if stack is None:
+        yield
+        return
+    with lock.held(stack):
+        before, os.environ[lock.INHERITED] = os.environ.get(lock.INHERITED, ""), stack.name
+        try:
+            yield
+        finally:
+            os.environ[lock.INHERITED] = before
 
 
 def confirm(stack: str, impact: str) -> None:
@@ -39,7 +61,8 @@ def _ask(prompt: str) -> str:
     return ""
 
 
-def _production_stack(arguments: Sequence[str]) -> str | None:
+def _stack_name(arguments: Sequence[str]) -> str:
+    """Return the name of the stack that the command line selects, and export its `--runtime`."""
     from quicksand.runtimes import select  # noqa: PLC0415  `--help` must work without libraries
     from quicksand.stack import remembered  # noqa: PLC0415  likewise
 
@@ -49,7 +72,13 @@ def _production_stack(arguments: Sequence[str]) -> str | None:
     given, _ = parser.parse_known_args(arguments)
     if given.runtime in select.RUNTIMES:
         os.environ["RUNTIME"] = given.runtime
-    name = given.stack or remembered.name_or_default()
+    return given.stack or remembered.name_or_default()
+
+
+def _production_stack(arguments: Sequence[str]) -> str | None:
+    from quicksand.runtimes import select  # noqa: PLC0415  `--help` must work without libraries
+
+    name = _stack_name(arguments)
     try:
         stack = select.running(name)
     except StackError:  # the stack is not running here: the command may start it, or the stack is remote

@@ -72,7 +72,10 @@ def _run(arguments: Sequence[str], *, in_container: bool, install: bool) -> None
     hint = hints.WITH_DOCKER if in_container else hints.for_make()
     summary = f"usage: {program} {command.synopsis} [OPTION ..]\n\n{command.does}"
     try:
-        with hints.shown_on_exit(hint, always=command.name in FIRST_COMMANDS and install and not in_container):
+        with (
+            guard.locked(command, rest),
+            hints.shown_on_exit(hint, always=command.name in FIRST_COMMANDS and install and not in_container),
+        ):
             run_module(command, rest, program)
     except (DeclarationError, StackError) as error:
         if not {"--help", "-h"} & {*rest}:

@@ -38,6 +38,7 @@ class Command(NamedTuple):
     container: bool = False
     rare: bool = False
     impact: str = "operates"
+    lock: bool = False
 
     @property
     def module(self) -> str:
@@ -46,6 +47,11 @@ class Command(NamedTuple):
     @property
     def synopsis(self) -> str:
         return f"{self.name} {self.takes}".strip()
+
+    @property
+    def shares_lock(self) -> bool:
+        """Whether `quicksand` holds the stack's lock for this command, which then cannot run beside a restore."""
+        return self.lock or self.impact == "disturbs"
 
     def check_requirements(self) -> None:
         """Raise `StackError` if this host or checkout lacks something in `needs`."""
@@ -84,6 +90,7 @@ FIELDS: dict[str, tuple[str, Callable[[Any], bool]]] = {
     ),
     "container": SWITCH,
     "rare": SWITCH,
+    "lock": SWITCH,
 }
 REQUIRED = ("does", "runs")
 

@@ -34,7 +34,7 @@ from quicksand.drill.results import after
 from quicksand.load.runs import exclusive_run
 from quicksand.load.target import Target
 from quicksand.runtimes.remote.agent.stack import with_agent
-from quicksand.stack import Stack, StackError
+from quicksand.stack import Stack, StackError, lock
 
 READY_SECONDS = 120.0
 
@@ -58,9 +58,10 @@ def _run(arguments: argparse.Namespace) -> None:
         raise StackError("the control room needs ROOM_JOURNAL: quicksand up sets it")
     journal = Journal(Path(os.environ["ROOM_JOURNAL"]), target.stack)
     if arguments.repair:
-        asyncio.run(journal.repair())
+        with lock.held(target.stack):
+            asyncio.run(journal.repair())
         return
-    with exclusive_run(target.stack.name):
+    with lock.held(target.stack), exclusive_run(target.stack.name):
         if name in component_faults():
             asyncio.run(run_component_fault(target, name, component_faults()[name][1], arguments.told, journal))
         else:

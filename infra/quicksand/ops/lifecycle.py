@@ -24,7 +24,7 @@ from quicksand.ops.logs import print_as_text
 from quicksand.ops.upgrade import SERVERS, Upgrades
 from quicksand.runtimes.kubernetes import target
 from quicksand.runtimes.select import RUNTIMES, for_down, implementation, running
-from quicksand.stack import Component, Stack, StackError, remembered, rotation
+from quicksand.stack import Component, Stack, StackError, lock, remembered, rotation
 from quicksand.stack.rotation import KINDS, TOKENS
 from quicksand.stack.settings import parse
 
@@ -229,7 +229,8 @@ def _rotate(arguments: argparse.Namespace) -> None:
     else:
         stack = running(arguments.stack, _print)
     try:
-        rotation.rotate(stack, KINDS if ALL in kinds else kinds)
+        with lock.held(stack, "a rotation of secrets"):
+            rotation.rotate(stack, KINDS if ALL in kinds else kinds)
     except KeyboardInterrupt:
         raise StackError("interrupted: old secrets may still be accepted, so repeat the command") from None
     if {TOKENS, ALL} & {*kinds}:

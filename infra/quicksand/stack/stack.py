@@ -77,6 +77,14 @@ class Disk:
     free_bytes: int
 
 
+@dataclass(frozen=True)
+class LockSite:
+    """A place where the stack's lock is held: the command that starts `sh` there, and the directory to lock."""
+
+    shell: Sequence[str]
+    directory: str = "/tmp"  # noqa: S108  a container's own, which no system cleans
+
+
 class Stack(Protocol):
     """Controls one stack, on any runtime. A component is a server or an instance, as `quicksand status` names it."""
 
@@ -135,6 +143,10 @@ class Stack(Protocol):
     def checkout(self) -> Path | None:
         """The clone that started the running stack, if known."""
         return None
+
+    def lock_sites(self, *, exclusive: bool) -> list[LockSite]:
+        """Return the places that `quicksand.stack.lock` locks. One of them must outlast an `exclusive` operation."""
+        return []
 
     # -- one component
 

@@ -9,6 +9,7 @@ from pathlib import Path
 
 import pytest
 
+from oncall.typed import run
 from outside.waiting import eventually
 from quicksand.clients.prometheus import Prometheus
 from quicksand.ops.backup.catalog import survey
@@ -107,7 +108,7 @@ async def test_late_signals_a_lost_terminal_and_a_second_restore_do_not_stop_it(
 
     with restoring(scene.stack, moment) as job:
         job.reach("recovering")
-        assert "another restore" in (await scene.typed(f"quicksand restore --to '{moment}'", 1)).said
+        assert "is busy with a restore" in (await scene.typed(f"quicksand restore --to '{moment}'", 1)).said
         for step, number in [
             ("stopping postgres", signal.SIGINT),
             ("stopping postgres", signal.SIGTERM),
@@ -124,6 +125,41 @@ async def test_late_signals_a_lost_terminal_and_a_second_restore_do_not_stop_it(
 
     assert await scene.orders() == orders
     await order(scene)
+
+
+async def test_up_is_rejected_during_a_restore(scene: Scene) -> None:
+    moment, orders = await mistake(scene)
+
+    with restoring(scene.stack, moment) as job:
+        job.reach("recovering")
+        job.process.send_signal(signal.SIGSTOP)  # stands for the long recovery of a large database
+        for command in ("up", "start order", "down", "rotate"):
+            done = await run(scene.stack, f"quicksand {command}")
+            assert done.status
+            assert re.search(rf"is busy with a restore .* pid {job.process.pid},", done.said)
+        assert not scene.stack.is_ready("order")
+        job.process.send_signal(signal.SIGCONT)
+        assert job.end()[0] == 0
+
+    assert await scene.orders() == orders
+    await order(scene)
+
+
+async def test_a_service_that_is_started_without_the_lock_keeps_its_orders(scene: Scene) -> None:
+    moment, orders = await mistake(scene)
+
+    with restoring(scene.stack, moment) as job:
+        job.reach("recovering")
+        job.process.send_signal(signal.SIGSTOP)
+        await asyncio.to_thread(scene.stack.reopening())  # as `supervisorctl start` or `docker compose up` would
+        await order(scene)
+        accepted = await scene.orders()
+        job.process.send_signal(signal.SIGCONT)
+        status, line = job.end()
+
+    assert status == 1
+    assert re.match(r"something has started .*order.* during the restore; the databases are as they were", line)
+    assert await scene.orders() == accepted > orders
 
 
 async def test_a_killed_restore_is_completed_as_it_has_advised(scene: Scene) -> None:

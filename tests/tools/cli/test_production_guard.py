@@ -26,7 +26,7 @@ def runs(monkeypatch):
     monkeypatch.setenv("CONFIRM", "")
     monkeypatch.setattr(guard, "_confirmed", set())
     monkeypatch.setattr(environment, "enter", lambda *_: None)
-    monkeypatch.setattr(select, "running", lambda name: SimpleNamespace(in_production=name == "live"))
+    monkeypatch.setattr(select, "running", lambda name: SimpleNamespace(in_production=name == "live", runtime="remote"))
     monkeypatch.setattr(program, "run_module", lambda *_: sys.exit(0))
 
     def run(line, *, typed="yes", in_container=False):

@@ -8,7 +8,7 @@ import pytest
 
 from quicksand.ops.backup import restore
 from quicksand.ops.backup.signals import HANDLED
-from quicksand.stack import StackError
+from quicksand.stack import Component, StackError
 
 pytestmark = pytest.mark.slow
 
@@ -35,6 +35,7 @@ class Shop:
 
     def __init__(self, at, trouble):
         self.steps, self._at, self._trouble = 0, at, trouble
+        self.instances = [Component("order", "stopped", 0, 100.0, ()), Component("redis", "ready", 7, 50.0, ())]
         self.open, self.emptied, self.stopped, self.marked = True, False, set(), set()
 
     def step(self):
@@ -61,6 +62,10 @@ class Shop:
     def close(self):
         self.open = False  # some services are down, however this ends
         self.step()
+
+    def components(self):
+        self.step()
+        return self.instances
 
     def stop_node(self, node):
         self.step()
@@ -138,3 +143,37 @@ def test_a_repetition_that_fails_leaves_no_node_marked_by_the_abandoned_restore(
     with pytest.raises(StackError, match="the services are up again"):
         restore.in_place(shop, restore.Target(None), lambda _: None)
     assert shop.marked == set()
+
+
+STARTED = {
+    "runs": Component("order", "ready", 8, 200.0, ()),
+    "was stopped again": Component("order", "stopped", 0, 200.0, ()),
+    "a task of Swarm": Component("order-2@node-1", "ready", 8, 200.0, ()),
+    "a pod": Component("order-3", "starting", 0, 200.0, (), node="node-1"),
+}
+
+
+def restore_with_a_start_at(step, instance):
+    shop = Shop(0, None)
+
+    def report(line):
+        if line.startswith(step):
+            shop.instances, shop.open = [instance], True
+
+    with pytest.raises(StackError, match=f"something has started {instance.name} during the restore") as error:
+        restore.in_place(shop, restore.Target(None), report)
+    return shop, str(error.value)
+
+
+@pytest.mark.parametrize("instance", STARTED.values(), ids=STARTED)
+def test_no_data_is_replaced_after_a_service_was_started(instance):
+    shop, message = restore_with_a_start_at("recovering", instance)
+    assert (shop.marked, shop.emptied, shop.open) == (set(), False, True)
+    assert restore.UNCHANGED in message
+
+
+def test_a_service_that_starts_during_the_replacement_is_stopped_and_reported():
+    shop, message = restore_with_a_start_at("stopping postgres", STARTED["runs"])
+    assert not shop.open
+    assert "may be lost" in message
+    assert message.endswith(restore.RESUME)

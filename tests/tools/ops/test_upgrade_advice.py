@@ -7,7 +7,7 @@ import pytest
 from quicksand.ops.upgrade import Upgrades
 from quicksand.stack import StackError
 
-STACK = SimpleNamespace(name="aged", runtime="compose", has_data=True)
+STACK = SimpleNamespace(name="aged", runtime="compose", has_data=True, lock_sites=lambda **_: [])
 
 
 def test_an_interrupted_upgrade_says_to_repeat_it():

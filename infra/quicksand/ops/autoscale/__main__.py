@@ -8,6 +8,7 @@ import os
 import signal
 import sys
 import time
+from functools import partial
 
 from chassis import durations
 from quicksand import runtimes
@@ -18,7 +19,7 @@ from quicksand.ops.autoscale import engines
 from quicksand.ops.autoscale.decision import Policy
 from quicksand.ops.autoscale.scaler import Scaler
 from quicksand.runtimes.swarm import own
-from quicksand.stack import StackError
+from quicksand.stack import StackError, lock
 
 EDGE_SLOTS = 10  # the most instances of a service that the edge can route to: see infra/edge/compose.cfg
 TIMEOUT_SECONDS = 10.0
@@ -91,7 +92,7 @@ def _scaler(arguments: argparse.Namespace) -> Scaler:
     bounds = (f"{service} at {one.min_instances} to {one.max_instances}" for service, one in policies.items())
     _log(f"keeps {', '.join(bounds)} instances, until it is interrupted")
     prometheus = Prometheus(known["PROMETHEUS_URL"], TIMEOUT_SECONDS)
-    return Scaler(engine, prometheus, known["PUSHGATEWAY_URL"], policies, _log)
+    return Scaler(engine, prometheus, known["PUSHGATEWAY_URL"], policies, _log, partial(lock.held, stack))
 
 
 def _log(message: str) -> None:

@@ -2,7 +2,8 @@
 
 import math
 import time
-from collections.abc import Mapping
+from collections.abc import Callable, Mapping
+from contextlib import AbstractContextManager, nullcontext
 from dataclasses import dataclass, field
 from typing import NoReturn
 
@@ -24,6 +25,7 @@ class Scaler:
     gateway: str
     policies: Mapping[str, Policy]
     report: Report
+    locked: Callable[[], AbstractContextManager[None]] = nullcontext  # holds the stack's lock during one step
     _last_step_at: dict[str, float] = field(default_factory=dict)
     _calm_since: dict[str, float] = field(default_factory=dict)
     _last_message: dict[str, str] = field(default_factory=dict)
@@ -66,7 +68,8 @@ class Scaler:
             return False
         wanted = reading.instances + step
         try:
-            self._scale(service, reading.instances, wanted)
+            with self.locked():
+                self._scale(service, reading.instances, wanted)
         except StackError as error:
             self._report_change(service, f"{service} stays at {reading.instances}: {error}")
         else:

@@ -16,7 +16,7 @@ from quicksand.ops.backup.catalog import Survey, survey
 from quicksand.ops.backup.nodes import run_on_node
 from quicksand.ops.backup.times import format_time, parse_moment
 from quicksand.runtimes.select import implementation
-from quicksand.stack import Stack, StackError
+from quicksand.stack import Stack, StackError, lock
 
 MB = 1e6
 
@@ -123,14 +123,16 @@ def _restore(arguments: argparse.Namespace) -> None:
             _print_line(line)
         _confirm(stack, moment, arguments.confirm)
         began = time.monotonic()
-        restore.in_place(stack, target, _print_line, migrate=arguments.migrate)
+        with lock.held(stack, "a restore"):
+            restore.in_place(stack, target, _print_line, migrate=arguments.migrate)
         _print_line(f"'{stack.name}' is as it was {when}, after {time.monotonic() - began:.0f} s")
         advice = "see quicksand reconcile" if PROJECT.module("reconcile") else "compare their records with yours"
         _print_line(f"third parties know what happened since: {advice}")
         return
     name, began = arguments.into or f"{stack.name}-restored", time.monotonic()
     copy = implementation("native" if stack.runtime == "native" else "compose")(name, base_port=free_base())
-    restore.beside(stack, copy, target, _print_line)
+    with lock.held(stack):  # only shared, because this stack keeps serving, and may need an operator
+        restore.beside(stack, copy, target, _print_line)
     _print_line(f"'{name}' has the databases as they were {when}, after {time.monotonic() - began:.0f} s")
     database = next((one.database for one in HOSTED.values()), "postgres")
     command = "quicksand" if copy.runtime == stack.runtime else f"RUNTIME={copy.runtime} quicksand"

@@ -6,15 +6,12 @@ import tempfile
 from collections.abc import Iterator
 from contextlib import ExitStack, contextmanager, suppress
 from dataclasses import dataclass
-from typing import IO, Any, Self
+from typing import IO, Self
 
+from quicksand.base.interrupts import DETACHED
 from quicksand.stack import Stack, StackError
 
 LOCKED_BY_ANOTHER = "another restore"  # part of the error message of `quicksand.archive lock`
-DETACHED: dict[str, Any] = {  # `Popen` options that keep the terminal's signals from the child
-    "start_new_session": True,
-    "creationflags": getattr(subprocess, "CREATE_NEW_PROCESS_GROUP", 0),  # the equivalent on Windows
-}
 
 
 def run_on_node(stack: Stack, node: str, command: str) -> str:

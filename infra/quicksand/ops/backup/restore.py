@@ -7,13 +7,14 @@ from contextlib import suppress
 from dataclasses import dataclass
 from datetime import UTC, datetime
 
+from quicksand.base.ports import split_instance
 from quicksand.base.services import HOSTED, SERVICES, SIDECARS
 from quicksand.clients.broker import subscriptions
 from quicksand.ops.backup.catalog import survey
 from quicksand.ops.backup.nodes import RestoreLock, attached, run_on_node
 from quicksand.ops.backup.signals import Cancelled, Signals
 from quicksand.ops.backup.times import format_time
-from quicksand.stack import Report, Stack, StackError
+from quicksand.stack import Component, Report, Stack, StackError
 from quicksand.topology.files import is_marker
 
 # Makes the relay republish the events that a subscriber handled after the target time, because those events are in
@@ -128,10 +129,11 @@ def in_place(stack: Stack, target: Target, report: Report, *, migrate: bool = Fa
                 for each in stack.postgres_nodes:  # cancel an abandoned restore, which the next start would apply
                     run_on_node(stack, each, "stay")
                 reopen = stack.reopening()
-            node, leader = _stop_and_recover(stack, target, reopen, signals, report)
+            node, leader, last_start = _stop_and_recover(stack, target, reopen, signals, report)
             report(f"replacing the databases; if this command is killed from here on, {RESUME}")
             try:
                 _swap(stack, node, leader, signals, lock, report)
+                signals.complete(_require_still_stopped, stack, last_start)
                 report("emptying the queues and the cache, which are of the time after")
                 signals.complete(_purge_queues_and_cache, stack)
             except (StackError, OSError) as error:
@@ -149,17 +151,44 @@ def in_place(stack: Stack, target: Target, report: Report, *, migrate: bool = Fa
 
 def _stop_and_recover(
     stack: Stack, target: Target, reopen: Callable[[], None], signals: Signals, report: Report
-) -> tuple[str, str]:
-    """Stop the services and recover the backup. Return the node that has the recovered cluster, and the primary."""
+) -> tuple[str, str, float]:
+    """Stop the services and recover the backup.
+
+    Returns the node that has the recovered cluster, the primary, and the time of the services' last start.
+    """
     try:
         report("stopping the services; if this command is killed, start them with: quicksand up")
         signals.complete(stack.close)
         with signals.cancellable():
-            return _recover(stack, target, report), survey(stack).leader
+            last_start = max((one.started for one in _instances(stack)), default=0.0)
+            node, leader = _recover(stack, target, report), survey(stack).leader
+            _require_never_started(stack, last_start)
+            return node, leader, last_start
     except (StackError, OSError, Cancelled) as error:
         state = f"{str(error) or 'interrupted'}; {UNCHANGED}"
         _start_services(reopen, state, signals, report)
         raise StackError(f"{state}, and the services are up again") from None
+
+
+def _instances(stack: Stack) -> list[Component]:
+    """Return the services' instances, running or not. Swarm appends `@NODE` to their names."""
+    return [one for one in stack.components() if split_instance(one.name.partition("@")[0])[0] in SERVICES]
+
+
+def _require_never_started(stack: Stack, last_start: float) -> None:
+    """Raise `StackError` if an instance runs, or has run since `last_start`: `docker` and `kubectl` take no lock."""
+    found = (one for one in _instances(stack) if one.pid or (one.node and one.started) or one.started > last_start)
+    if started := ", ".join(one.name for one in found):
+        raise StackError(f"something has started {started} during the restore")
+
+
+def _require_still_stopped(stack: Stack, last_start: float) -> None:
+    """Check again after the replacement. An instance would now apply the queued events to the earlier data."""
+    try:
+        _require_never_started(stack, last_start)
+    except StackError as error:
+        stack.close()
+        raise StackError(f"{error}, and what was accepted meanwhile may be lost") from None
 
 
 def _migrate(stack: Stack, signals: Signals, report: Report) -> None:

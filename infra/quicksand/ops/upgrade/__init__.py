@@ -10,7 +10,7 @@ from dataclasses import dataclass
 from importlib import import_module
 
 from quicksand.runtimes.select import PLACES
-from quicksand.stack import Report, Stack, StackError
+from quicksand.stack import Report, Stack, StackError, lock
 
 SERVERS = ("postgres", "rabbitmq")  # in the sequence of their upgrades: the broker's may need the databases
 MANUAL = "docs/how-to/server-upgrades.md"
@@ -25,7 +25,7 @@ class Upgrades:
 
     @contextmanager
     def around_up(self, stack: Stack, report: Report) -> Iterator[None]:
-        """Run the servers' steps before and after the block, which starts the stack. Raises `StackError`."""
+        """Lock the stack, and run the servers' steps around the block, which starts it. Raises `StackError`."""
         if both := {*self.forward} & {*self.back}:
             raise StackError(f"give {min(both)} to either --upgrade or --undo-upgrade")
         chosen = [server for server in SERVERS if server in (*self.forward, *self.back)]
@@ -35,8 +35,9 @@ class Upgrades:
             raise StackError(f"'{stack.name}' has no data to upgrade: check --stack, or start it with: quicksand up")
         if "rabbitmq" in self.back:
             raise StackError(f"rabbitmq has no undo, because its old data lacks the newer events: see {MANUAL}")
+        operation = f"a major upgrade of {' and '.join(chosen)}" if chosen else ""
         try:
-            with ExitStack() as steps:
+            with lock.held(stack, operation), ExitStack() as steps:
                 if "postgres" in chosen:
                     postgres = import_module(f"{__name__}.postgres")
                     step = postgres.upgrade if "postgres" in self.forward else postgres.undo

@@ -13,8 +13,9 @@ from dataclasses import dataclass, replace
 from quicksand.archive.upgrade import KEPT
 from quicksand.base import backup_settings
 from quicksand.base.checkout import CHECKOUT
+from quicksand.base.interrupts import DETACHED
 from quicksand.base.services import SERVICES
-from quicksand.ops.backup.nodes import DETACHED, run_on_node
+from quicksand.ops.backup.nodes import run_on_node
 from quicksand.ops.upgrade import MANUAL
 from quicksand.runtimes import docker
 from quicksand.runtimes.compose.stack import ComposeStack

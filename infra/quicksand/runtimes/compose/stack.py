@@ -26,6 +26,7 @@ from quicksand.runtimes.docker.images import Images
 from quicksand.stack import Settings, StackError
 from quicksand.stack.alarms import alarm
 from quicksand.stack.settings import require_development
+from quicksand.stack.stack import LockSite
 
 STOP_SECONDS = 60
 AGENT = "hands"  # the container of the fault-injection agent
@@ -152,6 +153,17 @@ class ComposeStack(container_stack.ContainerStack):
     @property
     def checkout(self) -> Path | None:
         return containers.checkout(self.name)
+
+    def lock_sites(self, *, exclusive: bool) -> list[LockSite]:
+        """An operation also runs a container outside the project, because an upgrade removes all of the project's."""
+        sites, name = super().lock_sites(exclusive=exclusive), f"{self.name}.operation"
+        if name in docker.run("ps", "--format", "{{.Names}}").split():
+            sites.append(LockSite(docker.command_line("exec", "--interactive", name, "sh")))
+        elif exclusive:
+            image = preflight.configuration(self.environment(), self.image_set)["services"]["edge"]["image"]
+            options = ("--rm", "--network=none", "--cap-drop=ALL", "--read-only", "--tmpfs=/tmp", "--entrypoint=sh")
+            sites.append(LockSite(docker.command_line("run", "--interactive", f"--name={name}", *options, image)))
+        return sites
 
     # -- one component
 

@@ -13,6 +13,7 @@ from quicksand.runtimes import docker
 from quicksand.runtimes.docker import preflight, production
 from quicksand.runtimes.docker.containers import Container
 from quicksand.stack import Client, Component, Disk, StackError
+from quicksand.stack.stack import LockSite
 
 SWITCH_SECONDS = 120.0
 DISK_SECONDS = 5.0
@@ -58,6 +59,11 @@ class ContainerStack(stack.Stack):
         with suppress(StackError):  # without an engine nothing runs
             return any(one.runs for one in self.containers.values())
         return False
+
+    def lock_sites(self, *, exclusive: bool) -> list[LockSite]:
+        """Lock the edges, which a restore keeps running, and the Postgres nodes, in case the edges are down."""
+        found = (one for one in self.containers.values() if one.service in {"edge", *self.postgres})
+        return [LockSite(docker.command_line(*one.exec_arguments("sh"))) for one in found if one.state == "running"]
 
     def freeze(self, component: str) -> None:
         """Pause a container, with retries: the engine rejects a pause while the container is starting a process."""

@@ -37,7 +37,7 @@ class Container:
     health: str
     ports: dict[int, int]  # container port -> host port
     pid: int
-    started: float  # UNIX time
+    started: float  # UNIX time of the last start; 0 before the first
     restarts: int = 0  # automatic restarts by the engine
     version: tuple[str, str] = ("", "")  # its image's id, and Compose's hash of its settings
     environment: Mapping[str, str] = field(default_factory=dict, repr=False)
@@ -55,7 +55,7 @@ class Container:
             health=_health(state),
             ports={int(inside.split("/")[0]): int(to[0]["HostPort"]) for inside, to in (bindings or {}).items() if to},
             pid=state.get("Pid", 0),
-            started=datetime.fromisoformat(state["StartedAt"]).timestamp() if state.get("Pid") else 0.0,
+            started=max(0.0, datetime.fromisoformat(state["StartedAt"]).timestamp()) if "StartedAt" in state else 0.0,
             waiting=parse_waiting("".join(_last_check(state)) if state["Status"] == "running" else ""),
             environment=dict(each.partition("=")[::2] for each in row["Config"].get("Env") or ()),
             **own,

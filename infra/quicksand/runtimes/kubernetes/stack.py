@@ -23,6 +23,7 @@ from quicksand.runtimes.kubernetes.nodes import Nodes
 from quicksand.runtimes.kubernetes.release import INSTANCE, Pod, Release
 from quicksand.stack import Client, Component, Settings, StackError, remembered
 from quicksand.stack.probes import parse_waiting
+from quicksand.stack.stack import LockSite
 
 SUPERUSER = ("env", "PGUSER=postgres", "PGHOST=/run/postgresql")
 # A script that runs in a service's container, and prints why the service is not ready.
@@ -120,6 +121,12 @@ class KubernetesStack(stack.Stack):
     @property
     def exists(self) -> bool:
         return bool(self.cluster.get("deployments,persistentvolumeclaims", f"--selector={INSTANCE}={self.name}"))
+
+    def lock_sites(self, *, exclusive: bool) -> list[LockSite]:
+        """Lock the edges, which a restore keeps running, and the Postgres nodes, in case the edges are down."""
+        pods = (pod for pod in self.release().pods if pod.workload in {"edge", "postgres"} and pod.container_id)
+        shells = (("exec", "--stdin", pod.name, f"--container={pod.container['name']}", "--", "sh") for pod in pods)
+        return [LockSite(self.cluster.kubectl(*shell)) for shell in shells]
 
     @property
     def environments(self) -> Settings:

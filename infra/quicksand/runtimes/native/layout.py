@@ -15,7 +15,8 @@ SOCKET_PATH_BYTES = 107  # the kernel's limit for the name of a unix socket
 UNQUOTABLE = re.compile(r"[\"\\\x00-\x1f]|\s[;#]")
 EXPANDED = re.compile(r"[',*?\[\]{}$]")
 # The entries that a stack's directory may contain. They identify the directory even after an interrupted deletion.
-OWN = {"backups", "data", "etc", "logs", "run", "secrets", "stack.json", "supervisor.sock", "supervisord.pid"}
+OWN = {"backups", "data", "etc", "logs", "run", "secrets", "operation", "stack.json"}
+OWN |= {"supervisor.sock", "supervisord.pid"}
 
 
 class Layout:

@@ -44,6 +44,7 @@ from quicksand.runtimes.native.program import Program, installed
 from quicksand.runtimes.native.supervisor import UNKNOWN, Supervisor
 from quicksand.stack import DEFAULT_STACK, Client, Component, Disk, Report, Settings, StackError
 from quicksand.stack.settings import require_development, with_login, with_otlp_endpoints
+from quicksand.stack.stack import LockSite
 
 TERMINAL_VARIABLES = {"TERM", "TERMINFO", "PAGER", "PSQL_PAGER", "LESS", "EDITOR", "VISUAL"}
 
@@ -108,6 +109,9 @@ class NativeStack(stack.Stack):
     @property
     def checkout(self) -> Path:
         return Path(self.plan.checkout)
+
+    def lock_sites(self, *, exclusive: bool) -> list[LockSite]:
+        return [LockSite(["/bin/sh"], str(self.layout.root))] if self.exists else []
 
     # -- one component
 

@@ -23,10 +23,12 @@ from quicksand.base.tokens import ADMIN, Signer
 from quicksand.failover import FailoverError, Node, switch_over
 from quicksand.runtimes.remote import nodes as postgres
 from quicksand.runtimes.remote import stack
-from quicksand.stack import DEFAULT_STACK, Component, Report, StackError, internal
+from quicksand.stack import DEFAULT_STACK, Component, Report, StackError, internal, lock
+from quicksand.stack.stack import LockSite
 
 INTERNAL_PORT = 8081  # the same in every service's container
 PATRONI_PORT = 8008
+KEEPER_PORT = 8009
 TIMEOUT_SECONDS = 3.0
 RESTART_SECONDS = 120.0
 PAUSE_MS = "1000"  # a pause of Redis cannot be ended early, so a freeze consists of many pauses of this length
@@ -73,6 +75,15 @@ class ReachedStack(stack.RemoteStack):
     @property
     def postgres_nodes(self) -> tuple[str, ...]:
         return postgres.names(os.environ)
+
+    def lock_sites(self, *, exclusive: bool) -> list[LockSite]:
+        """The lock cannot be held from here. Raises `BusyError` if a Postgres node reports an operation."""
+        for node in self.postgres_nodes:
+            with suppress(OSError):
+                state = http.request("GET", f"http://{node}:{KEEPER_PORT}/operation", timeout_seconds=TIMEOUT_SECONDS)
+                if state.text.startswith(lock.BUSY):
+                    raise lock.BusyError(self.name, state.text.removeprefix(lock.BUSY))
+        return []
 
     def names(self) -> list[str]:
         return [

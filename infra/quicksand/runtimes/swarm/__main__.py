@@ -14,7 +14,8 @@ from quicksand.runtimes.docker import engine, preflight
 from quicksand.runtimes.swarm import encryption, images
 from quicksand.runtimes.swarm.clusters import MEMBERS, require_example_project
 from quicksand.runtimes.swarm.deploy import deploy, image_references, name_of
-from quicksand.stack import DEFAULT_STACK, StackError
+from quicksand.runtimes.swarm.own import ExternalSwarmStack
+from quicksand.stack import DEFAULT_STACK, StackError, lock
 
 LABEL = '{{index .Spec.Labels "quicksand"}}'
 MOUNTED = "{{range .Spec.TaskTemplate.ContainerSpec.Secrets}}{{.SecretName}} {{end}}"
@@ -32,7 +33,8 @@ def main() -> None:
     parser.add_argument("--encrypted", action="store_true", help="encrypt the overlay networks")
     arguments = parser.parse_args()
     try:
-        _deploy(arguments.stack, arguments.registry, arguments.manager, encrypted=arguments.encrypted)
+        with lock.held(ExternalSwarmStack(arguments.stack, [arguments.manager], print)):
+            _deploy(arguments.stack, arguments.registry, arguments.manager, encrypted=arguments.encrypted)
     except StackError as error:
         sys.exit(str(error))
 

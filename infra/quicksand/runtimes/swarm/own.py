@@ -17,7 +17,7 @@ class ExternalSwarmStack(deployed.DeployedStack):
 
     def __init__(self, name: str, hosts: Sequence[str], report: Report) -> None:
         super().__init__(name, report=report)
-        self._engines = [("--host", host) for host in hosts]
+        self._engines = [("--host", host) if host else () for host in hosts]
 
     def _unsupported(self, *_: Any, **__: Any) -> Any:
         raise StackError(

@@ -11,7 +11,8 @@ from collections.abc import Callable
 from quicksand.base.parser import Parser
 from quicksand.runtimes import docker
 from quicksand.runtimes.swarm.clusters import MEMBERS, PEERS, require_example_project
-from quicksand.stack import DEFAULT_STACK, StackError
+from quicksand.runtimes.swarm.own import ExternalSwarmStack
+from quicksand.stack import DEFAULT_STACK, StackError, lock
 
 SERVICE = "label=com.docker.swarm.service.name"
 NODE = "{{.Hostname}} {{.Status}}"
@@ -27,8 +28,9 @@ def main() -> None:
     try:
         require_example_project()
         run_docker = docker.at(arguments.manager)
-        require_node_down(arguments.number, run_docker)
-        expect(arguments.stack, arguments.number, run_docker)
+        with lock.held(ExternalSwarmStack(arguments.stack, [arguments.manager], print)):
+            require_node_down(arguments.number, run_docker)
+            expect(arguments.stack, arguments.number, run_docker)
     except StackError as error:
         sys.exit(str(error))
     print(f"join an empty node, and label it: docker node update --label-add quicksand={arguments.number} NAME")

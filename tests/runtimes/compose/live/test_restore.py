@@ -1,16 +1,21 @@
 """Backups in containers, which have the newest servers. Last, because a restore loses orders."""
 
 import json
+import signal
 import subprocess
+import sys
 from collections.abc import AsyncIterator
 from pathlib import Path
 
 import aiohttp
 import pytest
 
+from compose.live.conftest import compose, inside
 from quicksand.base import backup_settings
 from quicksand.base.errors import StackError
 from quicksand.runtimes.compose import Stack
+from quicksand.stack import lock
+from restore.signalled import restoring
 from restore.story import Scene, deleted_and_restored, restored_beside
 
 pytestmark = [pytest.mark.long, pytest.mark.phase("data_loss")]
@@ -45,6 +50,45 @@ def test_up_gives_running_nodes_the_file_in_backup_conf_and_does_not_forget_it(p
         project.up()
     monkeypatch.setenv(backup_settings.VARIABLE, backup_settings.DEFAULT)
     project.up()
+
+
+async def test_a_restore_rejects_commands_and_notices_docker_compose(scene: Scene, project: Stack) -> None:
+    await scene.typed("quicksand backup")
+    orders, moment = await scene.orders(), await scene.sql("SELECT clock_timestamp() FROM pg_sleep(2)")
+
+    with restoring(project, moment) as job:
+        job.reach("recovering")
+        job.process.send_signal(signal.SIGSTOP)  # stands for the long recovery of a large database
+        assert "is busy with a restore" in (await scene.typed("quicksand up", 1)).said
+        assert "is busy with a restore" in (await scene.typed("quicksand start order", 2)).said
+        button = inside(project, "room", "python", "-m", "quicksand.drill.controlled", "--repair")
+        assert "is busy with a restore" in button.stderr
+        for command in ("start", "stop"):
+            assert compose(project, command, "order").returncode == 0
+        job.process.send_signal(signal.SIGCONT)
+        status, line = job.end()
+
+    assert (status, line.partition(";")[0]) == (1, "something has started order during the restore")
+    assert await scene.orders() == orders
+
+
+def test_the_lock_needs_no_container_of_the_stack_and_ends_with_a_killed_holder(project: Stack) -> None:
+    stopped = Stack(f"{project.name}-stopped")
+    holding = f"with lock.held(Stack({stopped.name!r}), 'a major upgrade'): print(flush=True); input()"
+    program = f"from quicksand.runtimes.compose import Stack\nfrom quicksand.stack import lock\n{holding}"
+    with subprocess.Popen([sys.executable, "-c", program], stdin=subprocess.PIPE, stdout=subprocess.PIPE) as holder:
+        try:
+            assert holder.stdout.readline()
+            stopped.down()
+            for operation in ("", "a restore"):
+                with pytest.raises(lock.BusyError, match="a major upgrade"), lock.held(stopped, operation):
+                    pass
+        finally:
+            holder.kill()
+    with lock.held(stopped), lock.held(stopped):
+        pass
+    with lock.held(stopped, "a major upgrade"):
+        pass
 
 
 async def test_a_copy_of_an_earlier_moment_comes_up_beside(scene: Scene) -> None:
