@@ -60,13 +60,19 @@ class Host:
     def entering(self):
         return ["nsenter", f"--target={self.pid}", "--net", "--mount", "--pid"]
 
+    @contextmanager
     def start(self, command, **options):
+        """Yield the command's process. After a failure or a timeout, the block does not wait for it."""
         variables = {name: value for name, value in os.environ.items() if name.startswith(KEPT)}
         variables["BUILD_CA"] = str(self.clone / ".build-secrets/ca")  # as the manual says for a proxy
         script = f'cd "$0" && PATH=$0/.venv/bin:$PATH && {command}'
         streams = {"stdin": subprocess.DEVNULL, "stdout": subprocess.PIPE, "stderr": subprocess.STDOUT}
         argv = [*self.entering, "bash", "-c", script, self.clone]
-        return subprocess.Popen(argv, env=variables, text=True, **streams, **options)
+        with subprocess.Popen(argv, env=variables, text=True, **streams, **options) as process:
+            try:
+                yield process
+            finally:
+                process.kill()
 
     def run(self, command, *, status=0):
         """Return the command's output. Fails if its exit status is not `status`."""
