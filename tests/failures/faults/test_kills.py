@@ -36,9 +36,5 @@ def services(system: System) -> list[tuple[str, ...]]:
     return [tuple(system.replicas(service)) for service in ("order", "payment", "notification")]
 
 
-async def test_the_broker_and_the_database_replica_may_be_killed(system: System) -> None:
-    await killed_one_after_the_other(system, [("rabbitmq",), ("postgres-replica",)], 120)
-
-
 async def test_everything_but_the_primary_may_be_killed_while_orders_flow(system: System) -> None:
     await killed_one_after_the_other(system, [*services(system), ("rabbitmq",), ("postgres-replica",)], MANY)

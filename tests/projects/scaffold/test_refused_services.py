@@ -78,6 +78,10 @@ def test_a_service_listens_to_nothing_unless_asked_and_may_be_called_room() -> N
     assert (answers.listens_to, answers.emits, answers.things) == ([], "room.done.v1", "rooms")
 
 
+def test_a_group_of_tests_takes_no_name() -> None:
+    assert Answers.parse("projects", None, None, None, "plan,plans").name == "projects"
+
+
 def test_names_of_ones_own_count_instead() -> None:
     answers = Answers.parse("loyalty", "order.confirmed", "event.seen", None, "person,people")
     assert (answers.thing, answers.things) == ("person", "people")

@@ -91,9 +91,10 @@ def files(clone):
     return {path: (path.lstat().st_uid, path.lstat().st_ctime_ns) for path in (clone, *clone.rglob("*"))}
 
 
-def test_the_tests_pass_and_leave_the_clone_as_it_was(compose):
+def test_the_tests_pass_and_leave_the_clone_as_it_was(compose, kind):
+    """tests/runtimes/registry runs all of the shop's tests in this way."""
     before = files(compose.directory)
-    said = compose.types(*TEST, seconds=3000)
+    said = compose.types(*TEST, *([BUGS[kind].tests] if kind == "shop" else []), seconds=3000)
     print(said)
     assert re.search(r"\d+ passed", said)
     assert files(compose.directory) == before
