@@ -10,6 +10,7 @@ import jwt
 import pytest
 
 from quicksand.base import keys
+from quicksand.base.checkout import CHECKOUT
 from quicksand.base.errors import StackError
 from quicksand.clients import retries
 from quicksand.clients.tokens import Tokens
@@ -112,10 +113,11 @@ def test_a_hurried_visit_skips_think_time_and_ends_at_the_first_wait_after_its_s
     ("work", "sentence"),
     [
         (lambda admin: admin.put("/full", {}), "/full responded 409"),
-        (lambda admin: admin.get("/").json["rooms"], r"KeyError: 'rooms' \(tests/tools/load/test_script.py, line"),
+        (lambda admin: admin.get("/").json["rooms"], r"KeyError: 'rooms' \(loadtest/scenarios/journeys.py, line"),
     ],
 )
 def test_a_failing_set_up_is_one_sentence(hotel, work, sentence):
+    work.__code__ = work.__code__.replace(co_filename=str(CHECKOUT / "loadtest/scenarios/journeys.py"))
     with pytest.raises(StackError, match=sentence):
         direct.as_admin(*hotel.edge, hotel.plan, work)
 

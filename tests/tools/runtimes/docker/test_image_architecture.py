@@ -29,6 +29,7 @@ def test_another_architecture_is_rejected_before_the_push(cluster, selector, mon
     commands = []
     monkeypatch.setattr(images.sets, "choose", lambda: images.sets.SETS["official"])
     monkeypatch.setattr(images, "_build", lambda *_: None)
+    monkeypatch.setattr(images.pulling, "pull", lambda *_: None)
     monkeypatch.setattr(images.docker, "run", lambda *words, **_: commands.append(words[0]) or "arm64\n")
     with pytest.raises(StackError, match=r"built for arm64.*DOCKER_DEFAULT_PLATFORM=linux/amd64"):
         images.provide("mine", cluster, "registry.example", print, {"pod": {"nodeSelector": selector}})
