@@ -352,7 +352,7 @@ async def test_after_a_partial_refund_by_a_person_the_rest_is_refunded(order_wit
     order = await order_with("pays")
     await order.charge()
     await party.api("refunds", {"payment_intent": order.id, "amount": "500"})
-    assert ((await order.look_up()).status, await kinds(order)) == ("captured", ["capture"])
+    assert ((await order.look_up()).status, await kinds(order)) == ("captured", ["capture", "other_refund"])
 
     assert (await order.refund()).status == "refunded"
     assert sorted(refund["amount"] for refund in await party.refunds(order.id)) == [500, 4000]
