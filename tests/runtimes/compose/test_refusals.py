@@ -197,12 +197,20 @@ def test_advice_after_a_failed_pull_fits_macos(docker, monkeypatch, error, advic
 
 
 @pytest.mark.usefixtures("remembering")
-@pytest.mark.parametrize(("error", "variables"), [(FULL_DISK, {}), (NO_NETWORK, {"IMAGE_SET": "official"})])
+@pytest.mark.parametrize(
+    ("error", "variables"),
+    [
+        (FULL_DISK, {}),
+        ("pull access denied for redsi, repository does not exist or may require 'docker login'", {}),
+        (NO_NETWORK, {"IMAGE_SET": "official"}),
+        (NO_NETWORK, {"ENVIRONMENT": "production"}),
+    ],
+)
 def test_a_failed_pull_that_does_not_lead_to_the_native_runtime(docker, monkeypatch, error, variables):
     pull_fails(docker, error)
     for name, value in variables.items():
         monkeypatch.setenv(name, value)
-    with pytest.raises(StackError, match=r"^the Docker engine"):
+    with pytest.raises(StackError, match=re.escape(error[-20:])):
         for_up("there-is-none")
 
 

@@ -90,8 +90,8 @@ def _error(image: str, output: str) -> StackError:
     if "no space left" in reason.lower():
         more = "raise the disk limit in Docker Desktop's Settings, Resources" if is_desktop else "enlarge its disk"
         return StackError(f"the Docker engine's disk is full ({reason}): free space (docker system df), or {more}")
-    if re.search(r"manifest unknown|no matching manifest|: not found$", reason):
-        return StackError(f"the registry does not have {image} ({reason}): correct its name, in .env or in the shell")
+    if re.search(r"manifest unknown|no matching manifest|repository does not exist|: not found$", reason):
+        return StackError(f"the registry does not have {image} ({reason}): correct its name in .env or the shell")
     if re.search(r"toomanyrequests|429 Too Many Requests", reason):
         return RegistryError(
             f"the registry's rate limit is reached ({reason}): raise it with docker login, or try again later"
