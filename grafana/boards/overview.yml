@@ -32,7 +32,7 @@ panels:
       Mostly confirmed, and some declined cards. provider_unavailable and expired mean that payments do not get through.
     unit: suffix:/s
     queries: sum by (outcome) (rate(sagas_completed_total[$__rate_interval]))
-    colours: {payment_declined: neutral, customer_request: light-blue, staff_request: dark-blue, provider_unavailable: bad, expired: warning}
+    colours: {payment_declined: neutral, payment_rejected: bad, customer_request: light-blue, staff_request: dark-blue, provider_unavailable: bad, expired: warning}
     stacked: true
     link: resilience
   - Request latency

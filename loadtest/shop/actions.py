@@ -4,6 +4,7 @@ Each `check_*` function returns the violations that it finds, and its docstring 
 """
 
 from collections.abc import Iterable
+from functools import partial
 
 from chassis.personal import ERASED
 from provider import charges
@@ -96,6 +97,30 @@ async def decide_at_bank(system: System, order: str, *, confirms: bool) -> None:
     system.fake(FakeProvider).apply(order, charges.confirm if confirms else charges.reject)
 
 
+def _is_captured(system: System, order: str) -> bool:
+    charge = system.fake(FakeProvider).charges.get(order)
+    reported = any((event.type, str(event.subject)) == ("payment.captured.v1", order) for event in system.events)
+    return reported and charge is not None and charge.status == "captured" and not charge.dispute
+
+
+@action(after=place, when=_is_captured, cents=[None, 100])
+async def refund_in_dashboard(system: System, order: str, cents: int | None) -> None:
+    """Refund all or a part at the provider, as staff."""
+    system.fake(FakeProvider).apply(order, partial(charges.refund_by_hand, amount_cents=cents))
+    await system.webhook(
+        "/payments/webhooks", {"type": "charge.refunded", "data": {"key": order}, "timestamp": system.now}
+    )
+
+
+@action(after=place, when=_is_captured, result=["won", "lost"])
+async def dispute(system: System, order: str, result: str) -> None:
+    """The customer's bank opens a dispute, and decides it."""
+    body = {"type": "charge.dispute.updated", "data": {"key": order}}
+    for status in ("open", result):
+        system.fake(FakeProvider).apply(order, partial(charges.dispute, status=status))
+        await system.webhook("/payments/webhooks", body | {"timestamp": system.now})
+
+
 @action(after=place, when=lambda system, order: order in system.fake(FakeProvider).charges)
 async def webhook(system: System, order: str) -> None:
     await system.webhook(
@@ -107,11 +132,13 @@ async def check_money(system: System) -> Iterable[str]:
     """The provider does not keep exactly the money of the confirmed orders."""
     provider, orders = system.fake(FakeProvider), await _statuses(system, "order")
     rows = await system.fetch("order", "SELECT id::text, total_cents FROM orders WHERE status = 'confirmed'")
-    due = {row["id"]: row["total_cents"] for row in rows}
+    external = dict(map(tuple, await system.fetch("payment", "SELECT id::text, external_cents FROM payments")))
+    excess = dict(map(tuple, await system.fetch("payment", "SELECT id::text, excess_cents FROM payments")))
+    due = {row["id"]: row["total_cents"] - external.get(row["id"], 0) for row in rows}
     return [
         f"order {key} is {orders.get(key, 'unknown')}, and {provider.kept_cents(key)} cents are kept"
         for key in {**orders, **provider.charges}
-        if provider.kept_cents(key) != due.get(key, 0)
+        if max(0, provider.kept_cents(key)) != due.get(key, 0) or provider.kept_cents(key) < -excess.get(key, 0)
     ]
 
 
@@ -137,7 +164,8 @@ async def check_emails(system: System) -> Iterable[str]:
     orders, payments = await _statuses(system, "order"), await _statuses(system, "payment")
     due = {(id_, f"order_{status}") for id_, status in orders.items()}
     due |= {(str(event.subject), "order_confirmed") for event in system.events if event.type == "order.confirmed.v1"}
-    due |= {(id_, "payment_refunded") for id_, status in payments.items() if status == "refunded"}
+    lost = {key for key, charge in system.fake(FakeProvider).charges.items() if charge.dispute == "lost"}
+    due |= {(id_, "payment_refunded") for id_, status in payments.items() if status == "refunded" and id_ not in lost}
     erased = (event for event in system.events if event.data.get("email") == ERASED)
     unsendable = {(str(event.subject), event.type.removesuffix(".v1").replace(".", "_")) for event in erased}
     given = {str(event.subject): event.data["email"] for event in system.events if event.type == "order.placed.v1"}

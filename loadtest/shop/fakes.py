@@ -12,7 +12,7 @@ from notification.fakes import FakeMailer
 from payment.gateway import Charge, LedgerEntry, RejectedError, same_charge
 from payment.provider import Provider
 from provider import charges
-from provider.cards import SlowRefund
+from provider.cards import TOK_REJECTED, SlowRefund
 from provider.problems import Problem
 from provider.requests import ChargeRequest
 
@@ -30,6 +30,8 @@ class FakeProvider(Provider):
         self.slow_refunds: dict[str, SlowRefund] = {}
 
     async def charge(self, key: UUID, body: dict[str, Any], id_: str | None = None) -> Charge:
+        if body["payment_token"] == TOK_REJECTED:
+            raise RejectedError("the request is invalid")
         request = replace(ChargeRequest(**body).of(str(key)), id="ch_fake")
         try:
             return self.apply(str(key), charges.charge(request))
@@ -69,9 +71,9 @@ class FakeProvider(Provider):
             raise RejectedError(str(error)) from None
 
     def kept_cents(self, key: str) -> int:
-        """Return the amount captured minus the amount refunded, after completing any refunds that are due."""
+        """Return the amount captured minus all that has gone back, after completing any refunds that are due."""
         self.current(key)
-        signs = {"capture": 1, "refund": -1}
+        signs = {"capture": 1, "refund": -1, "chargeback": -1}
         return sum(signs.get(entry.kind, 0) * entry.amount_cents for entry in self.ledger if entry.key == key)
 
     def _record(self, outcome: charges.Outcome) -> charges.Charge:

@@ -18,3 +18,23 @@
   labels: {severity: ticket}
   annotations:
     summary: most confirmations and refunds are detected by polling, because the provider's webhooks are lost or late
+- alert: ChargesRejected
+  expr: sum(increase(payment_rejections_total[1h])) > 4.5
+  labels: {severity: ticket}
+  annotations:
+    summary: the provider has rejected {{ $value | humanize }} requests for a charge within an hour, and tried no card
+- alert: ChargeDisputed
+  expr: sum(increase(payment_disputes_total{event="opened"}[1d])) > 0
+  labels: {severity: ticket}
+  annotations:
+    summary: a customer has disputed a charge within the last day, and the provider awaits an answer
+- alert: ChargeOverRefunded
+  expr: sum(increase(payment_excesses_total[1d])) > 0
+  labels: {severity: ticket}
+  annotations:
+    summary: a customer has got back more than was charged, within the last day
+- alert: DisputesUnknown
+  expr: sum(increase(payment_disputes_unknown_total[1h])) > 0
+  labels: {severity: ticket}
+  annotations:
+    summary: disputes go unnoticed, because the API key may not read them, or the gateway does not report them

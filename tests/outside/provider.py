@@ -43,6 +43,18 @@ class Provider:
             await response.read()
             return response.status
 
+    async def refund_by_hand(self, order_id: UUID, cents: int | None = None) -> None:
+        """Refund this amount, or all that is left, as staff do in the provider's dashboard."""
+        url = f"{self._url}/v1/dashboard/charges/{order_id}/refund"
+        async with self._session.post(url, json={"amount_cents": cents}) as response:
+            assert response.status == 200, await response.text()
+
+    async def dispute(self, order_id: UUID, status: str) -> None:
+        """Open or end the charge's dispute, as the customer's bank."""
+        url = f"{self._url}/v1/dashboard/charges/{order_id}/dispute"
+        async with self._session.post(url, json={"status": status}) as response:
+            assert response.status == 200, await response.text()
+
     @asynccontextmanager
     async def faults(self, **faults: object) -> AsyncIterator[None]:
         """Inside, these go wrong; afterwards, nothing."""

@@ -9,6 +9,7 @@ import pytest
 from chassis.testing import uuid7
 from chassis.values import MINOR_UNITS, amount
 from notification.effects import SendMail
+from notification.mapping import CANCELLATIONS
 from notification.message import write
 from notification.models import Kind
 from notification.templates import compose
@@ -19,7 +20,7 @@ from shop.invariants.mails import content_violations
 from shop.invariants.rows import Mail
 
 ORDER = uuid7()
-CASES = [(kind, None) for kind in get_args(Kind) if kind != "order_cancelled"]
+CASES = [(kind, None) for kind in get_args(Kind) if kind not in ("order_cancelled", *CANCELLATIONS.values())]
 CASES += [("order_cancelled", reason) for reason in endings.REASONS]
 
 
@@ -30,6 +31,7 @@ def received(source):
 
 
 def composed(kind, reason=None):
+    kind = CANCELLATIONS.get(reason, kind)
     effect = SendMail(
         template=kind, order_id=ORDER, email="a@b.example", amount_cents=2500, currency="EUR", reason=reason
     )

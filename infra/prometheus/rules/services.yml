@@ -48,6 +48,38 @@ groups:
       summary: most confirmations and refunds are detected by polling, because the provider's webhooks are lost or late
       runbook_url: '{{ $externalURL }}/user/runbooks.html#WebhooksMissing'
       dashboard_url: '{{ $externalLabels.grafana_url }}/d/overview'
+  - alert: ChargesRejected
+    expr: sum(increase(payment_rejections_total[1h])) > 4.5
+    labels:
+      severity: ticket
+    annotations:
+      summary: the provider has rejected {{ $value | humanize }} requests for a charge within an hour, and tried no card
+      runbook_url: '{{ $externalURL }}/user/runbooks.html#ChargesRejected'
+      dashboard_url: '{{ $externalLabels.grafana_url }}/d/overview'
+  - alert: ChargeDisputed
+    expr: sum(increase(payment_disputes_total{event="opened"}[1d])) > 0
+    labels:
+      severity: ticket
+    annotations:
+      summary: a customer has disputed a charge within the last day, and the provider awaits an answer
+      runbook_url: '{{ $externalURL }}/user/runbooks.html#ChargeDisputed'
+      dashboard_url: '{{ $externalLabels.grafana_url }}/d/overview'
+  - alert: ChargeOverRefunded
+    expr: sum(increase(payment_excesses_total[1d])) > 0
+    labels:
+      severity: ticket
+    annotations:
+      summary: a customer has got back more than was charged, within the last day
+      runbook_url: '{{ $externalURL }}/user/runbooks.html#ChargeOverRefunded'
+      dashboard_url: '{{ $externalLabels.grafana_url }}/d/overview'
+  - alert: DisputesUnknown
+    expr: sum(increase(payment_disputes_unknown_total[1h])) > 0
+    labels:
+      severity: ticket
+    annotations:
+      summary: disputes go unnoticed, because the API key may not read them, or the gateway does not report them
+      runbook_url: '{{ $externalURL }}/user/runbooks.html#DisputesUnknown'
+      dashboard_url: '{{ $externalLabels.grafana_url }}/d/overview'
 - name: notification
   rules:
   - alert: EmailsFailing

@@ -11,7 +11,15 @@ from shop.history.lines import OK, Cancelled
 from shop.invariants.rows import CLOCK_SKEW, Facts, Order
 
 REQUESTED = ("customer_request", "staff_request")
-REASONS = (*REQUESTED, "expired", "payment_declined", "provider_unavailable")
+REASONS = (
+    *REQUESTED,
+    "expired",
+    "payment_declined",
+    "payment_rejected",
+    "refunded",
+    "charged_back",
+    "provider_unavailable",
+)
 MARGIN = timedelta(seconds=5)  # the time allowed for the provider's response to reach the order
 # The time allowed for a confirmation whose webhook is lost. The payment service's polls are up to 20 s apart.
 POLL_MARGIN = timedelta(seconds=30)
@@ -70,6 +78,7 @@ def _order_violations(facts: Facts, requested: set[tuple[UUID, str]], order: Ord
     explained = facts.excused(order.id) or facts.record.disturbed(expiry.timestamp())
     if order.reason == "expired" and placed and not explained:
         yield from _ignored_results(facts, order, expiry)
+    yield from _payment_reason_violations(facts, order)
     declined = any(row.declined for row in requests) or any(
         entry.kind == "decline" for entry in facts.entries(order.id)
     )
@@ -81,6 +90,16 @@ def _order_violations(facts: Facts, requested: set[tuple[UUID, str]], order: Ord
         had_failed = facts.whole.failures.between(order.created_at - FAILED_BEFORE, ended)
         if not had_failed and not facts.whole.at_stripe and not facts.record.disturbed(ended.timestamp()):
             yield "cancelled as provider_unavailable, but the provider had not failed"
+
+
+def _payment_reason_violations(facts: Facts, order: Order) -> Iterator[str]:
+    rejected = any(row.command == "charge" and 400 <= row.status < 500 for row in facts.requests(order.id))
+    if order.reason == "payment_rejected" and not (rejected or facts.whole.at_stripe):
+        yield "cancelled as payment_rejected, but the provider did not reject its charge"
+    if order.reason == "refunded" and order.id >= facts.whole.since and order.id not in facts.refunds:
+        yield "cancelled as refunded, but no refund was published"
+    if order.reason == "charged_back" and all(entry.kind != "chargeback" for entry in facts.entries(order.id)):
+        yield "cancelled as charged_back, but the provider has no chargeback"
 
 
 def _ignored_results(facts: Facts, order: Order, expiry: datetime) -> Iterator[str]:

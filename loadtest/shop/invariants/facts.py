@@ -37,6 +37,8 @@ SLICE = 1_000  # orders per slice
 ROWS_PER_ORDER = 10
 ROWS_AT_A_TIME = 2_000
 
+BY_OTHERS = ("other_refund", "chargeback")  # kinds of ledger entries
+
 NTH_ORDER = "SELECT id FROM orders WHERE id >= $1 ORDER BY id OFFSET $2 - 1 LIMIT 1"
 # `cancelled_by` is read through `to_jsonb`, so that the query also works on an older schema without that column.
 ORDERS = """
@@ -62,10 +64,15 @@ PAYMENTS = """
            CASE WHEN waits THEN (SELECT max(created_at) FROM effects
                WHERE subject = payment.id AND kind = 'check' AND outcome = 'done') END,
            newer ->> 'max_failures' IS NOT NULL, coalesce(CAST(newer ->> 'owed_cents' AS bigint), 0),
-           coalesce(CAST(newer ->> 'repaid_cents' AS bigint), 0)
-    FROM (SELECT *, status IN ('requires_action', 'refund_pending') AS waits,
+           coalesce(CAST(newer ->> 'repaid_cents' AS bigint), 0),
+           coalesce(newer @> '{"disputes": [{"status": "open"}]}', false)
+    FROM (SELECT *, status IN ('requires_action', 'refunding', 'refund_pending') AS waits,
                  CASE WHEN starts_with(status, 'refund') THEN to_jsonb(payments) END AS newer FROM payments) AS payment
     WHERE id BETWEEN $1 AND $2
+"""
+EXTERNAL = """
+    SELECT id, CAST(newer ->> 'external_cents' AS bigint), CAST(newer ->> 'charged_back_cents' AS bigint)
+    FROM payments, to_jsonb(payments) AS newer WHERE id = ANY($1)
 """
 CHALLENGES = """
     SELECT subject, data ->> 'url', data ->> 'client_secret' IS NOT NULL, CAST(data ->> 'ttl_seconds' AS float8)
@@ -176,7 +183,11 @@ async def read_facts(
     wanted = subjects if snapshot.subjects is None else snapshot.subjects
     record, attempts = on_disk.read(snapshot.history.spool, wanted, whole.record)
     challenged = [row["id"] for row in orders if row["action_required_at"]]
-    stored = {row[0]: rows.Payment._make(row) for row in payments}
+    stored = {row[0]: rows.Payment(*row) for row in payments}
+    ledger = outside.ledger_of(external.entries)
+    by_others = [id_ for id_ in stored if any(entry.kind in BY_OTHERS for entry in ledger.get(str(id_), ()))]
+    for id_, by_hand, charged_back in await payment.fetch(EXTERNAL, by_others) if by_others else ():
+        stored[id_] = stored[id_]._replace(external_cents=by_hand or 0, charged_back_cents=charged_back or 0)
     return Facts(
         whole=whole,
         record=record,
@@ -191,7 +202,7 @@ async def read_facts(
         first_expiries={row[0]: row[1] for row in await order.fetch(FIRST_EXPIRIES, challenged)},
         refunds={row[0]: row[1] for row in await payment.fetch(REFUNDS, *subjects)},
         charges=charges.parse(external.charges),
-        ledger=_with_repayments(outside.ledger_of(external.entries), stored.values()),
+        ledger=_with_repayments(ledger, stored.values()),
         provider_requests=outside.requests_of(external.requests),
         mails=outside.mails_of(external.mails),
         unread=Counter(external.unread),
@@ -201,12 +212,14 @@ async def read_facts(
 def _with_repayments(
     ledger: dict[str, list[rows.Entry]], payments: Iterable[rows.Payment]
 ) -> dict[str, list[rows.Entry]]:
-    """Book a refund for each charge that an operator has repaid outside the provider, as Stripe's marker does."""
-    for payment in (each for each in payments if each.repaid_cents):
+    """Book a refund for each charge that has gone back with the help of a chargeback, or of an operator's repayment."""
+    for payment in (each for each in payments if each.repaid_cents or each.charged_back_cents):
         entries = ledger.get(str(payment.id), [])
-        others_cents = sum(entry.amount_cents for entry in entries if entry.kind == "other_refund")
-        if all(entry.kind != "refund" for entry in entries):
-            entries.append(rows.Entry("refund", payment.repaid_cents + others_cents, payment.currency))
+        cents = payment.repaid_cents + sum(entry.amount_cents for entry in entries if entry.kind in BY_OTHERS)
+        refunded_cents = sum(entry.amount_cents for entry in entries if entry.kind == "refund")
+        if refunded_cents < payment.amount_cents <= refunded_cents + cents:
+            refund = rows.Entry("refund", payment.amount_cents, payment.currency)
+            entries[:] = [*(entry for entry in entries if entry.kind != "refund"), refund]
     return ledger
 
 

@@ -19,6 +19,7 @@ from shop.invariants.rows import Ends, Facts, Order
 
 # A wait that begins within this many seconds after a failed wait continues the same gap.
 GAP_TOLERANCE_SECONDS = {"accepted": RETRY_SECONDS, "confirmed": 0.0}
+EXPECTED = (*REQUESTED, "refunded", "charged_back")  # a person has caused the cancellation
 
 
 class Liveness:
@@ -99,7 +100,7 @@ def _unexpected_reason(order: Order, facts: Facts) -> str:
     if order.action_required_at and (abandoned or order.reason == "payment_declined"):
         return ""
     card = order.reason == "payment_declined" and (placed is None or placed.payment_token in DECLINED_TOKENS)
-    if order.status != "cancelled" or order.reason in REQUESTED or card or _is_staged_expiry(order):
+    if order.status != "cancelled" or order.reason in EXPECTED or card or _is_staged_expiry(order):
         return ""
     return order.reason or "no reason"
 

@@ -35,6 +35,9 @@ REASONS = {  # the phrase that a cancellation email must have for each reason
     "expired": "not paid in time",
     "provider_unavailable": "could not be reached",
     "payment_declined": "card was declined",
+    "payment_rejected": "could not process the payment",
+    "refunded": "was refunded in full",
+    "charged_back": "bank has reversed",
 }
 CLAIMS: dict[str, Collection[str]] = {  # each phrase, and the email kinds or reasons for which it is true
     **{phrase: {reason} for reason, phrase in REASONS.items()},
@@ -42,7 +45,7 @@ CLAIMS: dict[str, Collection[str]] = {  # each phrase, and the email kinds or re
     "We have received": {"order_confirmed"},
     "tickets are yours": {"order_confirmed"},
     "was cancelled": REASONS,
-    "not charged": {"expired", "provider_unavailable", "payment_declined"},
+    "not charged": {"expired", "provider_unavailable", "payment_declined", "payment_rejected"},
     "on its way back": {"customer_request", "staff_request", "payment_refunded"},
     "We have refunded": {"payment_refunded"},
     "still owe": {"refund_owed"},
@@ -131,7 +134,8 @@ def _kinds(facts: Facts, order: Order) -> Iterator[str]:
     payment = facts.payments.get(order.id)
     status = payment.status if payment else None
     failed_later = status in ("refunding", "refund_pending") and order.id in facts.refunds
-    if status == "refunded" or failed_later:
+    is_charged_back = payment and payment.charged_back_cents and order.id not in facts.refunds
+    if (status == "refunded" and not is_charged_back) or failed_later:
         yield "payment_refunded"
 
 

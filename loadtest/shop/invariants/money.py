@@ -50,7 +50,7 @@ def check_money(facts: Facts) -> Result:
 
 def _payment_violations(facts: Facts, payment: Payment) -> Iterator[str]:
     status, amount = payment.status, (payment.amount_cents, payment.currency)
-    if status not in ENDED and status not in WAITING and not payment.owed_cents:
+    if status not in ENDED and status not in WAITING and not (payment.owed_cents or payment.is_disputed):
         yield "its payment is not in a terminal state"
     if order := facts.orders.get(payment.id):
         if order.status == "confirmed" and status != "captured":
@@ -62,6 +62,11 @@ def _payment_violations(facts: Facts, payment: Payment) -> Iterator[str]:
     entries = facts.entries(payment.id)
     if any((entry.amount_cents, entry.currency) != amount for entry in entries if entry.moves):
         yield "the provider has moved a different amount"
+    by_hand_cents = sum(entry.amount_cents for entry in entries if entry.kind == "other_refund")
+    if status == "captured" and by_hand_cents != payment.external_cents:
+        yield "a person has refunded a part at the provider, but the payment does not show it"
+    if sum(entry.amount_cents for entry in entries if entry.kind == "chargeback") != payment.charged_back_cents:
+        yield "the provider has a chargeback that the payment does not show"
     # A retried void finds the refund that its first attempt started, and adds no void to the ledger. Count one anyway.
     kinds = Counter(entry.kind for entry in entries)
     if kinds["refund"] and any(

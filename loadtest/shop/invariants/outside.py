@@ -94,8 +94,25 @@ def ledger_of(entries: Iterable[Document]) -> dict[str, list[Entry]]:
     """Group ledger entries by key, oldest first."""
     ledger: defaultdict[str, list[Entry]] = defaultdict(list)
     for entry in entries:
-        ledger[entry["key"]].append(Entry(entry["kind"], entry["amount_cents"], entry["currency"]))
-    return dict(ledger)
+        ledger[entry["key"]].append(Entry(kind_of(entry), entry["amount_cents"], entry["currency"]))
+    return {key: _joined(lines) for key, lines in ledger.items()}
+
+
+def kind_of(entry: Document) -> str:
+    """The entry's kind, or `other_refund` for a person's refund at the simulator, as Stripe's reader has it."""
+    kind: str = entry["kind"]
+    return "other_refund" if (entry.get("part") or "").startswith("dashboard/") else kind
+
+
+def _joined(entries: list[Entry]) -> list[Entry]:
+    """Join a person's refunds and ours into one refund, once they add up to the capture."""
+    if all(entry.kind != "other_refund" for entry in entries):
+        return entries
+    refunds = [entry for entry in entries if entry.kind in ("refund", "other_refund")]
+    cents = sum(entry.amount_cents for entry in refunds)
+    if cents < sum(entry.amount_cents for entry in entries if entry.kind == "capture"):
+        return entries
+    return [*(entry for entry in entries if entry not in refunds), Entry("refund", cents, refunds[0].currency)]
 
 
 def requests_of(requests: Iterable[Document]) -> dict[str, list[ProviderRequest]]:

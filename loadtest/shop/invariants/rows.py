@@ -63,6 +63,10 @@ class Payment(NamedTuple):
     has_owed: bool = False
     owed_cents: int = 0
     repaid_cents: int = 0
+    is_disputed: bool = False  # a dispute is open; read only once a refund was requested
+    # These are read only if the provider's ledger has a person's partial refund, or a chargeback.
+    external_cents: int = 0
+    charged_back_cents: int = 0
 
     @property
     def amount(self) -> str:
@@ -314,6 +318,8 @@ class Facts:
         if not self.paid(order_id):
             return False
         payment, charge = self.payments.get(order_id), self.charge(order_id)
+        if payment is not None and payment.is_disputed and payment.polled:  # the refund waits for the dispute
+            return False
         pending = payment is not None and payment.status == "refund_pending" and payment.polled
         return not pending or (charge is not None and charge.status == "captured")
 

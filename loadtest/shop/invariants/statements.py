@@ -38,7 +38,17 @@ SAME_TRANSACTION = """EXISTS (
 # A void that finds the charge captured starts a refund, without a captured event or a refund effect.
 VOID = "EXISTS (SELECT FROM effects AS void WHERE void.subject = state.id AND void.kind = 'void')"
 REFUNDING = "status IN ('refunding', 'refund_pending', 'refunded')"
+# A person has refunded the charge, or marked it as repaid, so the payment was refunded before any cancellation.
+BY_HAND = """NOT EXISTS (
+    SELECT FROM inbox WHERE subject = state.id AND type = 'order.cancelled.v1' AND handled_at <= (
+        SELECT coalesce(min(created_at), 'infinity') FROM outbox
+        WHERE subject = state.id AND type IN ('payment.refunded.v1', 'payment.charged_back.v1')))"""
 OWING = "CASE status WHEN 'refunding' THEN to_jsonb(state) ->> 'owed_cents' <> '0' END"  # also on an older schema
+DISPUTED = "CASE status WHEN 'refunding' THEN to_jsonb(state) ->> 'disputes' IS NOT NULL END"
+CHARGED_BACK = "CASE status WHEN 'refunded' THEN coalesce(to_jsonb(state) ->> 'charged_back_cents', '0') <> '0' END"
+# A chargeback may follow a refund.
+REFUNDED = f"""(NOT {CHARGED_BACK}
+    OR EXISTS (SELECT FROM outbox WHERE subject = state.id AND type = 'payment.refunded.v1'))"""
 # An operator has resent the email. Each request to send the email ends with its own event.
 RESENT = "state.id IN (SELECT aggregate_id FROM effects WHERE kind = 'mail' GROUP BY 1 HAVING count(*) > 1)"
 BUYER = ("customer", "total_cents", "currency", "email")
@@ -66,22 +76,24 @@ RULES: Mapping[str, Rules] = {
             "payment.captured.v1": f"status = 'captured' OR {REFUNDING} AND NOT {VOID}",
             "payment.declined.v1": f"status = 'declined' OR ({VOIDED} OR {REFUNDING}) AND {GIVEN_UP}",
             "payment.voided.v1": f"{VOIDED} AND ({GIVEN_UP}) IS NOT TRUE",
-            "payment.refunded.v1": "status = 'refunded'",
+            "payment.refunded.v1": f"status = 'refunded' AND NOT {CHARGED_BACK}",
+            "payment.charged_back.v1": f"status = 'refunded' AND NOT {REFUNDED}",
             "payment.refund_owed.v1": OWING,
         },
         {
             "payment.captured.v1": ("amount_cents", "currency"),
             "payment.declined.v1": ("reason",),
             "payment.refunded.v1": ("customer", "amount_cents", "currency", "email"),
+            "payment.charged_back.v1": ("customer", "amount_cents", "currency", "email"),
         },
         requested={
             "charge": f"currency <> 'XXX' AND ({LATE}) IS NOT TRUE AND NOT {SAME_TRANSACTION}",
-            "refund": f"status IN ('refund_pending', 'refunded') AND NOT {VOID}",
+            "refund": f"status IN ('refund_pending', 'refunded') AND NOT {VOID} AND NOT {BY_HAND}",
         },
         applied={
             "charge": f"status IN ('captured', 'declined') OR {REFUNDING} OR {GIVEN_UP} OR provider_id IS NOT NULL",
             "void": f"status = 'voided' OR {REFUNDING}",
-            "refund": f"status IN ('refund_pending', 'refunded') OR {OWING}",
+            "refund": f"status IN ('refund_pending', 'refunded') OR {OWING} OR {DISPUTED}",
         },
     ),
     "notification": Rules(

@@ -77,8 +77,9 @@ async def reconcile(stack: str | None, spool: Spool, *, apply: bool, wait_second
 
 
 async def _cancel(case: Case, shop: Client) -> None:
-    """Cancel through the shop's API, as the customer did, so that the stock, the payment and the emails follow."""
-    response = await shop.ask("POST", f"/orders/{case.order_id}/cancel", customer=case.customer)
+    """Cancel through the shop's API, as the customer did or else as staff, so that stock, payment and emails follow."""
+    path = f"/orders/{case.order_id}/cancel" if case.customer else f"/orders/staff/{case.order_id}/cancel"
+    response = await shop.ask("POST", path, customer=case.customer or "admin")
     if response.status != 200:
         raise StackError(f"the shop has responded {response.status}")
 

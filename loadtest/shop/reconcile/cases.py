@@ -23,7 +23,7 @@ class Case:
     order_id: UUID
     description: str
     remedy: Remedy
-    customer: str = ""
+    customer: str = ""  # who has asked for the cancellation, if that is known
 
 
 def compare(observed: Mapping[UUID, Observed], stored: Mapping[UUID, Stored]) -> list[Case]:
@@ -39,7 +39,7 @@ def compare(observed: Mapping[UUID, Observed], stored: Mapping[UUID, Stored]) ->
     return [case for id_, one in sorted(observed.items()) if (case := _case(id_, one, stored.get(id_)))]
 
 
-def _case(id_: UUID, observed: Observed, order: Stored | None) -> Case | None:
+def _case(id_: UUID, observed: Observed, order: Stored | None) -> Case | None:  # noqa: PLR0911  a table
     status = order.status if order else "lost"
     mailed = ", who has received an email about it" if observed.mails else ""
     whose = f"{status}, of {observed.email or 'an unknown customer'}{mailed}"
@@ -51,8 +51,10 @@ def _case(id_: UUID, observed: Observed, order: Stored | None) -> Case | None:
         return Case(id_, f"{whose}: {format_amount(observed.kept_cents, observed.currency)} were taken", "refund")
     if order is None or (status == "cancelled" and observed.refunded and not order.may_be_charged):
         return Case(id_, f"{whose}: {'paid back' if observed.refunded else 'nothing was taken'}", "")
-    if status != "cancelled" and (observed.cancelled or observed.voided):
+    if status != "cancelled" and observed.cancelled:
         return Case(id_, f"{status} again, although it was cancelled", "cancel", order.customer)
+    if status != "cancelled" and observed.voided:  # by a lost cancellation, or by a person whose webhook was lost
+        return Case(id_, f"{status}, although its charge was voided or has gone back", "cancel")
     return _mailed(id_, observed, order)
 
 

@@ -27,6 +27,7 @@ ORDERS = "SELECT id, customer, status FROM orders WHERE id = ANY($1)"
 PAYMENTS = """
     SELECT id, customer, status <> 'declined' AND currency <> 'XXX' AS aware, CASE WHEN starts_with(status, 'refund')
         THEN NOT to_jsonb(payments) @> '{"owed_cents": 0, "repaid_cents": 0}' AND to_jsonb(payments) ? 'owed_cents'
+            OR to_jsonb(payments) @> '{"disputes": [{"status": "open"}]}'
         END AS with_operator
     FROM payments WHERE id = ANY($1)
 """
@@ -41,6 +42,7 @@ class Observed:
     currency: str = ""
     refunded: bool = False
     voided: bool = False  # voided or refunded, so the provider would reject a charge
+    charged_back: bool = False
     cancelled: bool = False  # a cancellation was acknowledged to the customer
     email: str = ""
     # By Message-ID: the mail server's ids of the email's copies.
@@ -48,7 +50,12 @@ class Observed:
 
     def add_entry(self, kind: str, cents: int, currency: str | None) -> None:
         """Apply a ledger entry."""
-        self.kept_cents += {"capture": 1, "refund": -1}.get(kind, 0) * cents
+        self.kept_cents += {"capture": 1, "refund": -1, "other_refund": -1, "chargeback": -1}.get(kind, 0) * cents
+        self.charged_back |= kind == "chargeback"
+        if self.charged_back:  # it may come on top of a refund
+            self.kept_cents = max(0, self.kept_cents)
+        if kind in ("other_refund", "chargeback") and not self.kept_cents:  # a part leaves the order as it is
+            kind = "refund"
         self.currency = currency or self.currency
         self.refunded |= kind == "refund"
         self.voided |= kind in ("refund", "void")
@@ -61,7 +68,7 @@ class Stored(NamedTuple):
     customer: str
     mails: frozenset[str]  # the Message-IDs of the order's emails, without the domain
     may_be_charged: bool = True  # whether the payment service has a payment that may have been charged
-    with_operator: bool = False  # its refund has failed for good, so an operator pays it, or has done so
+    with_operator: bool = False  # its refund has failed for good and is an operator's, or waits for a dispute
 
 
 async def collect(spool: Spool, client: aiohttp.ClientSession, ledger: outside.Pages, mailsink: str) -> None:
@@ -69,7 +76,8 @@ async def collect(spool: Spool, client: aiohttp.ClientSession, ledger: outside.P
     with progress("reading") as advance:
         async for page in ledger:
             ours = (entry for entry in page if ORDER_ID.fullmatch(entry["key"]))  # skip other merchants' keys
-            spool.add(_row("entry", row["key"], row["kind"], row["amount_cents"], row["currency"]) for row in ours)
+            moves = ((row["key"], outside.kind_of(row), row["amount_cents"], row["currency"]) for row in ours)
+            spool.add(_row("entry", *move) for move in moves)
             advance(len(page))
         if mailsink:  # empty if the emails go to a real mail server, which cannot be read
             async for page in outside.mail_pages(client, mailsink):

@@ -46,8 +46,8 @@ class SendMail(Effect, MailContent, kind="mail"):
 
     @classmethod
     def of(cls, wanted: MailRequested, kind: Kind, subject: UUID) -> Self:
-        fields = wanted.model_dump(exclude={"customer", "key", "sender"})
-        return cls(template=kind, order_id=subject, mail_from=wanted.sender, **fields)
+        fields = wanted.model_dump(exclude={"customer", "key", "sender"}) | {"template": wanted.template or kind}
+        return cls(order_id=subject, mail_from=wanted.sender, **fields)
 
 
 class MailSender(Performer[SendMail, Outcome]):

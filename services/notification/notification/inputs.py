@@ -25,6 +25,7 @@ class MailRequested(MailContent):
     customer: str  # the user who may read the email's status
     email: str
     key: str = ""  # distinguishes several emails of one kind, such as the first and the second reminder
+    template: str = ""  # the kind whose templates are used; default: the email's own kind
     sender: str = ""  # as `Name <address>`; default: QS_MAIL_FROM
     reply_to: str = ""  # as `Name <address>`; default: QS_MAIL_REPLY_TO
 

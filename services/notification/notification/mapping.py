@@ -21,6 +21,9 @@ Kind = Literal[
     "payment_refunded",
     "refund_owed",
     "refund_settled",
+    "order_rejected",
+    "order_refunded",
+    "order_charged_back",
 ]
 KINDS: dict[str, Kind] = {
     OrderConfirmed.type: "order_confirmed",
@@ -28,6 +31,12 @@ KINDS: dict[str, Kind] = {
     PaymentRefunded.type: "payment_refunded",
     PaymentRefundOwed.type: "refund_owed",
     PaymentRefundSettled.type: "refund_settled",
+}
+# These reasons have their own templates, because a custom `order_cancelled` may call any reason a declined card.
+CANCELLATIONS: dict[str | None, Kind] = {
+    "payment_rejected": "order_rejected",
+    "refunded": "order_refunded",
+    "charged_back": "order_charged_back",
 }
 
 MONEY = {"amount_cents": 2500, "currency": "EUR", "reason": None}
@@ -39,6 +48,7 @@ SAMPLES: dict[Kind, list[dict[str, Any]]] = {
     "payment_refunded": [MONEY],
     "refund_owed": [MONEY],
     "refund_settled": [MONEY],
+    **{kind: [{**MONEY, "reason": reason}] for reason, kind in CANCELLATIONS.items()},
 }
 
 ATTACHMENTS: dict[Kind, Attach] = {}  # by kind, the function that produces them when the email is sent
@@ -66,5 +76,11 @@ def to_request(event: Event) -> MailRequested | None:
         case _:
             raise ParkError(f"{event.type} has no case in mapping.py: add one, then replay")
     return MailRequested(
-        customer=event.customer, email=event.email, amount_cents=cents, currency=event.currency, reason=reason, key=key
+        customer=event.customer,
+        email=event.email,
+        amount_cents=cents,
+        currency=event.currency,
+        reason=reason,
+        key=key,
+        template=CANCELLATIONS.get(reason, ""),
     )

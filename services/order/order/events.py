@@ -63,7 +63,11 @@ class PaymentVoided(Event, type="payment.voided.v1"):
 
 
 class PaymentRefunded(Event, type="payment.refunded.v1"):
-    """The whole charge was refunded."""
+    """The whole charge was refunded: after the order's cancellation, or by a person at the provider."""
+
+
+class PaymentChargedBack(Event, type="payment.charged_back.v1"):
+    """The customer's bank has taken the money back."""
 
 
 class NotificationSent(Event, type="notification.sent.v1"):
@@ -96,6 +100,7 @@ CONTRACT = Contract(
             PaymentDeclined,
             PaymentVoided,
             PaymentRefunded,
+            PaymentChargedBack,
             erasure_report("payment"),
         ),
         "notifications": (NotificationSent, NotificationFailed, erasure_report("notification")),

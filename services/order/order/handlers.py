@@ -11,6 +11,7 @@ from order.events import (
     OrderConfirmed,
     PaymentActionRequired,
     PaymentCaptured,
+    PaymentChargedBack,
     PaymentDeclined,
     PaymentRefunded,
     PaymentVoided,
@@ -28,14 +29,14 @@ async def confirm_order(event: PaymentCaptured, changes: Changes) -> None:
         emit(changes, order, OrderConfirmed.of(order))
 
 
-@consumer.on(PaymentDeclined)
-async def cancel_order(event: PaymentDeclined, changes: Changes) -> None:
+@consumer.on(PaymentDeclined, PaymentRefunded, PaymentChargedBack)
+async def cancel_order(event: Event, changes: Changes) -> None:
     order = await changes.locked_or_draft(Order, event.subject)
     if order.apply(event, changes):
         emit(changes, order, OrderCancelled.of(order))
 
 
-@consumer.on(PaymentActionRequired, PaymentVoided, PaymentRefunded, NotificationSent, NotificationFailed)
+@consumer.on(PaymentActionRequired, PaymentVoided, NotificationSent, NotificationFailed)
 async def record_fact(event: Event, changes: Changes) -> None:
     order = await changes.locked_or_draft(Order, event.subject)
     order.apply(event, changes)

@@ -10,7 +10,15 @@ from order.errors import REASONS
 from order.events import OrderCancelled, OrderConfirmed, OrderPlaced
 from order.models import EndedAfterAction
 
-OUTCOMES = ("confirmed", "payment_declined", "provider_unavailable", "expired", "customer_request", "staff_request")
+OUTCOMES = (
+    "confirmed",
+    "payment_declined",
+    "payment_rejected",
+    "provider_unavailable",
+    "expired",
+    "customer_request",
+    "staff_request",
+)
 FIRST_OUTCOME = 2  # an order's second event is its first outcome; a third event can only cancel a paid order
 INTERVAL_SECONDS = 2.0
 

@@ -20,6 +20,7 @@ from order.events import (
     NotificationSent,
     PaymentActionRequired,
     PaymentCaptured,
+    PaymentChargedBack,
     PaymentDeclined,
     PaymentRefunded,
     PaymentVoided,
@@ -40,7 +41,8 @@ TRANSITIONS = table(
         PaymentCaptured: {"pending": "confirmed", "confirmed": IGNORE, "cancelled": IGNORE},
         PaymentDeclined: {"pending": "cancelled", "cancelled": IGNORE},
         PaymentVoided: {"cancelled": IGNORE},
-        PaymentRefunded: {"cancelled": IGNORE},
+        PaymentRefunded: {"confirmed": "cancelled", "cancelled": IGNORE},
+        PaymentChargedBack: {"confirmed": "cancelled", "cancelled": IGNORE},
         DeadlinePassed: {"pending": "cancelled", "confirmed": IGNORE, "cancelled": IGNORE},
         CancelRequested: {"pending": "cancelled", "confirmed": "cancelled", "cancelled": IGNORE},
         NotificationSent: IGNORED,
@@ -49,6 +51,8 @@ TRANSITIONS = table(
 )
 # Maps an order's status to the column of `Stock` in which the order's units are counted.
 BUCKETS: dict[str, stock.Bucket] = {"pending": "reserved", "confirmed": "sold", "cancelled": "available"}
+# Maps the payment's reasons that are no decline of the card to the order's.
+DECLINES = {"provider_unavailable": "provider_unavailable", "expired": "expired", "rejected": "payment_rejected"}
 
 
 class Product(Base):
@@ -187,10 +191,12 @@ class Order(StateMachine):
 def _cancellation_reason(event: object) -> str | None:
     """Return the cancellation reason for this event, or `None` if it does not cancel."""
     match event:
-        case PaymentDeclined(reason="provider_unavailable" | "expired" as reason):
-            return reason
-        case PaymentDeclined():
-            return "payment_declined"
+        case PaymentDeclined(reason=reason):
+            return DECLINES.get(reason, "payment_declined")
+        case PaymentRefunded():
+            return "refunded"
+        case PaymentChargedBack():
+            return "charged_back"
         case DeadlinePassed():
             return "expired"
         case CancelRequested(staff):

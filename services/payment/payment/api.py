@@ -26,6 +26,8 @@ class PaymentOut(BaseModel, from_attributes=True):
     amount_cents: int = Field(description=MINOR_UNIT)
     currency: str
     refunded_cents: int = Field(0, description="The sum of its partial refunds so far.")
+    external_cents: int = Field(0, description="The sum of the refunds that others have made, as in a dashboard.")
+    charged_back_cents: int = Field(0, description="What the customer's bank has taken back in lost disputes.")
     owed_cents: int = Field(0, description="What the customer is still owed, because refunds have failed.")
     waiting_for: WaitingFor | None = Field(None, description="The customer's confirmation, or a refund's arrival.")
 

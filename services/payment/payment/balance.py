@@ -9,13 +9,13 @@ from dataclasses import dataclass, replace
 from typing import Literal
 from uuid import UUID
 
-from payment.gateway import GIVEN_BACK, Charge, ChargeStatus
+from payment.gateway import GIVEN_BACK, Charge, ChargeStatus, Dispute
 from payment.models import CANCELLED, MAX_FAILED_REFUNDS, Payment, Refund, Resolution
 
 Standing = Literal[
     "succeeded",  # the provider has refunded the part
     "included",  # its money has gone back with another refund, or outside the provider
-    "waiting",  # its refund is pending, or one that includes it
+    "waiting",  # its refund is pending, or one that includes it, or a dispute forbids it
     "due",  # its refund must be started
     "failed",  # for good: only an operator knows whether somebody has paid it in another way
 ]
@@ -42,14 +42,32 @@ class PartState:
 class Balance:
     """The result of `compare`. The fields that it shares with `Payment` have the same meaning."""
 
-    status: ChargeStatus  # the charge's status, if repayments outside the provider count as refunds
+    status: ChargeStatus  # the charge's status, if chargebacks and repayments outside the provider count as refunds
     parts: Sequence[PartState]
+    disputes: Sequence[Dispute]
+    is_blocked: bool  # an open dispute forbids refunds
     withheld_cents: int  # not to be refunded: it was repaid outside the provider, or may have been
     rest_cents: int  # what a cancellation must still refund
     unresolved_cents: int
     owed_cents: int
     external_cents: int
+    charged_back_cents: int
+    excess_cents: int
     max_failures: int | None
+
+    @property
+    def may_refund_all(self) -> bool:
+        """Whether the customer should get all that the provider has left, so that a refund needs no amount."""
+        return not (self.withheld_cents or self.charged_back_cents or self.unresolved_cents)
+
+    @property
+    def is_awaited(self) -> bool:
+        """Whether a partial refund or a dispute has yet to end."""
+        return bool(self.refunding_cents) or any(dispute.status == "open" for dispute in self.disputes)
+
+    @property
+    def next_part(self) -> PartState | None:
+        return next((part for part in self.parts if part.standing == "due"), None)
 
     @property
     def refunded_cents(self) -> int:
@@ -62,18 +80,22 @@ class Balance:
 
 def compare(payment: Payment, refunds: Sequence[Refund], charge: Charge) -> Balance:
     """Set the payment and its partial refunds against the charge. Nothing is changed."""
-    unpaid_cents = payment.amount_cents - payment.repaid_cents - charge.returned_cents  # the customer lacks this
+    disputes = known_disputes(payment) if charge.disputes is None else charge.disputes
+    is_blocked = any(dispute.blocks_refunds for dispute in disputes)
+    charged_back_cents = sum(dispute.amount_cents for dispute in disputes if dispute.status == "lost")
+    otherwise_cents = payment.repaid_cents + charged_back_cents  # what has gone back without a refund
+    unpaid_cents = payment.amount_cents - otherwise_cents - charge.returned_cents  # the customer lacks this
     left_cents = unpaid_cents - charge.returning_cents  # and no refund of this is pending
     status = charge.status
     if charge.is_kept or status == "refund_pending":
         status = "refunded" if unpaid_cents <= 0 else "refund_pending" if left_cents <= 0 else status
-    if status not in ("captured", "refund_failed"):
+    if is_blocked or status not in ("captured", "refund_failed"):
         left_cents = 0
 
-    parts = [*_judged(_known(refunds, charge), charge, status)]
+    parts = [*_judged(_known(refunds, charge), charge, status, is_blocked=is_blocked)]
     is_cancelled = payment.status in CANCELLED
     # Unless something is withheld, a cancellation's refund includes the parts that are due.
-    if not is_cancelled or payment.repaid_cents or _failed_cents(parts):
+    if not is_cancelled or otherwise_cents or _failed_cents(parts):
         parts = [*_fitted(parts, left_cents)]
     free_cents = max(0, left_cents - _failed_cents(parts))
     has_rest_failed = is_cancelled and free_cents > 0 and charge.failed_refunds >= limit(payment.max_failures)
@@ -86,13 +108,21 @@ def compare(payment: Payment, refunds: Sequence[Refund], charge: Charge) -> Bala
     return Balance(
         status=status,
         parts=parts,
+        disputes=disputes,
+        is_blocked=is_blocked,
         withheld_cents=payment.repaid_cents + _failed_cents(parts),
         rest_cents=rest_cents,
         unresolved_cents=left_cents if has_rest_failed else left_cents - free_cents,
         owed_cents=0 if status in GIVEN_BACK else min(debt_cents, unpaid_cents),
         external_cents=_external_cents(payment, charge),
+        charged_back_cents=charged_back_cents,
+        excess_cents=_excess_cents(payment, charge, otherwise_cents),
         max_failures=max_failures,
     )
+
+
+def known_disputes(payment: Payment) -> list[Dispute]:
+    return [Dispute.model_validate(each) for each in payment.disputes or ()]
 
 
 def limit(max_failures: int | None) -> int:
@@ -101,11 +131,22 @@ def limit(max_failures: int | None) -> int:
 
 
 def _external_cents(payment: Payment, charge: Charge) -> int:
-    """What others have refunded. After a cancellation the provider's sum includes our refund, so this cannot rise."""
-    if charge.other_refunds is None:
+    """What others have refunded. It rises only while the money is to be kept: later, the provider's sum has ours."""
+    if charge.other_refunds:
+        cents = charge.other_refunds.succeeded_cents
+    elif charge.status in GIVEN_BACK:
+        cents = payment.amount_cents - charge.returned_cents
+    else:
         return payment.external_cents
-    cents = charge.other_refunds.succeeded_cents
-    return min(cents, payment.external_cents) if payment.status in CANCELLED else cents
+    is_kept = payment.status not in CANCELLED and "captured" in (payment.status, charge.status)
+    return cents if is_kept else min(cents, payment.external_cents)
+
+
+def _excess_cents(payment: Payment, charge: Charge, otherwise_cents: int) -> int:
+    is_whole = charge.other_refunds is None and charge.status == "refunded"
+    returned_cents = charge.amount_cents if is_whole else charge.returned_cents
+    # A payment without an amount only records a cancellation.
+    return max(0, returned_cents + otherwise_cents - payment.amount_cents) if payment.amount_cents else 0
 
 
 def _known(refunds: Sequence[Refund], charge: Charge) -> Iterator[PartState]:
@@ -118,7 +159,9 @@ def _known(refunds: Sequence[Refund], charge: Charge) -> Iterator[PartState]:
     yield from sorted(ours.values(), key=lambda part: (part.key, part.id))
 
 
-def _judged(parts: Iterator[PartState], charge: Charge, whole: ChargeStatus) -> Iterator[PartState]:
+def _judged(
+    parts: Iterator[PartState], charge: Charge, whole: ChargeStatus, *, is_blocked: bool
+) -> Iterator[PartState]:
     """Yield each part with its standing. The first row that matches applies."""
     others, claimed_cents = charge.other_refunds, 0
     for part in parts:
@@ -136,7 +179,7 @@ def _judged(parts: Iterator[PartState], charge: Charge, whole: ChargeStatus) -> 
             yield _with(part, "succeeded")
         elif whole in GIVEN_BACK or by_hand == "succeeded" or part.resolution == "repaid":
             yield _with(part, "included")
-        elif whole == "refund_pending" or "pending" in (own, by_hand):
+        elif is_blocked or whole == "refund_pending" or "pending" in (own, by_hand):
             yield _with(part, "waiting")
         elif part.failures >= limit(part.max_failures):
             yield _with(part, "failed")

@@ -50,7 +50,7 @@ class RefundCharge(Effect, kind="refund"):
 class RefundPart(Effect, kind="refund_part"):
     """Make a partial refund, if a fresh read of the charge still allows it.
 
-    All refunds of the charge, including this one, must stay within `limit_cents`.
+    All refunds and chargebacks of the charge, including this refund, must stay within `limit_cents`.
     """
 
     provider_id: str | None
@@ -74,7 +74,10 @@ class RefundPart(Effect, kind="refund_part"):
         part = charge.parts.get(self.refund_id) or Part(status="failed", amount_cents=self.amount_cents)
         if part.status != "failed" or part.failures >= self.max_failures or part.amount_cents != self.amount_cents:
             return False
+        if any(each.blocks_refunds for each in charge.disputes or ()):
+            return False
         limit_cents = charge.amount_cents if self.limit_cents is None else self.limit_cents
+        limit_cents -= sum(each.amount_cents for each in charge.disputes or () if each.status == "lost")
         return charge.is_kept and charge.returned_cents + charge.returning_cents + self.amount_cents <= limit_cents
 
 
@@ -84,3 +87,9 @@ class CheckCharge(Effect, kind="check"):
     provider_id: str | None = None
     trigger: Literal["webhook", "poll"] = "poll"
     polls: int = 0
+    is_unpaid: bool = False  # the payment waits for its customer, so asking for disputes would waste a request
+
+    @classmethod
+    def of(cls, payment: Payment, trigger: Literal["webhook", "poll"] = "poll", polls: int = 0) -> Self:
+        is_unpaid = payment.waiting_for == "customer"
+        return cls(provider_id=payment.provider_id, trigger=trigger, polls=polls, is_unpaid=is_unpaid)

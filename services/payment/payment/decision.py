@@ -12,7 +12,7 @@ from uuid import uuid5
 from chassis.data import Verdict
 from chassis.messaging import Event
 from chassis.values import amount
-from payment.balance import Balance, PartState, compare, limit
+from payment.balance import Balance, PartState, compare, known_disputes, limit
 from payment.calls import ChargeCard, CheckCharge, RefundCharge, RefundPart, VoidCharge
 from payment.gateway import GIVEN_BACK, Action, Charge
 from payment.inputs import (
@@ -28,13 +28,17 @@ from payment.inputs import (
     RefundFailed,
     RefundPending,
 )
-from payment.models import WAITING, Payment, Refund
+from payment.models import Payment, Refund
 from payment.polling import Waiting
 from payment.published import (
     PaymentActionRequired,
     PaymentCaptured,
     PaymentCardSaved,
+    PaymentChargedBack,
     PaymentDeclined,
+    PaymentDisputeClosed,
+    PaymentDisputeOpened,
+    PaymentExternallyRefunded,
     PaymentPartiallyRefunded,
     PaymentRefunded,
     PaymentRefundOwed,
@@ -89,10 +93,11 @@ def decide(
     payment: Payment, refunds: Sequence[Refund], outcome: Outcome, waiting: Waiting, check: CheckCharge | None = None
 ) -> Decision:
     """Decide what follows from a call's outcome. `check` is that call, if it is a check. Nothing is changed."""
-    charge = outcome if isinstance(outcome, Charge) else None
-    balance = compare(payment, refunds, charge) if charge else None
-    move = _move(payment, charge, balance) if charge and balance else outcome
-    assert not isinstance(move, Charge)
+    if isinstance(outcome, Charge):
+        balance = compare(payment, refunds, outcome)
+        move = _move(payment, outcome, balance)
+    else:
+        balance, move = None, outcome
     if move is None and check and waiting.has_expired(payment, check.polls):
         move = ChargeGivenUp(unconfirmed=True)
     if move is None and outcome is None:
@@ -100,13 +105,16 @@ def decide(
     status = payment.transitions[payment.status, type(move)] if move else payment.status
     if isinstance(status, Verdict):  # the state machine ignores or dead-letters this move
         return Decision(move, None, (), None)
-    events = [*_status_events(payment, status, move, waiting)] if move else []
-    if charge and balance:
-        events = [*_part_events(payment, refunds, balance), *events, *_debt_events(payment, charge, balance)]
+    events = [*_status_events(payment, status, move, balance, waiting)] if move else []
+    if isinstance(outcome, Charge) and balance:
+        events = [*_dispute_events(payment, balance), *_refund_events(payment, refunds, balance), *events]
+        events += _debt_events(payment, outcome, balance)
     return Decision(move, balance, events, _next(payment, status, move, balance))
 
 
-def _move(payment: Payment, charge: Charge, balance: Balance) -> Move | None:  # noqa: C901, PLR0911  a table
+def _move(payment: Payment, charge: Charge, balance: Balance) -> Move | None:  # noqa: C901, PLR0911, PLR0912  a table
+    # Money has come back to us: a refund has failed, or a chargeback was reversed.
+    has_come_back = charge.failures or balance.charged_back_cents < payment.charged_back_cents
     match payment.status, balance.status:
         # A charge is wanted.
         case "pending", "requires_action":
@@ -122,8 +130,8 @@ def _move(payment: Payment, charge: Charge, balance: Balance) -> Move | None:  #
         case "requires_action", "refund_pending" | "refund_failed" | "refunded":
             return ChargeGivenUp()
 
-        # The money is to be kept, but for the partial refunds.
-        case "captured", _ if balance.refunded_cents == payment.amount_cents:
+        # The money is to be kept, unless partial refunds, people or a chargeback have given all of it back.
+        case "captured", theirs if theirs in GIVEN_BACK or balance.refunded_cents == payment.amount_cents:
             return RefundedInParts()
 
         # All money is to go back.
@@ -135,14 +143,18 @@ def _move(payment: Payment, charge: Charge, balance: Balance) -> Move | None:  #
             return RefundPending()
         case "voiding" | "refund_pending" | "refunded" | "voided", "refund_failed":
             return RefundFailed()
-        case "refund_pending" | "refunded" | "voided", "captured" if charge.failures:  # a part has failed
+        case "voiding", "captured" if balance.is_blocked or balance.charged_back_cents:  # the void could not refund it
             return RefundFailed()
-        case "refunded" | "voided", "refund_pending" if charge.failures:  # a person has replaced a failed refund
+        case "refund_pending" | "refunded" | "voided", "captured" if has_come_back:
+            return RefundFailed()
+        case "refunded" | "voided", "refund_pending" if has_come_back:  # and a person has refunded it again
             return RefundPending()
     return None
 
 
-def _status_events(payment: Payment, status: str, move: Move, waiting: Waiting) -> Iterator[Event]:
+def _status_events(
+    payment: Payment, status: str, move: Move, balance: Balance | None, waiting: Waiting
+) -> Iterator[Event]:
     match status, move:
         # The decline of a given-up charge is published only once it is voided, even if a refund is still pending.
         case _ if payment.status == "voiding" and payment.given_up:
@@ -158,11 +170,26 @@ def _status_events(payment: Payment, status: str, move: Move, waiting: Waiting) 
             yield PaymentDeclined.of(payment, reason=reason)
         case "voided", _:
             yield PaymentVoided.of(payment)
+        # Refunds alone would not have made up the amount.
+        case "refunded", _ if balance and balance.charged_back_cents > balance.excess_cents:
+            yield PaymentChargedBack.of(payment)
         case "refunded", _:
             yield PaymentRefunded.of(payment)
 
 
-def _part_events(payment: Payment, refunds: Sequence[Refund], balance: Balance) -> Iterator[Event]:
+def _dispute_events(payment: Payment, balance: Balance) -> Iterator[Event]:
+    known = {dispute.id: dispute.status for dispute in known_disputes(payment)}
+    for dispute in (each for each in balance.disputes if each.status != known.get(each.id)):
+        fields = {"dispute_id": dispute.id, "amount_cents": dispute.amount_cents}
+        if dispute.status == "open" or dispute.id not in known:
+            yield PaymentDisputeOpened.of(payment, **fields)
+        if dispute.status != "open":
+            yield PaymentDisputeClosed.of(payment, result=dispute.status, **fields)
+
+
+def _refund_events(payment: Payment, refunds: Sequence[Refund], balance: Balance) -> Iterator[Event]:
+    if balance.external_cents != payment.external_cents:
+        yield PaymentExternallyRefunded.of(payment, amount_cents=balance.external_cents)
     parts = {part.id: part for part in balance.parts}
     for row in (row for row in refunds if row.key):
         if not parts[row.id].key:  # before a restore, the key was refunded with another amount
@@ -180,21 +207,23 @@ def _debt_events(payment: Payment, charge: Charge, balance: Balance) -> Iterator
 
 def _next(payment: Payment, status: str, move: Move | None, balance: Balance | None) -> Step | None:  # noqa: PLR0911  a table
     id_ = getattr(move, "provider_id", None) or payment.provider_id
-    due = next((part for part in balance.parts if part.standing == "due"), None) if balance else None
-    match status, move, balance:
-        case "pending", ChargeCreated(payment_token=token, save_card=save_card), _:
-            return ChargeCard.of(payment, token, save_card=save_card).model_copy(update={"provider_id": id_})
-        case "voiding", _, _:
+    match status, balance:
+        case "pending", _ if isinstance(move, ChargeCreated):
+            card = ChargeCard.of(payment, move.payment_token, save_card=move.save_card)
+            return card.model_copy(update={"provider_id": id_})
+        case "voiding", _:
             return VoidCharge(provider_id=id_)
-        case ("refunding", _, None) | ("refunding", _, Balance(withheld_cents=0, unresolved_cents=0)):
+        case _, Balance(is_blocked=True):
+            return Wait()
+        case "refunding", None | Balance(may_refund_all=True):
             return RefundCharge(provider_id=id_)
-        case "captured", _, Balance() as sums if due:
-            return _refund_part(payment, sums, due, id_)
-        case "refunding", _, Balance() as sums if sums.rest_cents:  # something is withheld, so name the amounts
-            return _refund_part(payment, sums, due or _rest(payment, sums), id_)
-        case _, _, Balance(unresolved_cents=cents) if cents:
+        case "captured", Balance(next_part=PartState() as part) as sums:
+            return _refund_part(payment, sums, part, id_)
+        case "refunding", Balance() as sums if sums.rest_cents:
+            return _refund_part(payment, sums, sums.next_part or _rest(payment, sums), id_)
+        case _, Balance(unresolved_cents=cents) if cents:
             return AskOperator(f"{amount(cents, payment.currency)} cannot be refunded: {resolutions(payment, cents)}")
-        case _ if status in WAITING or (balance and balance.refunding_cents):
+        case ("requires_action" | "refund_pending", _) | (_, Balance(is_awaited=True)):
             return Wait()
     return None
 
@@ -202,7 +231,7 @@ def _next(payment: Payment, status: str, move: Move | None, balance: Balance | N
 def _after_unreadable(payment: Payment, check: CheckCharge | None) -> Step | None:
     is_news = check is not None and check.trigger == "webhook" and check.provider_id is not None
     advice = "check the API key and its account, then replay"
-    if payment.waiting_for:
+    if payment.is_polled:
         return Wait()
     if payment.status == "refunding" or payment.owed_cents:
         return AskOperator(f"the provider does not show the charge {payment.provider_id}: {advice}")

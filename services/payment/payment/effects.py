@@ -17,13 +17,22 @@ from payment import metrics
 from payment.balance import Balance
 from payment.calls import ChargeCard, CheckCharge, RefundCharge, RefundPart, VoidCharge
 from payment.decision import AskOperator, Decision, Outcome, Wait, decide, resolutions
-from payment.gateway import Charge, ConflictError, Gateway, RejectedError
+from payment.gateway import PAID, Charge, ConflictError, Gateway, RejectedError
 from payment.inputs import CallRejected, ChargeCreated, ChargeDeclined, ChargeGivenUp
-from payment.models import Payment, Refund
+from payment.models import REJECTED, Payment, Refund
 from payment.polling import Waiting
 
 UNREADABLE = "the provider does not show the charge: check QS_PROVIDER, the API key and its account, then replay"
-SUMS = ("refunded_cents", "refunding_cents", "unresolved_cents", "owed_cents", "external_cents", "max_failures")
+SUMS = (
+    "refunded_cents",
+    "refunding_cents",
+    "unresolved_cents",
+    "owed_cents",
+    "external_cents",
+    "charged_back_cents",
+    "excess_cents",
+    "max_failures",
+)
 
 EffectT = TypeVar("EffectT", bound=Effect)
 
@@ -49,7 +58,11 @@ class ProviderCall(Performer[EffectT, Outcome]):
         decision = decide(payment, refunds, outcome, self._waiting, check)
         if decision.move and not payment.apply(decision.move, changes):
             return
+        if decision.balance and decision.balance.excess_cents > payment.excess_cents:
+            changes.state(metrics.Excesses).append((payment.id, decision.balance.excess_cents))
         has_changed = bool(decision.balance and _store(decision.balance, payment, refunds, changes))
+        if check and decision.balance and not payment.disputes:
+            payment.disputes = None
         for event in decision.events:
             emit(changes, payment, event)
         if check and decision.move and outcome:
@@ -76,7 +89,9 @@ class ProviderCall(Performer[EffectT, Outcome]):
             case RefundPart() as call:
                 request(changes, payment, call, supersedes=RefundPart)
             case Wait():
-                self._waiting.poll_later(changes, payment, check.polls if check else 0)
+                self._waiting.poll_later(changes, payment, check.polls if check and not has_changed else 0)
+            case None if payment.is_polled:  # this call has superseded the check of a new dispute
+                self._waiting.poll_later(changes, payment)
             case AskOperator(reason) if check and not has_changed:
                 raise ParkError(reason)
             # A dead letter rolls its transaction back. So commit this one, and let a check become the dead letter: its
@@ -84,11 +99,27 @@ class ProviderCall(Performer[EffectT, Outcome]):
             case AskOperator():
                 request(changes, payment, CheckCharge(provider_id=payment.provider_id), supersedes=CheckCharge)
 
+    async def _look_up(self, attempt: Attempt, provider_id: str | None, *, is_unpaid: bool = False) -> Charge | None:
+        """Return the charge with its disputes, as far as the gateway knows them. Raises `RejectedError`."""
+        charge = await self._provider.look_up(attempt.subject, provider_id)
+        if charge is None or charge.disputes is not None or is_unpaid or charge.status not in PAID:
+            return charge
+        if (disputes := await self._provider.disputes(attempt.subject, provider_id)) is None:
+            metrics.DISPUTES_UNKNOWN_TOTAL.inc()
+        return charge.model_copy(update={"disputes": disputes})
+
     async def _read(self, attempt: Attempt, provider_id: str | None) -> Charge | CallRejected:
         try:
-            return await self._provider.look_up(attempt.subject, provider_id) or CallRejected(UNREADABLE)
+            return await self._look_up(attempt, provider_id) or CallRejected(UNREADABLE)
         except RejectedError as error:
             return CallRejected(str(error))
+
+    async def _after_rejection(self, attempt: Attempt, provider_id: str | None, error: RejectedError) -> Outcome:
+        """Return the charge if a dispute explains why its refund was rejected."""
+        charge = await self._read(attempt, provider_id)
+        disputes = charge.disputes if isinstance(charge, Charge) else None
+        is_explained = any(each.blocks_refunds or each.status == "lost" for each in disputes or ())
+        return charge if is_explained else CallRejected(str(error))
 
 
 class Charger(ProviderCall[ChargeCard]):
@@ -121,7 +152,7 @@ class Charger(ProviderCall[ChargeCard]):
             get_logger().warning("the provider rejected a charge", attempt=attempt.tries, reason=str(error))
             # After a retry, void instead of declining: an earlier attempt may have taken the money and lost its
             # response.
-            return ChargeDeclined("rejected") if attempt.tries == 1 else ChargeGivenUp()
+            return ChargeDeclined(REJECTED) if attempt.tries == 1 else ChargeGivenUp()
         if charge.status == "created" and charge.id and not effect.provider_id:
             return ChargeCreated(charge.id, effect.payment_token, effect.save_card)
         return _unless(charge, "created", "processing")
@@ -140,7 +171,7 @@ class Voider(ProviderCall[VoidCharge]):
         try:
             charge = await self._provider.void(attempt.subject, effect.provider_id)
         except RejectedError as error:
-            return CallRejected(str(error))
+            return await self._after_rejection(attempt, effect.provider_id, error)
         return _unless(charge, "created", "processing", "requires_action", "captured")
 
 
@@ -155,7 +186,7 @@ class Refunder(ProviderCall[RefundCharge]):
         try:
             charge = await self._provider.refund(attempt.subject, effect.provider_id)
         except RejectedError as error:
-            return CallRejected(str(error))
+            return await self._after_rejection(attempt, effect.provider_id, error)
         return _unless(charge, "created", "processing", "requires_action", "captured", "declined")
 
 
@@ -177,7 +208,7 @@ class PartRefunder(ProviderCall[RefundPart]):
             return after if isinstance(after, Charge) and not effect.may_start(after) else CallRejected(str(error))
         if effect.refund_id not in charge.parts:
             raise RetryableError(f"the charge does not show the partial refund {effect.refund_id}", alive=True)
-        return charge
+        return charge.model_copy(update={"disputes": before.disputes}) if charge.disputes is None else charge
 
     async def apply_outcome(self, attempt: Attempt, outcome: Outcome, changes: Transaction) -> None:
         if isinstance(outcome, CallRejected):
@@ -195,7 +226,7 @@ class Checker(ProviderCall[CheckCharge]):
     async def perform(self, effect: CheckCharge, attempt: Attempt) -> Outcome:
         """Look the charge up. A rejected check is not retried, because retries would block a void or refund."""
         try:
-            return await self._provider.look_up(attempt.subject, effect.provider_id)
+            return await self._look_up(attempt, effect.provider_id, is_unpaid=effect.is_unpaid)
         except RejectedError as error:
             get_logger().warning("the provider rejected a check", reason=str(error))
             return None
@@ -206,7 +237,8 @@ class Checker(ProviderCall[CheckCharge]):
 
 def _store(balance: Balance, payment: Payment, refunds: list[Refund], changes: Transaction) -> bool:
     """Write the balance to the payment and its partial refunds. Returns whether anything has changed."""
-    changed = [_update(payment, **{name: getattr(balance, name) for name in SUMS})]
+    disputes = [dispute.model_dump() for dispute in balance.disputes] or payment.disputes
+    changed = [_update(payment, disputes=disputes, **{name: getattr(balance, name) for name in SUMS})]
     rows = {row.id: row for row in refunds}
     for part in balance.parts:
         if (row := rows.get(part.id)) is None:

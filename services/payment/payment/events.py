@@ -6,7 +6,15 @@ from chassis.messaging import Contract, Event
 from chassis.personal import ErasureRequested, erasure_report
 from payment.inputs import *  # noqa: F403  released under this module's name
 from payment.published import *  # noqa: F403  likewise
-from payment.published import PUBLISHED, PaymentCardSaved, PaymentPartiallyRefunded, PaymentRefundRejected
+from payment.published import (
+    PUBLISHED,
+    PaymentCardSaved,
+    PaymentDisputeClosed,
+    PaymentDisputeOpened,
+    PaymentExternallyRefunded,
+    PaymentPartiallyRefunded,
+    PaymentRefundRejected,
+)
 
 
 class OrderPlaced(Event, type="order.placed.v1"):
@@ -28,7 +36,14 @@ CONTRACT = Contract(
     service="payment",
     vhost="payments",
     publishes=(*PUBLISHED, erasure_report("payment")),
-    without_subscribers=(PaymentCardSaved, PaymentPartiallyRefunded, PaymentRefundRejected),
+    without_subscribers=(
+        PaymentDisputeOpened,
+        PaymentDisputeClosed,
+        PaymentCardSaved,
+        PaymentPartiallyRefunded,
+        PaymentRefundRejected,
+        PaymentExternallyRefunded,
+    ),
     consumes={"orders": (OrderPlaced, OrderCancelled, ErasureRequested)},
     owners={"orders": "order"},
 )

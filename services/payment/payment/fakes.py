@@ -2,14 +2,15 @@
 
 from collections.abc import AsyncIterator
 from datetime import UTC, date, datetime
-from typing import Any
+from typing import Any, Literal
 from uuid import UUID
 
-from payment.gateway import Action, Charge, LedgerEntry, OtherRefunds, Part, RejectedError, same_charge
+from payment.gateway import Action, Charge, Dispute, LedgerEntry, OtherRefunds, Part, RejectedError, same_charge
 from payment.provider import Provider
 
 PAYING = ("tok_ok", "tok_declined_later", "tok_3ds_later")
 ONCE_SAVED = {"tok_declined_later": "tok_insufficient_funds", "tok_3ds_later": "tok_3ds"}
+REJECTED_TOKEN = "tok_rejected"  # noqa: S105  a test token
 DECLINES = {"tok_insufficient_funds": "insufficient_funds", "tok_expired_card": "expired_card"}
 
 
@@ -22,6 +23,8 @@ class FakeProvider(Provider):
         self._cards_to_save: dict[UUID, str] = {}
 
     async def charge(self, key: UUID, body: dict[str, Any], id_: str | None = None) -> Charge:
+        if body["payment_token"] == REJECTED_TOKEN:
+            raise RejectedError("the request is invalid")
         if key not in self.charges:
             card = body["payment_token"].partition(".")[2] if body.get("off_session") else body["payment_token"]
             charge = Charge(status="requires_action", amount_cents=body["amount_cents"], currency=body["currency"])
@@ -79,6 +82,13 @@ class FakeProvider(Provider):
         self._refundable(key)
         self._refund_some(key, amount_cents)
 
+    def dispute(self, key: UUID, status: Literal["open", "won", "lost"]) -> None:
+        """Simulate that the customer disputes the whole charge, or that the dispute ends."""
+        charge = self.charges[key]
+        charge.disputes = [Dispute(id=f"dp_{key.hex}", status=status, amount_cents=charge.amount_cents)]
+        if status == "lost":
+            self._book(key, "chargeback", charge.amount_cents)
+
     def fail_refund(self, key: UUID) -> None:
         """Simulate that the customer's bank returns the charge's latest refund."""
         charge, entry = self.charges[key], self._refunds(key)[-1]
@@ -117,6 +127,8 @@ class FakeProvider(Provider):
 
     def _left_cents(self, key: UUID) -> int:
         charge = self.charges[key]
+        if any(dispute.status != "won" for dispute in charge.disputes or ()):
+            raise RejectedError("a disputed charge cannot be refunded")
         return charge.amount_cents - sum(each.amount_cents for each in self._refunds(key)) if charge.is_kept else 0
 
     def _book(self, key: UUID, kind: str, cents: int, part: str | None = None) -> None:

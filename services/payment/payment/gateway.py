@@ -28,6 +28,7 @@ ChargeStatus = Literal[
     "refunded",
 ]
 GIVEN_BACK = ("refunded", "voided")
+PAID = ("captured", "refund_pending", "refund_failed", *GIVEN_BACK)  # money may have been taken at some time
 
 
 class Action(BaseModel, frozen=True):
@@ -52,6 +53,19 @@ class OtherRefunds(BaseModel):
     pending_cents: int = 0
 
 
+class Dispute(BaseModel, frozen=True):
+    """A customer contests a charge at their bank. `lost` is a chargeback; `won` is any end that takes no money."""
+
+    id: str
+    status: Literal["open", "won", "lost"]
+    amount_cents: int
+    allows_refund: bool = False  # as during an inquiry
+
+    @property
+    def blocks_refunds(self) -> bool:
+        return self.status == "open" and not self.allows_refund
+
+
 class Charge(BaseModel):
     """A charge as it is now at the provider. It stays `captured` until partial refunds add up to its amount."""
 
@@ -66,6 +80,7 @@ class Charge(BaseModel):
     saved_card: str | None = Field(default=None, repr=False)
     parts: dict[UUID, Part] = Field(default_factory=dict)  # the partial refunds, keyed by their ids
     other_refunds: OtherRefunds | None = None  # `None` means unknown: then only `status` tells of a full refund
+    disputes: list[Dispute] | None = None  # `None` means unknown: see `Gateway.disputes`
 
     @property
     def is_kept(self) -> bool:
@@ -92,7 +107,10 @@ class Charge(BaseModel):
 
 
 class LedgerEntry(BaseModel):
-    """A line of the provider's ledger. The settlement reads the kinds `capture` and `refund`."""
+    """A line of the provider's ledger. The settlement compares the kinds `capture` and `refund`.
+
+    It has a payment checked for the kinds `dispute` and `chargeback`.
+    """
 
     key: str
     kind: str
@@ -128,7 +146,9 @@ class Gateway(ABC):
     Its calls raise `RejectedError`, or `RetryableError` if the outcome is unknown or the provider asks for a retry.
     """
 
-    sender: Sender  # verifies and reads the provider's webhooks; a delivery's subject is the charge's key
+    # Verifies and reads the provider's webhooks. A delivery's subject is the charge's key. If a webhook lacks that key,
+    # the delivery's data has the charge's id as `provider_id`.
+    sender: Sender
     saves_cards = False  # whether `charge` implements `save_card` and `off_session`
 
     @abstractmethod
@@ -166,6 +186,13 @@ class Gateway(ABC):
     @abstractmethod
     async def look_up(self, key: UUID, id_: str | None = None) -> Charge | None:
         """Return the charge, or `None` if the provider does not know it. An implementation must set a timeout."""
+
+    async def disputes(self, key: UUID, id_: str | None = None) -> list[Dispute] | None:
+        """Return all disputes of a charge, or `None` if they cannot be known. A gateway may omit this.
+
+        It is called after `look_up` has returned a paid charge without `disputes`.
+        """
+        return None
 
     @abstractmethod
     def pages(self, day: date) -> AsyncIterator[list[LedgerEntry]]:

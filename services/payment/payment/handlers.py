@@ -98,8 +98,8 @@ async def cancel_payment(wanted: CancelRequested, changes: Changes) -> None:
     match payment.status:
         case "voiding":
             request(changes, payment, VoidCharge(provider_id=payment.provider_id), supersedes=unfinished)
-        # A part may have been paid in another way, so what is left is known only after reading the charge.
-        case "refunding" if payment.has_parts:
+        # Some money may have gone back in another way, so what is left is known only after reading the charge.
+        case "refunding" if payment.has_parts or payment.disputes:
             read = RefundCharge(provider_id=payment.provider_id, read_only=True)
             request(changes, payment, read, supersedes=RefundPart)
             request(changes, payment, CheckCharge(provider_id=payment.provider_id), supersedes=CheckCharge)
@@ -107,19 +107,24 @@ async def cancel_payment(wanted: CancelRequested, changes: Changes) -> None:
             request(changes, payment, RefundCharge(provider_id=payment.provider_id), supersedes=unfinished)
 
 
-async def check_charge(delivery: Delivery, changes: Changes) -> None:
+async def check_charge(delivery: Delivery, changes: Transaction) -> None:
     """Handle a webhook by requesting a check at the provider. So late, duplicate or reordered webhooks do no harm."""
-    payment = await changes.locked(Payment, delivery.subject)
+    subject = delivery.subject
+    if provider_id := delivery.data.get("provider_id"):
+        subject = await changes.scalar(select(Payment.id).filter_by(provider_id=provider_id)) or subject
+    payment = await changes.locked(Payment, subject)
     if payment is None or payment.status in ("pending", "declined"):
         return
+    if "dispute" in delivery.type and payment.disputes is None:
+        payment.disputes = []  # a refund may supersede the check, and a poll must then make up for it
     # Providers also send a webhook for every capture, which is no news and would cost each payment a further call.
-    if payment.status != "captured" or payment.has_parts or "refund" in delivery.type:
-        check = CheckCharge(provider_id=payment.provider_id, trigger="webhook")
+    is_news = "refund" in delivery.type or "dispute" in delivery.type
+    if is_news or payment.status != "captured" or payment.has_parts or payment.external_cents or payment.disputes:
         # Replace a queued poll, which could be waiting for a rate limit.
-        request(changes, payment, check, supersedes=CheckCharge)
+        request(changes, payment, CheckCharge.of(payment, "webhook"), supersedes=CheckCharge)
 
 
 @timers.on(Poll)
 async def poll_charge(poll: Poll, payment: Payment, changes: Changes) -> None:
-    if payment.waiting_for:
-        request(changes, payment, CheckCharge(provider_id=payment.provider_id, polls=poll.number), background=True)
+    if payment.is_polled:
+        request(changes, payment, CheckCharge.of(payment, polls=poll.number), background=True)

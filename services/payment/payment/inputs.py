@@ -121,7 +121,7 @@ class ChargeRefunded:
 
 
 class RefundedInParts:
-    """The partial refunds add up to the whole charge."""
+    """Without a cancellation, the whole charge has gone back: by partial refunds, or by those of a person."""
 
 
 class RefundPending:

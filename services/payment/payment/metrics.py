@@ -5,10 +5,17 @@ from uuid import UUID
 from prometheus_client import Counter
 
 from chassis.data import Changes
-from chassis.messaging import emitted, saga
+from chassis.messaging import Event, emitted, saga
 from chassis.telemetry import get_logger, metrics
-from payment.models import GIVEN_UP
-from payment.published import PaymentDeclined, PaymentRefunded, PaymentRefundRejected, PaymentVoided
+from payment.models import GIVEN_UP, REJECTED
+from payment.published import (
+    PaymentDeclined,
+    PaymentDisputeClosed,
+    PaymentDisputeOpened,
+    PaymentRefunded,
+    PaymentRefundRejected,
+    PaymentVoided,
+)
 
 UPDATES_TOTAL = Counter(
     "payment_updates_total",
@@ -20,7 +27,16 @@ DUPLICATES_TOTAL = Counter(
     "Requests that were ignored, because the subject has a charge already, or a partial refund with that key.",
     ("request",),
 )
+REJECTIONS_TOTAL = Counter(
+    "payment_rejections_total", "Charges that failed because the provider rejected our request, and tried no card."
+)
+DISPUTES_TOTAL = Counter("payment_disputes_total", "Disputes that were opened, won or lost.", ("event",))
+DISPUTES_UNKNOWN_TOTAL = Counter(
+    "payment_disputes_unknown_total", "Reads of a charge whose disputes the gateway or its API key could not report."
+)
+EXCESSES_TOTAL = Counter("payment_excesses_total", "Times that more money went back than was charged.")
 
+metrics.preset(DISPUTES_TOTAL, ("opened", "won", "lost"))
 metrics.preset(saga.COMPENSATIONS_TOTAL, ("void_charge", "refund_payment"))
 metrics.preset(UPDATES_TOTAL, ("webhook", "poll"))
 metrics.preset(DUPLICATES_TOTAL, ("charge", "refund"))
@@ -34,6 +50,10 @@ class Duplicates(list[tuple[str, UUID, str | None]]):
     """The duplicate requests that a transaction has ignored, as (`charge` or `refund`, payment id, refund key)."""
 
 
+class Excesses(list[tuple[UUID, int]]):
+    """The payments of which a transaction has found more returned than charged, each with that excess."""
+
+
 def count(changes: Changes) -> None:
     """A commit listener: count the updates and compensations, and log the requests that had no effect."""
     for kind, subject, key in changes.state(Duplicates):
@@ -41,13 +61,27 @@ def count(changes: Changes) -> None:
         get_logger().info("ignored a duplicate request", request=kind, subject=subject, key=key)
     for trigger in changes.state(Updates):
         UPDATES_TOTAL.labels(trigger).inc()
+    for subject, cents in changes.state(Excesses):
+        EXCESSES_TOTAL.inc()
+        get_logger().info("more has gone back than was charged", subject=subject, excess_cents=cents)
     for emission in emitted(changes):
-        match emission.event:
-            case PaymentVoided():
-                saga.COMPENSATIONS_TOTAL.labels("void_charge").inc()
-            case PaymentDeclined(reason=reason) if reason in GIVEN_UP:
-                saga.COMPENSATIONS_TOTAL.labels("void_charge").inc()  # the service gave up on the charge, and voided it
-            case PaymentRefunded():
-                saga.COMPENSATIONS_TOTAL.labels("refund_payment").inc()
-            case PaymentRefundRejected(subject=subject, key=key, reason=reason):
-                get_logger().warning("rejected a partial refund", subject=subject, key=key, reason=reason)
+        _count_event(emission.event)
+
+
+def _count_event(event: Event | None) -> None:
+    match event:
+        case PaymentDisputeOpened(subject=subject, dispute_id=dispute_id):
+            DISPUTES_TOTAL.labels("opened").inc()
+            get_logger().info("a charge is disputed", subject=subject, dispute_id=dispute_id)
+        case PaymentDisputeClosed(result=result):
+            DISPUTES_TOTAL.labels(result).inc()
+        case PaymentVoided():
+            saga.COMPENSATIONS_TOTAL.labels("void_charge").inc()
+        case PaymentDeclined(reason=reason) if reason in GIVEN_UP:
+            saga.COMPENSATIONS_TOTAL.labels("void_charge").inc()  # the service gave up on the charge, and voided it
+        case PaymentDeclined(reason=reason) if reason == REJECTED:
+            REJECTIONS_TOTAL.inc()
+        case PaymentRefunded():
+            saga.COMPENSATIONS_TOTAL.labels("refund_payment").inc()
+        case PaymentRefundRejected(subject=subject, key=key, reason=reason):
+            get_logger().warning("rejected a partial refund", subject=subject, key=key, reason=reason)

@@ -4,10 +4,11 @@ A payment's id is its subject: the id of what is paid for, such as a purchase. S
 """
 
 from datetime import datetime
-from typing import Literal, Self, get_args
+from typing import Any, Literal, Self, get_args
 from uuid import UUID, uuid5
 
 from sqlalchemy import BigInteger, Text
+from sqlalchemy.dialects.postgresql import JSONB
 from sqlalchemy.orm import Mapped, mapped_column
 
 from chassis.data import Base, Changes, StateMachine, Verdict, table
@@ -45,6 +46,7 @@ IGNORE = Verdict.IGNORE
 NO_CURRENCY = "XXX"  # ISO 4217: no currency is involved
 PROVIDER_UNAVAILABLE = "provider_unavailable"
 NOT_CONFIRMED = "not_confirmed"
+REJECTED = "rejected"  # the provider has rejected our request, and has tried no card
 GIVEN_UP = (PROVIDER_UNAVAILABLE, NOT_CONFIRMED)
 
 IGNORED = dict.fromkeys(get_args(Status), IGNORE)
@@ -104,6 +106,11 @@ class Payment(StateMachine):
     # Set once the full refund has failed for good. It then replaces `MAX_FAILED_REFUNDS`, and a retry raises it.
     max_failures: Mapped[int | None]
     external_cents: Mapped[int] = mapped_column(BigInteger, default=0)  # refunded by others while it was captured
+    # Each `Dispute` as it was last seen, and the sum of the lost ones. The list is empty from a dispute's first webhook
+    # until a check has read it.
+    disputes: Mapped[list[dict[str, Any]] | None] = mapped_column(JSONB(none_as_null=True))
+    charged_back_cents: Mapped[int] = mapped_column(BigInteger, default=0)
+    excess_cents: Mapped[int] = mapped_column(BigInteger, default=0)  # what has gone back beyond the charge's amount
 
     def apply(self, event: object, changes: Changes) -> bool:
         """Make the transition, and store the input's reason and provider id."""
@@ -125,7 +132,7 @@ class Payment(StateMachine):
         if self.status != "captured":
             return "not_captured"
         used_cents = self.refunded_cents + self.refunding_cents + max(0, self.external_cents - by_hand_cents)
-        return "exceeds_charge" if used_cents + cents > self.amount_cents else None
+        return "exceeds_charge" if used_cents + self.charged_back_cents + cents > self.amount_cents else None
 
     @property
     def has_parts(self) -> bool:
@@ -136,6 +143,15 @@ class Payment(StateMachine):
     def waiting_for(self) -> WaitingFor | None:
         """The result that the payment awaits from the provider: the customer's confirmation, or a refund."""
         return "refund" if self.refunding_cents else WAITING.get(self.status)
+
+    @property
+    def is_disputed(self) -> bool:
+        """Whether a dispute is open."""
+        return any(dispute["status"] == "open" for dispute in self.disputes or ())
+
+    @property
+    def is_polled(self) -> bool:
+        return bool(self.waiting_for) or self.is_disputed or self.disputes == []
 
     @property
     def given_up(self) -> bool:

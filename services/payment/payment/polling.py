@@ -47,7 +47,7 @@ class Waiting:
         fires.
         """
         waited, interval = self._backoff(payment, polls)
-        if waited >= MAX_WAIT:
+        if waited >= MAX_WAIT and not payment.is_disputed:  # a dispute takes months
             advice = "resolve it at the provider, then replay"
             status = "refund_pending" if payment.waiting_for == "refund" else payment.status
             raise ParkError(f"the payment has been {status} for {MAX_WAIT.days} days: {advice}")

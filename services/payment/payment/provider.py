@@ -15,7 +15,7 @@ from pydantic import AwareDatetime, BaseModel, ValidationError
 from chassis.effects import RateLimitedError, RetryableError
 from chassis.telemetry import tracing
 from chassis.webhooks import Delivery, StandardSender
-from payment.gateway import Charge, Gateway, LedgerEntry, RejectedError, same_charge
+from payment.gateway import Charge, Dispute, Gateway, LedgerEntry, RejectedError, same_charge
 
 PAGE = 1000
 
@@ -103,11 +103,14 @@ class Provider(Gateway):
                 return None
             raise
 
+    async def disputes(self, key: UUID, id_: str | None = None) -> list[Dispute]:
+        return []  # a disputed charge lists them itself
+
     async def pages(self, day: date) -> AsyncIterator[list[LedgerEntry]]:
         after: int | None = 0
         while after is not None:
             page = await self._read(LedgerPage, f"/v1/ledger?day={day}&after={after}&limit={PAGE}")
-            yield page.entries
+            yield [each.model_copy(update={"part": None}) if _is_by_hand(each) else each for each in page.entries]
             after = page.next
 
     async def _read(self, model: type[ResponseT], path: str) -> ResponseT:
@@ -144,6 +147,10 @@ class Provider(Gateway):
             return model.model_validate_json(content)
         except ValidationError as error:
             raise RetryableError(f"the provider's response {status} is not a {model.__name__}") from error
+
+
+def _is_by_hand(entry: LedgerEntry) -> bool:
+    return (entry.part or "").startswith("dashboard/")
 
 
 def _reject_foreign(id_: str | None) -> None:

@@ -1,5 +1,7 @@
 """The events that the payment service publishes. Their `subject` is the id of what is paid for, such as a purchase."""
 
+from typing import Literal
+
 from chassis.messaging import Event
 
 
@@ -26,7 +28,10 @@ class PaymentCaptured(Event, type="payment.captured.v1"):
 
 
 class PaymentDeclined(Event, type="payment.declined.v1"):
-    """The customer was not charged, and will not be."""
+    """The customer was not charged, and will not be.
+
+    `reason` is `rejected` if the provider has rejected the request itself, so that no card was declined.
+    """
 
     reason: str
 
@@ -62,6 +67,18 @@ class PaymentRefundRejected(Event, type="payment.refund_rejected.v1"):
     reason: str
 
 
+class PaymentExternallyRefunded(Event, type="payment.externally_refunded.v1"):
+    """Somebody else has refunded a captured charge, as in the provider's dashboard.
+
+    The amount is the sum of all such refunds. If the bank returns one, this event has the lower sum.
+    """
+
+    customer: str
+    amount_cents: int
+    currency: str
+    email: str
+
+
 class PaymentRefundOwed(Event, type="payment.refund_owed.v1"):
     """A refund has failed for good, even if it was published as done. The customer is owed this amount in all.
 
@@ -85,6 +102,32 @@ class PaymentRefundSettled(Event, type="payment.refund_settled.v1"):
     failed_attempts: int
 
 
+class PaymentDisputeOpened(Event, type="payment.dispute_opened.v1"):
+    """The customer contests this amount at their bank. Answer the dispute in the provider's dashboard."""
+
+    dispute_id: str
+    amount_cents: int
+    currency: str
+
+
+class PaymentDisputeClosed(Event, type="payment.dispute_closed.v1"):
+    """A dispute has ended. If it is `lost`, the bank has given this amount back to the customer."""
+
+    dispute_id: str
+    amount_cents: int
+    currency: str
+    result: Literal["won", "lost"]
+
+
+class PaymentChargedBack(Event, type="payment.charged_back.v1"):
+    """The whole charge has gone back, at least partly by a lost dispute. It is not published as refunded."""
+
+    customer: str
+    amount_cents: int
+    currency: str
+    email: str
+
+
 PUBLISHED = (
     PaymentActionRequired,
     PaymentCaptured,
@@ -94,6 +137,10 @@ PUBLISHED = (
     PaymentCardSaved,
     PaymentPartiallyRefunded,
     PaymentRefundRejected,
+    PaymentExternallyRefunded,
     PaymentRefundOwed,
     PaymentRefundSettled,
+    PaymentDisputeOpened,
+    PaymentDisputeClosed,
+    PaymentChargedBack,
 )

@@ -21,7 +21,7 @@ from datetime import UTC, date, datetime, time
 from fractions import Fraction
 from functools import partial
 from typing import Any, Self, TypeVar
-from uuid import UUID, uuid5
+from uuid import NAMESPACE_URL, UUID, uuid5
 
 import aiohttp
 import stripe
@@ -38,6 +38,7 @@ from payment.gateway import (
     Charge,
     ChargeStatus,
     ConflictError,
+    Dispute,
     Gateway,
     LedgerEntry,
     OtherRefunds,
@@ -48,6 +49,7 @@ from payment.gateway import (
 from payment.settings import StripeSettings
 
 T = TypeVar("T")
+Move = PaymentIntent | Refund | stripe.Dispute
 
 # The metadata key for the subject, on our intents and refunds; Stripe copies it to an intent's charges.
 SUBJECT = "quicksand_order_id"
@@ -84,6 +86,7 @@ class StripeEvent(BaseModel):
     created: datetime
     type: str
     metadata: dict[str, Any] | None = Field(default=None, validation_alias=AliasPath("data", "object", "metadata"))
+    intent_id: Any = Field(default=None, validation_alias=AliasPath("data", "object", "payment_intent"))
 
 
 class StripeSender(Sender):
@@ -104,6 +107,9 @@ class StripeSender(Sender):
 
     def read(self, headers: Mapping[str, str], body: bytes) -> Delivery | None:
         event = StripeEvent.model_validate_json(body)
+        if event.type.startswith("charge.dispute.") and isinstance(event.intent_id, str):  # it lacks our metadata
+            data = {"provider_id": event.intent_id}
+            return Delivery(event.id, event.created, event.type, uuid5(NAMESPACE_URL, event.intent_id), data)
         subject = _subject(event.metadata)
         if subject is None or not event.type.startswith(("payment_intent.", "charge.", "refund.")):
             return None
@@ -206,9 +212,15 @@ class StripeGateway(Gateway):
             return None
         return await self._outcome(intent)
 
+    async def disputes(self, key: UUID, id_: str | None = None) -> list[Dispute] | None:
+        found = await self._disputes({"payment_intent": id_, "limit": PAGE})
+        return None if found is None else [_dispute(each) for each in found]
+
     async def pages(self, day: date) -> AsyncIterator[list[LedgerEntry]]:
         """Yield a sorted page per hour, as Stripe lists the newest first. A capture has its intent's creation time."""
         api, midnight = self._client.v1, int(datetime.combine(day, time.min, UTC).timestamp())
+        created = {"gte": midnight, "lt": midnight + 24 * HOUR_SECONDS}
+        disputes = await self._disputes({"created": created, "limit": PAGE, "expand": ["data.payment_intent"]})
         for start in range(midnight, midnight + 24 * HOUR_SECONDS, HOUR_SECONDS):
             hour: Any = {"created": {"gte": start, "lt": start + HOUR_SECONDS}, "limit": PAGE}
             with _translated():
@@ -216,7 +228,23 @@ class StripeGateway(Gateway):
                 found = [_entry("capture", each, each) async for each in intents.auto_paging_iter()]
                 refunds = await api.refunds.list_async(hour | {"expand": ["data.payment_intent"]})
                 found += [_entry("refund", each, each.payment_intent) async for each in refunds.auto_paging_iter()]
+            found += [
+                _entry("dispute", each, each.payment_intent)
+                for each in disputes or ()
+                if start <= each.created < start + HOUR_SECONDS
+            ]
             yield sorted(filter(None, found), key=lambda entry: entry.at)
+
+    async def _disputes(self, params: Any) -> list[stripe.Dispute] | None:
+        """List disputes. Returns `None` if the API key may not read them, or a stand-in has none."""
+        with suppress(RejectedError), _translated():
+            try:
+                page = await self._client.v1.disputes.list_async(params)
+                return [dispute async for dispute in page.auto_paging_iter()]
+            except stripe.StripeError as error:
+                if error.http_status not in (403, 404):
+                    raise
+        return None
 
     async def _create(self, key: UUID, body: dict[str, Any]) -> PaymentIntent:
         """Create the subject's intent, or get the one that its idempotency key has created."""
@@ -459,17 +487,30 @@ def _charge(intent: PaymentIntent, status: ChargeStatus, **more: Any) -> Charge:
     return Charge(status=status, id=intent.id, amount_cents=_our_amount(intent), currency=currency, **more)
 
 
-def _entry(kind: str, move: PaymentIntent | Refund, intent: object) -> LedgerEntry | None:
+def _dispute(dispute: stripe.Dispute) -> Dispute:
+    """Convert a dispute: https://docs.stripe.com/api/disputes/object. A status that is new to us counts as open."""
+    # A dispute can be prevented by giving the money back, or without that.
+    is_withdrawn = dispute.status == "prevented" and sum(each.amount for each in dispute.balance_transactions) < 0
+    is_won = dispute.status in ("won", "warning_closed", "prevented")
+    return Dispute(
+        id=dispute.id,
+        status="lost" if dispute.status == "lost" or is_withdrawn else "won" if is_won else "open",
+        amount_cents=_our_amount(dispute),
+        allows_refund=dispute.is_charge_refundable,
+    )
+
+
+def _entry(kind: str, move: Move, intent: object) -> LedgerEntry | None:
     """The ledger's line for money that has moved for one of our subjects."""
     subject = _subject(_metadata(intent)) if isinstance(intent, PaymentIntent) else None
-    if subject is None or move.status != "succeeded":
+    if subject is None or (move.status != "succeeded" and kind != "dispute"):
         return None
     at, currency = datetime.fromtimestamp(move.created, UTC), move.currency.upper()
     part = str(id_) if (id_ := _part_id(move)) else None
     return LedgerEntry(key=str(subject), kind=kind, amount_cents=_our_amount(move), currency=currency, at=at, part=part)
 
 
-def _metadata(of: PaymentIntent | Refund) -> dict[str, Any]:
+def _metadata(of: Move) -> dict[str, Any]:
     return of.metadata.to_dict() if of.metadata else {}
 
 
@@ -477,7 +518,7 @@ def _subject(metadata: Mapping[str, Any] | None) -> UUID | None:
     return _uuid((metadata or {}).get(SUBJECT))
 
 
-def _part_id(move: PaymentIntent | Refund) -> UUID | None:
+def _part_id(move: Move) -> UUID | None:
     return _uuid(_metadata(move).get(PART))
 
 
@@ -501,5 +542,5 @@ def _stripe_amount(units: int, currency: str) -> int:
     return int(converted)
 
 
-def _our_amount(move: PaymentIntent | Refund) -> int:
+def _our_amount(move: Move) -> int:
     return int(move.amount / _scale(move.currency.upper()))

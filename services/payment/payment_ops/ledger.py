@@ -15,17 +15,17 @@ from quicksand.clients.database import Connection
 # the payment has ended, what an operator has repaid outside the provider. A part that is `included` has no refund of
 # its own there.
 PAYMENTS = """
-    SELECT id::text, upper(currency), status, left_cents, CASE
+    SELECT id::text, upper(currency), status, greatest(left_cents, 0), CASE
         WHEN status = 'captured' THEN refunding_cents
         WHEN status IN ('refunding', 'refund_pending') THEN left_cents
         ELSE repaid_cents END
     FROM payments, LATERAL (
-        SELECT amount_cents - external_cents - refunded_cents + coalesce(CASE WHEN refunded_cents > 0 THEN (
-            SELECT sum(amount_cents)::bigint FROM partial_refunds
+        SELECT amount_cents - external_cents - charged_back_cents - refunded_cents + coalesce(
+            CASE WHEN refunded_cents > 0 THEN (SELECT sum(amount_cents)::bigint FROM partial_refunds
             WHERE payment_id = payments.id AND status = 'included') END, 0) AS left_cents) AS sums
     WHERE $1::uuid[] IS NULL OR id = ANY($1)
 """
-SIGNS = {"capture": 1, "refund": -1, "other_refund": -1}
+SIGNS = {"capture": 1, "refund": -1, "other_refund": -1, "chargeback": -1}
 MISSING = "missing"
 UNPAID = (MISSING, "declined", "voided", "refunded")
 
@@ -47,6 +47,7 @@ class Ledger:
 
     def __init__(self, entries: Iterable[Document] = ()) -> None:
         self.kept = Counter[tuple[str, str]]()
+        self._charged_back: set[str] = set()
         self._add(entries)
 
     @classmethod
@@ -60,6 +61,8 @@ class Ledger:
         for entry in entries:
             if sign := SIGNS.get(entry["kind"]):
                 self.kept[entry["key"], entry["currency"].upper()] += sign * entry["amount_cents"]
+            if entry["kind"] == "chargeback":
+                self._charged_back.add(entry["key"])
 
     async def differences(self, database: Connection, subjects: list[UUID] | None = None) -> list[Difference]:
         """Return the mismatches. While a charge or refund is in flight, both the old and the new amount are valid."""
@@ -68,6 +71,8 @@ class Ledger:
         for key, currency in payments.keys() | self.kept.keys():
             status, cents, leeway_cents = payments.get((key, currency), (MISSING, 0, 0))
             due, kept = min(cents, leeway_cents) if status in UNPAID else cents, self.kept[key, currency]
+            if key in self._charged_back:  # it can exceed what refunds have left, and the service alerts on that
+                kept = max(0, kept)
             if not (max(0, due - leeway_cents) <= kept <= due or (not kept and status != "captured")):
                 found.append(Difference(key, currency, status, due, kept))
         return sorted(found)

@@ -6,6 +6,7 @@ purpose, so that a Stripe key exported for other programs is never used by accid
 
 import os
 import re
+import sys
 from collections.abc import AsyncIterator, Iterator, Mapping
 from dataclasses import dataclass, field
 from datetime import datetime
@@ -31,6 +32,10 @@ PER_HUNDRED = {"ISK": 1, "UGX": 1, "MGA": 10_000}
 LATEST_INTENT = "SELECT provider_id FROM payments WHERE starts_with(provider_id, 'pi_') ORDER BY id DESC LIMIT 1"
 
 Document = dict[str, Any]
+
+
+class ForbiddenError(StackError):
+    """The API key is wrong, or lacks a permission."""
 
 
 @dataclass(frozen=True)
@@ -93,12 +98,18 @@ class StripeAccount:
         return intent
 
     async def _complete(self, client: aiohttp.ClientSession, intent: Document) -> None:
-        """Fetch the intent's remaining refunds, because Stripe embeds only the first ten."""
+        """Fetch the intent's remaining refunds, because Stripe embeds only the first ten, and its disputes."""
         page = refunds = intent["latest_charge"]["refunds"] if intent["status"] == "succeeded" else {}
         while page.get("has_more"):
             query = {"payment_intent": intent["id"], "limit": str(PAGE), "starting_after": page["data"][-1]["id"]}
             page = await self._request(client, "GET", "refunds", params=query)
             refunds["data"] += page["data"]
+        if intent["status"] == "succeeded" and intent["latest_charge"].get("disputed"):
+            try:
+                query = {"payment_intent": intent["id"], "limit": str(PAGE)}
+                intent["disputes"] = (await self._request(client, "GET", "disputes", params=query))["data"]
+            except ForbiddenError:
+                print(f"the dispute of {intent['id']} is not checked: let {KEY} read disputes", file=sys.stderr)
 
     async def _request(self, client: aiohttp.ClientSession, method: str, path: str, **options: Any) -> Any:
         url, headers = f"{self.url}/v1/{path}", {"Authorization": f"Bearer {self.key}", "Stripe-Version": API_VERSION}
@@ -107,7 +118,7 @@ class StripeAccount:
                 method, url, headers=headers, allow_redirects=False, middlewares=[self.retry], **options
             ) as response:
                 if response.status in (401, 403):  # omit the response body, which quotes a part of the API key
-                    raise StackError(f"{url} responded {response.status}: correct {KEY}, or that key's permissions")
+                    raise ForbiddenError(f"{url} responded {response.status}: correct {KEY}, or that key's permissions")
                 if response.status != 200:
                     kind = NotThereError if response.status == 404 else StackError
                     raise kind(f"{url} responded {response.status}: {(await response.text())[:200]}")
@@ -151,6 +162,10 @@ def _entries(intent: Document) -> Iterator[Document]:
     yield entry | {"kind": {"succeeded": "capture", "canceled": "decline"}.get(intent["status"], "open")}
     if intent["status"] != "succeeded":
         return
+    for dispute in intent.get("disputes", ()):
+        is_withdrawn = sum(move["amount"] for move in dispute["balance_transactions"]) < 0
+        if dispute["status"] == "lost" or (dispute["status"] == "prevented" and is_withdrawn):
+            yield entry | {"kind": "chargeback", "amount_cents": _our_amount(dispute)}
     other_cents = 0
     for refund in intent["latest_charge"]["refunds"]["data"]:
         if refund["status"] == "succeeded" and (refund["metadata"] or {}).get(PART):

@@ -54,8 +54,8 @@ class Service:
     async def cancel(self):
         return await self.handle(CancelRequested(subject=self.subject))
 
-    async def webhook(self):
-        await check_charge(Delivery("1", self.transaction.now, "charge.updated", self.subject, {}), self.transaction)
+    async def webhook(self, type_="charge.updated"):
+        await check_charge(Delivery("1", self.transaction.now, type_, self.subject, {}), self.transaction)
         return await self.handle(None)
 
     async def poll(self, **after):
@@ -221,8 +221,18 @@ async def test_a_part_that_fails_after_the_full_refund_is_refunded_again(paid):
 async def test_a_part_of_a_charge_that_a_person_has_refunded_is_done(paid):
     await paid.provider.refund(paid.subject)
 
-    assert [*await paid.refund("a", 900)] == ["partially_refunded"]
+    assert [*await paid.refund("a", 900)] == ["externally_refunded", "partially_refunded", "refunded"]
     assert paid.refunds() == [2900]
+
+
+async def test_a_persons_refund_is_published_and_counts_against_the_charge(paid):
+    paid.provider.refund_by_hand(paid.subject, 2500)
+    assert (await paid.webhook("charge.refunded"))["externally_refunded"].amount_cents == 2500
+    assert (await paid.refund("a", 900))["refund_rejected"].reason == "exceeds_charge"
+
+    paid.provider.fail_refund(paid.subject)
+    assert (await paid.webhook())["externally_refunded"].amount_cents == 0
+    assert [*await paid.refund("a", 900)] == ["partially_refunded"]
 
 
 async def test_a_gateway_without_partial_refunds_parks_one(paid):

@@ -572,3 +572,33 @@ def test_a_day_that_is_none_is_refused(
     refused = command(database_address, running, day, tmp_path)
     assert refused.returncode == 2
     assert says in refused.stderr
+
+
+async def test_a_disputed_payment_is_checked(
+    database: Database, running: RunningProvider, provider: Provider, today: date
+) -> None:
+    id_ = await book(database, "captured")
+    await charge(provider, id_)
+    async with aiohttp.ClientSession(raise_for_status=True) as session:
+        response = await session.post(f"{running.url}/v1/dashboard/charges/{id_}/dispute", json={"status": "open"})
+        await response.read()
+
+    assert found(await settle(database, provider, today), id_) == {id_: set()}
+    assert await database.fetch(text("SELECT kind FROM effects WHERE subject = :id"), {"id": id_}) == [("check",)]
+
+
+async def test_a_persons_refund_differs_and_is_checked_until_the_payment_shows_it(
+    database: Database, running: RunningProvider, provider: Provider, today: date
+) -> None:
+    id_ = await book(database, "captured")
+    await charge(provider, id_)
+    async with aiohttp.ClientSession(raise_for_status=True) as session:
+        response = await session.post(f"{running.url}/v1/dashboard/charges/{id_}/refund", json={"amount_cents": 300})
+        await response.read()
+    checks = text("SELECT kind FROM effects WHERE subject = :id")
+
+    assert found(await settle(database, provider, today), id_) == {id_: {("refund", "missing here")}}
+    async with database.transaction("maintenance") as transaction:
+        await transaction.execute(text("UPDATE payments SET external_cents = 300 WHERE id = :id"), {"id": id_})
+    assert found(await settle(database, provider, today), id_) == {id_: set()}
+    assert await database.fetch(checks, {"id": id_}) == [("check",)]

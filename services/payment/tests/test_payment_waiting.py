@@ -14,7 +14,7 @@ from chassis.testing import apply_outcome, attempt_at, emitted, fire, requests, 
 from chassis.webhooks import Delivery
 from payment import api, metrics
 from payment.effects import ChargeCard, Charger, CheckCharge, Checker, RefundCharge, Refunder, VoidCharge, Voider
-from payment.gateway import Charge, ChargeStatus, RejectedError
+from payment.gateway import Charge, ChargeStatus, Dispute, RejectedError
 from payment.handlers import check_charge, handle_request, timers
 from payment.inputs import ActionRequired, CancelRequested, ChargeVoided
 from payment.models import Payment, Status
@@ -30,6 +30,8 @@ CHECKED = {
     ("pending", "captured"): "captured",
     ("pending", "declined"): "declined",
     **{("pending", theirs): PARKED for theirs in ("voided", "refund_pending", "refund_failed", "refunded")},
+    ("captured", "refunded"): "refunded",
+    ("captured", "voided"): "refunded",
     **{("voiding", theirs): "voided" for theirs in ("declined", "voided", "refunded")},
     ("voiding", "refund_pending"): "refund_pending",
     ("voiding", "refund_failed"): "refunding",
@@ -97,6 +99,7 @@ async def test_a_check_moves_only_a_payment_whose_charge_has_changed(transaction
         except ParkError:
             result = PARKED
         assert result == CHECKED.get((status, theirs), status), theirs
+        assert status == "captured" or not payment.external_cents, theirs
 
 
 async def test_polls_back_off_until_the_customer_has_confirmed(transaction):
@@ -144,6 +147,15 @@ async def test_a_refund_that_never_ends_is_parked_after_two_weeks_and_a_replay_c
     assert payment.status == "refunded"
 
 
+async def test_a_dispute_is_polled_for_months(transaction):
+    payment, dispute = await given(transaction, "refunding"), Dispute(id="dp_1", status="open", amount_cents=9)
+    for _ in range(2):
+        await checked(transaction, payment, Charge(status="captured", disputes=[dispute]), CheckCharge(polls=2000))
+
+    assert await fire(transaction, timers, after=timedelta(hours=2)) == ["poll"]
+    assert [effect.kind for effect in effects(transaction)] == ["check"]
+
+
 async def test_a_rejected_check_ends_so_that_a_void_does_not_wait_behind_it(transaction):
     class Rejecting(Responding):
         async def look_up(self, key, id_=None):
@@ -184,7 +196,8 @@ async def test_a_webhook_changes_nothing_but_requests_a_check(transaction, statu
     await check_charge(Delivery("1", datetime.now(UTC), "charge.updated", subject, {"status": "captured"}), transaction)
 
     nothing_to_learn = status in (None, "pending", "captured", "declined")
-    assert effects(transaction) == ([] if nothing_to_learn else [CheckCharge(provider_id="ch_1", trigger="webhook")])
+    check = CheckCharge(provider_id="ch_1", trigger="webhook", is_unpaid=status == "requires_action")
+    assert effects(transaction) == ([] if nothing_to_learn else [check])
     assert (payment and payment.status, emitted(transaction)) == (status, [])
 
 

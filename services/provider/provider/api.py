@@ -26,6 +26,7 @@ from provider.processor import Processor
 from provider.requests import (
     ChargeRequest,
     ChargesQuery,
+    DisputeRequest,
     Keys,
     LedgerQuery,
     LogQuery,
@@ -56,6 +57,8 @@ class Api:
             Route("/v1/charges/{key}", self.look_up, methods=["GET"]),
             Route("/v1/charges/{key}/void", self.void, methods=["POST"]),
             Route("/v1/charges/{key}/refund", self.refund, methods=["POST"]),
+            Route("/v1/dashboard/charges/{key}/refund", self.refund_by_hand, methods=["POST"]),
+            Route("/v1/dashboard/charges/{key}/dispute", self.dispute, methods=["POST"]),
             Route("/v1/ledger", self.read_ledger, methods=["GET"]),
             Route("/v1/ledger/charges", self.read_charges, methods=["GET"]),
             Route("/v1/ledger/search", self.search, methods=["POST"]),
@@ -94,6 +97,18 @@ class Api:
         key = validate_key(request.headers.get("idempotency-key", request.path_params["key"]), "Idempotency-Key")
         step = partial(charges.refund_part, key=key, amount_cents=cents, slow=slow)
         return await self._void_or_refund(request, "refund", step, cents)
+
+    async def refund_by_hand(self, request: Request) -> Response:
+        """Refund as a person does. The merchant learns of it only by a webhook."""
+        cents = (await read_json(request, RefundRequest, optional=True)).amount_cents
+        key, step = validate_key(request.path_params["key"], "key"), partial(charges.refund_by_hand, amount_cents=cents)
+        return self._show((await self._processor.record_and_notify(key, step)).charge)
+
+    async def dispute(self, request: Request) -> Response:
+        """Play the customer's bank in a dispute. The merchant learns of it only by a webhook."""
+        step = partial(charges.dispute, status=(await read_json(request, DisputeRequest)).status)
+        key = validate_key(request.path_params["key"], "key")
+        return self._show((await self._processor.record_and_notify(key, step)).charge)
 
     async def look_up(self, request: Request) -> Response:
         """Return the charge, or 404 if no charge has this key."""

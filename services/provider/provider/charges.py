@@ -50,6 +50,8 @@ class Entry(StrEnum):
     DECLINE = "decline"
     REFUND = "refund"
     VOID = "void"
+    DISPUTE = "dispute"
+    CHARGEBACK = "chargeback"
 
 
 @dataclass(frozen=True, slots=True)
@@ -70,6 +72,9 @@ class Rejection:
 
 API_FIELDS = ("key", "id", "status", "decline_reason", "amount_cents", "currency", "failed_refunds")
 PART_FIELDS = ("status", "amount_cents", "failures")
+BY_HAND = "dashboard/"  # begins the key of a person's refund. No merchant's key has a slash
+FORBIDDING = ("open", "lost")  # the statuses of a dispute that forbid refunds
+NEXT_DISPUTE = {None: ("inquiry", "open", "won", "lost"), "inquiry": ("open", "won", "lost"), "open": ("won", "lost")}
 
 STAY = None  # the command is accepted, and changes nothing
 UNKNOWN = Rejection(404, "no charge has this key")
@@ -189,19 +194,40 @@ class Charge:
     refund_fails: bool = False  # whether the pending refund will fail at `refund_due`
     card_to_save: str | None = None  # the saved card's token, for off-session charges
     parts: tuple[Part, ...] = ()
+    dispute: str | None = None  # of the whole amount: `inquiry`, `open`, `won` or `lost`
 
     def parts_cents(self, *statuses: str) -> int:
         """The sum of the partial refunds with these statuses."""
         return sum(part.amount_cents for part in self.parts if part.status in statuses)
 
     def document(self) -> dict[str, object]:
-        """Return the charge as the API shows it. `saved_card` and `parts` are omitted if there are none."""
+        """Return the charge as the API shows it. Fields that only few charges need are omitted for the others."""
         shown: dict[str, object] = {name: getattr(self, name) for name in API_FIELDS}
         if self.card_to_save and self.status not in (Status.REQUIRES_ACTION, Status.DECLINED, Status.VOIDED):
             shown["saved_card"] = self.card_to_save
+        own = (
+            replace(self, parts=tuple(part for part in self.parts if not part.key.startswith(BY_HAND)))
+            if self.parts
+            else self
+        )
+        if own.parts:
+            shown["parts"] = {part.key: {name: getattr(part, name) for name in PART_FIELDS} for part in own.parts}
         if self.parts:
-            shown["parts"] = {part.key: {name: getattr(part, name) for name in PART_FIELDS} for part in self.parts}
+            shown["other_refunds"] = self._other_refunds(own)
+        if self.dispute:
+            status, allows_refund = self.dispute.replace("inquiry", "open"), self.dispute not in FORBIDDING
+            dispute = {"id": f"dp_{self.key}", "status": status, "amount_cents": self.amount_cents}
+            shown["disputes"] = [dispute | {"allows_refund": allows_refund}]
         return shown
+
+    def _other_refunds(self, own: "Charge") -> dict[str, int]:
+        """The sums of a person's refunds and of the full one. `own` has only the merchant's partial refunds."""
+        succeeded, pending = (self.parts_cents(each) - own.parts_cents(each) for each in ("succeeded", "pending"))
+        rest_cents = self.amount_cents - self.parts_cents("succeeded", "pending")
+        return {
+            "succeeded_cents": succeeded + rest_cents * (self.status in (Status.REFUNDED, Status.VOIDED)),
+            "pending_cents": pending + rest_cents * (self.status is Status.REFUND_PENDING),
+        }
 
 
 @dataclass(frozen=True, slots=True)
@@ -212,10 +238,11 @@ class Outcome:
     entries: tuple[Entry, ...]
     previous_status: Status
     parts: tuple[Part, ...] = ()  # the partial refunds that the command changed
+    is_dispute: bool = False  # whether the command has opened, escalated or ended a dispute
 
     @property
     def changed(self) -> bool:
-        return self.charge.status is not self.previous_status or bool(self.parts)
+        return self.charge.status is not self.previous_status or bool(self.parts) or self.is_dispute
 
     def lines(self) -> Iterator[tuple[Entry, int, str | None]]:
         """Yield each new ledger entry as its kind, its amount, and the key of its partial refund, if any."""
@@ -277,6 +304,7 @@ def refund_part(before: Charge, key: str, amount_cents: int, slow: SlowRefund | 
         raise Problem(422, "this key was used with another amount: use a new one", "Idempotency-Key")
     if earlier.status != "failed":
         return Outcome(before, (), before.status)
+    _reject_if_disputed(before)
     is_refundable = bool(_transition(before, Command.REFUND).entries)
     left_cents = before.amount_cents - before.parts_cents("pending", "succeeded") if is_refundable else 0
     if amount_cents > left_cents:
@@ -287,6 +315,26 @@ def refund_part(before: Charge, key: str, amount_cents: int, slow: SlowRefund | 
     if slow := SLOW_REFUNDS.get(before.card or "", slow):
         part = replace(part, status="pending", due=time.time() + slow.seconds, fails=slow.fails_after(part.failures))
     return _with_parts(Outcome(before, (), before.status), part)
+
+
+def refund_by_hand(before: Charge, amount_cents: int | None = None) -> Outcome:
+    """Refund this amount, or all that is left, as a person does in the dashboard. It succeeds at once."""
+    left_cents = before.amount_cents - before.parts_cents("pending", "succeeded")
+    key, cents = f"{BY_HAND}{len(before.parts)}", amount_cents or left_cents or before.amount_cents
+    outcome = refund_part(replace(before, card=None), key, cents)
+    return replace(outcome, charge=replace(outcome.charge, card=before.card))
+
+
+def dispute(before: Charge, status: str) -> Outcome:
+    """Open the charge's one dispute, or advance it. A charge can be disputed even after its refund."""
+    if status == before.dispute:
+        return Outcome(before, (), before.status)
+    if before.status in (Status.UNSEEN, Status.REQUIRES_ACTION, Status.DECLINED, Status.VOIDED):
+        raise Problem(409, f"the charge is {before.status}, so it cannot be disputed")
+    if status not in NEXT_DISPUTE.get(before.dispute, ()):
+        raise Problem(409, f"the dispute is {before.dispute} already", "status")
+    entries = (Entry.DISPUTE,) * (before.dispute is None) + (Entry.CHARGEBACK,) * (status == "lost")
+    return Outcome(replace(before, dispute=status), entries, before.status, is_dispute=True)
 
 
 def end_part(before: Charge, key: str) -> Outcome:
@@ -319,12 +367,19 @@ def end_refund(before: Charge) -> Outcome:
 def _void_or_refund(before: Charge, command: Command, slow: SlowRefund | None) -> Outcome:
     """Void or refund at once, unless the card or a fault delays the refund."""
     immediate = _transition(before, command)
+    if Entry.REFUND in immediate.entries:
+        _reject_if_disputed(before)
     slow = SLOW_REFUNDS.get(before.card or "", slow)
     if slow is None or Entry.REFUND not in immediate.entries:
         return immediate
     fails = slow.fails_after(before.failed_refunds)
     pending = replace(before, refund_due=time.time() + slow.seconds, refund_fails=fails)
     return _transition(before, Command.START_REFUND, pending)
+
+
+def _reject_if_disputed(charge: Charge) -> None:
+    if charge.dispute in FORBIDDING:
+        raise Problem(409, f"the charge cannot be refunded: its dispute is {charge.dispute}")
 
 
 def _transition(before: Charge, command: Command, after: Charge | None = None) -> Outcome:

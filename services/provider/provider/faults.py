@@ -13,7 +13,16 @@ from typing import Annotated
 from prometheus_client import CollectorRegistry, Gauge
 from pydantic import BaseModel, ConfigDict, Field
 
-from provider.cards import HANG_SECONDS, SLOW_SECONDS, TOK_ANSWER_LOST, TOK_DOWN_ONCE, TOK_HANGS, TOK_SLOW, SlowRefund
+from provider.cards import (
+    HANG_SECONDS,
+    SLOW_SECONDS,
+    TOK_ANSWER_LOST,
+    TOK_DOWN_ONCE,
+    TOK_HANGS,
+    TOK_REJECTED,
+    TOK_SLOW,
+    SlowRefund,
+)
 from provider.problems import Problem
 
 Delay = Annotated[int, Field(ge=0, le=60_000)]
@@ -90,7 +99,9 @@ class FaultInjector:
             )
 
     async def apply_test_token(self, payment_token: str, key: str) -> None:
-        """Apply a test token: `tok_hangs` affects every attempt, `tok_slow` and `tok_down_once` only a key's first."""
+        """Apply a test token: `tok_slow` and `tok_down_once` affect only a key's first attempt."""
+        if payment_token == TOK_REJECTED:
+            raise InjectedFault(TOK_REJECTED, 400, f"the request is invalid for {TOK_REJECTED}, so no card was tried")
         if payment_token == TOK_HANGS:
             await self._delay(HANG_SECONDS)
             raise InjectedFault(TOK_HANGS, 504, f"the card's bank does not respond for {TOK_HANGS}")

@@ -15,7 +15,7 @@ from operator import attrgetter
 from secrets import token_hex
 from typing import Any, Literal, TypeVar
 
-from provider.charges import Charge, Outcome, Part, Status, Step
+from provider.charges import BY_HAND, Charge, Outcome, Part, Status, Step
 from provider.problems import Problem
 from simulator import Store, StoreError
 
@@ -24,7 +24,7 @@ CREATE TABLE IF NOT EXISTS charges (
     key TEXT PRIMARY KEY, status TEXT NOT NULL, amount_cents INTEGER NOT NULL,
     currency TEXT, decline_reason TEXT, fingerprint TEXT,
     id TEXT, card TEXT, failed_refunds INTEGER, refund_due REAL, refund_fails INTEGER, changed_at TEXT,
-    card_to_save TEXT, parts TEXT
+    card_to_save TEXT, parts TEXT, dispute TEXT
 ) STRICT, WITHOUT ROWID;
 CREATE UNIQUE INDEX IF NOT EXISTS challenged ON charges (id) WHERE card = 'tok_3ds';
 CREATE INDEX IF NOT EXISTS pending_refunds ON charges (refund_due) WHERE refund_due IS NOT NULL;
@@ -116,7 +116,7 @@ class Ledger(Store):
             outcome = _apply_step(db, key, step, None)
             if isinstance(outcome, Problem):
                 return outcome
-            return outcome, _enqueue(db, outcome.charge, delays) if outcome.changed else []
+            return outcome, _enqueue(db, outcome, delays) if outcome.changed else []
 
         return await self._commit(change)
 
@@ -224,9 +224,11 @@ def _charge(row: sqlite3.Row) -> Charge:
     return Charge(**{**stored, **refunds, "status": Status(row["status"]), "parts": parts})
 
 
-def _enqueue(db: sqlite3.Connection, charge: Charge, delays: list[float]) -> list[Webhook]:
+def _enqueue(db: sqlite3.Connection, outcome: Outcome, delays: list[float]) -> list[Webhook]:
+    charge, is_by_hand = outcome.charge, any(part.key.startswith(BY_HAND) for part in outcome.parts)
+    type_ = "charge.dispute.updated" if outcome.is_dispute else "charge.refunded" if is_by_hand else "charge.updated"
     data = {"key": charge.key, "id": charge.id, "status": charge.status}
-    message = f"msg_{token_hex(12)}", json.dumps({"type": "charge.updated", "timestamp": _now(), "data": data}).encode()
+    message = f"msg_{token_hex(12)}", json.dumps({"type": type_, "timestamp": _now(), "data": data}).encode()
     return [Webhook(*row) for delay in delays for row in db.execute(ENQUEUE, (*message, time.time() + delay))]
 
 

@@ -5,7 +5,7 @@ from collections.abc import Iterable
 from datetime import UTC, date, datetime
 from hashlib import blake2b
 from secrets import token_hex
-from typing import Annotated, Any, TypeVar
+from typing import Annotated, Any, Literal, TypeVar
 from urllib.parse import parse_qsl
 
 from pydantic import AwareDatetime, BaseModel, ConfigDict, Field, ValidationError
@@ -56,6 +56,14 @@ class RefundRequest(BaseModel):
     model_config = ConfigDict(frozen=True, extra="forbid", strict=True)
 
     amount_cents: Annotated[int, Field(gt=0, le=AMOUNT_LIMIT_CENTS)] | None = None
+
+
+class DisputeRequest(BaseModel):
+    """The new status of a charge's dispute."""
+
+    model_config = ConfigDict(frozen=True, extra="forbid")
+
+    status: Literal["inquiry", "open", "won", "lost"]
 
 
 class Decision(BaseModel):

@@ -377,3 +377,29 @@ async def test_the_list_of_charges_has_what_the_ledger_lacks_even_while_the_prov
     assert len(by_key) == len(listed)
     assert (first["id"], first["status"], first["decided_at"]) == (waiting["id"], "requires_action", None)
     assert first["changed_at"] <= second["changed_at"] == second["decided_at"]
+
+
+async def test_a_persons_refunds_are_reported_apart_from_the_merchants(merchant: Merchant) -> None:
+    key = (await merchant.charge("tok_slow_refund"))["key"]
+    path = f"/v1/dashboard/charges/{key}/refund"
+
+    _, charge = await merchant.call("POST", path, json={"amount_cents": 250})
+    assert (charge["status"], charge["other_refunds"]["succeeded_cents"], "parts" in charge) == ("captured", 250, False)
+    _, charge = await merchant.call("POST", path)
+    assert (charge["status"], charge["other_refunds"]["succeeded_cents"]) == ("refunded", 1250)
+    assert (await merchant.call("POST", path))[0] == 409
+
+
+@pytest.mark.parametrize(("dispute", "refund"), [("inquiry", 200), ("open", 409), ("won", 200), ("lost", 409)])
+async def test_a_dispute_forbids_refunds_while_the_bank_has_the_money(
+    merchant: Merchant, dispute: str, refund: int
+) -> None:
+    key = (await merchant.charge("tok_ok"))["key"]
+    path = f"/v1/dashboard/charges/{key}/dispute"
+    _, charge = await merchant.call("POST", path, json={"status": dispute})
+
+    assert charge["disputes"][0]["allows_refund"] == (refund == 200)
+    assert (await merchant.call("POST", f"/v1/charges/{key}/refund"))[0] == refund
+    assert (await merchant.call("POST", path, json={"status": "open"}))[0] == (
+        409 if dispute in ("won", "lost") else 200
+    )

@@ -81,7 +81,8 @@ def test_the_corrections_are_taken_as_the_page_says(old):
     contract = copy / "billing" / "events.py"
     listed = "PaymentActionRequired, PaymentCaptured, PaymentVoided, PaymentRefunded"
     needed = f"{listed}, PaymentCardSaved, PaymentPartiallyRefunded, PaymentRefundRejected"
-    needed += ", PaymentRefundOwed, PaymentRefundSettled"
+    needed += ", PaymentRefundOwed, PaymentRefundSettled, PaymentExternallyRefunded"
+    needed += ", PaymentDisputeOpened, PaymentDisputeClosed, PaymentChargedBack"
     assert f"without_subscribers=({listed})" in contract.read_text()
     text = contract.read_text().replace(listed, needed)
     contract.write_text(text.replace("import PUBLISHED", f"import PUBLISHED, {needed}"))

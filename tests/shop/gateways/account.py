@@ -4,6 +4,7 @@ It assumes what Stripe documents:
 
 - A charge is refunded in any number of parts, and never beyond its amount: https://docs.stripe.com/api/refunds/create
 - A refund may be pending, and may fail after it has succeeded: https://docs.stripe.com/refunds#failed-refunds
+- A dispute has its own amount, and says whether refunds remain possible: https://docs.stripe.com/api/disputes/object
 - An idempotency key replays its first response: https://docs.stripe.com/api/idempotent_requests
 """
 
@@ -31,6 +32,7 @@ class Account:
     def __init__(self):
         self.intents, self.refunds, self.statuses = {}, [], []
         self.is_readable, self.responses_to_lose = True, 0
+        self.disputes, self.may_read_disputes = [], True
         self.repaid = 0  # what an operator has paid by bank transfer
         self.excesses = []  # the refunds through the API that have exceeded what the customer lacked
         self.requests = Counter()
@@ -39,6 +41,7 @@ class Account:
         self.v1 = SimpleNamespace(
             payment_intents=self._service("payment_intents", **intents, search=self._search, cancel=self._cancel),
             refunds=self._service("refunds", create=self._refund, list=self._list, update=self._update),
+            disputes=self._service("disputes", list=self._list_disputes),
         )
 
     @property
@@ -50,6 +53,20 @@ class Account:
     def left(self):
         return self.intent["amount"] - self.total("pending", "succeeded")
 
+    @property
+    def charged_back(self):
+        return sum(each["amount"] for each in self.disputes if each["status"] == "lost")
+
+    @property
+    def is_refundable(self):
+        return all(each["is_charge_refundable"] for each in self.disputes)
+
+    def dispute(self, status, amount=None):
+        """What the customer's bank does: it opens the charge's one dispute, or advances it."""
+        amount = self.disputes[0]["amount"] if self.disputes else amount or self.intent["amount"]
+        dispute = {"id": "dp_0", "amount": amount, "currency": "eur", "status": status, "balance_transactions": []}
+        self.disputes = [dispute | {"is_charge_refundable": status not in ("needs_response", "lost")}]
+
     def total(self, *statuses):
         return sum(each["amount"] for each in self.refunds if each["status"] in statuses)
 
@@ -58,6 +75,8 @@ class Account:
 
     def refund(self, amount=None, metadata=None):
         """What a person does in the Dashboard, and the API does."""
+        if not self.is_refundable:
+            raise stripe.InvalidRequestError("the charge has been charged back", None, http_status=400)
         if not 0 < (amount := amount or self.left) <= self.left:
             raise stripe.InvalidRequestError("greater than the unrefunded amount", "amount", http_status=400)
         status = self.statuses.pop(0) if self.statuses else "succeeded"
@@ -67,7 +86,7 @@ class Account:
 
     def expanded(self):
         """The intent with its refunds, as `verify` requests it."""
-        return self.intent | {"latest_charge": {"refunds": {"data": self.refunds}}}
+        return self.intent | {"latest_charge": {"refunds": {"data": self.refunds}}, "disputes": self.disputes}
 
     def _service(self, resource, **methods):
         def endpoint(name, method):
@@ -118,7 +137,7 @@ class Account:
 
     def _refund(self, params, options):
         def refund():
-            lacking = self.left - self.repaid
+            lacking = self.left - self.repaid - self.charged_back
             made = self.refund(params.get("amount"), params["metadata"])
             if made["amount"] > lacking:
                 self.excesses.append(made)
@@ -128,6 +147,11 @@ class Account:
 
     def _list(self, params):
         return Page([stripe.Refund.construct_from(each, "key") for each in reversed(self.refunds)])
+
+    def _list_disputes(self, params):
+        if not self.may_read_disputes:
+            raise stripe.PermissionError("the key lacks the permission", http_status=403)
+        return Page([stripe.Dispute.construct_from(each, "key") for each in self.disputes])
 
     def _update(self, id_, params):
         [found] = [each for each in self.refunds if each["id"] == id_]

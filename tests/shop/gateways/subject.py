@@ -34,7 +34,7 @@ class AtStripe(Provider):
 
     def __init__(self, account):
         gateway = type("Gateway", (StripeGateway,), {"_client": account})(StripeSettings(api_key="sk_test_none"))
-        for name in ("charge", "void", "refund", "refund_part", "look_up"):
+        for name in ("charge", "void", "refund", "refund_part", "look_up", "disputes"):
             setattr(self, name, getattr(gateway, name))
 
 

@@ -9,11 +9,22 @@ from uuid import uuid5
 
 import pytest
 
+from chassis.effects import request
 from gateways.account import PART
-from gateways.subject import PRICE
+from gateways.subject import PRICE, Subject
+from payment import balance, decision, handlers
+from payment.calls import RefundPart
+from payment.inputs import RefundedInParts, RefundFailed
+from payment.stripe_gateway import StripeGateway
+from quicksand.system.system import started
 
 PARTS = {"a": 900, "b": 500, "c": 1500, "d": 2000}  # together they exceed the charge
 STEPS = 16
+DISPUTE = {  # the statuses that can follow each
+    None: ("warning_needs_response", "needs_response"),
+    "warning_needs_response": ("warning_closed", "needs_response"),
+    "needs_response": ("won", "lost"),
+}
 
 
 class History:
@@ -23,6 +34,7 @@ class History:
         self.failure_rate = self.chance.choice([0, 0.3, 0.8])
         self.requests = []  # every request so far, for a repeat after a restore
         self.has_webhook = False  # one is on its way
+        self.is_about_dispute = False
         self.backup = None
         self.retries = 0
         self.done = []
@@ -41,6 +53,7 @@ class History:
             self.end_pending: 3,
             self.fail_late: 3,
             self.refund_by_hand: 1,
+            self.dispute: self.chance.choice([0, 2]),
             self.deliver_webhook: 3,
             self.lose_responses: 1,
             self.unreadable: 1,
@@ -83,13 +96,19 @@ class History:
             self.chance.choice(succeeded)["status"], self.has_webhook = "failed", True
 
     async def refund_by_hand(self):
-        if self.stripe.left:
+        if self.stripe.left and self.stripe.is_refundable:
             self.stripe.refund(min(self.stripe.left, self.chance.choice([300, 900, PRICE])))
             self.has_webhook = True
 
+    async def dispute(self):
+        if following := DISPUTE.get(self.stripe.disputes[0]["status"] if self.stripe.disputes else None):
+            self.stripe.dispute(self.chance.choice(following), self.chance.choice([PRICE, PRICE, 1000]))
+            self.has_webhook = self.is_about_dispute = True
+
     async def deliver_webhook(self):
-        self.has_webhook = False
-        await self.subject.webhook()
+        type_ = "charge.dispute.updated" if self.is_about_dispute else "refund.updated"
+        self.has_webhook = self.is_about_dispute = False
+        await self.subject.webhook(type_)
 
     async def lose_responses(self):
         self.stripe.responses_to_lose = self.chance.randint(1, 2)
@@ -108,7 +127,7 @@ class History:
         await self.subject.replay()  # the amount may be out of date
         if not (cents := await self.subject.asked_cents()):
             return
-        how = self.chance.choice(["retry", "refunded", "repaid"])
+        how = self.chance.choice(["retry", "refunded", "repaid"]) if self.stripe.is_refundable else "repaid"
         self.done.append(f"{how} {cents}")
         self.retries += how == "retry"
         if how == "refunded":
@@ -126,7 +145,7 @@ class History:
         await self.subject.restore(self.backup)
         for send, arguments in self.requests:
             send(*arguments)
-        self.has_webhook = True
+        self.has_webhook, self.is_about_dispute = True, bool(self.stripe.disputes)
 
     async def come_to_rest(self):
         """The bank and the network recover, and every webhook that was not lost arrives."""
@@ -134,6 +153,8 @@ class History:
         await self.system.advance(seconds=11)
         while self.refunds("pending"):
             await self.end_pending()
+        for _ in DISPUTE:
+            await self.dispute()
         if self.has_webhook:
             await self.deliver_webhook()
         await self.system.advance(minutes=5)
@@ -141,6 +162,60 @@ class History:
 
 @pytest.mark.parametrize("seed", range(int(os.environ.get("HISTORIES") or 12)))
 async def test_at_rest_the_payment_equals_the_account(subject, seed):
+    await check_history(subject, seed)
+
+
+def without(move, *, status=None):
+    """Replaces the table of moves by one that lacks this move."""
+    table = decision._move
+
+    def lacking(payment, *rest):
+        found = table(payment, *rest)
+        return None if isinstance(found, move) and status in (None, payment.status) else found
+
+    return decision, "_move", lacking
+
+
+async def no_disputes(*_):
+    return []
+
+
+FAULTS = {
+    "a cancellation refunds what was repaid": (
+        balance.Balance,
+        "may_refund_all",
+        property(lambda sums: not sums.unresolved_cents),
+    ),
+    "a failed part is tried again by itself": (balance, "MAX_FAILED_REFUNDS", 9),
+    "an unreadable charge is forgotten": (decision, "_after_unreadable", lambda *_: None),
+    "a part gets no call": (
+        handlers,
+        "request",
+        lambda *call, **more: isinstance(call[2], RefundPart) or request(*call, **more),
+    ),
+    "a refund that fails late stays done": without(RefundFailed, status="refunded"),
+    "a full refund by hand leaves it captured": without(RefundedInParts),
+    "a partial refund by hand is not recorded": (balance, "_external_cents", lambda *_: 0),
+    "a chargeback shows nowhere": (StripeGateway, "disputes", no_disputes),
+}
+
+
+@pytest.mark.long
+@pytest.mark.timeout(600)
+@pytest.mark.parametrize("fault", FAULTS)
+async def test_some_history_finds_a_planted_fault(system_host, monkeypatch, fault):
+    async def check_histories():
+        for seed in range(200):
+            async with started(system_host) as system:
+                with system.paused("order"), system.paused("notification"), monkeypatch.context() as patch:
+                    await check_history(Subject(system, patch), seed)
+
+    monkeypatch.setattr(*FAULTS[fault])
+    with pytest.raises(AssertionError):
+        await check_histories()
+
+
+async def check_history(subject, seed):
     history, stripe = History(subject, seed), subject.stripe
     await history.play()
     await history.come_to_rest()
@@ -161,7 +236,7 @@ async def test_at_rest_the_payment_equals_the_account(subject, seed):
     )
     check_parts(history, parts)
     check_customer(history, payment, parts)
-    check_events(history, parts)
+    check_events(history, payment, parts)
 
 
 def check_parts(history, parts):
@@ -175,16 +250,21 @@ def check_parts(history, parts):
 
 def check_customer(history, payment, parts):
     """The customer has received every accepted part, or everything after a cancellation."""
-    subject, received = history.subject, history.stripe.total("succeeded") + history.stripe.repaid
+    subject, stripe = history.subject, history.stripe
+    received = stripe.total("succeeded") + stripe.repaid + stripe.charged_back
+    assert (payment["charged_back_cents"], payment["excess_cents"]) == (
+        stripe.charged_back,
+        max(0, received - PRICE),
+    ), history
     assert payment["refunded_cents"] == sum(part["amount_cents"] for part in parts), history
-    if payment["status"] != "captured" or (subject.cancel, ()) in history.requests:
+    if received >= PRICE or payment["status"] != "captured" or (subject.cancel, ()) in history.requests:
         assert (payment["status"], received >= PRICE) == ("refunded", True), history
     else:
         others = sum(each["amount"] for each in history.refunds("succeeded") if PART not in each["metadata"])
         assert (payment["external_cents"], received >= min(PRICE, payment["refunded_cents"])) == (others, True), history
 
 
-def check_events(history, parts):
+def check_events(history, payment, parts):
     """Every request has its event, and the last word about a debt is that it is settled."""
     subject, stored = history.subject, {part["id"] for part in parts}
     done, rejected = (
@@ -192,6 +272,9 @@ def check_events(history, parts):
     )
     for key in {arguments[0] for _, arguments in history.requests if arguments}:
         assert key in (done if uuid5(subject.id, key) in stored else rejected), history
+    assert bool(subject.published("dispute_closed")) == bool(history.stripe.disputes), history
     names = [each.type for each in history.system.events if "refund_owed" in each.type or "refund_settled" in each.type]
-    if "restore" not in history.done:
+    if "restore" not in history.done:  # a restored payment does not know what it has published since
+        sums = [0, *(each["amount_cents"] for each in subject.published("externally_refunded"))]
+        assert sums[-1] == payment["external_cents"], history
         assert names[-1:] in ([], ["payment.refund_settled.v1"]), history

@@ -100,8 +100,9 @@ async def test_an_order_is_paid_then_cancelled_and_refunded(shop, stripe, custom
 
 
 async def test_a_declined_card_and_an_unknown_token_cancel_the_order(shop, customer, sku, place):
-    for id_ in (await place("declined"), await shop.placed(customer, {sku: 1}, token="pm_unknown")):
-        assert (await shop.ended(customer, id_))["reason"] == "payment_declined"
+    ids = await place("declined"), await shop.placed(customer, {sku: 1}, token="pm_unknown")
+
+    assert [(await shop.ended(customer, id_))["reason"] for id_ in ids] == ["payment_declined", "payment_rejected"]
 
 
 async def test_a_webhook_confirms_the_order_after_3d_secure(shop, stripe, customer, challenged):

@@ -6,6 +6,7 @@ import re
 import subprocess
 import sys
 from datetime import datetime
+from functools import partial
 
 import pytest
 
@@ -91,6 +92,45 @@ async def test_the_customer_hears_of_a_refund_that_fails_once_only_when_the_mone
     assert await provider.ledger(order_id) == ["capture", "refund"]
     outcomes = [row["outcome"] for row in await provider.asked(order_id) if row["command"] == "refund"]
     assert outcomes.count("refund_pending") >= 2
+
+
+async def test_an_order_is_cancelled_once_staff_have_refunded_all_of_it_by_hand(shop, books, provider, customer, sku):
+    kept, refunded = [await shop.placed(customer, {sku: 1}) for _ in range(2)]
+    for order_id in (kept, refunded):
+        await shop.ended(customer, order_id)
+        await provider.refund_by_hand(order_id, 100)
+        await eventually(partial(books.payment, order_id), lambda payment: payment["external_cents"] == 100)
+    await provider.refund_by_hand(refunded)
+
+    await books.notified(refunded, "order_confirmed", "order_cancelled", "payment_refunded")
+    assert [(await shop.order(customer, id_))["reason"] for id_ in (kept, refunded)] == [None, "refunded"]
+    assert (await shop.stock(sku))["sold"] == 1
+
+
+async def test_a_refund_waits_for_a_dispute_and_a_chargeback_cancels_the_order(shop, books, provider, customer, sku):
+    won, lost, undecided = ids = [await shop.placed(customer, {sku: 1}) for _ in range(3)]
+    for order_id in ids:
+        await shop.ended(customer, order_id)
+        await provider.dispute(order_id, "open")
+        await eventually(partial(books.payment, order_id), lambda payment: payment["disputes"])
+    for order_id in (won, undecided):  # the teardown's `verify` accepts the one that still waits
+        await shop.cancelled(customer, order_id)
+        await shop.payment_is(customer, order_id, "refunding")
+    await provider.dispute(won, "won")
+    await provider.dispute(lost, "lost")
+
+    await books.notified(won, "order_confirmed", "order_cancelled", "payment_refunded")
+    await books.notified(lost, "order_confirmed", "order_cancelled")
+    assert (await shop.order(customer, lost))["reason"] == "charged_back"
+    assert await provider.ledger(lost) == ["capture", "dispute", "chargeback"]
+    assert (await shop.stock(sku))["sold"] == 0
+
+
+async def test_a_rejected_request_is_no_declined_card(shop, books, customer, sku):
+    order_id = await shop.placed(customer, {sku: 1}, token="tok_rejected")
+
+    assert (await shop.ended(customer, order_id))["reason"] == "payment_rejected"
+    await books.notified(order_id, "order_cancelled")  # the teardown's `verify` reads its text
 
 
 @pytest.mark.slow

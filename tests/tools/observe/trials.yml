@@ -21,6 +21,18 @@ SettlementDiffers:
 SettlementMissed:
   fires: {settlement_due_seconds: "4000+5"}
   silent: {settlement_due_seconds: "0+5"}
+ChargesRejected:
+  fires: {payment_rejections_total: "0+1"}
+  silent: {payment_rejections_total: "0x30 2x30"}
+ChargeDisputed:
+  fires: {'payment_disputes_total{event="opened"}': "0x5 1x300"}
+  silent: {'payment_disputes_total{event="opened"}': 1, 'payment_disputes_total{event="won"}': "0x5 1x300"}
+ChargeOverRefunded:
+  fires: {payment_excesses_total: "0x5 1x300"}
+  silent: {payment_excesses_total: 1}
+DisputesUnknown:
+  fires: {payment_disputes_unknown_total: "0+1"}
+  silent: {payment_disputes_unknown_total: 1}
 WebhooksMissing:
   fires: {'payment_updates_total{trigger="poll"}': "0+2", 'payment_updates_total{trigger="webhook"}': "0+1"}
   silent: {'payment_updates_total{trigger="poll"}': "0+2", 'payment_updates_total{trigger="webhook"}': "0+8"}

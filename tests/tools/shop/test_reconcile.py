@@ -27,7 +27,7 @@ CONFIRMED = Stored("confirmed", "me", frozenset({"mail"}))
         (Observed(refunded=True), CONFIRMED._replace(status="cancelled", may_be_charged=False), "", "paid back"),
         (Observed(kept_cents=1250), CONFIRMED._replace(status="pending"), "wait", "has had its charge"),
         (Observed(voided=True), CONFIRMED._replace(status="pending"), "wait", "has had its charge"),
-        (Observed(voided=True), CONFIRMED, "cancel", "although it was cancelled"),
+        (Observed(voided=True), CONFIRMED, "cancel", "although its charge was voided or has gone back"),
         (Observed(cancelled=True), CONFIRMED._replace(status="pending"), "cancel", "although it was cancelled"),
         (Observed(mails={"other": {"a"}}), CONFIRMED, "", "an email that says otherwise"),
         (Observed(mails={"mail": {"a", "b"}}), CONFIRMED, "", "an email twice"),

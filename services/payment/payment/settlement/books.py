@@ -13,6 +13,7 @@ from collections.abc import AsyncIterator, Iterable
 from contextlib import asynccontextmanager
 from datetime import UTC, date, datetime, time, timedelta
 from typing import Any
+from uuid import UUID
 
 from sqlalchemy import Row, func, text
 from sqlalchemy.dialects.postgresql import JSONB, insert
@@ -20,7 +21,10 @@ from sqlalchemy.ext.asyncio import AsyncConnection
 from sqlalchemy.orm import Mapped, mapped_column
 
 from chassis.data import Base, Database
-from payment.gateway import GIVEN_BACK, Gateway, LedgerEntry
+from chassis.effects import request
+from payment.calls import CheckCharge
+from payment.gateway import GIVEN_BACK, PAID, Gateway, LedgerEntry
+from payment.models import Payment
 
 DAY = timedelta(days=1)
 KINDS = ("capture", "refund")
@@ -28,8 +32,8 @@ KINDS = ("capture", "refund")
 TRY_LOCK = text("SELECT pg_try_advisory_lock(hashtext('settlement'))")
 UNLOCK = text("SELECT pg_advisory_unlock(hashtext('settlement'))")
 # A partial refund is compared by itself, under the key PAYMENT/REFUND. A full refund covers the remaining amount, less
-# what was repaid outside the provider.
-REST = """payments.amount_cents - payments.repaid_cents - (
+# what has gone back without a refund.
+REST = """payments.amount_cents - payments.repaid_cents - payments.charged_back_cents + payments.excess_cents - (
     SELECT CAST(coalesce(sum(amount_cents), 0) AS bigint) FROM partial_refunds
     WHERE payment_id = payments.id AND status = 'succeeded')"""
 BOOKED = text(f"""
@@ -44,11 +48,12 @@ BOOKED = text(f"""
 """)  # noqa: S608  our own constant
 KNOWN = text(f"""
     SELECT CAST(id AS text) AS key, id, provider_id, status, amount_cents, {REST} AS refund_cents, currency,
-           captured_at, refunded_at, CAST(NULL AS uuid) AS part, repaid_cents
+           captured_at, refunded_at, CAST(NULL AS uuid) AS part, repaid_cents + charged_back_cents AS otherwise_cents,
+           external_cents
     FROM payments WHERE id = ANY(CAST(:ids AS uuid[]))
     UNION ALL
     SELECT concat(payment_id, '/', part.id), payment_id, provider_id, 'refunding', 0, part.amount_cents, currency,
-           NULL, part.refunded_at, part.id, 0
+           NULL, part.refunded_at, part.id, 0, 0
     FROM partial_refunds AS part JOIN payments ON payments.id = payment_id
     WHERE payment_id = ANY(CAST(:ids AS uuid[]))
 """)  # noqa: S608  our own constant
@@ -58,8 +63,8 @@ ID = re.compile(r"[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}")
 # The provider must have refunded whatever it has captured for a payment in one of these statuses.
 CLEARED = ("voiding", "voided", "declined")
 UNDECIDED = ("pending", "requires_action")
-# The statuses of a charge that was captured at some time.
-TAKEN = ("captured", "refund_pending", "refund_failed", *GIVEN_BACK)
+CHECKED = ("captured", *GIVEN_BACK)  # a payment in any other status has a call or a poll, or has taken no money
+CHECKS_PER_TRANSACTION = 100
 
 
 class Settlement(Base):
@@ -85,6 +90,7 @@ class Books:
         self.ours: Entries = {}
         self.theirs: Entries = {}
         self.differences: list[dict[str, Any]] = []
+        self.disputed: set[str] = set()  # the keys of the day's disputes
         self._totals: defaultdict[tuple[str, str, str], list[int]] = defaultdict(lambda: [0, 0])
 
     def add(self, ours: Entries, theirs: Entries) -> None:
@@ -137,7 +143,8 @@ async def settle(database: Database, ledger: Gateway, day: date) -> Settlement:
     """Compare a UTC day and store the result. Raises `BusyError`, or `RetryableError` if the provider is down."""
     async with alone(database) as connection:
         books = await _read(connection, ledger, day)
-        ids = [found[0] for key, _ in (*books.ours, *books.theirs) if (found := ID.match(key))]
+        keys = [*(key for key, _ in (*books.ours, *books.theirs)), *(each["key"] for each in books.differences)]
+        ids = [found[0] for key in (*keys, *books.disputed) if (found := ID.match(key))]
         payments = {row.key: row for row in await connection.execute(KNOWN, {"ids": ids})}
         for (key, kind), money in books.ours.items():
             part = books.theirs.pop((key, kind), None)
@@ -147,8 +154,20 @@ async def settle(database: Database, ledger: Gateway, day: date) -> Settlement:
         values = {"totals": books.totals, "differences": differences, "settled_at": func.now()}
         statement = insert(Settlement).values(day=day, **values)
         statement = statement.on_conflict_do_update(index_elements=["day"], set_=values)
+        changed = books.disputed | {each["key"] for each in differences}
+        await _check(database, sorted({payments[key].id for key in changed & payments.keys()}))
         async with database.transaction("settlement") as transaction:
             return (await transaction.scalars(statement.returning(Settlement))).one()
+
+
+async def _check(database: Database, ids: list[UUID]) -> None:
+    """Request a check of each of these payments: the webhook of their change may have been lost."""
+    for batch in (ids[n : n + CHECKS_PER_TRANSACTION] for n in range(0, len(ids), CHECKS_PER_TRANSACTION)):
+        async with database.transaction("settlement") as transaction:
+            await transaction.lock(Payment, batch)
+            for id_ in batch:
+                if (payment := await transaction.locked(Payment, id_)) and payment.status in CHECKED:
+                    request(transaction, payment, CheckCharge(provider_id=payment.provider_id), background=True)
 
 
 @asynccontextmanager
@@ -178,6 +197,7 @@ async def _read(connection: AsyncConnection, ledger: Gateway, day: date) -> Book
     async for page in ledger.pages(day):
         until = max([since, *(line.at for line in page)])
         theirs: Entries = {}
+        books.disputed |= {line.key for line in page if line.kind in ("dispute", "chargeback")}
         moves = [line for line in page if line.kind in KINDS]
         _accumulate(theirs, [((_key(line), line.kind), (line.amount_cents, line.currency)) for line in moves])
         books.add(await _our_entries(connection, since, until), theirs)
@@ -201,11 +221,11 @@ async def _provider_amount(ledger: Gateway, payment: Row[Any], kind: str) -> Mon
     if charge is None:
         return None
     if kind == "capture":
-        return (charge.amount_cents, charge.currency) if charge.status in TAKEN else None
+        return (charge.amount_cents, charge.currency) if charge.status in PAID else None
     parts = {id_: part.amount_cents for id_, part in charge.parts.items() if part.status == "succeeded"}
     if payment.part:
         return (parts[payment.part], charge.currency) if payment.part in parts else None
-    if charge.status in GIVEN_BACK and not payment.repaid_cents:
+    if charge.status in GIVEN_BACK and (charge.other_refunds is None or not payment.otherwise_cents):
         return charge.amount_cents - sum(parts.values()), charge.currency
     others = charge.other_refunds
     return (others.succeeded_cents, charge.currency) if others and others.succeeded_cents else None
@@ -216,8 +236,11 @@ async def _compare_their_unmatched(books: Books, ledger: Gateway, payments: dict
     for (key, kind), money in books.theirs.items():
         payment, total = payments.get(key), money
         here: Money | None
-        if payment is None or payment.status in UNDECIDED or (kind, payment.status) == ("refund", "captured"):
+        if payment is None or payment.status in UNDECIDED:
             here = None
+        elif (kind, payment.status) == ("refund", "captured"):  # a person's refunds are compared by their sum
+            here = (payment.external_cents, payment.currency) if payment.external_cents else None
+            total = (here and await _provider_amount(ledger, payment, kind)) or money
         elif kind == "capture" and payment.status in CLEARED:
             given_back = (key, "refund") in books.theirs or await _provider_amount(ledger, payment, "refund")
             here = money if given_back else None

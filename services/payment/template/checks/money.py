@@ -15,10 +15,11 @@ from quicksand.clients.http import session
 
 PROVIDER_IDS = "SELECT id, provider_id FROM payments WHERE id = ANY($1)"
 AMOUNTS = "SELECT id::text, amount_cents FROM payments WHERE id = ANY($1)"
-# A poll helps only a payment that waits for the provider or the customer.
+# A poll helps only a payment that waits for the provider, the customer or a dispute.
 STUCK = """
     SELECT id, status FROM payments, LATERAL (
-        SELECT status IN ('requires_action', 'refund_pending') OR refunding_cents > 0 AS waits) AS polls
+        SELECT status IN ('requires_action', 'refund_pending') OR refunding_cents > 0
+            OR coalesce(disputes @> '[{"status": "open"}]', false) AS waits) AS polls
     WHERE ($1::uuid[] IS NULL OR id = ANY($1)) AND (waits OR status IN ('pending', 'voiding', 'refunding'))
     AND NOT (waits AND EXISTS (SELECT FROM timers WHERE aggregate_id = payments.id))
     AND NOT EXISTS (SELECT FROM effects WHERE subject = payments.id AND done_at IS NULL)

@@ -68,6 +68,8 @@ class Customers:
             "returned beside another": self._return,
             "refunded slowly": self._return,
             "refund fails": self._return,
+            "refunded by hand": self._refund_by_hand,
+            "charged back": self._charge_back,
             **dict.fromkeys(AT_THE_BANK, self._go_to_the_bank),
             "two lines": self._order_two_lines,
             "repeated": self._repeat,
@@ -130,6 +132,16 @@ class Customers:
         await self._shop.ended(victim.customer, victim.orders[0])
         await _insist(lambda: self._shop.cancel(victim.customer, victim.orders[0]))
         await self._shop.ask("GET", f"/orders/{victim.orders[0]}", customer=victim.customer)
+
+    async def _refund_by_hand(self, victim: Victim) -> None:
+        await self._order(victim)
+        await self._shop.ended(victim.customer, victim.orders[0])
+        await self._provider.refund_by_hand(victim.orders[0])
+
+    async def _charge_back(self, victim: Victim) -> None:
+        await self._order(victim)
+        await self._shop.ended(victim.customer, victim.orders[0])
+        await self._provider.dispute(victim.orders[0], "lost")
 
     async def _repeat(self, victim: Victim) -> None:
         key = fresh("key")

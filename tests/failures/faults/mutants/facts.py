@@ -27,12 +27,18 @@ SCENARIOS: Mapping[str, Scenario] = {
     "payment.declined.v1": "declined",
     "payment.voided.v1": "withdrawn",
     "payment.refunded.v1": "returned",
+    "payment.charged_back.v1": "charged back",
     "notification.sent.v1": "paid",
     "notification.failed.v1": "refused",
 }
 UNUSED = (  # by the shop
-    *("payment.card_saved.v1", "payment.partially_refunded.v1", "payment.refund_rejected.v1"),
     "notification.repeat_rejected.v1",
+    "payment.card_saved.v1",
+    "payment.partially_refunded.v1",
+    "payment.refund_rejected.v1",
+    "payment.externally_refunded.v1",
+    "payment.dispute_opened.v1",
+    "payment.dispute_closed.v1",
 )
 WITH_OPERATOR = ("payment.refund_owed.v1", "payment.refund_settled.v1")  # a dead letter would hide the mutant
 NAMED_ELSEWHERE = {"payment_token": 15}  # no row keeps it

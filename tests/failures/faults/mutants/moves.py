@@ -35,6 +35,9 @@ MOVES: Mapping[Move, tuple[Scenario, str, tuple[int, ...]]] = {
     ("order", "pending", order.DeadlinePassed): ("expired", "stock is kept for an order that nobody will pay", (2,)),
     ("order", "pending", order.CancelRequested): ("withdrawn", "has cancelled, and is charged", (12,)),
     ("order", "confirmed", order.CancelRequested): ("returned", "has cancelled, and gets no money back", (12,)),
+    ("order", "confirmed", order.PaymentRefunded): ("refunded by hand", "keeps the tickets and the money", (3,)),
+    ("order", "confirmed", order.PaymentChargedBack): ("charged back", "keeps the tickets and the money", (3,)),
+    ("payment", "captured", payment.RefundedInParts): ("refunded by hand", "keeps the tickets and the money", (3,)),
     ("payment", None, payment.ChargeRequested): ("paid", "is never charged, and the order expires", (10,)),
     ("payment", None, payment.CancelRequested): ("overtaken", "is charged for a cancelled order", (3,)),
     ("payment", "pending", payment.ChargeCaptured): ("paid", "is charged, and the order expires", (16,)),
@@ -71,7 +74,6 @@ HARMLESS = {("payment", "pending", payment.DeadlinePassed)}
 UNREACHABLE = {
     ("notification", "failed", ResendRequested),
     ("payment", "pending", payment.ChargeCreated),
-    ("payment", "captured", payment.RefundedInParts),
     ("payment", "requires_action", payment.ChargeGivenUp),
     *(("payment", state, payment.RefundFailed) for state in ("voiding", "voided", "refunding", "refunded")),
     *(("payment", state, payment.RefundPending) for state in ("voided", "refunded")),

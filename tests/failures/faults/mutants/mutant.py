@@ -31,6 +31,8 @@ Scenario = Literal[
     "abandoned",  # the bank asks, and the customer never responds
     "refunded slowly",  # like returned, and the refund is pending for a while
     "refund fails",  # likewise, and the first refund fails
+    "refunded by hand",  # it is paid, and staff refund it in the provider's dashboard
+    "charged back",  # it is paid, and a dispute is lost
     "voided slowly",  # the charge's responses are lost, and the refund that its void starts is pending for a while
 ]
 

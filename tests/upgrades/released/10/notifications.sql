@@ -647,10 +647,10 @@ COPY public.alembic_version (version_num) FROM stdin;
 --
 
 COPY public.applied_migrations ("position", revision, compatible_from, applied_at, file, checksum) FROM stdin;
-4	0004_digest	0001	2027-01-04 15:50:39.320872+00	0004_digest.py	9eafd565a88d5cfe476ba3f5783c917ebbfe94b2b182b110ef66efc1fc59f8c4
-3	0003_keys	0001	2027-01-04 15:50:39.320872+00	0003_keys.py	a38e0309715c77de1a1f7903c96fb91e386a79a49f080a2b713ada3dc4860f73
-2	0002	0001	2027-01-04 15:50:39.320872+00	0002_first_mails.py	73ba432a12a22022da076e82b998a450b097de35be77bced1fad859651c33615
-1	0001	0001	2027-01-04 15:50:39.320872+00	0001_first.py	d9388881f8f7a67129ca3aca10d20b3a044685c8a247144c4d04770920200f57
+4	0004_digest	0001	2027-01-04 16:40:38.666759+00	0004_digest.py	9eafd565a88d5cfe476ba3f5783c917ebbfe94b2b182b110ef66efc1fc59f8c4
+3	0003_keys	0001	2027-01-04 16:40:38.666759+00	0003_keys.py	a38e0309715c77de1a1f7903c96fb91e386a79a49f080a2b713ada3dc4860f73
+2	0002	0001	2027-01-04 16:40:38.666759+00	0002_first_mails.py	73ba432a12a22022da076e82b998a450b097de35be77bced1fad859651c33615
+1	0001	0001	2027-01-04 16:40:38.666759+00	0001_first.py	d9388881f8f7a67129ca3aca10d20b3a044685c8a247144c4d04770920200f57
 \.
 
 
@@ -659,7 +659,7 @@ COPY public.applied_migrations ("position", revision, compatible_from, applied_a
 --
 
 COPY public.chassis_erasures (id, partition, version, user_id, round, requested_by, requested_at, completed_at, due_at, last_subject, batch, reports, waiting_for) FROM stdin;
-01a2e165-9173-704a-9c74-5a1ac98ff547	0	7	refunded	7	\N	\N	\N	\N	\N	{}	{}	[]
+01a2e193-53ec-7796-b434-9342d4a27113	0	7	refunded	7	\N	\N	\N	\N	\N	{}	{}	[]
 \.
 
 
@@ -668,13 +668,13 @@ COPY public.chassis_erasures (id, partition, version, user_id, round, requested_
 --
 
 COPY public.chassis_migrations (name, compatible_from, applied_at) FROM stdin;
-0001_retention	\N	2027-01-04 15:50:39.320872+00
-0002_retry_state	\N	2027-01-04 15:50:39.320872+00
-0003_effect_scheduling	\N	2027-01-04 15:50:39.320872+00
-0004_relay_recovery	\N	2027-01-04 15:50:39.320872+00
-0005_migration_files	\N	2027-01-04 15:50:39.320872+00
-0006_erasures	\N	2027-01-04 15:50:39.320872+00
-0007_sidecar_origin	\N	2027-01-04 15:50:39.320872+00
+0001_retention	\N	2027-01-04 16:40:38.666759+00
+0002_retry_state	\N	2027-01-04 16:40:38.666759+00
+0003_effect_scheduling	\N	2027-01-04 16:40:38.666759+00
+0004_relay_recovery	\N	2027-01-04 16:40:38.666759+00
+0005_migration_files	\N	2027-01-04 16:40:38.666759+00
+0006_erasures	\N	2027-01-04 16:40:38.666759+00
+0007_sidecar_origin	\N	2027-01-04 16:40:38.666759+00
 \.
 
 
@@ -692,19 +692,19 @@ COPY public.chassis_recovery (id, lost_at, cursor) FROM stdin;
 --
 
 COPY public.effects (id, seq, kind, subject, aggregate_id, payload, partition, correlation_id, causation_id, traceparent, attempt, untried, created_at, due_at, leased_until, give_up_at, done_at, outcome, tenant, background) FROM stdin;
-01a2e165-8c51-756d-b412-73edfe6d855c	1	mail	01a2e165-8b5c-748a-b946-7a42fbd2b53b	65e2d3bd-c718-5e7b-89b8-5aaa46bf0dff	{"email": "voided@mail.example", "reason": "customer_request", "currency": "EUR", "decimals": 2, "order_id": "01a2e165-8b5c-748a-b946-7a42fbd2b53b", "reply_to": "", "template": "order_cancelled", "mail_from": "", "amount_cents": 4500}	3	01a2e165-8b97-73a9-acfe-79eba508ef7f	01a2e165-8ba9-7307-a25f-77847731bdc3	\N	1	0	2027-01-04 15:50:58.295291+00	2027-01-04 15:50:58.295291+00	\N	\N	2027-01-04 15:50:58.659124+00	done	voided	f
-01a2e165-8c8d-712e-bd8f-ef22183577ea	2	mail	01a2e165-8a55-762c-9723-8907193f762c	04892810-8f8d-5971-a778-768f4ab7f70e	{"email": "paid@mail.example", "reason": null, "currency": "EUR", "decimals": 2, "order_id": "01a2e165-8a55-762c-9723-8907193f762c", "reply_to": "", "template": "order_confirmed", "mail_from": "", "amount_cents": 4500}	0	01a2e165-8a55-762c-9723-8906e1206d13	01a2e165-8c43-7123-b285-010f212d08c9	\N	1	0	2027-01-04 15:50:58.440108+00	2027-01-04 15:50:58.440108+00	\N	\N	2027-01-04 15:50:58.659124+00	done	paid	f
-01a2e165-8cb8-76bb-96d4-ffe168a974a3	4	mail	01a2e165-8ad0-7351-a097-ac652f1dded3	6a1555df-1e67-5a01-b985-61019bd18f15	{"email": "declined@mail.example", "reason": "payment_declined", "currency": "EUR", "decimals": 2, "order_id": "01a2e165-8ad0-7351-a097-ac652f1dded3", "reply_to": "", "template": "order_cancelled", "mail_from": "", "amount_cents": 4500}	3	01a2e165-8acf-703e-9caa-1e3b6aeb93ff	01a2e165-8c68-7204-ab3c-bb95b2d58e77	\N	1	0	2027-01-04 15:50:58.467519+00	2027-01-04 15:50:58.467519+00	\N	\N	2027-01-04 15:50:58.659124+00	done	declined	f
-01a2e165-8cb8-76bb-96d4-ffe20e91a09d	5	mail	01a2e165-8af4-7276-826b-497c5de1e873	f7c05f50-7b56-5567-8d5d-3605bf6ef9ab	{"email": "refused@mail.example", "reason": null, "currency": "EUR", "decimals": 2, "order_id": "01a2e165-8af4-7276-826b-497c5de1e873", "reply_to": "", "template": "order_confirmed", "mail_from": "", "amount_cents": 4500}	3	01a2e165-8af3-71fe-87fb-edb757dc3ca2	01a2e165-8c6a-715d-bc31-459f42e8817f	\N	1	0	2027-01-04 15:50:58.467519+00	2027-01-04 15:50:58.467519+00	\N	\N	2027-01-04 15:50:58.659124+00	done	unreachable	f
-01a2e165-adc8-703e-bcf8-a5c67f7ff061	8	mail	01a2e165-ad28-74ce-b83a-376ad3854f72	1b933bd0-c82c-5ca5-b43a-f129cdfd9279	{"email": "awaiting-refund@mail.example", "reason": null, "currency": "EUR", "decimals": 2, "order_id": "01a2e165-ad28-74ce-b83a-376ad3854f72", "reply_to": "", "template": "order_confirmed", "mail_from": "", "amount_cents": 4500}	2	01a2e165-ad27-70fa-8f8d-557f188c125e	01a2e165-ada3-75a1-9be3-58b9ea8f52ae	\N	1	0	2027-01-04 15:51:06.946095+00	2027-01-04 15:51:06.946095+00	\N	\N	2027-01-04 15:51:07.195139+00	done	awaiting-refund	f
-01a2e165-8cb7-735b-90d6-bccad092efaa	3	mail	01a2e165-8b2f-7477-88c0-8ce7dcda2de0	b6c7d729-d98f-5c64-8413-19141cc9c142	{}	0	01a2e165-8b2c-7799-9b96-f3ed11b5b671	01a2e165-8c6b-75c5-8492-ab79936fad9a	\N	1	0	2027-01-04 15:50:58.467519+00	2027-01-04 15:50:58.467519+00	\N	\N	2027-01-04 15:50:58.659124+00	done	refunded	f
-01a2e165-8cd5-76a3-8dcb-388e836bf5ad	6	mail	01a2e165-8b2f-7477-88c0-8ce7dcda2de0	9c07744e-07cb-57d7-aae2-223ec6d063b0	{}	0	01a2e165-8ca7-77c1-aff4-382fca4c6e0d	01a2e165-8cb3-7631-aea7-856e414174c4	\N	1	0	2027-01-04 15:50:58.5086+00	2027-01-04 15:50:58.5086+00	\N	\N	2027-01-04 15:50:58.896996+00	done	refunded	f
-01a2e165-8d18-757b-8700-eedd6dfb1612	7	mail	01a2e165-8b2f-7477-88c0-8ce7dcda2de0	f634c5b0-8c15-5cfc-937c-60edc99c2177	{}	0	01a2e165-8ca7-77c1-aff4-382fca4c6e0d	01a2e165-8cfe-738a-84bb-a890f22f3ffc	\N	1	0	2027-01-04 15:50:58.579442+00	2027-01-04 15:50:58.579442+00	\N	\N	2027-01-04 15:50:59.25733+00	done	refunded	f
-01a2e165-af84-7662-9b23-7515ee7bc07e	9	mail	01a2e165-aceb-767e-af96-bca2a7249072	49a5f821-04ef-5e55-8d8e-091507a4b824	{"email": "authenticated@mail.example", "reason": null, "currency": "EUR", "decimals": 2, "order_id": "01a2e165-aceb-767e-af96-bca2a7249072", "reply_to": "", "template": "order_confirmed", "mail_from": "", "amount_cents": 4500}	2	01a2e165-ae33-7073-b969-ec9ae32d45a7	01a2e165-af39-72f0-bd58-2d157cee2e47	\N	1	0	2027-01-04 15:51:07.373876+00	2027-01-04 15:51:07.373876+00	\N	\N	2027-01-04 15:51:07.45655+00	done	authenticated	f
-01a2e165-afa9-73a4-9fd7-d147d1f3ff2a	10	mail	01a2e165-ad28-74ce-b83a-376ad3854f72	059a964d-3b95-54f3-8b98-1663560ac1ae	{"email": "awaiting-refund@mail.example", "reason": "customer_request", "currency": "EUR", "decimals": 2, "order_id": "01a2e165-ad28-74ce-b83a-376ad3854f72", "reply_to": "", "template": "order_cancelled", "mail_from": "", "amount_cents": 4500}	2	01a2e165-af63-707d-9428-d6db307db9b7	01a2e165-af6f-75d9-8280-54a353129c92	\N	1	0	2027-01-04 15:51:07.424933+00	2027-01-04 15:51:07.424933+00	\N	\N	2027-01-04 15:51:07.712052+00	done	awaiting-refund	f
-01a2e165-b0e7-751e-af7d-d4c46bd282fc	11	mail	01a2e165-b05c-71a9-8d6e-3d17c2cacbfc	2eb6ee4a-6319-5e46-b263-9490ae04fb7d	{"email": "refunding@mail.example", "reason": null, "currency": "EUR", "decimals": 2, "order_id": "01a2e165-b05c-71a9-8d6e-3d17c2cacbfc", "reply_to": "", "template": "order_confirmed", "mail_from": "", "amount_cents": 4500}	0	01a2e165-b05b-74fc-a8d1-eac21d4e6eae	01a2e165-b0ba-70d8-9cfb-4287be1da862	\N	1	0	2027-01-04 15:51:07.744833+00	2027-01-04 15:51:07.744833+00	\N	\N	2027-01-04 15:51:07.939985+00	done	refunding	f
-01a2e165-b38b-75d5-bf1b-ae4b11636831	12	mail	01a2e165-b2f3-7410-b4d4-dc81ce3a2bad	fdc15221-da29-5d4a-9685-e7615bf40f48	{"email": "voiding@mail.example", "reason": "customer_request", "currency": "EUR", "decimals": 2, "order_id": "01a2e165-b2f3-7410-b4d4-dc81ce3a2bad", "reply_to": "", "template": "order_cancelled", "mail_from": "", "amount_cents": 4500}	1	01a2e165-b34c-74a3-94c9-87421d6c79c9	01a2e165-b34e-715e-a36e-b976ba1c6f5c	\N	5	0	2027-01-04 15:51:08.416218+00	2027-01-04 15:51:30.596923+00	\N	\N	\N	TimeoutError: the call has exceeded its timeout of 2 s; if it needs longer, set MailSender.perform_timeout_seconds, or raise the timeout of the guard 'smtp' (by default QS_EFFECT_TIMEOUT_SECONDS)	voiding	f
-01a2e165-b3a5-751c-b259-f81810c5e478	13	mail	01a2e165-b05c-71a9-8d6e-3d17c2cacbfc	2c225e85-4493-545b-a191-a2aa11fe7d95	{"email": "refunding@mail.example", "reason": "customer_request", "currency": "EUR", "decimals": 2, "order_id": "01a2e165-b05c-71a9-8d6e-3d17c2cacbfc", "reply_to": "", "template": "order_cancelled", "mail_from": "", "amount_cents": 4500}	0	01a2e165-b368-74a1-a274-8af235bb6dee	01a2e165-b36f-746c-b196-691506d5437c	\N	5	0	2027-01-04 15:51:08.446384+00	2027-01-04 15:51:28.815281+00	\N	\N	\N	RetryableError: cannot reach the mail server: Timed out waiting for server ready message	refunding	f
+01a2e193-4f5c-75a6-a38b-d413f5c8f78e	1	mail	01a2e193-4e9a-7598-8520-aea389e39af4	589b1560-41fc-560e-8184-13fd1826d0ba	{"email": "voided@mail.example", "reason": "customer_request", "currency": "EUR", "decimals": 2, "order_id": "01a2e193-4e9a-7598-8520-aea389e39af4", "reply_to": "", "template": "order_cancelled", "mail_from": "", "amount_cents": 4500}	0	01a2e193-4eb1-75df-b30d-23a2615a0f5e	01a2e193-4eba-771c-b877-d01a57bdf5be	\N	1	0	2027-01-04 16:40:57.356416+00	2027-01-04 16:40:57.356416+00	\N	\N	2027-01-04 16:40:57.586856+00	done	voided	f
+01a2e193-4f8b-7470-a9c3-9315a0e00a80	2	mail	01a2e193-4db7-747d-97ab-7a77c01075b6	567ab5cf-feba-51e9-ad26-3b1fa592a8e0	{"email": "paid@mail.example", "reason": null, "currency": "EUR", "decimals": 2, "order_id": "01a2e193-4db7-747d-97ab-7a77c01075b6", "reply_to": "", "template": "order_confirmed", "mail_from": "", "amount_cents": 4500}	2	01a2e193-4db7-747d-97ab-7a7689cda52f	01a2e193-4f33-721b-b7ad-17612a351731	\N	1	0	2027-01-04 16:40:57.46336+00	2027-01-04 16:40:57.46336+00	\N	\N	2027-01-04 16:40:57.830347+00	done	paid	f
+01a2e193-4fac-748b-b25a-f5e7e0e7878d	3	mail	01a2e193-4e2f-77b7-a449-3bf603e35eac	2f428dad-48f0-5a11-a19c-38a0959e3527	{"email": "declined@mail.example", "reason": "payment_declined", "currency": "EUR", "decimals": 2, "order_id": "01a2e193-4e2f-77b7-a449-3bf603e35eac", "reply_to": "", "template": "order_cancelled", "mail_from": "", "amount_cents": 4500}	0	01a2e193-4e2a-77a8-8005-b86d3f533dcd	01a2e193-4f4e-7536-958d-2e4015ba391d	\N	1	0	2027-01-04 16:40:57.507214+00	2027-01-04 16:40:57.507214+00	\N	\N	2027-01-04 16:40:57.830347+00	done	declined	f
+01a2e193-4fac-748b-b25a-f5e801764dd9	4	mail	01a2e193-4e4d-722b-9abd-bd4913a4cce4	72591bfd-8849-50f3-8d9f-dd31b035d851	{"email": "refused@mail.example", "reason": null, "currency": "EUR", "decimals": 2, "order_id": "01a2e193-4e4d-722b-9abd-bd4913a4cce4", "reply_to": "", "template": "order_confirmed", "mail_from": "", "amount_cents": 4500}	0	01a2e193-4e4c-7072-88bd-811a92b7be35	01a2e193-4f4e-7536-958d-2e41cfbfc937	\N	1	0	2027-01-04 16:40:57.507214+00	2027-01-04 16:40:57.507214+00	\N	\N	2027-01-04 16:40:57.830347+00	done	unreachable	f
+01a2e193-7343-75f4-9218-52f25ece036d	8	mail	01a2e193-7207-7138-aa19-9bac3047f895	9c20bd62-5d8b-5b46-9b50-42a7d92c5a38	{"email": "awaiting-refund@mail.example", "reason": null, "currency": "EUR", "decimals": 2, "order_id": "01a2e193-7207-7138-aa19-9bac3047f895", "reply_to": "", "template": "order_confirmed", "mail_from": "", "amount_cents": 4500}	1	01a2e193-7206-7055-9053-17847d625daf	01a2e193-7324-752f-bed6-eaa0f0c0ca5e	\N	1	0	2027-01-04 16:41:06.621097+00	2027-01-04 16:41:06.621097+00	\N	\N	2027-01-04 16:41:06.652214+00	done	awaiting-refund	f
+01a2e193-4fac-748b-b25a-f5e9c5039a57	5	mail	01a2e193-4e77-7557-b634-de66770db36a	d5f92749-2f34-5002-9820-bbe2f6e91763	{}	2	01a2e193-4e76-720f-a6fa-59485ed852bc	01a2e193-4f4f-7566-8aac-71637a40536e	\N	1	0	2027-01-04 16:40:57.507214+00	2027-01-04 16:40:57.507214+00	\N	\N	2027-01-04 16:40:57.830347+00	done	refunded	f
+01a2e193-4fe6-7213-ba5a-9318b29ff155	6	mail	01a2e193-4e77-7557-b634-de66770db36a	5f7669aa-0394-5d73-8806-3749a8064bef	{}	2	01a2e193-4f92-7321-a0f6-d12d8dac6810	01a2e193-4f9e-72b4-ba69-ec04476d5c44	\N	1	0	2027-01-04 16:40:57.55867+00	2027-01-04 16:40:57.55867+00	\N	\N	2027-01-04 16:40:58.054088+00	done	refunded	f
+01a2e193-503d-70f2-8626-4203de82461a	7	mail	01a2e193-4e77-7557-b634-de66770db36a	459b43fa-06c9-5576-baec-98cae793a264	{}	2	01a2e193-4f92-7321-a0f6-d12d8dac6810	01a2e193-5005-739a-b39a-1fc47accc3a6	\N	1	0	2027-01-04 16:40:57.643185+00	2027-01-04 16:40:57.643185+00	\N	\N	2027-01-04 16:40:58.270351+00	done	refunded	f
+01a2e193-74ff-756b-ae2b-101f8e491f82	9	mail	01a2e193-71a8-764a-881c-38106d99ac12	ed602571-f3f8-5b77-921d-84da4d8d7db9	{"email": "authenticated@mail.example", "reason": null, "currency": "EUR", "decimals": 2, "order_id": "01a2e193-71a8-764a-881c-38106d99ac12", "reply_to": "", "template": "order_confirmed", "mail_from": "", "amount_cents": 4500}	2	01a2e193-73df-7734-8773-6d3f4245c781	01a2e193-74d6-77aa-b1ad-d4724acaf722	\N	1	0	2027-01-04 16:41:07.060169+00	2027-01-04 16:41:07.060169+00	\N	\N	2027-01-04 16:41:07.126371+00	done	authenticated	f
+01a2e193-7577-768e-a041-33decc5d8d78	10	mail	01a2e193-7207-7138-aa19-9bac3047f895	3a62feb3-67f2-5db7-b415-b6368d58f8f8	{"email": "awaiting-refund@mail.example", "reason": "customer_request", "currency": "EUR", "decimals": 2, "order_id": "01a2e193-7207-7138-aa19-9bac3047f895", "reply_to": "", "template": "order_cancelled", "mail_from": "", "amount_cents": 4500}	1	01a2e193-7533-7602-b34c-5f518e18bfeb	01a2e193-753c-76f5-b620-c8283162e002	\N	1	0	2027-01-04 16:41:07.167567+00	2027-01-04 16:41:07.167567+00	\N	\N	2027-01-04 16:41:07.36032+00	done	awaiting-refund	f
+01a2e193-76ba-73e3-a874-6ee22d830e4c	11	mail	01a2e193-7614-747a-bb93-bacfcf2ab1d8	70735f7d-0a64-518c-be86-5f62145bc3a6	{"email": "refunding@mail.example", "reason": null, "currency": "EUR", "decimals": 2, "order_id": "01a2e193-7614-747a-bb93-bacfcf2ab1d8", "reply_to": "", "template": "order_confirmed", "mail_from": "", "amount_cents": 4500}	0	01a2e193-7613-7773-9d95-f2e6a698fa20	01a2e193-7698-7146-a183-7b4e1a864abe	\N	1	0	2027-01-04 16:41:07.499855+00	2027-01-04 16:41:07.499855+00	\N	\N	2027-01-04 16:41:07.623798+00	done	refunding	f
+01a2e193-7945-7512-a9ac-ef241610d761	12	mail	01a2e193-7896-71e3-bfd8-d5230481ccc5	72f68a24-ff9e-5c7b-8df8-6f7bd879a482	{"email": "voiding@mail.example", "reason": "customer_request", "currency": "EUR", "decimals": 2, "order_id": "01a2e193-7896-71e3-bfd8-d5230481ccc5", "reply_to": "", "template": "order_cancelled", "mail_from": "", "amount_cents": 4500}	1	01a2e193-78fa-778c-b99d-a7e435f97f2f	01a2e193-7903-70a1-a9b8-1cdda5d14738	\N	5	0	2027-01-04 16:41:08.151778+00	2027-01-04 16:41:26.995428+00	\N	\N	\N	TimeoutError: the call has exceeded its timeout of 2 s; if it needs longer, set MailSender.perform_timeout_seconds, or raise the timeout of the guard 'smtp' (by default QS_EFFECT_TIMEOUT_SECONDS)	voiding	f
+01a2e193-7984-772e-9794-4a5e124723dc	13	mail	01a2e193-7614-747a-bb93-bacfcf2ab1d8	34a8c782-5beb-5ee0-912b-7897cde26607	{"email": "refunding@mail.example", "reason": "customer_request", "currency": "EUR", "decimals": 2, "order_id": "01a2e193-7614-747a-bb93-bacfcf2ab1d8", "reply_to": "", "template": "order_cancelled", "mail_from": "", "amount_cents": 4500}	0	01a2e193-791a-744a-942e-af031ff75234	01a2e193-7920-7387-8dd2-37c052884e8e	\N	5	0	2027-01-04 16:41:08.209896+00	2027-01-04 16:41:30.05924+00	\N	\N	\N	TimeoutError: the call has exceeded its timeout of 2 s; if it needs longer, set MailSender.perform_timeout_seconds, or raise the timeout of the guard 'smtp' (by default QS_EFFECT_TIMEOUT_SECONDS)	refunding	f
 \.
 
 
@@ -713,7 +713,7 @@ COPY public.effects (id, seq, kind, subject, aggregate_id, payload, partition, c
 --
 
 COPY public.heartbeat (id, at, timeline) FROM stdin;
-1	2027-01-04 15:51:05.965018+00	1
+1	2027-01-04 16:41:07.735444+00	1
 \.
 
 
@@ -722,7 +722,7 @@ COPY public.heartbeat (id, at, timeline) FROM stdin;
 --
 
 COPY public.idempotency (caller, route, key, command_id, request_hash, status, headers, body, seen, created_at) FROM stdin;
-	relay	marker	d4b82427-85f1-4d26-a2d8-de482ace8667	\\x	\N	{}	\N	1	infinity
+	relay	marker	157ab59b-f6d3-4c3a-8924-2c81fc3c4f39	\\x	\N	{}	\N	1	infinity
 \.
 
 
@@ -731,26 +731,26 @@ COPY public.idempotency (caller, route, key, command_id, request_hash, status, h
 --
 
 COPY public.inbox_20270104 (id, "position", source, type, subject, sequence, seen, handled_at) FROM stdin;
-01a2e165-8ba9-7307-a25f-77847731bdc3	1	order	order.cancelled.v1	01a2e165-8b5c-748a-b946-7a42fbd2b53b	2	1	2027-01-04 15:50:58.295291+00
-01a2e165-8c43-7123-b285-010f212d08c9	2	order	order.confirmed.v1	01a2e165-8a55-762c-9723-8907193f762c	2	1	2027-01-04 15:50:58.440108+00
-01a2e165-8c6b-75c5-8492-ab79936fad9a	3	order	order.confirmed.v1	01a2e165-8b2f-7477-88c0-8ce7dcda2de0	2	1	2027-01-04 15:50:58.467519+00
-01a2e165-8c68-7204-ab3c-bb95b2d58e77	4	order	order.cancelled.v1	01a2e165-8ad0-7351-a097-ac652f1dded3	2	1	2027-01-04 15:50:58.467519+00
-01a2e165-8c6a-715d-bc31-459f42e8817f	5	order	order.confirmed.v1	01a2e165-8af4-7276-826b-497c5de1e873	2	1	2027-01-04 15:50:58.467519+00
-01a2e165-8cb3-7631-aea7-856e414174c4	6	order	order.cancelled.v1	01a2e165-8b2f-7477-88c0-8ce7dcda2de0	3	1	2027-01-04 15:50:58.5086+00
-01a2e165-8cfe-738a-84bb-a890f22f3ffc	7	payment	payment.refunded.v1	01a2e165-8b2f-7477-88c0-8ce7dcda2de0	2	1	2027-01-04 15:50:58.579442+00
-01a2e165-950f-7567-ae58-72d9bb305009	8	order	erasure.requested.v1	01a2e165-9173-704a-9c74-5a1ac98ff547	1	1	2027-01-04 15:51:00.658801+00
-01a2e165-98b8-7592-bf9a-2fe91b343f4e	9	order	erasure.requested.v1	01a2e165-9173-704a-9c74-5a1ac98ff547	2	1	2027-01-04 15:51:01.638298+00
-01a2e165-9c6f-774e-abff-b7acd65e3c45	10	order	erasure.requested.v1	01a2e165-9173-704a-9c74-5a1ac98ff547	3	1	2027-01-04 15:51:02.545882+00
-01a2e165-a056-74af-b3d6-c5cd5b5e4855	11	order	erasure.requested.v1	01a2e165-9173-704a-9c74-5a1ac98ff547	4	1	2027-01-04 15:51:03.548296+00
-01a2e165-a4a8-726c-8b23-a105829ced0d	12	order	erasure.requested.v1	01a2e165-9173-704a-9c74-5a1ac98ff547	5	1	2027-01-04 15:51:04.659354+00
-01a2e165-a82e-7051-9510-a9bcdebde802	13	order	erasure.requested.v1	01a2e165-9173-704a-9c74-5a1ac98ff547	6	1	2027-01-04 15:51:05.543937+00
-01a2e165-ac04-75a0-9c56-e0c050f41f51	14	order	erasure.requested.v1	01a2e165-9173-704a-9c74-5a1ac98ff547	7	1	2027-01-04 15:51:06.512458+00
-01a2e165-ada3-75a1-9be3-58b9ea8f52ae	15	order	order.confirmed.v1	01a2e165-ad28-74ce-b83a-376ad3854f72	2	1	2027-01-04 15:51:06.946095+00
-01a2e165-af39-72f0-bd58-2d157cee2e47	16	order	order.confirmed.v1	01a2e165-aceb-767e-af96-bca2a7249072	2	1	2027-01-04 15:51:07.373876+00
-01a2e165-af6f-75d9-8280-54a353129c92	17	order	order.cancelled.v1	01a2e165-ad28-74ce-b83a-376ad3854f72	3	1	2027-01-04 15:51:07.424933+00
-01a2e165-b0ba-70d8-9cfb-4287be1da862	18	order	order.confirmed.v1	01a2e165-b05c-71a9-8d6e-3d17c2cacbfc	2	1	2027-01-04 15:51:07.744833+00
-01a2e165-b34e-715e-a36e-b976ba1c6f5c	19	order	order.cancelled.v1	01a2e165-b2f3-7410-b4d4-dc81ce3a2bad	2	1	2027-01-04 15:51:08.416218+00
-01a2e165-b36f-746c-b196-691506d5437c	20	order	order.cancelled.v1	01a2e165-b05c-71a9-8d6e-3d17c2cacbfc	3	1	2027-01-04 15:51:08.446384+00
+01a2e193-4eba-771c-b877-d01a57bdf5be	1	order	order.cancelled.v1	01a2e193-4e9a-7598-8520-aea389e39af4	2	1	2027-01-04 16:40:57.356416+00
+01a2e193-4f33-721b-b7ad-17612a351731	2	order	order.confirmed.v1	01a2e193-4db7-747d-97ab-7a77c01075b6	2	1	2027-01-04 16:40:57.46336+00
+01a2e193-4f4e-7536-958d-2e4015ba391d	3	order	order.cancelled.v1	01a2e193-4e2f-77b7-a449-3bf603e35eac	2	1	2027-01-04 16:40:57.507214+00
+01a2e193-4f4e-7536-958d-2e41cfbfc937	4	order	order.confirmed.v1	01a2e193-4e4d-722b-9abd-bd4913a4cce4	2	1	2027-01-04 16:40:57.507214+00
+01a2e193-4f4f-7566-8aac-71637a40536e	5	order	order.confirmed.v1	01a2e193-4e77-7557-b634-de66770db36a	2	1	2027-01-04 16:40:57.507214+00
+01a2e193-4f9e-72b4-ba69-ec04476d5c44	6	order	order.cancelled.v1	01a2e193-4e77-7557-b634-de66770db36a	3	1	2027-01-04 16:40:57.55867+00
+01a2e193-5005-739a-b39a-1fc47accc3a6	7	payment	payment.refunded.v1	01a2e193-4e77-7557-b634-de66770db36a	2	1	2027-01-04 16:40:57.643185+00
+01a2e193-57be-70b8-8997-9e0cf7fcadeb	8	order	erasure.requested.v1	01a2e193-53ec-7796-b434-9342d4a27113	1	1	2027-01-04 16:40:59.646338+00
+01a2e193-5b6f-722b-8184-46ace48274fc	9	order	erasure.requested.v1	01a2e193-53ec-7796-b434-9342d4a27113	2	1	2027-01-04 16:41:00.546334+00
+01a2e193-5f57-7087-ae7c-f1f68c812aba	10	order	erasure.requested.v1	01a2e193-53ec-7796-b434-9342d4a27113	3	1	2027-01-04 16:41:01.56368+00
+01a2e193-6362-740b-b603-2ff7b793b420	11	order	erasure.requested.v1	01a2e193-53ec-7796-b434-9342d4a27113	4	1	2027-01-04 16:41:02.588981+00
+01a2e193-675a-725c-8911-6c4116ae01a3	12	order	erasure.requested.v1	01a2e193-53ec-7796-b434-9342d4a27113	5	1	2027-01-04 16:41:03.645432+00
+01a2e193-6afa-74b7-8b33-0f1ecc334155	13	order	erasure.requested.v1	01a2e193-53ec-7796-b434-9342d4a27113	6	1	2027-01-04 16:41:04.539497+00
+01a2e193-6f4b-70e8-9f9c-7217d366205a	14	order	erasure.requested.v1	01a2e193-53ec-7796-b434-9342d4a27113	7	1	2027-01-04 16:41:05.909742+00
+01a2e193-7324-752f-bed6-eaa0f0c0ca5e	15	order	order.confirmed.v1	01a2e193-7207-7138-aa19-9bac3047f895	2	1	2027-01-04 16:41:06.621097+00
+01a2e193-74d6-77aa-b1ad-d4724acaf722	16	order	order.confirmed.v1	01a2e193-71a8-764a-881c-38106d99ac12	2	1	2027-01-04 16:41:07.060169+00
+01a2e193-753c-76f5-b620-c8283162e002	17	order	order.cancelled.v1	01a2e193-7207-7138-aa19-9bac3047f895	3	1	2027-01-04 16:41:07.167567+00
+01a2e193-7698-7146-a183-7b4e1a864abe	18	order	order.confirmed.v1	01a2e193-7614-747a-bb93-bacfcf2ab1d8	2	1	2027-01-04 16:41:07.499855+00
+01a2e193-7903-70a1-a9b8-1cdda5d14738	19	order	order.cancelled.v1	01a2e193-7896-71e3-bfd8-d5230481ccc5	2	1	2027-01-04 16:41:08.151778+00
+01a2e193-7920-7387-8dd2-37c052884e8e	20	order	order.cancelled.v1	01a2e193-7614-747a-bb93-bacfcf2ab1d8	3	1	2027-01-04 16:41:08.209896+00
 \.
 
 
@@ -775,7 +775,7 @@ COPY public.invalidations (cache, key, version, created_at) FROM stdin;
 --
 
 COPY public.members (name, available, since, expires_at) FROM stdin;
-vm:8320	t	2027-01-04 15:50:56.957579+00	2027-01-04 15:51:04.957579+00
+vm:8220	t	2027-01-04 16:40:56.518504+00	2027-01-04 16:41:04.72151+00
 \.
 
 
@@ -784,19 +784,19 @@ vm:8320	t	2027-01-04 15:50:56.957579+00	2027-01-04 15:51:04.957579+00
 --
 
 COPY public.notifications (id, partition, version, order_id, customer, kind, status, reason, email, key, variables_digest) FROM stdin;
-f7c05f50-7b56-5567-8d5d-3605bf6ef9ab	3	1	01a2e165-8af4-7276-826b-497c5de1e873	unreachable	order_confirmed	failed	550 5.1.1 Mailbox unavailable: this recipient is always refused	refused@mail.example		6792f091-587c-5b97-ae91-59d895a8604e
-65e2d3bd-c718-5e7b-89b8-5aaa46bf0dff	3	1	01a2e165-8b5c-748a-b946-7a42fbd2b53b	voided	order_cancelled	sent	\N	voided@mail.example		965216f4-2a2c-577f-ae23-e2d7c9fc216e
-04892810-8f8d-5971-a778-768f4ab7f70e	0	1	01a2e165-8a55-762c-9723-8907193f762c	paid	order_confirmed	sent	\N	paid@mail.example		22ff43de-6aee-5a9f-8a62-b735158346e3
-6a1555df-1e67-5a01-b985-61019bd18f15	3	1	01a2e165-8ad0-7351-a097-ac652f1dded3	declined	order_cancelled	sent	\N	declined@mail.example		9065d2aa-8d03-54c8-9834-e3142a77ce23
-b6c7d729-d98f-5c64-8413-19141cc9c142	0	1	01a2e165-8b2f-7477-88c0-8ce7dcda2de0	refunded	order_confirmed	sent	\N	[erased]		\N
-9c07744e-07cb-57d7-aae2-223ec6d063b0	0	1	01a2e165-8b2f-7477-88c0-8ce7dcda2de0	refunded	order_cancelled	sent	\N	[erased]		\N
-f634c5b0-8c15-5cfc-937c-60edc99c2177	0	1	01a2e165-8b2f-7477-88c0-8ce7dcda2de0	refunded	payment_refunded	sent	\N	[erased]		\N
-1b933bd0-c82c-5ca5-b43a-f129cdfd9279	2	1	01a2e165-ad28-74ce-b83a-376ad3854f72	awaiting-refund	order_confirmed	sent	\N	awaiting-refund@mail.example		f3aea9cd-7202-57b6-bd62-35499136af54
-49a5f821-04ef-5e55-8d8e-091507a4b824	2	1	01a2e165-aceb-767e-af96-bca2a7249072	authenticated	order_confirmed	sent	\N	authenticated@mail.example		a5b77807-7f38-5e91-8e66-49b9e85a4cd6
-059a964d-3b95-54f3-8b98-1663560ac1ae	2	1	01a2e165-ad28-74ce-b83a-376ad3854f72	awaiting-refund	order_cancelled	sent	\N	awaiting-refund@mail.example		4991542b-30e4-5694-a335-5362755ca96a
-2eb6ee4a-6319-5e46-b263-9490ae04fb7d	0	1	01a2e165-b05c-71a9-8d6e-3d17c2cacbfc	refunding	order_confirmed	sent	\N	refunding@mail.example		3c71f34a-c8f3-583e-8fe5-376d86917d45
-fdc15221-da29-5d4a-9685-e7615bf40f48	1	0	01a2e165-b2f3-7410-b4d4-dc81ce3a2bad	voiding	order_cancelled	waiting	\N	voiding@mail.example		3b1b73b9-d570-5aa1-ad4c-02868b81d8e7
-2c225e85-4493-545b-a191-a2aa11fe7d95	0	0	01a2e165-b05c-71a9-8d6e-3d17c2cacbfc	refunding	order_cancelled	waiting	\N	refunding@mail.example		0e4c7131-3a61-5f9c-afbf-254313e2e285
+589b1560-41fc-560e-8184-13fd1826d0ba	0	1	01a2e193-4e9a-7598-8520-aea389e39af4	voided	order_cancelled	sent	\N	voided@mail.example		b50489f0-e3f7-535b-9155-9ec64349fb02
+72591bfd-8849-50f3-8d9f-dd31b035d851	0	1	01a2e193-4e4d-722b-9abd-bd4913a4cce4	unreachable	order_confirmed	failed	550 5.1.1 Mailbox unavailable: this recipient is always refused	refused@mail.example		f7eaab77-1abf-54d0-8a18-a4397473f87c
+567ab5cf-feba-51e9-ad26-3b1fa592a8e0	2	1	01a2e193-4db7-747d-97ab-7a77c01075b6	paid	order_confirmed	sent	\N	paid@mail.example		f0dfe4ea-40da-59c6-90cf-86e9c4a5a28d
+2f428dad-48f0-5a11-a19c-38a0959e3527	0	1	01a2e193-4e2f-77b7-a449-3bf603e35eac	declined	order_cancelled	sent	\N	declined@mail.example		e4ee47ff-d37e-593d-a01f-7bdfe2e7fb12
+d5f92749-2f34-5002-9820-bbe2f6e91763	2	1	01a2e193-4e77-7557-b634-de66770db36a	refunded	order_confirmed	sent	\N	[erased]		\N
+5f7669aa-0394-5d73-8806-3749a8064bef	2	1	01a2e193-4e77-7557-b634-de66770db36a	refunded	order_cancelled	sent	\N	[erased]		\N
+459b43fa-06c9-5576-baec-98cae793a264	2	1	01a2e193-4e77-7557-b634-de66770db36a	refunded	payment_refunded	sent	\N	[erased]		\N
+9c20bd62-5d8b-5b46-9b50-42a7d92c5a38	1	1	01a2e193-7207-7138-aa19-9bac3047f895	awaiting-refund	order_confirmed	sent	\N	awaiting-refund@mail.example		ada4bd76-cdf1-54e3-bb26-fac8d0e79dc8
+ed602571-f3f8-5b77-921d-84da4d8d7db9	2	1	01a2e193-71a8-764a-881c-38106d99ac12	authenticated	order_confirmed	sent	\N	authenticated@mail.example		ff9227de-9886-592c-bb36-54a2042ff1b9
+3a62feb3-67f2-5db7-b415-b6368d58f8f8	1	1	01a2e193-7207-7138-aa19-9bac3047f895	awaiting-refund	order_cancelled	sent	\N	awaiting-refund@mail.example		bd4e6c9b-eb0e-5def-a2f2-bc047416faa0
+70735f7d-0a64-518c-be86-5f62145bc3a6	0	1	01a2e193-7614-747a-bb93-bacfcf2ab1d8	refunding	order_confirmed	sent	\N	refunding@mail.example		051d6ae9-4e4c-596e-b5fe-001f6abd6fc0
+72f68a24-ff9e-5c7b-8df8-6f7bd879a482	1	0	01a2e193-7896-71e3-bfd8-d5230481ccc5	voiding	order_cancelled	waiting	\N	voiding@mail.example		b3ec29a8-ec3c-5d6c-a925-fcb7eb80a229
+34a8c782-5beb-5ee0-912b-7897cde26607	0	0	01a2e193-7614-747a-bb93-bacfcf2ab1d8	refunding	order_cancelled	waiting	\N	refunding@mail.example		56a77f2a-ae41-5552-847d-10ef4b8a7554
 \.
 
 
@@ -805,24 +805,24 @@ fdc15221-da29-5d4a-9685-e7615bf40f48	1	0	01a2e165-b2f3-7410-b4d4-dc81ce3a2bad	vo
 --
 
 COPY public.outbox_20270104 (id, seq, shard, type, subject, sequence, data, correlation_id, causation_id, traceparent, created_at, published_at) FROM stdin;
-01a2e165-8d65-7058-941f-e3cd43af62ce	1	3	notification.sent.v1	01a2e165-8b5c-748a-b946-7a42fbd2b53b	1	{"key": "", "kind": "order_cancelled"}	01a2e165-8b97-73a9-acfe-79eba508ef7f	01a2e165-8ba9-7307-a25f-77847731bdc3	\N	2027-01-04 15:50:58.659124+00	2027-01-04 15:50:58.659124+00
-01a2e165-8d65-7058-941f-e3ce4a2055fb	2	0	notification.sent.v1	01a2e165-8a55-762c-9723-8907193f762c	1	{"key": "", "kind": "order_confirmed"}	01a2e165-8a55-762c-9723-8906e1206d13	01a2e165-8c43-7123-b285-010f212d08c9	\N	2027-01-04 15:50:58.659124+00	2027-01-04 15:50:58.659124+00
-01a2e165-8d65-7058-941f-e3cfe2ed142f	3	0	notification.sent.v1	01a2e165-8b2f-7477-88c0-8ce7dcda2de0	1	{"key": "", "kind": "order_confirmed"}	01a2e165-8b2c-7799-9b96-f3ed11b5b671	01a2e165-8c6b-75c5-8492-ab79936fad9a	\N	2027-01-04 15:50:58.659124+00	2027-01-04 15:50:58.659124+00
-01a2e165-8d65-7058-941f-e3d09f3e40f8	4	3	notification.failed.v1	01a2e165-8af4-7276-826b-497c5de1e873	1	{"key": "", "kind": "order_confirmed", "reason": "550 5.1.1 Mailbox unavailable: this recipient is always refused"}	01a2e165-8af3-71fe-87fb-edb757dc3ca2	01a2e165-8c6a-715d-bc31-459f42e8817f	\N	2027-01-04 15:50:58.659124+00	2027-01-04 15:50:58.659124+00
-01a2e165-8d65-7058-941f-e3d1d1c32e6b	5	3	notification.sent.v1	01a2e165-8ad0-7351-a097-ac652f1dded3	1	{"key": "", "kind": "order_cancelled"}	01a2e165-8acf-703e-9caa-1e3b6aeb93ff	01a2e165-8c68-7204-ab3c-bb95b2d58e77	\N	2027-01-04 15:50:58.659124+00	2027-01-04 15:50:58.659124+00
-01a2e165-8e52-7685-9841-3df142fc8cf2	6	0	notification.sent.v1	01a2e165-8b2f-7477-88c0-8ce7dcda2de0	1	{"key": "", "kind": "order_cancelled"}	01a2e165-8ca7-77c1-aff4-382fca4c6e0d	01a2e165-8cb3-7631-aea7-856e414174c4	\N	2027-01-04 15:50:58.896996+00	2027-01-04 15:50:58.896996+00
-01a2e165-8fc0-7104-806e-7b55bb76c079	7	0	notification.sent.v1	01a2e165-8b2f-7477-88c0-8ce7dcda2de0	1	{"key": "", "kind": "payment_refunded"}	01a2e165-8ca7-77c1-aff4-382fca4c6e0d	01a2e165-8cfe-738a-84bb-a890f22f3ffc	\N	2027-01-04 15:50:59.25733+00	2027-01-04 15:50:59.25733+00
-01a2e165-95c2-7449-bb6c-be3185298ccd	8	0	notification.erasure_reported.v1	01a2e165-9173-704a-9c74-5a1ac98ff547	1	{"round": 1, "report": {"sent": {}, "found": 0, "fields": {"email": "[erased]", "variables_digest": "[erased]"}, "joined": "01a2e165-41d8-0000-0000-000000000000", "related": [], "consumes": ["erasure.requested.v1", "order.cancelled.v1", "order.confirmed.v1", "payment.refunded.v1"], "received": {}, "upcoming": [], "unfinished": []}}	01a2e165-9483-72f6-b6c3-e0924c78e5b7	01a2e165-950f-7567-ae58-72d9bb305009	\N	2027-01-04 15:51:00.658801+00	2027-01-04 15:51:00.658801+00
-01a2e165-99b4-72ba-b545-b230fa324b89	9	0	notification.erasure_reported.v1	01a2e165-9173-704a-9c74-5a1ac98ff547	2	{"round": 2, "report": {"sent": {}, "found": 0, "fields": {"email": "[erased]", "variables_digest": "[erased]"}, "joined": "01a2e165-41d8-0000-0000-000000000000", "related": [], "consumes": ["erasure.requested.v1", "order.cancelled.v1", "order.confirmed.v1", "payment.refunded.v1"], "received": {}, "upcoming": [], "unfinished": []}}	01a2e165-986b-72d7-8362-3e638bc34a77	01a2e165-98b8-7592-bf9a-2fe91b343f4e	\N	2027-01-04 15:51:01.638298+00	2027-01-04 15:51:01.638298+00
-01a2e165-9cea-728d-855c-091e8c291437	10	0	notification.erasure_reported.v1	01a2e165-9173-704a-9c74-5a1ac98ff547	3	{"round": 3, "report": {"sent": {"01a2e165-8d65-7058-941f-e3cfe2ed142f": "notification.sent.v1", "01a2e165-8e52-7685-9841-3df142fc8cf2": "notification.sent.v1", "01a2e165-8fc0-7104-806e-7b55bb76c079": "notification.sent.v1"}, "found": 6, "fields": {"email": "[erased]", "variables_digest": "[erased]"}, "joined": "01a2e165-41d8-0000-0000-000000000000", "related": ["9c07744e-07cb-57d7-aae2-223ec6d063b0", "b6c7d729-d98f-5c64-8413-19141cc9c142", "f634c5b0-8c15-5cfc-937c-60edc99c2177"], "consumes": ["erasure.requested.v1", "order.cancelled.v1", "order.confirmed.v1", "payment.refunded.v1"], "received": {"01a2e165-8c6b-75c5-8492-ab79936fad9a": "order", "01a2e165-8cb3-7631-aea7-856e414174c4": "order", "01a2e165-8cfe-738a-84bb-a890f22f3ffc": "payment"}, "upcoming": [], "unfinished": []}}	01a2e165-9c44-7737-a255-2d06af6403cb	01a2e165-9c6f-774e-abff-b7acd65e3c45	\N	2027-01-04 15:51:02.545882+00	2027-01-04 15:51:02.545882+00
-01a2e165-a0c4-75cb-9563-491311a8059d	11	0	notification.erasure_reported.v1	01a2e165-9173-704a-9c74-5a1ac98ff547	4	{"round": 4, "report": {"sent": {"01a2e165-8d65-7058-941f-e3cfe2ed142f": "notification.sent.v1", "01a2e165-8e52-7685-9841-3df142fc8cf2": "notification.sent.v1", "01a2e165-8fc0-7104-806e-7b55bb76c079": "notification.sent.v1"}, "found": 6, "fields": {"email": "[erased]", "variables_digest": "[erased]"}, "joined": "01a2e165-41d8-0000-0000-000000000000", "related": [], "consumes": ["erasure.requested.v1", "order.cancelled.v1", "order.confirmed.v1", "payment.refunded.v1"], "received": {"01a2e165-8c6b-75c5-8492-ab79936fad9a": "order", "01a2e165-8cb3-7631-aea7-856e414174c4": "order", "01a2e165-8cfe-738a-84bb-a890f22f3ffc": "payment"}, "upcoming": [], "unfinished": []}}	01a2e165-a02b-773f-bba1-f5d87eddd903	01a2e165-a056-74af-b3d6-c5cd5b5e4855	\N	2027-01-04 15:51:03.548296+00	2027-01-04 15:51:03.548296+00
-01a2e165-a567-74c2-aff7-eb24ce0cb546	12	0	notification.erasure_reported.v1	01a2e165-9173-704a-9c74-5a1ac98ff547	5	{"round": 5, "report": {"sent": {"01a2e165-8d65-7058-941f-e3cfe2ed142f": "notification.sent.v1", "01a2e165-8e52-7685-9841-3df142fc8cf2": "notification.sent.v1", "01a2e165-8fc0-7104-806e-7b55bb76c079": "notification.sent.v1"}, "found": 6, "fields": {"email": "[erased]", "variables_digest": "[erased]"}, "joined": "01a2e165-41d8-0000-0000-000000000000", "related": [], "consumes": ["erasure.requested.v1", "order.cancelled.v1", "order.confirmed.v1", "payment.refunded.v1"], "received": {"01a2e165-8c6b-75c5-8492-ab79936fad9a": "order", "01a2e165-8cb3-7631-aea7-856e414174c4": "order", "01a2e165-8cfe-738a-84bb-a890f22f3ffc": "payment"}, "upcoming": [], "unfinished": []}}	01a2e165-a416-72c1-99c6-005767278a8a	01a2e165-a4a8-726c-8b23-a105829ced0d	\N	2027-01-04 15:51:04.659354+00	2027-01-04 15:51:04.659354+00
-01a2e165-a886-75cb-b9e8-1b31fd6dcf57	13	0	notification.erasure_reported.v1	01a2e165-9173-704a-9c74-5a1ac98ff547	6	{"round": 6, "report": {"sent": {"01a2e165-8d65-7058-941f-e3cfe2ed142f": "notification.sent.v1", "01a2e165-8e52-7685-9841-3df142fc8cf2": "notification.sent.v1", "01a2e165-8fc0-7104-806e-7b55bb76c079": "notification.sent.v1"}, "found": 0, "fields": {"email": "[erased]", "variables_digest": "[erased]"}, "joined": "01a2e165-41d8-0000-0000-000000000000", "related": [], "consumes": ["erasure.requested.v1", "order.cancelled.v1", "order.confirmed.v1", "payment.refunded.v1"], "received": {"01a2e165-8c6b-75c5-8492-ab79936fad9a": "order", "01a2e165-8cb3-7631-aea7-856e414174c4": "order", "01a2e165-8cfe-738a-84bb-a890f22f3ffc": "payment"}, "upcoming": [], "unfinished": []}}	01a2e165-a7f5-736f-8691-c22be12d4351	01a2e165-a82e-7051-9510-a9bcdebde802	\N	2027-01-04 15:51:05.543937+00	2027-01-04 15:51:05.543937+00
-01a2e165-ac4a-7270-b7da-34867289d5cf	14	0	notification.erasure_reported.v1	01a2e165-9173-704a-9c74-5a1ac98ff547	7	{"round": 7, "report": {"sent": {}, "found": 0, "fields": {"email": "[erased]", "variables_digest": "[erased]"}, "joined": "01a2e165-41d8-0000-0000-000000000000", "related": [], "consumes": ["erasure.requested.v1", "order.cancelled.v1", "order.confirmed.v1", "payment.refunded.v1"], "received": {}, "upcoming": [], "unfinished": []}}	01a2e165-abde-775f-9c28-50d656413fe2	01a2e165-ac04-75a0-9c56-e0c050f41f51	\N	2027-01-04 15:51:06.512458+00	2027-01-04 15:51:06.512458+00
-01a2e165-aed6-7343-90ee-1e19df289d04	15	2	notification.sent.v1	01a2e165-ad28-74ce-b83a-376ad3854f72	1	{"key": "", "kind": "order_confirmed"}	01a2e165-ad27-70fa-8f8d-557f188c125e	01a2e165-ada3-75a1-9be3-58b9ea8f52ae	\N	2027-01-04 15:51:07.195139+00	2027-01-04 15:51:07.195139+00
-01a2e165-afd6-74b8-b48c-a557e33e2345	16	2	notification.sent.v1	01a2e165-aceb-767e-af96-bca2a7249072	1	{"key": "", "kind": "order_confirmed"}	01a2e165-ae33-7073-b969-ec9ae32d45a7	01a2e165-af39-72f0-bd58-2d157cee2e47	\N	2027-01-04 15:51:07.45655+00	2027-01-04 15:51:07.45655+00
-01a2e165-b0ca-74f6-bc3f-ba41322217cc	17	2	notification.sent.v1	01a2e165-ad28-74ce-b83a-376ad3854f72	1	{"key": "", "kind": "order_cancelled"}	01a2e165-af63-707d-9428-d6db307db9b7	01a2e165-af6f-75d9-8280-54a353129c92	\N	2027-01-04 15:51:07.712052+00	2027-01-04 15:51:07.712052+00
-01a2e165-b1a8-7553-b884-e96704be711b	18	0	notification.sent.v1	01a2e165-b05c-71a9-8d6e-3d17c2cacbfc	1	{"key": "", "kind": "order_confirmed"}	01a2e165-b05b-74fc-a8d1-eac21d4e6eae	01a2e165-b0ba-70d8-9cfb-4287be1da862	\N	2027-01-04 15:51:07.939985+00	2027-01-04 15:51:07.939985+00
+01a2e193-5006-72d1-b83b-dd78593e3ef4	1	0	notification.sent.v1	01a2e193-4e9a-7598-8520-aea389e39af4	1	{"key": "", "kind": "order_cancelled"}	01a2e193-4eb1-75df-b30d-23a2615a0f5e	01a2e193-4eba-771c-b877-d01a57bdf5be	\N	2027-01-04 16:40:57.586856+00	2027-01-04 16:40:57.586856+00
+01a2e193-50eb-7302-8d4b-24e81d56bf5e	2	2	notification.sent.v1	01a2e193-4db7-747d-97ab-7a77c01075b6	1	{"key": "", "kind": "order_confirmed"}	01a2e193-4db7-747d-97ab-7a7689cda52f	01a2e193-4f33-721b-b7ad-17612a351731	\N	2027-01-04 16:40:57.830347+00	2027-01-04 16:40:57.830347+00
+01a2e193-50eb-7302-8d4b-24e909a1fc34	3	0	notification.sent.v1	01a2e193-4e2f-77b7-a449-3bf603e35eac	1	{"key": "", "kind": "order_cancelled"}	01a2e193-4e2a-77a8-8005-b86d3f533dcd	01a2e193-4f4e-7536-958d-2e4015ba391d	\N	2027-01-04 16:40:57.830347+00	2027-01-04 16:40:57.830347+00
+01a2e193-50eb-7302-8d4b-24eadf81f5b8	4	2	notification.sent.v1	01a2e193-4e77-7557-b634-de66770db36a	1	{"key": "", "kind": "order_confirmed"}	01a2e193-4e76-720f-a6fa-59485ed852bc	01a2e193-4f4f-7566-8aac-71637a40536e	\N	2027-01-04 16:40:57.830347+00	2027-01-04 16:40:57.830347+00
+01a2e193-50eb-7302-8d4b-24ebf67b15a4	5	0	notification.failed.v1	01a2e193-4e4d-722b-9abd-bd4913a4cce4	1	{"key": "", "kind": "order_confirmed", "reason": "550 5.1.1 Mailbox unavailable: this recipient is always refused"}	01a2e193-4e4c-7072-88bd-811a92b7be35	01a2e193-4f4e-7536-958d-2e41cfbfc937	\N	2027-01-04 16:40:57.830347+00	2027-01-04 16:40:57.830347+00
+01a2e193-51cb-734d-aa7c-dadca9c1e4dd	6	2	notification.sent.v1	01a2e193-4e77-7557-b634-de66770db36a	1	{"key": "", "kind": "order_cancelled"}	01a2e193-4f92-7321-a0f6-d12d8dac6810	01a2e193-4f9e-72b4-ba69-ec04476d5c44	\N	2027-01-04 16:40:58.054088+00	2027-01-04 16:40:58.054088+00
+01a2e193-52a4-77e1-8c52-c87da2c22ae7	7	2	notification.sent.v1	01a2e193-4e77-7557-b634-de66770db36a	1	{"key": "", "kind": "payment_refunded"}	01a2e193-4f92-7321-a0f6-d12d8dac6810	01a2e193-5005-739a-b39a-1fc47accc3a6	\N	2027-01-04 16:40:58.270351+00	2027-01-04 16:40:58.270351+00
+01a2e193-58bb-767f-a354-84428023c4b8	8	0	notification.erasure_reported.v1	01a2e193-53ec-7796-b434-9342d4a27113	1	{"round": 1, "report": {"sent": {}, "found": 0, "fields": {"email": "[erased]", "variables_digest": "[erased]"}, "joined": "01a2e193-060a-0000-0000-000000000000", "related": [], "consumes": ["erasure.requested.v1", "order.cancelled.v1", "order.confirmed.v1", "payment.refund_owed.v1", "payment.refund_settled.v1", "payment.refunded.v1"], "received": {}, "upcoming": [], "unfinished": []}}	01a2e193-5738-7028-ad90-49056fa7eb20	01a2e193-57be-70b8-8997-9e0cf7fcadeb	\N	2027-01-04 16:40:59.646338+00	2027-01-04 16:40:59.646338+00
+01a2e193-5baf-71c3-8b64-ec9fc0720ef6	9	0	notification.erasure_reported.v1	01a2e193-53ec-7796-b434-9342d4a27113	2	{"round": 2, "report": {"sent": {}, "found": 0, "fields": {"email": "[erased]", "variables_digest": "[erased]"}, "joined": "01a2e193-060a-0000-0000-000000000000", "related": [], "consumes": ["erasure.requested.v1", "order.cancelled.v1", "order.confirmed.v1", "payment.refund_owed.v1", "payment.refund_settled.v1", "payment.refunded.v1"], "received": {}, "upcoming": [], "unfinished": []}}	01a2e193-5b36-7149-884d-d2b2079469dc	01a2e193-5b6f-722b-8184-46ace48274fc	\N	2027-01-04 16:41:00.546334+00	2027-01-04 16:41:00.546334+00
+01a2e193-5fe4-712f-ac14-88d01f4a8823	10	0	notification.erasure_reported.v1	01a2e193-53ec-7796-b434-9342d4a27113	3	{"round": 3, "report": {"sent": {"01a2e193-50eb-7302-8d4b-24eadf81f5b8": "notification.sent.v1", "01a2e193-51cb-734d-aa7c-dadca9c1e4dd": "notification.sent.v1", "01a2e193-52a4-77e1-8c52-c87da2c22ae7": "notification.sent.v1"}, "found": 6, "fields": {"email": "[erased]", "variables_digest": "[erased]"}, "joined": "01a2e193-060a-0000-0000-000000000000", "related": ["459b43fa-06c9-5576-baec-98cae793a264", "5f7669aa-0394-5d73-8806-3749a8064bef", "d5f92749-2f34-5002-9820-bbe2f6e91763"], "consumes": ["erasure.requested.v1", "order.cancelled.v1", "order.confirmed.v1", "payment.refund_owed.v1", "payment.refund_settled.v1", "payment.refunded.v1"], "received": {"01a2e193-4f4f-7566-8aac-71637a40536e": "order", "01a2e193-4f9e-72b4-ba69-ec04476d5c44": "order", "01a2e193-5005-739a-b39a-1fc47accc3a6": "payment"}, "upcoming": [], "unfinished": []}}	01a2e193-5f07-75ed-a1a4-e36d420856ef	01a2e193-5f57-7087-ae7c-f1f68c812aba	\N	2027-01-04 16:41:01.56368+00	2027-01-04 16:41:01.56368+00
+01a2e193-63da-7283-9a1b-d86b3a81995a	11	0	notification.erasure_reported.v1	01a2e193-53ec-7796-b434-9342d4a27113	4	{"round": 4, "report": {"sent": {"01a2e193-50eb-7302-8d4b-24eadf81f5b8": "notification.sent.v1", "01a2e193-51cb-734d-aa7c-dadca9c1e4dd": "notification.sent.v1", "01a2e193-52a4-77e1-8c52-c87da2c22ae7": "notification.sent.v1"}, "found": 6, "fields": {"email": "[erased]", "variables_digest": "[erased]"}, "joined": "01a2e193-060a-0000-0000-000000000000", "related": [], "consumes": ["erasure.requested.v1", "order.cancelled.v1", "order.confirmed.v1", "payment.refund_owed.v1", "payment.refund_settled.v1", "payment.refunded.v1"], "received": {"01a2e193-4f4f-7566-8aac-71637a40536e": "order", "01a2e193-4f9e-72b4-ba69-ec04476d5c44": "order", "01a2e193-5005-739a-b39a-1fc47accc3a6": "payment"}, "upcoming": [], "unfinished": []}}	01a2e193-62f6-7385-a521-e1a8dcf22916	01a2e193-6362-740b-b603-2ff7b793b420	\N	2027-01-04 16:41:02.588981+00	2027-01-04 16:41:02.588981+00
+01a2e193-6813-77f2-860c-ad69aabf331d	12	0	notification.erasure_reported.v1	01a2e193-53ec-7796-b434-9342d4a27113	5	{"round": 5, "report": {"sent": {"01a2e193-50eb-7302-8d4b-24eadf81f5b8": "notification.sent.v1", "01a2e193-51cb-734d-aa7c-dadca9c1e4dd": "notification.sent.v1", "01a2e193-52a4-77e1-8c52-c87da2c22ae7": "notification.sent.v1"}, "found": 6, "fields": {"email": "[erased]", "variables_digest": "[erased]"}, "joined": "01a2e193-060a-0000-0000-000000000000", "related": [], "consumes": ["erasure.requested.v1", "order.cancelled.v1", "order.confirmed.v1", "payment.refund_owed.v1", "payment.refund_settled.v1", "payment.refunded.v1"], "received": {"01a2e193-4f4f-7566-8aac-71637a40536e": "order", "01a2e193-4f9e-72b4-ba69-ec04476d5c44": "order", "01a2e193-5005-739a-b39a-1fc47accc3a6": "payment"}, "upcoming": [], "unfinished": []}}	01a2e193-66db-75b7-ad8f-c73eaff30363	01a2e193-675a-725c-8911-6c4116ae01a3	\N	2027-01-04 16:41:03.645432+00	2027-01-04 16:41:03.645432+00
+01a2e193-6b68-73a4-b4fd-134c6e26750a	13	0	notification.erasure_reported.v1	01a2e193-53ec-7796-b434-9342d4a27113	6	{"round": 6, "report": {"sent": {"01a2e193-50eb-7302-8d4b-24eadf81f5b8": "notification.sent.v1", "01a2e193-51cb-734d-aa7c-dadca9c1e4dd": "notification.sent.v1", "01a2e193-52a4-77e1-8c52-c87da2c22ae7": "notification.sent.v1"}, "found": 0, "fields": {"email": "[erased]", "variables_digest": "[erased]"}, "joined": "01a2e193-060a-0000-0000-000000000000", "related": [], "consumes": ["erasure.requested.v1", "order.cancelled.v1", "order.confirmed.v1", "payment.refund_owed.v1", "payment.refund_settled.v1", "payment.refunded.v1"], "received": {"01a2e193-4f4f-7566-8aac-71637a40536e": "order", "01a2e193-4f9e-72b4-ba69-ec04476d5c44": "order", "01a2e193-5005-739a-b39a-1fc47accc3a6": "payment"}, "upcoming": [], "unfinished": []}}	01a2e193-6ab9-73c9-9e7f-0de93e7b8e8b	01a2e193-6afa-74b7-8b33-0f1ecc334155	\N	2027-01-04 16:41:04.539497+00	2027-01-04 16:41:04.539497+00
+01a2e193-7101-73f0-97d9-0d98e1ecf81b	14	0	notification.erasure_reported.v1	01a2e193-53ec-7796-b434-9342d4a27113	7	{"round": 7, "report": {"sent": {}, "found": 0, "fields": {"email": "[erased]", "variables_digest": "[erased]"}, "joined": "01a2e193-060a-0000-0000-000000000000", "related": [], "consumes": ["erasure.requested.v1", "order.cancelled.v1", "order.confirmed.v1", "payment.refund_owed.v1", "payment.refund_settled.v1", "payment.refunded.v1"], "received": {}, "upcoming": [], "unfinished": []}}	01a2e193-6eaf-7624-bbcb-6516fb91f2d0	01a2e193-6f4b-70e8-9f9c-7217d366205a	\N	2027-01-04 16:41:05.909742+00	2027-01-04 16:41:05.909742+00
+01a2e193-753e-74d9-b3d3-92299e80bdf9	16	2	notification.sent.v1	01a2e193-71a8-764a-881c-38106d99ac12	1	{"key": "", "kind": "order_confirmed"}	01a2e193-73df-7734-8773-6d3f4245c781	01a2e193-74d6-77aa-b1ad-d4724acaf722	\N	2027-01-04 16:41:07.126371+00	2027-01-04 16:41:07.126371+00
+01a2e193-763c-718b-8332-edc75e8f74e7	17	1	notification.sent.v1	01a2e193-7207-7138-aa19-9bac3047f895	1	{"key": "", "kind": "order_cancelled"}	01a2e193-7533-7602-b34c-5f518e18bfeb	01a2e193-753c-76f5-b620-c8283162e002	\N	2027-01-04 16:41:07.36032+00	2027-01-04 16:41:07.36032+00
+01a2e193-735e-7156-a86d-4bcd193d7314	15	1	notification.sent.v1	01a2e193-7207-7138-aa19-9bac3047f895	1	{"key": "", "kind": "order_confirmed"}	01a2e193-7206-7055-9053-17847d625daf	01a2e193-7324-752f-bed6-eaa0f0c0ca5e	\N	2027-01-04 16:41:06.652214+00	2027-01-04 16:41:06.652214+00
+01a2e193-7731-7491-88a3-7d4114207470	18	0	notification.sent.v1	01a2e193-7614-747a-bb93-bacfcf2ab1d8	1	{"key": "", "kind": "order_confirmed"}	01a2e193-7613-7773-9d95-f2e6a698fa20	01a2e193-7698-7146-a183-7b4e1a864abe	\N	2027-01-04 16:41:07.623798+00	2027-01-04 16:41:07.623798+00
 \.
 
 
@@ -855,10 +855,10 @@ COPY public.parked (id, "position", source, type, subject, body, reason, parked_
 --
 
 COPY public.partitions (number, active, holder, generation) FROM stdin;
-1	t	vm:8320	1
-0	t	vm:8320	1
-2	t	vm:8320	1
-3	t	vm:8320	1
+0	t	vm:8220	1
+3	t	vm:8220	1
+1	t	vm:8220	1
+2	t	vm:8220	1
 \.
 
 

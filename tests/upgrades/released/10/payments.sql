@@ -575,6 +575,8 @@ CREATE TABLE public.partial_refunds (
     amount_cents bigint NOT NULL,
     status text NOT NULL,
     refunded_at timestamp with time zone,
+    max_failures integer,
+    resolution text,
     CONSTRAINT partial_refunds_status CHECK ((status = ANY (ARRAY['pending'::text, 'succeeded'::text, 'included'::text])))
 );
 
@@ -614,7 +616,15 @@ CREATE TABLE public.payments (
     provider_id text,
     off_session boolean DEFAULT false NOT NULL,
     refunded_cents bigint DEFAULT '0'::bigint NOT NULL,
-    refunding_cents bigint DEFAULT '0'::bigint NOT NULL
+    refunding_cents bigint DEFAULT '0'::bigint NOT NULL,
+    owed_cents bigint DEFAULT '0'::bigint NOT NULL,
+    unresolved_cents bigint DEFAULT '0'::bigint NOT NULL,
+    repaid_cents bigint DEFAULT '0'::bigint NOT NULL,
+    external_cents bigint DEFAULT '0'::bigint NOT NULL,
+    max_failures integer,
+    disputes jsonb,
+    charged_back_cents bigint DEFAULT '0'::bigint NOT NULL,
+    excess_cents bigint DEFAULT '0'::bigint NOT NULL
 );
 
 
@@ -709,7 +719,7 @@ ALTER TABLE ONLY public.outbox ATTACH PARTITION public.outbox_default DEFAULT;
 --
 
 COPY public.alembic_version (version_num) FROM stdin;
-0003_partial_refunds
+0005_disputes
 \.
 
 
@@ -718,9 +728,11 @@ COPY public.alembic_version (version_num) FROM stdin;
 --
 
 COPY public.applied_migrations ("position", revision, compatible_from, applied_at, file, checksum) FROM stdin;
-3	0003_partial_refunds	0001	2027-01-04 15:50:38.533321+00	0003_partial_refunds.py	6cd8eb8216d6ea2fddbf2b9dbe7b185e1dc8bfa31ac58f80fbe0d9d195baedf4
-2	0002_asynchronous	0001	2027-01-04 15:50:38.533321+00	0002_asynchronous.py	45c8cc775c2ecde2f8f43f00d45e35a52d45163adab8f3a8ca05f64f8b9fd60d
-1	0001	0001	2027-01-04 15:50:38.533321+00	0001_first.py	e9c176da05ee0233c46c34a4bb7eb243e7489485db23bfecb4d604f866afc6c4
+5	0005_disputes	0001	2027-01-04 16:40:38.215177+00	0005_disputes.py	7629f6b82bb1a030bf99e11ccfa7a4c466d542a7fe4f32b5be5b9a30ce215a3c
+4	0004_owed_refunds	0001	2027-01-04 16:40:38.215177+00	0004_owed_refunds.py	aa12d93ff5fe0ac564fe94d68efd0aaa8928025e20332b02a851de295368e925
+3	0003_partial_refunds	0001	2027-01-04 16:40:38.215177+00	0003_partial_refunds.py	6cd8eb8216d6ea2fddbf2b9dbe7b185e1dc8bfa31ac58f80fbe0d9d195baedf4
+2	0002_asynchronous	0001	2027-01-04 16:40:38.215177+00	0002_asynchronous.py	45c8cc775c2ecde2f8f43f00d45e35a52d45163adab8f3a8ca05f64f8b9fd60d
+1	0001	0001	2027-01-04 16:40:38.215177+00	0001_first.py	e9c176da05ee0233c46c34a4bb7eb243e7489485db23bfecb4d604f866afc6c4
 \.
 
 
@@ -729,7 +741,7 @@ COPY public.applied_migrations ("position", revision, compatible_from, applied_a
 --
 
 COPY public.chassis_erasures (id, partition, version, user_id, round, requested_by, requested_at, completed_at, due_at, last_subject, batch, reports, waiting_for) FROM stdin;
-01a2e165-9173-704a-9c74-5a1ac98ff547	0	7	refunded	7	\N	\N	\N	\N	\N	{}	{}	[]
+01a2e193-53ec-7796-b434-9342d4a27113	0	7	refunded	7	\N	\N	\N	\N	\N	{}	{}	[]
 \.
 
 
@@ -738,13 +750,13 @@ COPY public.chassis_erasures (id, partition, version, user_id, round, requested_
 --
 
 COPY public.chassis_migrations (name, compatible_from, applied_at) FROM stdin;
-0001_retention	\N	2027-01-04 15:50:38.533321+00
-0002_retry_state	\N	2027-01-04 15:50:38.533321+00
-0003_effect_scheduling	\N	2027-01-04 15:50:38.533321+00
-0004_relay_recovery	\N	2027-01-04 15:50:38.533321+00
-0005_migration_files	\N	2027-01-04 15:50:38.533321+00
-0006_erasures	\N	2027-01-04 15:50:38.533321+00
-0007_sidecar_origin	\N	2027-01-04 15:50:38.533321+00
+0001_retention	\N	2027-01-04 16:40:38.215177+00
+0002_retry_state	\N	2027-01-04 16:40:38.215177+00
+0003_effect_scheduling	\N	2027-01-04 16:40:38.215177+00
+0004_relay_recovery	\N	2027-01-04 16:40:38.215177+00
+0005_migration_files	\N	2027-01-04 16:40:38.215177+00
+0006_erasures	\N	2027-01-04 16:40:38.215177+00
+0007_sidecar_origin	\N	2027-01-04 16:40:38.215177+00
 \.
 
 
@@ -762,23 +774,23 @@ COPY public.chassis_recovery (id, lost_at, cursor) FROM stdin;
 --
 
 COPY public.effects (id, seq, kind, subject, aggregate_id, payload, partition, correlation_id, causation_id, traceparent, attempt, untried, created_at, due_at, leased_until, give_up_at, done_at, outcome, tenant, background) FROM stdin;
-01a2e165-8b20-76c3-a9cf-137f0ab9b865	1	charge	01a2e165-8a55-762c-9723-8907193f762c	01a2e165-8a55-762c-9723-8907193f762c	{"currency": "EUR", "save_card": false, "off_session": false, "provider_id": null, "amount_cents": 4500, "payment_token": "tok_ok"}	0	01a2e165-8a55-762c-9723-8906e1206d13	01a2e165-8a9f-7512-b6b5-3b6446067e20	\N	1	0	2027-01-04 15:50:58.023688+00	2027-01-04 15:50:58.023688+00	\N	2027-01-04 15:51:28.023688+00	2027-01-04 15:50:58.183045+00	done	paid	f
-01a2e165-8bab-74b5-a5d9-2f478b5232d7	5	charge	01a2e165-8b5c-748a-b946-7a42fbd2b53b	01a2e165-8b5c-748a-b946-7a42fbd2b53b	{"currency": "EUR", "save_card": false, "off_session": false, "provider_id": null, "amount_cents": 4500, "payment_token": "tok_slow"}	3	01a2e165-8b5c-748a-b946-7a41189517ee	01a2e165-8b6e-70d9-8fb0-49ab9043f79d	\N	1	0	2027-01-04 15:50:58.215872+00	2027-01-04 15:50:58.215872+00	2027-01-04 15:51:08.220799+00	2027-01-04 15:51:28.215872+00	2027-01-04 15:50:58.252426+00	superseded	voided	f
-01a2e165-8b66-74a2-8acf-b22f19ccbc78	2	charge	01a2e165-8ad0-7351-a097-ac652f1dded3	01a2e165-8ad0-7351-a097-ac652f1dded3	{"currency": "EUR", "save_card": false, "off_session": false, "provider_id": null, "amount_cents": 4500, "payment_token": "tok_declined"}	3	01a2e165-8acf-703e-9caa-1e3b6aeb93ff	01a2e165-8ad6-74a8-84f8-6394e071b05a	\N	1	0	2027-01-04 15:50:58.130885+00	2027-01-04 15:50:58.130885+00	\N	2027-01-04 15:51:28.130885+00	2027-01-04 15:50:58.306533+00	done	declined	f
-01a2e165-8b6b-7316-b612-6a743525eff7	3	charge	01a2e165-8af4-7276-826b-497c5de1e873	01a2e165-8af4-7276-826b-497c5de1e873	{"currency": "EUR", "save_card": false, "off_session": false, "provider_id": null, "amount_cents": 4500, "payment_token": "tok_ok"}	3	01a2e165-8af3-71fe-87fb-edb757dc3ca2	01a2e165-8b0e-7434-9d17-87bb4f412c53	\N	1	0	2027-01-04 15:50:58.130885+00	2027-01-04 15:50:58.130885+00	\N	2027-01-04 15:51:28.130885+00	2027-01-04 15:50:58.306533+00	done	unreachable	f
-01a2e165-8bd5-7200-a2d0-e678cceda612	6	void	01a2e165-8b5c-748a-b946-7a42fbd2b53b	01a2e165-8b5c-748a-b946-7a42fbd2b53b	{"provider_id": null}	3	01a2e165-8b97-73a9-acfe-79eba508ef7f	01a2e165-8ba9-7307-a25f-77847731bdc3	\N	1	0	2027-01-04 15:50:58.252426+00	2027-01-04 15:50:58.252426+00	\N	\N	2027-01-04 15:50:58.336694+00	done	\N	f
-01a2e165-8b8f-7729-9003-6eef66f90ef8	4	charge	01a2e165-8b2f-7477-88c0-8ce7dcda2de0	01a2e165-8b2f-7477-88c0-8ce7dcda2de0	{}	0	01a2e165-8b2c-7799-9b96-f3ed11b5b671	01a2e165-8b43-75b6-a55b-7c626d6c3b0d	\N	1	0	2027-01-04 15:50:58.173732+00	2027-01-04 15:50:58.173732+00	\N	2027-01-04 15:51:28.173732+00	2027-01-04 15:50:58.306533+00	done	refunded	f
-01a2e165-8cde-73b8-a6b9-f7ccd0652434	7	refund	01a2e165-8b2f-7477-88c0-8ce7dcda2de0	01a2e165-8b2f-7477-88c0-8ce7dcda2de0	{}	0	01a2e165-8ca7-77c1-aff4-382fca4c6e0d	01a2e165-8cb3-7631-aea7-856e414174c4	\N	1	0	2027-01-04 15:50:58.516919+00	2027-01-04 15:50:58.516919+00	\N	\N	2027-01-04 15:50:58.557692+00	done	\N	f
-01a2e165-ad17-7664-b934-2deb2b36faa8	8	charge	01a2e165-aceb-767e-af96-bca2a7249072	01a2e165-aceb-767e-af96-bca2a7249072	{"currency": "EUR", "save_card": false, "off_session": false, "provider_id": null, "amount_cents": 4500, "payment_token": "tok_3ds"}	2	01a2e165-ace6-763e-987e-531d3db027fb	01a2e165-acee-741d-b153-adeff8153e92	\N	1	0	2027-01-04 15:51:06.772182+00	2027-01-04 15:51:06.772182+00	\N	2027-01-04 15:51:36.772182+00	2027-01-04 15:51:06.801897+00	done	authenticated	f
-01a2e165-ad33-76a3-9143-becbfdbd52f5	9	charge	01a2e165-ad03-7735-bc6b-7572428a5a67	01a2e165-ad03-7735-bc6b-7572428a5a67	{"currency": "EUR", "save_card": false, "off_session": false, "provider_id": null, "amount_cents": 4500, "payment_token": "tok_3ds"}	3	01a2e165-ad02-72af-b1b8-b8b774168d4c	01a2e165-ad08-7372-85b0-35c5b07c1a41	\N	1	0	2027-01-04 15:51:06.800306+00	2027-01-04 15:51:06.800306+00	\N	2027-01-04 15:51:36.800306+00	2027-01-04 15:51:06.85431+00	done	authenticating	f
-01a2e165-ad56-7404-9a28-92724cfbb0d0	10	charge	01a2e165-ad28-74ce-b83a-376ad3854f72	01a2e165-ad28-74ce-b83a-376ad3854f72	{"currency": "EUR", "save_card": false, "off_session": false, "provider_id": null, "amount_cents": 4500, "payment_token": "tok_ok"}	2	01a2e165-ad27-70fa-8f8d-557f188c125e	01a2e165-ad3b-7293-8bfd-914951d7a7c5	\N	1	0	2027-01-04 15:51:06.834082+00	2027-01-04 15:51:06.834082+00	\N	2027-01-04 15:51:36.834082+00	2027-01-04 15:51:06.870656+00	done	awaiting-refund	f
-01a2e165-aea0-7167-b80c-084ef629a51a	11	check	01a2e165-aceb-767e-af96-bca2a7249072	01a2e165-aceb-767e-af96-bca2a7249072	{"polls": 0, "trigger": "webhook", "provider_id": "ch_bfd0a8222c0795eb1e3b1a7f"}	2	01a2e165-ae33-7073-b969-ec9ae32d45a7	\N	\N	1	0	2027-01-04 15:51:07.152833+00	2027-01-04 15:51:07.152833+00	\N	\N	2027-01-04 15:51:07.234405+00	done	\N	f
-01a2e165-afa1-74fb-8758-4eedb834af5d	12	refund	01a2e165-ad28-74ce-b83a-376ad3854f72	01a2e165-ad28-74ce-b83a-376ad3854f72	{"provider_id": "ch_5e64b02f433fcb2168d45709"}	2	01a2e165-af63-707d-9428-d6db307db9b7	01a2e165-af6f-75d9-8280-54a353129c92	\N	1	0	2027-01-04 15:51:07.418598+00	2027-01-04 15:51:07.418598+00	\N	\N	2027-01-04 15:51:07.469425+00	done	\N	f
-01a2e165-b07b-7706-be1f-c0c29fe21fef	13	charge	01a2e165-b05c-71a9-8d6e-3d17c2cacbfc	01a2e165-b05c-71a9-8d6e-3d17c2cacbfc	{"currency": "EUR", "save_card": false, "off_session": false, "provider_id": null, "amount_cents": 4500, "payment_token": "tok_ok"}	0	01a2e165-b05b-74fc-a8d1-eac21d4e6eae	01a2e165-b064-7189-9a8e-b67756618df7	\N	1	0	2027-01-04 15:51:07.64162+00	2027-01-04 15:51:07.64162+00	\N	2027-01-04 15:51:37.64162+00	2027-01-04 15:51:07.674344+00	done	refunding	f
-01a2e165-b322-74d4-9ab5-abfa91be5359	17	charge	01a2e165-b2f3-7410-b4d4-dc81ce3a2bad	01a2e165-b2f3-7410-b4d4-dc81ce3a2bad	{"currency": "EUR", "save_card": false, "off_session": false, "provider_id": null, "amount_cents": 4500, "payment_token": "tok_ok"}	1	01a2e165-b2f2-74b9-b924-4f5ab475c48b	01a2e165-b2f6-71a7-b1c7-436982add403	\N	1	0	2027-01-04 15:51:08.301628+00	2027-01-04 15:51:08.301628+00	2027-01-04 15:51:18.324459+00	2027-01-04 15:51:38.301628+00	2027-01-04 15:51:08.392855+00	superseded	voiding	f
-01a2e165-b2ff-7101-8471-4e2f5ca2cd48	16	charge	01a2e165-b2d7-74cf-a370-09b838ed2506	01a2e165-b2d7-74cf-a370-09b838ed2506	{"currency": "EUR", "save_card": false, "off_session": false, "provider_id": null, "amount_cents": 4500, "payment_token": "tok_ok"}	2	01a2e165-b2d6-76d8-a3a1-4537f58aa98e	01a2e165-b2d9-7489-8e22-cffc4cf4ccdc	\N	2	0	2027-01-04 15:51:08.278206+00	2027-01-04 15:51:13.087862+00	\N	2027-01-04 15:51:38.278206+00	\N	TimeoutError: the call has exceeded its timeout of 2 s; if it needs longer, set Charger.perform_timeout_seconds, or raise the timeout of the guard 'provider' (by default QS_EFFECT_TIMEOUT_SECONDS)	charging	f
-01a2e165-b372-7040-8f64-a3d65902f7ee	19	void	01a2e165-b2f3-7410-b4d4-dc81ce3a2bad	01a2e165-b2f3-7410-b4d4-dc81ce3a2bad	{"provider_id": null}	1	01a2e165-b34c-74a3-94c9-87421d6c79c9	01a2e165-b34e-715e-a36e-b976ba1c6f5c	\N	2	0	2027-01-04 15:51:08.392855+00	2027-01-04 15:51:12.869994+00	\N	\N	\N	TimeoutError: the call has exceeded its timeout of 2 s; if it needs longer, set Voider.perform_timeout_seconds, or raise the timeout of the guard 'provider' (by default QS_EFFECT_TIMEOUT_SECONDS)	\N	f
-01a2e165-b39b-7487-b77e-b9e5130965f2	20	refund	01a2e165-b05c-71a9-8d6e-3d17c2cacbfc	01a2e165-b05c-71a9-8d6e-3d17c2cacbfc	{"provider_id": "ch_433edb9ee1fec099a2f83770"}	0	01a2e165-b368-74a1-a274-8af235bb6dee	01a2e165-b36f-746c-b196-691506d5437c	\N	2	0	2027-01-04 15:51:08.433846+00	2027-01-04 15:51:13.971272+00	\N	\N	\N	TimeoutError: the call has exceeded its timeout of 2 s; if it needs longer, set Refunder.perform_timeout_seconds, or raise the timeout of the guard 'provider' (by default QS_EFFECT_TIMEOUT_SECONDS)	\N	f
+01a2e193-4e6e-71d0-901f-c400ee1110ae	1	charge	01a2e193-4db7-747d-97ab-7a77c01075b6	01a2e193-4db7-747d-97ab-7a77c01075b6	{"currency": "EUR", "save_card": false, "off_session": false, "provider_id": null, "amount_cents": 4500, "payment_token": "tok_ok"}	2	01a2e193-4db7-747d-97ab-7a7689cda52f	01a2e193-4de2-715b-ade0-3028c01c4324	\N	1	0	2027-01-04 16:40:57.151728+00	2027-01-04 16:40:57.151728+00	\N	2027-01-04 16:41:27.151728+00	2027-01-04 16:40:57.269864+00	done	paid	f
+01a2e193-4e8b-75f0-a46d-a1221d9206f6	2	charge	01a2e193-4e2f-77b7-a449-3bf603e35eac	01a2e193-4e2f-77b7-a449-3bf603e35eac	{"currency": "EUR", "save_card": false, "off_session": false, "provider_id": null, "amount_cents": 4500, "payment_token": "tok_declined"}	0	01a2e193-4e2a-77a8-8005-b86d3f533dcd	01a2e193-4e37-764b-a710-548a3cb2d570	\N	1	0	2027-01-04 16:40:57.223822+00	2027-01-04 16:40:57.223822+00	\N	2027-01-04 16:41:27.223822+00	2027-01-04 16:40:57.291184+00	done	declined	f
+01a2e193-4e8b-75f0-a46d-a1239821dcc7	3	charge	01a2e193-4e4d-722b-9abd-bd4913a4cce4	01a2e193-4e4d-722b-9abd-bd4913a4cce4	{"currency": "EUR", "save_card": false, "off_session": false, "provider_id": null, "amount_cents": 4500, "payment_token": "tok_ok"}	0	01a2e193-4e4c-7072-88bd-811a92b7be35	01a2e193-4e5c-7075-a4e4-2d4ffae7d00d	\N	1	0	2027-01-04 16:40:57.223822+00	2027-01-04 16:40:57.223822+00	\N	2027-01-04 16:41:27.223822+00	2027-01-04 16:40:57.291184+00	done	unreachable	f
+01a2e193-4ee8-772b-9939-e2acd4d5ca0f	5	charge	01a2e193-4e9a-7598-8520-aea389e39af4	01a2e193-4e9a-7598-8520-aea389e39af4	{"currency": "EUR", "save_card": false, "off_session": false, "provider_id": null, "amount_cents": 4500, "payment_token": "tok_slow"}	0	01a2e193-4e98-75e4-b2d1-e3720016ea5e	01a2e193-4ea4-7562-9a3f-db7582a43ec7	\N	1	0	2027-01-04 16:40:57.306315+00	2027-01-04 16:40:57.306315+00	2027-01-04 16:41:07.32757+00	2027-01-04 16:41:27.306315+00	2027-01-04 16:40:57.344683+00	superseded	voided	f
+01a2e193-4f15-7059-bab7-370bd4e2762e	6	void	01a2e193-4e9a-7598-8520-aea389e39af4	01a2e193-4e9a-7598-8520-aea389e39af4	{"provider_id": null}	0	01a2e193-4eb1-75df-b30d-23a2615a0f5e	01a2e193-4eba-771c-b877-d01a57bdf5be	\N	1	0	2027-01-04 16:40:57.344683+00	2027-01-04 16:40:57.344683+00	\N	\N	2027-01-04 16:40:57.401676+00	done	\N	f
+01a2e193-4ea9-72e5-9ee8-ba986a7bc780	4	charge	01a2e193-4e77-7557-b634-de66770db36a	01a2e193-4e77-7557-b634-de66770db36a	{}	2	01a2e193-4e76-720f-a6fa-59485ed852bc	01a2e193-4e85-7152-8fa2-15472e58304e	\N	1	0	2027-01-04 16:40:57.251751+00	2027-01-04 16:40:57.251751+00	\N	2027-01-04 16:41:27.251751+00	2027-01-04 16:40:57.291184+00	done	refunded	f
+01a2e193-4fe4-70ce-b161-9e5e7ae1e7a0	7	refund	01a2e193-4e77-7557-b634-de66770db36a	01a2e193-4e77-7557-b634-de66770db36a	{}	2	01a2e193-4f92-7321-a0f6-d12d8dac6810	01a2e193-4f9e-72b4-ba69-ec04476d5c44	\N	1	0	2027-01-04 16:40:57.55694+00	2027-01-04 16:40:57.55694+00	\N	\N	2027-01-04 16:40:57.601402+00	done	\N	f
+01a2e193-71fc-72f1-ad0c-09d39b1e2946	8	charge	01a2e193-71a8-764a-881c-38106d99ac12	01a2e193-71a8-764a-881c-38106d99ac12	{"currency": "EUR", "save_card": false, "off_session": false, "provider_id": null, "amount_cents": 4500, "payment_token": "tok_3ds"}	2	01a2e193-71a7-714e-8ab1-12dc8a091ac7	01a2e193-71b2-7522-b740-eb616161aa2d	\N	1	0	2027-01-04 16:41:06.286578+00	2027-01-04 16:41:06.286578+00	\N	2027-01-04 16:41:36.286578+00	2027-01-04 16:41:06.345983+00	done	authenticated	f
+01a2e193-7230-7716-b53d-8623d9d4db6a	9	charge	01a2e193-71c9-7798-abd5-37e390c6037a	01a2e193-71c9-7798-abd5-37e390c6037a	{"currency": "EUR", "save_card": false, "off_session": false, "provider_id": null, "amount_cents": 4500, "payment_token": "tok_3ds"}	2	01a2e193-71c9-7798-abd5-37e2f7b096d9	01a2e193-71dc-716b-80aa-f1170278f8d3	\N	1	0	2027-01-04 16:41:06.337913+00	2027-01-04 16:41:06.337913+00	\N	2027-01-04 16:41:36.337913+00	2027-01-04 16:41:06.515202+00	done	authenticating	f
+01a2e193-728a-760d-9ff5-a062e3f8f5f3	10	charge	01a2e193-7207-7138-aa19-9bac3047f895	01a2e193-7207-7138-aa19-9bac3047f895	{"currency": "EUR", "save_card": false, "off_session": false, "provider_id": null, "amount_cents": 4500, "payment_token": "tok_ok"}	1	01a2e193-7206-7055-9053-17847d625daf	01a2e193-7223-72c9-bbf1-b5606dce4295	\N	1	0	2027-01-04 16:41:06.414042+00	2027-01-04 16:41:06.414042+00	\N	2027-01-04 16:41:36.414042+00	2027-01-04 16:41:06.515202+00	done	awaiting-refund	f
+01a2e193-746b-75e2-b03b-3d61116b5ff2	11	check	01a2e193-71a8-764a-881c-38106d99ac12	01a2e193-71a8-764a-881c-38106d99ac12	{"polls": 0, "trigger": "webhook", "is_unpaid": true, "provider_id": "ch_18f0c4422d4d73c2c8dc98ac"}	2	01a2e193-73df-7734-8773-6d3f4245c781	\N	\N	1	0	2027-01-04 16:41:06.909516+00	2027-01-04 16:41:06.909516+00	\N	\N	2027-01-04 16:41:06.99234+00	done	\N	f
+01a2e193-7563-7775-ab46-3041e601c746	12	refund	01a2e193-7207-7138-aa19-9bac3047f895	01a2e193-7207-7138-aa19-9bac3047f895	{"read_only": false, "provider_id": "ch_a4c42d5818f1775c3746dd17"}	1	01a2e193-7533-7602-b34c-5f518e18bfeb	01a2e193-753c-76f5-b620-c8283162e002	\N	1	0	2027-01-04 16:41:07.151473+00	2027-01-04 16:41:07.151473+00	\N	\N	2027-01-04 16:41:07.23524+00	done	\N	f
+01a2e193-764b-7769-b8f6-f0101f09654a	13	charge	01a2e193-7614-747a-bb93-bacfcf2ab1d8	01a2e193-7614-747a-bb93-bacfcf2ab1d8	{"currency": "EUR", "save_card": false, "off_session": false, "provider_id": null, "amount_cents": 4500, "payment_token": "tok_ok"}	0	01a2e193-7613-7773-9d95-f2e6a698fa20	01a2e193-761b-7011-812f-cd5730fa725d	\N	1	0	2027-01-04 16:41:07.38311+00	2027-01-04 16:41:07.38311+00	\N	2027-01-04 16:41:37.38311+00	2027-01-04 16:41:07.444163+00	done	refunding	f
+01a2e193-78c7-701c-903d-0c4d9184b935	17	charge	01a2e193-7896-71e3-bfd8-d5230481ccc5	01a2e193-7896-71e3-bfd8-d5230481ccc5	{"currency": "EUR", "save_card": false, "off_session": false, "provider_id": null, "amount_cents": 4500, "payment_token": "tok_ok"}	1	01a2e193-7893-7687-88f9-475d8b5420c2	01a2e193-78a0-77ba-800e-6700c4995a08	\N	1	0	2027-01-04 16:41:08.034333+00	2027-01-04 16:41:08.034333+00	2027-01-04 16:41:18.046054+00	2027-01-04 16:41:38.034333+00	2027-01-04 16:41:08.148549+00	superseded	voiding	f
+01a2e193-789f-7104-a884-17bc303b5bac	16	charge	01a2e193-787f-74b9-8294-386bfe1257f1	01a2e193-787f-74b9-8294-386bfe1257f1	{"currency": "EUR", "save_card": false, "off_session": false, "provider_id": null, "amount_cents": 4500, "payment_token": "tok_ok"}	1	01a2e193-787e-7495-b18f-d57331456a02	01a2e193-7887-71f6-968e-52e2b12e1984	\N	2	0	2027-01-04 16:41:07.993001+00	2027-01-04 16:41:12.438261+00	\N	2027-01-04 16:41:37.993001+00	\N	TimeoutError: the call has exceeded its timeout of 2 s; if it needs longer, set Charger.perform_timeout_seconds, or raise the timeout of the guard 'provider' (by default QS_EFFECT_TIMEOUT_SECONDS)	charging	f
+01a2e193-7942-7005-945f-8c3d43b495fe	19	void	01a2e193-7896-71e3-bfd8-d5230481ccc5	01a2e193-7896-71e3-bfd8-d5230481ccc5	{"provider_id": null}	1	01a2e193-78fa-778c-b99d-a7e435f97f2f	01a2e193-7903-70a1-a9b8-1cdda5d14738	\N	2	0	2027-01-04 16:41:08.148549+00	2027-01-04 16:41:12.81902+00	\N	\N	\N	TimeoutError: the call has exceeded its timeout of 2 s; if it needs longer, set Voider.perform_timeout_seconds, or raise the timeout of the guard 'provider' (by default QS_EFFECT_TIMEOUT_SECONDS)	\N	f
+01a2e193-7981-7173-987a-5e5f3c71941a	20	refund	01a2e193-7614-747a-bb93-bacfcf2ab1d8	01a2e193-7614-747a-bb93-bacfcf2ab1d8	{"read_only": false, "provider_id": "ch_907dd3642978eb732f7b5330"}	0	01a2e193-791a-744a-942e-af031ff75234	01a2e193-7920-7387-8dd2-37c052884e8e	\N	2	0	2027-01-04 16:41:08.209768+00	2027-01-04 16:41:12.94698+00	\N	\N	\N	TimeoutError: the call has exceeded its timeout of 2 s; if it needs longer, set Refunder.perform_timeout_seconds, or raise the timeout of the guard 'provider' (by default QS_EFFECT_TIMEOUT_SECONDS)	\N	f
 \.
 
 
@@ -787,7 +799,7 @@ COPY public.effects (id, seq, kind, subject, aggregate_id, payload, partition, c
 --
 
 COPY public.heartbeat (id, at, timeline) FROM stdin;
-1	2027-01-04 15:51:03.158988+00	1
+1	2027-01-04 16:41:08.245755+00	1
 \.
 
 
@@ -796,7 +808,7 @@ COPY public.heartbeat (id, at, timeline) FROM stdin;
 --
 
 COPY public.idempotency (caller, route, key, command_id, request_hash, status, headers, body, seen, created_at) FROM stdin;
-	relay	marker	20e77db4-19a3-4dbd-b98a-a808ca95a181	\\x	\N	{}	\N	1	infinity
+	relay	marker	df05a4b3-2bd8-46cc-a2b5-b9a477f381ee	\\x	\N	{}	\N	1	infinity
 \.
 
 
@@ -805,32 +817,32 @@ COPY public.idempotency (caller, route, key, command_id, request_hash, status, h
 --
 
 COPY public.inbox_20270104 (id, "position", source, type, subject, sequence, seen, handled_at) FROM stdin;
-01a2e165-8a9f-7512-b6b5-3b6446067e20	1	order	order.placed.v1	01a2e165-8a55-762c-9723-8907193f762c	1	1	2027-01-04 15:50:58.023688+00
-01a2e165-8ad6-74a8-84f8-6394e071b05a	2	order	order.placed.v1	01a2e165-8ad0-7351-a097-ac652f1dded3	1	1	2027-01-04 15:50:58.130885+00
-01a2e165-8b0e-7434-9d17-87bb4f412c53	3	order	order.placed.v1	01a2e165-8af4-7276-826b-497c5de1e873	1	1	2027-01-04 15:50:58.130885+00
-01a2e165-8b43-75b6-a55b-7c626d6c3b0d	4	order	order.placed.v1	01a2e165-8b2f-7477-88c0-8ce7dcda2de0	1	1	2027-01-04 15:50:58.173732+00
-01a2e165-8b6e-70d9-8fb0-49ab9043f79d	5	order	order.placed.v1	01a2e165-8b5c-748a-b946-7a42fbd2b53b	1	1	2027-01-04 15:50:58.215872+00
-01a2e165-8ba9-7307-a25f-77847731bdc3	6	order	order.cancelled.v1	01a2e165-8b5c-748a-b946-7a42fbd2b53b	2	1	2027-01-04 15:50:58.252426+00
-01a2e165-8c68-7204-ab3c-bb95b2d58e77	7	order	order.cancelled.v1	01a2e165-8ad0-7351-a097-ac652f1dded3	2	1	2027-01-04 15:50:58.443799+00
-01a2e165-8cb3-7631-aea7-856e414174c4	8	order	order.cancelled.v1	01a2e165-8b2f-7477-88c0-8ce7dcda2de0	3	1	2027-01-04 15:50:58.516919+00
-01a2e165-950f-7567-ae58-72d9bb305009	9	order	erasure.requested.v1	01a2e165-9173-704a-9c74-5a1ac98ff547	1	1	2027-01-04 15:51:00.658881+00
-01a2e165-98b8-7592-bf9a-2fe91b343f4e	10	order	erasure.requested.v1	01a2e165-9173-704a-9c74-5a1ac98ff547	2	1	2027-01-04 15:51:01.633535+00
-01a2e165-9c6f-774e-abff-b7acd65e3c45	11	order	erasure.requested.v1	01a2e165-9173-704a-9c74-5a1ac98ff547	3	1	2027-01-04 15:51:02.534755+00
-01a2e165-a056-74af-b3d6-c5cd5b5e4855	12	order	erasure.requested.v1	01a2e165-9173-704a-9c74-5a1ac98ff547	4	1	2027-01-04 15:51:03.548967+00
-01a2e165-a4a8-726c-8b23-a105829ced0d	13	order	erasure.requested.v1	01a2e165-9173-704a-9c74-5a1ac98ff547	5	1	2027-01-04 15:51:04.646102+00
-01a2e165-a82e-7051-9510-a9bcdebde802	14	order	erasure.requested.v1	01a2e165-9173-704a-9c74-5a1ac98ff547	6	1	2027-01-04 15:51:05.557831+00
-01a2e165-ac04-75a0-9c56-e0c050f41f51	15	order	erasure.requested.v1	01a2e165-9173-704a-9c74-5a1ac98ff547	7	1	2027-01-04 15:51:06.524885+00
-01a2e165-acee-741d-b153-adeff8153e92	16	order	order.placed.v1	01a2e165-aceb-767e-af96-bca2a7249072	1	1	2027-01-04 15:51:06.772182+00
-01a2e165-ad08-7372-85b0-35c5b07c1a41	17	order	order.placed.v1	01a2e165-ad03-7735-bc6b-7572428a5a67	1	1	2027-01-04 15:51:06.800306+00
-01a2e165-ad3b-7293-8bfd-914951d7a7c5	18	order	order.placed.v1	01a2e165-ad28-74ce-b83a-376ad3854f72	1	1	2027-01-04 15:51:06.834082+00
-01a2e165-ae1f-7637-9702-0f6fc65c11fe	19	webhook:provider	charge.updated	01a2e165-aceb-767e-af96-bca2a7249072	0	1	2027-01-04 15:51:07.152833+00
-01a2e165-af6f-75d9-8280-54a353129c92	20	order	order.cancelled.v1	01a2e165-ad28-74ce-b83a-376ad3854f72	3	1	2027-01-04 15:51:07.418598+00
-01a2e165-b064-7189-9a8e-b67756618df7	21	order	order.placed.v1	01a2e165-b05c-71a9-8d6e-3d17c2cacbfc	1	1	2027-01-04 15:51:07.64162+00
-01a2e165-b15c-714d-ad61-367371645332	23	order	order.placed.v1	01a2e165-b153-733f-841b-1813ccc42394	1	1	2027-01-04 15:51:07.901229+00
-01a2e165-b2d9-7489-8e22-cffc4cf4ccdc	24	order	order.placed.v1	01a2e165-b2d7-74cf-a370-09b838ed2506	1	1	2027-01-04 15:51:08.278206+00
-01a2e165-b2f6-71a7-b1c7-436982add403	25	order	order.placed.v1	01a2e165-b2f3-7410-b4d4-dc81ce3a2bad	1	1	2027-01-04 15:51:08.301628+00
-01a2e165-b34e-715e-a36e-b976ba1c6f5c	26	order	order.cancelled.v1	01a2e165-b2f3-7410-b4d4-dc81ce3a2bad	2	1	2027-01-04 15:51:08.392855+00
-01a2e165-b36f-746c-b196-691506d5437c	27	order	order.cancelled.v1	01a2e165-b05c-71a9-8d6e-3d17c2cacbfc	3	1	2027-01-04 15:51:08.433846+00
+01a2e193-4de2-715b-ade0-3028c01c4324	1	order	order.placed.v1	01a2e193-4db7-747d-97ab-7a77c01075b6	1	1	2027-01-04 16:40:57.151728+00
+01a2e193-4e37-764b-a710-548a3cb2d570	2	order	order.placed.v1	01a2e193-4e2f-77b7-a449-3bf603e35eac	1	1	2027-01-04 16:40:57.223822+00
+01a2e193-4e5c-7075-a4e4-2d4ffae7d00d	3	order	order.placed.v1	01a2e193-4e4d-722b-9abd-bd4913a4cce4	1	1	2027-01-04 16:40:57.223822+00
+01a2e193-4e85-7152-8fa2-15472e58304e	4	order	order.placed.v1	01a2e193-4e77-7557-b634-de66770db36a	1	1	2027-01-04 16:40:57.251751+00
+01a2e193-4ea4-7562-9a3f-db7582a43ec7	5	order	order.placed.v1	01a2e193-4e9a-7598-8520-aea389e39af4	1	1	2027-01-04 16:40:57.306315+00
+01a2e193-4eba-771c-b877-d01a57bdf5be	6	order	order.cancelled.v1	01a2e193-4e9a-7598-8520-aea389e39af4	2	1	2027-01-04 16:40:57.344683+00
+01a2e193-4f4e-7536-958d-2e4015ba391d	7	order	order.cancelled.v1	01a2e193-4e2f-77b7-a449-3bf603e35eac	2	1	2027-01-04 16:40:57.496123+00
+01a2e193-4f9e-72b4-ba69-ec04476d5c44	8	order	order.cancelled.v1	01a2e193-4e77-7557-b634-de66770db36a	3	1	2027-01-04 16:40:57.55694+00
+01a2e193-57be-70b8-8997-9e0cf7fcadeb	9	order	erasure.requested.v1	01a2e193-53ec-7796-b434-9342d4a27113	1	1	2027-01-04 16:40:59.627869+00
+01a2e193-5b6f-722b-8184-46ace48274fc	10	order	erasure.requested.v1	01a2e193-53ec-7796-b434-9342d4a27113	2	1	2027-01-04 16:41:00.548881+00
+01a2e193-5f57-7087-ae7c-f1f68c812aba	11	order	erasure.requested.v1	01a2e193-53ec-7796-b434-9342d4a27113	3	1	2027-01-04 16:41:01.572323+00
+01a2e193-6362-740b-b603-2ff7b793b420	12	order	erasure.requested.v1	01a2e193-53ec-7796-b434-9342d4a27113	4	1	2027-01-04 16:41:02.597366+00
+01a2e193-675a-725c-8911-6c4116ae01a3	13	order	erasure.requested.v1	01a2e193-53ec-7796-b434-9342d4a27113	5	1	2027-01-04 16:41:03.614384+00
+01a2e193-6afa-74b7-8b33-0f1ecc334155	14	order	erasure.requested.v1	01a2e193-53ec-7796-b434-9342d4a27113	6	1	2027-01-04 16:41:04.536859+00
+01a2e193-6f4b-70e8-9f9c-7217d366205a	15	order	erasure.requested.v1	01a2e193-53ec-7796-b434-9342d4a27113	7	1	2027-01-04 16:41:05.905768+00
+01a2e193-71b2-7522-b740-eb616161aa2d	16	order	order.placed.v1	01a2e193-71a8-764a-881c-38106d99ac12	1	1	2027-01-04 16:41:06.286578+00
+01a2e193-71dc-716b-80aa-f1170278f8d3	17	order	order.placed.v1	01a2e193-71c9-7798-abd5-37e390c6037a	1	1	2027-01-04 16:41:06.337913+00
+01a2e193-7223-72c9-bbf1-b5606dce4295	18	order	order.placed.v1	01a2e193-7207-7138-aa19-9bac3047f895	1	1	2027-01-04 16:41:06.414042+00
+01a2e193-73d2-7afd-992a-55ac4c6d8af6	19	webhook:provider	charge.updated	01a2e193-71a8-764a-881c-38106d99ac12	0	1	2027-01-04 16:41:06.909516+00
+01a2e193-753c-76f5-b620-c8283162e002	20	order	order.cancelled.v1	01a2e193-7207-7138-aa19-9bac3047f895	3	1	2027-01-04 16:41:07.151473+00
+01a2e193-761b-7011-812f-cd5730fa725d	21	order	order.placed.v1	01a2e193-7614-747a-bb93-bacfcf2ab1d8	1	1	2027-01-04 16:41:07.38311+00
+01a2e193-773b-73c8-89c2-865575319970	23	order	order.placed.v1	01a2e193-772b-70d7-afa7-84dc97474371	1	1	2027-01-04 16:41:07.688462+00
+01a2e193-7887-71f6-968e-52e2b12e1984	24	order	order.placed.v1	01a2e193-787f-74b9-8294-386bfe1257f1	1	1	2027-01-04 16:41:07.993001+00
+01a2e193-78a0-77ba-800e-6700c4995a08	25	order	order.placed.v1	01a2e193-7896-71e3-bfd8-d5230481ccc5	1	1	2027-01-04 16:41:08.034333+00
+01a2e193-7903-70a1-a9b8-1cdda5d14738	26	order	order.cancelled.v1	01a2e193-7896-71e3-bfd8-d5230481ccc5	2	1	2027-01-04 16:41:08.148549+00
+01a2e193-7920-7387-8dd2-37c052884e8e	27	order	order.cancelled.v1	01a2e193-7614-747a-bb93-bacfcf2ab1d8	3	1	2027-01-04 16:41:08.209768+00
 \.
 
 
@@ -863,24 +875,24 @@ COPY public.members (name, available, since, expires_at) FROM stdin;
 --
 
 COPY public.outbox_20270104 (id, seq, shard, type, subject, sequence, data, correlation_id, causation_id, traceparent, created_at, published_at) FROM stdin;
-01a2e165-8bd4-769d-9323-056564aadde5	1	0	payment.captured.v1	01a2e165-8a55-762c-9723-8907193f762c	1	{"currency": "EUR", "amount_cents": 4500}	01a2e165-8a55-762c-9723-8906e1206d13	01a2e165-8a9f-7512-b6b5-3b6446067e20	\N	2027-01-04 15:50:58.183045+00	2027-01-04 15:50:58.183045+00
-01a2e165-8c0f-70eb-bf28-f4c37edd6310	2	3	payment.declined.v1	01a2e165-8ad0-7351-a097-ac652f1dded3	1	{"reason": "card_declined"}	01a2e165-8acf-703e-9caa-1e3b6aeb93ff	01a2e165-8ad6-74a8-84f8-6394e071b05a	\N	2027-01-04 15:50:58.306533+00	2027-01-04 15:50:58.306533+00
-01a2e165-8c0f-70eb-bf28-f4c4d927688a	3	3	payment.captured.v1	01a2e165-8af4-7276-826b-497c5de1e873	1	{"currency": "EUR", "amount_cents": 4500}	01a2e165-8af3-71fe-87fb-edb757dc3ca2	01a2e165-8b0e-7434-9d17-87bb4f412c53	\N	2027-01-04 15:50:58.306533+00	2027-01-04 15:50:58.306533+00
-01a2e165-8c0f-70eb-bf28-f4c5923c7ca5	4	0	payment.captured.v1	01a2e165-8b2f-7477-88c0-8ce7dcda2de0	1	{"currency": "EUR", "amount_cents": 4500}	01a2e165-8b2c-7799-9b96-f3ed11b5b671	01a2e165-8b43-75b6-a55b-7c626d6c3b0d	\N	2027-01-04 15:50:58.306533+00	2027-01-04 15:50:58.306533+00
-01a2e165-8c32-7707-ad7d-75818fb0bb42	5	3	payment.voided.v1	01a2e165-8b5c-748a-b946-7a42fbd2b53b	1	{}	01a2e165-8b97-73a9-acfe-79eba508ef7f	01a2e165-8ba9-7307-a25f-77847731bdc3	\N	2027-01-04 15:50:58.336694+00	2027-01-04 15:50:58.336694+00
-01a2e165-95d7-7280-915c-3c1f956ae221	7	0	payment.erasure_reported.v1	01a2e165-9173-704a-9c74-5a1ac98ff547	1	{"round": 1, "report": {"sent": {}, "found": 0, "fields": {"email": "[erased]"}, "joined": "01a2e165-3ec5-0000-0000-000000000000", "related": [], "consumes": ["erasure.requested.v1", "order.cancelled.v1", "order.placed.v1"], "received": {}, "upcoming": [], "unfinished": []}}	01a2e165-9483-72f6-b6c3-e0924c78e5b7	01a2e165-950f-7567-ae58-72d9bb305009	\N	2027-01-04 15:51:00.658881+00	2027-01-04 15:51:00.658881+00
-01a2e165-998d-762e-8ae7-3092607e3303	8	0	payment.erasure_reported.v1	01a2e165-9173-704a-9c74-5a1ac98ff547	2	{"round": 2, "report": {"sent": {}, "found": 0, "fields": {"email": "[erased]"}, "joined": "01a2e165-3ec5-0000-0000-000000000000", "related": [], "consumes": ["erasure.requested.v1", "order.cancelled.v1", "order.placed.v1"], "received": {}, "upcoming": [], "unfinished": []}}	01a2e165-986b-72d7-8362-3e638bc34a77	01a2e165-98b8-7592-bf9a-2fe91b343f4e	\N	2027-01-04 15:51:01.633535+00	2027-01-04 15:51:01.633535+00
-01a2e165-9ca4-720e-9b20-6a73a037a315	9	0	payment.erasure_reported.v1	01a2e165-9173-704a-9c74-5a1ac98ff547	3	{"round": 3, "report": {"sent": {"01a2e165-8c0f-70eb-bf28-f4c5923c7ca5": "payment.captured.v1", "01a2e165-8cfe-738a-84bb-a890f22f3ffc": "payment.refunded.v1"}, "found": 4, "fields": {"email": "[erased]"}, "joined": "01a2e165-3ec5-0000-0000-000000000000", "related": [], "consumes": ["erasure.requested.v1", "order.cancelled.v1", "order.placed.v1"], "received": {"01a2e165-8b43-75b6-a55b-7c626d6c3b0d": "order", "01a2e165-8cb3-7631-aea7-856e414174c4": "order"}, "upcoming": [], "unfinished": []}}	01a2e165-9c44-7737-a255-2d06af6403cb	01a2e165-9c6f-774e-abff-b7acd65e3c45	\N	2027-01-04 15:51:02.534755+00	2027-01-04 15:51:02.534755+00
-01a2e165-a0db-7577-b00e-0dd864880164	10	0	payment.erasure_reported.v1	01a2e165-9173-704a-9c74-5a1ac98ff547	4	{"round": 4, "report": {"sent": {"01a2e165-8c0f-70eb-bf28-f4c5923c7ca5": "payment.captured.v1", "01a2e165-8cfe-738a-84bb-a890f22f3ffc": "payment.refunded.v1"}, "found": 4, "fields": {"email": "[erased]"}, "joined": "01a2e165-3ec5-0000-0000-000000000000", "related": [], "consumes": ["erasure.requested.v1", "order.cancelled.v1", "order.placed.v1"], "received": {"01a2e165-8b43-75b6-a55b-7c626d6c3b0d": "order", "01a2e165-8cb3-7631-aea7-856e414174c4": "order"}, "upcoming": [], "unfinished": []}}	01a2e165-a02b-773f-bba1-f5d87eddd903	01a2e165-a056-74af-b3d6-c5cd5b5e4855	\N	2027-01-04 15:51:03.548967+00	2027-01-04 15:51:03.548967+00
-01a2e165-8cfe-738a-84bb-a890f22f3ffc	6	0	payment.refunded.v1	01a2e165-8b2f-7477-88c0-8ce7dcda2de0	2	{"email": "[erased]", "currency": "EUR", "customer": "refunded", "amount_cents": 4500}	01a2e165-8ca7-77c1-aff4-382fca4c6e0d	01a2e165-8cb3-7631-aea7-856e414174c4	\N	2027-01-04 15:50:58.557692+00	2027-01-04 15:50:58.557692+00
-01a2e165-a529-776f-aa97-d1bc369fdbdf	11	0	payment.erasure_reported.v1	01a2e165-9173-704a-9c74-5a1ac98ff547	5	{"round": 5, "report": {"sent": {"01a2e165-8c0f-70eb-bf28-f4c5923c7ca5": "payment.captured.v1", "01a2e165-8cfe-738a-84bb-a890f22f3ffc": "payment.refunded.v1"}, "found": 4, "fields": {"email": "[erased]"}, "joined": "01a2e165-3ec5-0000-0000-000000000000", "related": [], "consumes": ["erasure.requested.v1", "order.cancelled.v1", "order.placed.v1"], "received": {"01a2e165-8b43-75b6-a55b-7c626d6c3b0d": "order", "01a2e165-8cb3-7631-aea7-856e414174c4": "order"}, "upcoming": [], "unfinished": []}}	01a2e165-a416-72c1-99c6-005767278a8a	01a2e165-a4a8-726c-8b23-a105829ced0d	\N	2027-01-04 15:51:04.646102+00	2027-01-04 15:51:04.646102+00
-01a2e165-a896-759f-ac60-e470aebb202d	12	0	payment.erasure_reported.v1	01a2e165-9173-704a-9c74-5a1ac98ff547	6	{"round": 6, "report": {"sent": {"01a2e165-8c0f-70eb-bf28-f4c5923c7ca5": "payment.captured.v1", "01a2e165-8cfe-738a-84bb-a890f22f3ffc": "payment.refunded.v1"}, "found": 0, "fields": {"email": "[erased]"}, "joined": "01a2e165-3ec5-0000-0000-000000000000", "related": [], "consumes": ["erasure.requested.v1", "order.cancelled.v1", "order.placed.v1"], "received": {"01a2e165-8b43-75b6-a55b-7c626d6c3b0d": "order", "01a2e165-8cb3-7631-aea7-856e414174c4": "order"}, "upcoming": [], "unfinished": []}}	01a2e165-a7f5-736f-8691-c22be12d4351	01a2e165-a82e-7051-9510-a9bcdebde802	\N	2027-01-04 15:51:05.557831+00	2027-01-04 15:51:05.557831+00
-01a2e165-ac66-75ba-ae95-f347015146c0	13	0	payment.erasure_reported.v1	01a2e165-9173-704a-9c74-5a1ac98ff547	7	{"round": 7, "report": {"sent": {}, "found": 0, "fields": {"email": "[erased]"}, "joined": "01a2e165-3ec5-0000-0000-000000000000", "related": [], "consumes": ["erasure.requested.v1", "order.cancelled.v1", "order.placed.v1"], "received": {}, "upcoming": [], "unfinished": []}}	01a2e165-abde-775f-9c28-50d656413fe2	01a2e165-ac04-75a0-9c56-e0c050f41f51	\N	2027-01-04 15:51:06.524885+00	2027-01-04 15:51:06.524885+00
-01a2e165-ad3a-7386-b35d-a5dbe1f30073	14	2	payment.action_required.v1	01a2e165-aceb-767e-af96-bca2a7249072	1	{"url": "http://localhost:8291/bank/ch_bfd0a8222c0795eb1e3b1a7f", "ttl_seconds": 600.0, "client_secret": null}	01a2e165-ace6-763e-987e-531d3db027fb	01a2e165-acee-741d-b153-adeff8153e92	\N	2027-01-04 15:51:06.801897+00	2027-01-04 15:51:06.801897+00
-01a2e165-ad69-7457-8820-86e2f49adb42	15	3	payment.action_required.v1	01a2e165-ad03-7735-bc6b-7572428a5a67	1	{"url": "http://localhost:8291/bank/ch_d830b6f3fee222e4cde227a3", "ttl_seconds": 600.0, "client_secret": null}	01a2e165-ad02-72af-b1b8-b8b774168d4c	01a2e165-ad08-7372-85b0-35c5b07c1a41	\N	2027-01-04 15:51:06.85431+00	2027-01-04 15:51:06.85431+00
-01a2e165-ad77-769e-b3bd-4afd79ee637b	16	2	payment.captured.v1	01a2e165-ad28-74ce-b83a-376ad3854f72	1	{"currency": "EUR", "amount_cents": 4500}	01a2e165-ad27-70fa-8f8d-557f188c125e	01a2e165-ad3b-7293-8bfd-914951d7a7c5	\N	2027-01-04 15:51:06.870656+00	2027-01-04 15:51:06.870656+00
-01a2e165-aeea-71e2-b176-547a55fea89e	17	2	payment.captured.v1	01a2e165-aceb-767e-af96-bca2a7249072	2	{"currency": "EUR", "amount_cents": 4500}	01a2e165-ae33-7073-b969-ec9ae32d45a7	\N	\N	2027-01-04 15:51:07.234405+00	2027-01-04 15:51:07.234405+00
-01a2e165-b09b-74f0-aac2-fa98e2ca8a0b	18	0	payment.captured.v1	01a2e165-b05c-71a9-8d6e-3d17c2cacbfc	1	{"currency": "EUR", "amount_cents": 4500}	01a2e165-b05b-74fc-a8d1-eac21d4e6eae	01a2e165-b064-7189-9a8e-b67756618df7	\N	2027-01-04 15:51:07.674344+00	2027-01-04 15:51:07.674344+00
+01a2e193-4ebb-77af-8f99-f2fff6551388	1	2	payment.captured.v1	01a2e193-4db7-747d-97ab-7a77c01075b6	1	{"currency": "EUR", "amount_cents": 4500}	01a2e193-4db7-747d-97ab-7a7689cda52f	01a2e193-4de2-715b-ade0-3028c01c4324	\N	2027-01-04 16:40:57.269864+00	2027-01-04 16:40:57.269864+00
+01a2e193-4ed2-7317-8343-209032419b44	2	0	payment.declined.v1	01a2e193-4e2f-77b7-a449-3bf603e35eac	1	{"reason": "card_declined"}	01a2e193-4e2a-77a8-8005-b86d3f533dcd	01a2e193-4e37-764b-a710-548a3cb2d570	\N	2027-01-04 16:40:57.291184+00	2027-01-04 16:40:57.291184+00
+01a2e193-4ed3-74be-a1ee-ca103f8b24c7	3	0	payment.captured.v1	01a2e193-4e4d-722b-9abd-bd4913a4cce4	1	{"currency": "EUR", "amount_cents": 4500}	01a2e193-4e4c-7072-88bd-811a92b7be35	01a2e193-4e5c-7075-a4e4-2d4ffae7d00d	\N	2027-01-04 16:40:57.291184+00	2027-01-04 16:40:57.291184+00
+01a2e193-4ed3-74be-a1ee-ca1123487405	4	2	payment.captured.v1	01a2e193-4e77-7557-b634-de66770db36a	1	{"currency": "EUR", "amount_cents": 4500}	01a2e193-4e76-720f-a6fa-59485ed852bc	01a2e193-4e85-7152-8fa2-15472e58304e	\N	2027-01-04 16:40:57.291184+00	2027-01-04 16:40:57.291184+00
+01a2e193-4f42-751f-9841-9e14eb2c746a	5	0	payment.voided.v1	01a2e193-4e9a-7598-8520-aea389e39af4	1	{}	01a2e193-4eb1-75df-b30d-23a2615a0f5e	01a2e193-4eba-771c-b877-d01a57bdf5be	\N	2027-01-04 16:40:57.401676+00	2027-01-04 16:40:57.401676+00
+01a2e193-588a-7052-b5f6-43102db420c8	7	0	payment.erasure_reported.v1	01a2e193-53ec-7796-b434-9342d4a27113	1	{"round": 1, "report": {"sent": {}, "found": 0, "fields": {"email": "[erased]"}, "joined": "01a2e193-0447-0000-0000-000000000000", "related": [], "consumes": ["erasure.requested.v1", "order.cancelled.v1", "order.placed.v1"], "received": {}, "upcoming": [], "unfinished": []}}	01a2e193-5738-7028-ad90-49056fa7eb20	01a2e193-57be-70b8-8997-9e0cf7fcadeb	\N	2027-01-04 16:40:59.627869+00	2027-01-04 16:40:59.627869+00
+01a2e193-5bd7-7081-95a3-2d6dab62770a	8	0	payment.erasure_reported.v1	01a2e193-53ec-7796-b434-9342d4a27113	2	{"round": 2, "report": {"sent": {}, "found": 0, "fields": {"email": "[erased]"}, "joined": "01a2e193-0447-0000-0000-000000000000", "related": [], "consumes": ["erasure.requested.v1", "order.cancelled.v1", "order.placed.v1"], "received": {}, "upcoming": [], "unfinished": []}}	01a2e193-5b36-7149-884d-d2b2079469dc	01a2e193-5b6f-722b-8184-46ace48274fc	\N	2027-01-04 16:41:00.548881+00	2027-01-04 16:41:00.548881+00
+01a2e193-601b-7545-bf51-b48955dccb23	9	0	payment.erasure_reported.v1	01a2e193-53ec-7796-b434-9342d4a27113	3	{"round": 3, "report": {"sent": {"01a2e193-4ed3-74be-a1ee-ca1123487405": "payment.captured.v1", "01a2e193-5005-739a-b39a-1fc47accc3a6": "payment.refunded.v1"}, "found": 4, "fields": {"email": "[erased]"}, "joined": "01a2e193-0447-0000-0000-000000000000", "related": [], "consumes": ["erasure.requested.v1", "order.cancelled.v1", "order.placed.v1"], "received": {"01a2e193-4e85-7152-8fa2-15472e58304e": "order", "01a2e193-4f9e-72b4-ba69-ec04476d5c44": "order"}, "upcoming": [], "unfinished": []}}	01a2e193-5f07-75ed-a1a4-e36d420856ef	01a2e193-5f57-7087-ae7c-f1f68c812aba	\N	2027-01-04 16:41:01.572323+00	2027-01-04 16:41:01.572323+00
+01a2e193-63eb-7493-b33e-33c9ef78629a	10	0	payment.erasure_reported.v1	01a2e193-53ec-7796-b434-9342d4a27113	4	{"round": 4, "report": {"sent": {"01a2e193-4ed3-74be-a1ee-ca1123487405": "payment.captured.v1", "01a2e193-5005-739a-b39a-1fc47accc3a6": "payment.refunded.v1"}, "found": 4, "fields": {"email": "[erased]"}, "joined": "01a2e193-0447-0000-0000-000000000000", "related": [], "consumes": ["erasure.requested.v1", "order.cancelled.v1", "order.placed.v1"], "received": {"01a2e193-4e85-7152-8fa2-15472e58304e": "order", "01a2e193-4f9e-72b4-ba69-ec04476d5c44": "order"}, "upcoming": [], "unfinished": []}}	01a2e193-62f6-7385-a521-e1a8dcf22916	01a2e193-6362-740b-b603-2ff7b793b420	\N	2027-01-04 16:41:02.597366+00	2027-01-04 16:41:02.597366+00
+01a2e193-5005-739a-b39a-1fc47accc3a6	6	2	payment.refunded.v1	01a2e193-4e77-7557-b634-de66770db36a	2	{"email": "[erased]", "currency": "EUR", "customer": "refunded", "amount_cents": 4500}	01a2e193-4f92-7321-a0f6-d12d8dac6810	01a2e193-4f9e-72b4-ba69-ec04476d5c44	\N	2027-01-04 16:40:57.601402+00	2027-01-04 16:40:57.601402+00
+01a2e193-67d8-7499-8c05-dc1fafbfb205	11	0	payment.erasure_reported.v1	01a2e193-53ec-7796-b434-9342d4a27113	5	{"round": 5, "report": {"sent": {"01a2e193-4ed3-74be-a1ee-ca1123487405": "payment.captured.v1", "01a2e193-5005-739a-b39a-1fc47accc3a6": "payment.refunded.v1"}, "found": 4, "fields": {"email": "[erased]"}, "joined": "01a2e193-0447-0000-0000-000000000000", "related": [], "consumes": ["erasure.requested.v1", "order.cancelled.v1", "order.placed.v1"], "received": {"01a2e193-4e85-7152-8fa2-15472e58304e": "order", "01a2e193-4f9e-72b4-ba69-ec04476d5c44": "order"}, "upcoming": [], "unfinished": []}}	01a2e193-66db-75b7-ad8f-c73eaff30363	01a2e193-675a-725c-8911-6c4116ae01a3	\N	2027-01-04 16:41:03.614384+00	2027-01-04 16:41:03.614384+00
+01a2e193-6b6e-747d-81b5-49224788618e	12	0	payment.erasure_reported.v1	01a2e193-53ec-7796-b434-9342d4a27113	6	{"round": 6, "report": {"sent": {"01a2e193-4ed3-74be-a1ee-ca1123487405": "payment.captured.v1", "01a2e193-5005-739a-b39a-1fc47accc3a6": "payment.refunded.v1"}, "found": 0, "fields": {"email": "[erased]"}, "joined": "01a2e193-0447-0000-0000-000000000000", "related": [], "consumes": ["erasure.requested.v1", "order.cancelled.v1", "order.placed.v1"], "received": {"01a2e193-4e85-7152-8fa2-15472e58304e": "order", "01a2e193-4f9e-72b4-ba69-ec04476d5c44": "order"}, "upcoming": [], "unfinished": []}}	01a2e193-6ab9-73c9-9e7f-0de93e7b8e8b	01a2e193-6afa-74b7-8b33-0f1ecc334155	\N	2027-01-04 16:41:04.536859+00	2027-01-04 16:41:04.536859+00
+01a2e193-70d3-70b3-ab25-1f5abebf1c94	13	0	payment.erasure_reported.v1	01a2e193-53ec-7796-b434-9342d4a27113	7	{"round": 7, "report": {"sent": {}, "found": 0, "fields": {"email": "[erased]"}, "joined": "01a2e193-0447-0000-0000-000000000000", "related": [], "consumes": ["erasure.requested.v1", "order.cancelled.v1", "order.placed.v1"], "received": {}, "upcoming": [], "unfinished": []}}	01a2e193-6eaf-7624-bbcb-6516fb91f2d0	01a2e193-6f4b-70e8-9f9c-7217d366205a	\N	2027-01-04 16:41:05.905768+00	2027-01-04 16:41:05.905768+00
+01a2e193-72a5-7476-a662-ddaa94914bb9	14	2	payment.action_required.v1	01a2e193-71a8-764a-881c-38106d99ac12	1	{"url": "http://localhost:8191/bank/ch_18f0c4422d4d73c2c8dc98ac", "ttl_seconds": 600.0, "client_secret": null}	01a2e193-71a7-714e-8ab1-12dc8a091ac7	01a2e193-71b2-7522-b740-eb616161aa2d	\N	2027-01-04 16:41:06.345983+00	2027-01-04 16:41:06.345983+00
+01a2e193-72de-74c7-8e13-7bbe2fc40e17	15	2	payment.action_required.v1	01a2e193-71c9-7798-abd5-37e390c6037a	1	{"url": "http://localhost:8191/bank/ch_67c11d06ca560af622eb2ae2", "ttl_seconds": 600.0, "client_secret": null}	01a2e193-71c9-7798-abd5-37e2f7b096d9	01a2e193-71dc-716b-80aa-f1170278f8d3	\N	2027-01-04 16:41:06.515202+00	2027-01-04 16:41:06.515202+00
+01a2e193-72df-71e7-991e-f1a353dcc6fd	16	1	payment.captured.v1	01a2e193-7207-7138-aa19-9bac3047f895	1	{"currency": "EUR", "amount_cents": 4500}	01a2e193-7206-7055-9053-17847d625daf	01a2e193-7223-72c9-bbf1-b5606dce4295	\N	2027-01-04 16:41:06.515202+00	2027-01-04 16:41:06.515202+00
+01a2e193-74b5-7307-b8dc-761f788dce05	17	2	payment.captured.v1	01a2e193-71a8-764a-881c-38106d99ac12	2	{"currency": "EUR", "amount_cents": 4500}	01a2e193-73df-7734-8773-6d3f4245c781	\N	\N	2027-01-04 16:41:06.99234+00	2027-01-04 16:41:06.99234+00
+01a2e193-767d-72c6-ac4d-b6677d222f73	18	0	payment.captured.v1	01a2e193-7614-747a-bb93-bacfcf2ab1d8	1	{"currency": "EUR", "amount_cents": 4500}	01a2e193-7613-7773-9d95-f2e6a698fa20	01a2e193-761b-7011-812f-cd5730fa725d	\N	2027-01-04 16:41:07.444163+00	2027-01-04 16:41:07.444163+00
 \.
 
 
@@ -905,7 +917,7 @@ COPY public.outbox_default (id, seq, shard, type, subject, sequence, data, corre
 --
 
 COPY public.parked (id, "position", source, type, subject, body, reason, parked_at, state, failure_kind, retries, failing_since, retry_at) FROM stdin;
-01a2e165-b15c-714d-ad61-367371645332	1	order	order.placed.v1	01a2e165-b153-733f-841b-1813ccc42394	\\x7b227370656376657273696f6e223a22312e30222c226964223a2230316132653136352d623135632d373134642d616436312d333637333731363435333332222c22736f75726365223a226f72646572222c2274797065223a226f726465722e706c616365642e7631222c227375626a656374223a2230316132653136352d623135332d373333662d383431622d313831336363633432333934222c2274696d65223a22323032372d30312d30345431353a35313a30372e3836303734355a222c2264617461636f6e74656e7474797065223a226170706c69636174696f6e2f6a736f6e222c2264617461223a7b22637573746f6d6572223a227061726b6564222c22746f74616c5f63656e7473223a343530302c2263757272656e6379223a22455552222c227061796d656e745f746f6b656e223a22746f6b5f6f6b222c22656d61696c223a227061726b6564406d61696c2e6578616d706c65222c22657870697265735f6174223a22323132362d31322d31315431353a35313a30372e3836303734355a227d2c22636f7272656c6174696f6e6964223a2230316132653136352d623135332d373333662d383431622d313831323563383034653131222c22636175736174696f6e6964223a6e756c6c2c22706172746974696f6e223a302c2273657175656e6365223a312c227472616365706172656e74223a6e756c6c7d	retrying: CheckViolationError: new row for relation "payments" violates check constraint "no"\nDETAIL:  Failing row contains (01a2e165-b153-733f-841b-1813ccc42394, 0, 0, pending, null, parked, 4500, EUR, parked@mail.example, null, null, null, f, 0, 0).\n[SQL: None]	2027-01-04 15:51:07.901229+00	retrying	order.placed.v1 CheckViolationError	6	2027-01-04 15:51:07.901229+00	2027-01-04 15:51:13.529852+00
+01a2e193-773b-73c8-89c2-865575319970	1	order	order.placed.v1	01a2e193-772b-70d7-afa7-84dc97474371	\\x7b227370656376657273696f6e223a22312e30222c226964223a2230316132653139332d373733622d373363382d383963322d383635353735333139393730222c22736f75726365223a226f72646572222c2274797065223a226f726465722e706c616365642e7631222c227375626a656374223a2230316132653139332d373732622d373064372d616661372d383464633937343734333731222c2274696d65223a22323032372d30312d30345431363a34313a30372e3632393935335a222c2264617461636f6e74656e7474797065223a226170706c69636174696f6e2f6a736f6e222c2264617461223a7b22637573746f6d6572223a227061726b6564222c22746f74616c5f63656e7473223a343530302c2263757272656e6379223a22455552222c227061796d656e745f746f6b656e223a22746f6b5f6f6b222c22656d61696c223a227061726b6564406d61696c2e6578616d706c65222c22657870697265735f6174223a22323132362d31322d31315431363a34313a30372e3632393935335a227d2c22636f7272656c6174696f6e6964223a2230316132653139332d373732322d373562382d393137392d393135613065363064633137222c22636175736174696f6e6964223a6e756c6c2c22706172746974696f6e223a312c2273657175656e6365223a312c227472616365706172656e74223a6e756c6c7d	retrying: CheckViolationError: new row for relation "payments" violates check constraint "no"\nDETAIL:  Failing row contains (01a2e193-772b-70d7-afa7-84dc97474371, 1, 0, pending, null, parked, 4500, EUR, parked@mail.example, null, null, null, f, 0, 0, 0, 0, 0, 0, null, null, 0, 0).\n[SQL: None]	2027-01-04 16:41:07.688462+00	retrying	order.placed.v1 CheckViolationError	6	2027-01-04 16:41:07.688462+00	2027-01-04 16:41:12.882344+00
 \.
 
 
@@ -913,7 +925,7 @@ COPY public.parked (id, "position", source, type, subject, body, reason, parked_
 -- Data for Name: partial_refunds; Type: TABLE DATA; Schema: public; Owner: payment_owner
 --
 
-COPY public.partial_refunds (id, payment_id, key, amount_cents, status, refunded_at) FROM stdin;
+COPY public.partial_refunds (id, payment_id, key, amount_cents, status, refunded_at, max_failures, resolution) FROM stdin;
 \.
 
 
@@ -922,10 +934,10 @@ COPY public.partial_refunds (id, payment_id, key, amount_cents, status, refunded
 --
 
 COPY public.partitions (number, active, holder, generation) FROM stdin;
-0	t	\N	1
 3	t	\N	1
-2	t	\N	1
 1	t	\N	1
+2	t	\N	1
+0	t	\N	1
 \.
 
 
@@ -933,18 +945,18 @@ COPY public.partitions (number, active, holder, generation) FROM stdin;
 -- Data for Name: payments; Type: TABLE DATA; Schema: public; Owner: payment_owner
 --
 
-COPY public.payments (id, partition, version, status, reason, customer, amount_cents, currency, email, captured_at, refunded_at, provider_id, off_session, refunded_cents, refunding_cents) FROM stdin;
-01a2e165-8a55-762c-9723-8907193f762c	0	1	captured	\N	paid	4500	EUR	paid@mail.example	2027-01-04 15:50:58.183045+00	\N	ch_94c24ef2e95686cffa302c21	f	0	0
-01a2e165-8af4-7276-826b-497c5de1e873	3	1	captured	\N	unreachable	4500	EUR	refused@mail.example	2027-01-04 15:50:58.306533+00	\N	ch_0e0908e7d669f305a63efffe	f	0	0
-01a2e165-8ad0-7351-a097-ac652f1dded3	3	1	declined	card_declined	declined	4500	EUR	declined@mail.example	\N	\N	ch_5e1fb8cdf29789de4126b3fb	f	0	0
-01a2e165-8b5c-748a-b946-7a42fbd2b53b	3	1	voided	\N	voided	4500	EUR	voided@mail.example	\N	\N	\N	f	0	0
-01a2e165-8b2f-7477-88c0-8ce7dcda2de0	0	2	refunded	\N	refunded	4500	EUR	[erased]	2027-01-04 15:50:58.306533+00	2027-01-04 15:50:58.557692+00	ch_17fc9ab45fe7207bb1bfc2d9	f	0	0
-01a2e165-ad03-7735-bc6b-7572428a5a67	3	1	requires_action	\N	authenticating	4500	EUR	authenticating@mail.example	\N	\N	ch_d830b6f3fee222e4cde227a3	f	0	0
-01a2e165-aceb-767e-af96-bca2a7249072	2	2	captured	\N	authenticated	4500	EUR	authenticated@mail.example	2027-01-04 15:51:07.234405+00	\N	ch_bfd0a8222c0795eb1e3b1a7f	f	0	0
-01a2e165-ad28-74ce-b83a-376ad3854f72	2	1	refund_pending	\N	awaiting-refund	4500	EUR	awaiting-refund@mail.example	2027-01-04 15:51:06.870656+00	\N	ch_5e64b02f433fcb2168d45709	f	0	0
-01a2e165-b2d7-74cf-a370-09b838ed2506	2	0	pending	\N	charging	4500	EUR	charging@mail.example	\N	\N	\N	f	0	0
-01a2e165-b2f3-7410-b4d4-dc81ce3a2bad	1	0	voiding	\N	voiding	4500	EUR	voiding@mail.example	\N	\N	\N	f	0	0
-01a2e165-b05c-71a9-8d6e-3d17c2cacbfc	0	1	refunding	\N	refunding	4500	EUR	refunding@mail.example	2027-01-04 15:51:07.674344+00	\N	ch_433edb9ee1fec099a2f83770	f	0	0
+COPY public.payments (id, partition, version, status, reason, customer, amount_cents, currency, email, captured_at, refunded_at, provider_id, off_session, refunded_cents, refunding_cents, owed_cents, unresolved_cents, repaid_cents, external_cents, max_failures, disputes, charged_back_cents, excess_cents) FROM stdin;
+01a2e193-4db7-747d-97ab-7a77c01075b6	2	1	captured	\N	paid	4500	EUR	paid@mail.example	2027-01-04 16:40:57.269864+00	\N	ch_f9c22dec9db54c24a948481c	f	0	0	0	0	0	0	\N	\N	0	0
+01a2e193-4e4d-722b-9abd-bd4913a4cce4	0	1	captured	\N	unreachable	4500	EUR	refused@mail.example	2027-01-04 16:40:57.291184+00	\N	ch_449611520ef0dd827fef8f0d	f	0	0	0	0	0	0	\N	\N	0	0
+01a2e193-4e2f-77b7-a449-3bf603e35eac	0	1	declined	card_declined	declined	4500	EUR	declined@mail.example	\N	\N	ch_209907120678d7cd1c24b2f7	f	0	0	0	0	0	0	\N	\N	0	0
+01a2e193-4e9a-7598-8520-aea389e39af4	0	1	voided	\N	voided	4500	EUR	voided@mail.example	\N	\N	\N	f	0	0	0	0	0	0	\N	\N	0	0
+01a2e193-4e77-7557-b634-de66770db36a	2	2	refunded	\N	refunded	4500	EUR	[erased]	2027-01-04 16:40:57.291184+00	2027-01-04 16:40:57.601402+00	ch_5b0c83c27368c3de9763e473	f	0	0	0	0	0	0	\N	\N	0	0
+01a2e193-71c9-7798-abd5-37e390c6037a	2	1	requires_action	\N	authenticating	4500	EUR	authenticating@mail.example	\N	\N	ch_67c11d06ca560af622eb2ae2	f	0	0	0	0	0	0	\N	\N	0	0
+01a2e193-71a8-764a-881c-38106d99ac12	2	2	captured	\N	authenticated	4500	EUR	authenticated@mail.example	2027-01-04 16:41:06.99234+00	\N	ch_18f0c4422d4d73c2c8dc98ac	f	0	0	0	0	0	0	\N	\N	0	0
+01a2e193-7207-7138-aa19-9bac3047f895	1	1	refund_pending	\N	awaiting-refund	4500	EUR	awaiting-refund@mail.example	2027-01-04 16:41:06.515202+00	\N	ch_a4c42d5818f1775c3746dd17	f	0	0	0	0	0	0	\N	\N	0	0
+01a2e193-787f-74b9-8294-386bfe1257f1	1	0	pending	\N	charging	4500	EUR	charging@mail.example	\N	\N	\N	f	0	0	0	0	0	0	\N	\N	0	0
+01a2e193-7896-71e3-bfd8-d5230481ccc5	1	0	voiding	\N	voiding	4500	EUR	voiding@mail.example	\N	\N	\N	f	0	0	0	0	0	0	\N	\N	0	0
+01a2e193-7614-747a-bb93-bacfcf2ab1d8	0	1	refunding	\N	refunding	4500	EUR	refunding@mail.example	2027-01-04 16:41:07.444163+00	\N	ch_907dd3642978eb732f7b5330	f	0	0	0	0	0	0	\N	\N	0	0
 \.
 
 
@@ -953,7 +965,7 @@ COPY public.payments (id, partition, version, status, reason, customer, amount_c
 --
 
 COPY public.quarantine (subject) FROM stdin;
-01a2e165-b153-733f-841b-1813ccc42394
+01a2e193-772b-70d7-afa7-84dc97474371
 \.
 
 
@@ -962,7 +974,7 @@ COPY public.quarantine (subject) FROM stdin;
 --
 
 COPY public.settlements (day, settled_at, totals, differences) FROM stdin;
-2027-01-03	2027-01-04 15:50:55.594333+00	[]	[]
+2027-01-03	2027-01-04 16:40:56.367218+00	[]	[]
 \.
 
 
@@ -971,7 +983,7 @@ COPY public.settlements (day, settled_at, totals, differences) FROM stdin;
 --
 
 COPY public.suspects (id, tries, tried_at) FROM stdin;
-01a2e165-b15c-714d-ad61-367371645332	0	2027-01-04 15:51:11.61115+00
+01a2e193-773b-73c8-89c2-865575319970	0	2027-01-04 16:41:11.120135+00
 \.
 
 
@@ -980,9 +992,9 @@ COPY public.suspects (id, tries, tried_at) FROM stdin;
 --
 
 COPY public.timers (aggregate_id, kind, payload, correlation_id, traceparent, due_at, next_attempt_at, error) FROM stdin;
-01a2e165-aceb-767e-af96-bca2a7249072	poll	{"number": 1}	01a2e165-ace6-763e-987e-531d3db027fb	\N	2027-01-04 15:51:11.801897+00	2027-01-04 15:51:11.801897+00	\N
-01a2e165-ad03-7735-bc6b-7572428a5a67	poll	{"number": 1}	01a2e165-ad02-72af-b1b8-b8b774168d4c	\N	2027-01-04 15:51:11.85431+00	2027-01-04 15:51:11.85431+00	\N
-01a2e165-ad28-74ce-b83a-376ad3854f72	poll	{"number": 1}	01a2e165-af63-707d-9428-d6db307db9b7	\N	2027-01-04 15:51:12.469425+00	2027-01-04 15:51:12.469425+00	\N
+01a2e193-71a8-764a-881c-38106d99ac12	poll	{"number": 1}	01a2e193-71a7-714e-8ab1-12dc8a091ac7	\N	2027-01-04 16:41:11.345983+00	2027-01-04 16:41:11.345983+00	\N
+01a2e193-71c9-7798-abd5-37e390c6037a	poll	{"number": 1}	01a2e193-71c9-7798-abd5-37e2f7b096d9	\N	2027-01-04 16:41:11.515202+00	2027-01-04 16:41:11.515202+00	\N
+01a2e193-7207-7138-aa19-9bac3047f895	poll	{"number": 1}	01a2e193-7533-7602-b34c-5f518e18bfeb	\N	2027-01-04 16:41:12.23524+00	2027-01-04 16:41:12.23524+00	\N
 \.
 
 
@@ -990,7 +1002,7 @@ COPY public.timers (aggregate_id, kind, payload, correlation_id, traceparent, du
 -- Name: applied_migrations_position_seq; Type: SEQUENCE SET; Schema: public; Owner: payment_owner
 --
 
-SELECT pg_catalog.setval('public.applied_migrations_position_seq', 3, true);
+SELECT pg_catalog.setval('public.applied_migrations_position_seq', 5, true);
 
 
 --
@@ -1381,6 +1393,13 @@ CREATE INDEX partial_refunds_refunded_at ON public.partial_refunds USING btree (
 --
 
 CREATE INDEX payments_captured_at ON public.payments USING btree (captured_at) WHERE (captured_at IS NOT NULL);
+
+
+--
+-- Name: payments_provider_id; Type: INDEX; Schema: public; Owner: payment_owner
+--
+
+CREATE INDEX payments_provider_id ON public.payments USING btree (provider_id) WHERE (provider_id IS NOT NULL);
 
 
 --

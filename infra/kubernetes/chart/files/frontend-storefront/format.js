@@ -28,6 +28,6 @@ export function availability({ available }) {
 export function status(order) {
   if (order.status === "confirmed") return ["Confirmed", "good"];
   if (order.status === "pending") return [order.action ? "Confirm with your bank" : "Payment pending", "wait"];
-  if (["customer_request", "staff_request"].includes(order.reason)) return ["Cancelled", "quiet"];
+  if (["customer_request", "staff_request", "refunded", "charged_back"].includes(order.reason)) return ["Cancelled", "quiet"];
   return [order.reason === "expired" ? "Expired" : "Payment failed", "bad"];
 }

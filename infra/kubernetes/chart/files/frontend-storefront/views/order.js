@@ -11,6 +11,9 @@ const CANCELLED = {
   customer_request: ["Your order is cancelled", "Anything that you have paid goes back to your card."],
   staff_request: ["We have cancelled your order", "Anything that you have paid goes back to your card."],
   payment_declined: ["Your payment was declined", "You were not charged. Please try another card."],
+  payment_rejected: ["We could not process your payment", "You were not charged, and your bank has not declined anything."],
+  refunded: ["Your order is cancelled", "Its payment was refunded in full."],
+  charged_back: ["Your order is cancelled", "Your bank has reversed its payment."],
   provider_unavailable: ["We could not reach your bank", "Your order is cancelled at no cost. Please try again later."],
   expired: ["Your order has expired", "It was not paid in time. Anything that was charged goes back to your card."],
 };
@@ -136,6 +139,8 @@ function payment(order, found) {
   if (order.status === "confirmed") return ["Paid", "good"];
   if (order.status === "pending") return [order.action ? "Waiting for your confirmation" : "In progress", "wait"];
   if (order.reason === "payment_declined") return PAYMENT_OF_CANCELLED.declined;
+  if (order.reason === "payment_rejected") return ["Not processed", "bad"];
+  if (found?.status === "refunded" && found.charged_back_cents) return ["Reversed by your bank", "quiet"];
   if (found?.owed_cents) return [`Refund failed: we owe you ${money(found.owed_cents, found.currency)}`, "bad"];
   return PAYMENT_OF_CANCELLED[found?.status] ?? ["Being cancelled", "wait"];
 }
