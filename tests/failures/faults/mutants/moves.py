@@ -56,7 +56,6 @@ MOVES: Mapping[Move, tuple[Scenario, str, tuple[int, ...]]] = {
     ("payment", "requires_action", payment.ChargeDeclined): ("rejected", "waits until the order expires", (12,)),
     ("payment", "requires_action", payment.CancelRequested): ("abandoned", "can still pay for an expired order", (3,)),
     ("payment", "voiding", payment.RefundPending): ("voided slowly", "waits until the order expires", (3,)),
-    ("payment", "refunding", payment.RefundPending): ("refunded slowly", "is never told of the refund", (3,)),
     ("payment", "refund_pending", payment.ChargeRefunded): ("refunded slowly", "is never told of the refund", (3,)),
     ("payment", "refund_pending", payment.RefundFailed): ("refund fails", "gets no money back", (3,)),
     ("notification", None, MailRequested): ("paid", "gets no mail", (5,)),
@@ -68,8 +67,11 @@ MOVES: Mapping[Move, tuple[Scenario, str, tuple[int, ...]]] = {
     ),
 }
 ENDLESS = {("order", "pending", order.DeadlinePassed)}
-# Without it nobody is worse off: the order's cancellation follows, and calls off a payment that was never charged.
-HARMLESS = {("payment", "pending", payment.DeadlinePassed)}
+# Without these nobody is worse off.
+HARMLESS = {
+    ("payment", "pending", payment.DeadlinePassed),  # the order's cancellation calls off the uncharged payment
+    ("payment", "refunding", payment.RefundPending),  # the check after the refund's webhook ends the payment
+}
 # No customer and no simulator leads to these. The services' own tests make them.
 UNREACHABLE = {
     ("notification", "failed", ResendRequested),
