@@ -23,7 +23,7 @@ jobs:
           - test-tools
           - test-slow
           - test-compose
-          - test-starter.short
+          - test-new-project.short
           # end of generated
     runs-on: ubuntu-24.04
     timeout-minutes: 60

@@ -18,27 +18,27 @@ jobs:
           # generated: suites, by `make generate`
           - coverage
           - test-newest
-          - test-browser
+          - test-web-pages
           - test-faults
           - test-campaign
           - test-oncall
           - test-restore
           - test-compose.full
           - test-compose-oldest
-          - test-registry
+          - test-slow-registry
           - test-production
           - test-kubernetes.full
           - test-swarm.full
           - test-installed.full
           - test-fresh-debian
-          - test-starter
-          - test-evolution
+          - test-new-project
+          - test-growing-project
           - test-scaffold
           - test-templates
           - test-sidecar
           - test-explore
           - test-released
-          - test-servers
+          - test-major-versions
           # end of generated
     runs-on: ubuntu-24.04
     timeout-minutes: 240  # for each part of the matrix

@@ -25,7 +25,7 @@ jobs:
           - test-kubernetes
           - test-installed
           - test-fresh-debian.short
-          - test-starter.medium
+          - test-new-project.medium
           # end of generated
     runs-on: ubuntu-24.04
     timeout-minutes: 90

@@ -27,9 +27,9 @@ test-long: dev  # the tests marked `long`: load, drills, k6, reconcile after any
 test-newest: dev  # repeats the chassis' tests on the newest releases of its libraries, regardless of locks and caps
 	@tests/run newest $(call given,--length,LENGTH) $(call given,--tests,TESTS)
 
-.PHONY: test-browser
-test-browser: dev  # the pages in Chromium and Firefox (PICTURES=docs/control-room), a soak test (SOAK_MINUTES=, SOAK_RATE=), a login, the manual's search
-	@tests/run browser $(call given,--length,LENGTH) $(call given,--tests,TESTS)
+.PHONY: test-web-pages
+test-web-pages: dev  # the pages in Chromium and Firefox (PICTURES=docs/control-room), a soak test (SOAK_MINUTES=, SOAK_RATE=), a login, the manual's search
+	@tests/run web-pages $(call given,--length,LENGTH) $(call given,--tests,TESTS)
 
 .PHONY: test-faults
 test-faults: dev  # crash points, kills, freezes, mutants, random faults (FAULTS_SEED=; FAULTS_LENGTH=full takes twice as long)
@@ -55,9 +55,9 @@ test-compose: dev  # one Compose stack (IMAGE_SET=): the README, a drill, the co
 test-compose-oldest: dev  # repeats the Compose tests that depend on a server's version on the oldest supported servers, those of Debian 13
 	@tests/run compose-oldest $(call given,--length,LENGTH) $(call given,--tests,TESTS)
 
-.PHONY: test-registry
-test-registry: dev  # the README's commands on an empty engine, through a slow stand-in for Docker Hub; each cause of a failed pull
-	@tests/run registry $(call given,--length,LENGTH) $(call given,--tests,TESTS)
+.PHONY: test-slow-registry
+test-slow-registry: dev  # the README's commands on an empty engine, through a slow stand-in for Docker Hub; each cause of a failed pull
+	@tests/run slow-registry $(call given,--length,LENGTH) $(call given,--tests,TESTS)
 
 .PHONY: test-production
 test-production: dev  # the production checklist as printed, under Compose; servers that behave as managed ones, with TLS and a pooler
@@ -79,13 +79,13 @@ test-installed: dev  # the command as pip and uvx install it, in containers and 
 test-fresh-debian: dev  # as a new user on a bare Debian: the demo, the control room, a drill, a restore. Then the README on Debian 12 and 13
 	@tests/run fresh-debian $(call given,--length,LENGTH) $(call given,--tests,TESTS)
 
-.PHONY: test-starter
-test-starter: dev  # quicksand init from the wheel. Then the tools on that project; drills, Compose, Docker alone, added libraries
-	@tests/run starter $(call given,--length,LENGTH) $(call given,--tests,TESTS)
+.PHONY: test-new-project
+test-new-project: dev  # quicksand init from the wheel. Then the tools on that project; drills, Compose, Docker alone, added libraries
+	@tests/run new-project $(call given,--length,LENGTH) $(call given,--tests,TESTS)
 
-.PHONY: test-evolution
-test-evolution: dev  # a project grows to 30 services. Then one changes its events, tables, services and jobs under load
-	@tests/run evolution $(call given,--length,LENGTH) $(call given,--tests,TESTS)
+.PHONY: test-growing-project
+test-growing-project: dev  # a project grows to 30 services. Then one changes its events, tables, services and jobs under load
+	@tests/run growing-project $(call given,--length,LENGTH) $(call given,--tests,TESTS)
 
 .PHONY: test-scaffold
 test-scaffold: dev  # new-service, export-service and the tutorial, in copies of the checkout
@@ -107,13 +107,13 @@ test-explore: dev  # explore finds 28 planted bugs, and raises no false alarm in
 test-released: dev  # a user's project on the last release is upgraded with its data. Then on each release; their services beside today's
 	@tests/run released $(call given,--length,LENGTH) $(call given,--tests,TESTS)
 
-.PHONY: test-servers
-test-servers: dev  # major upgrades of Postgres and RabbitMQ, with kills; each loss of data among etcd and the nodes; 200 event types
-	@tests/run servers $(call given,--length,LENGTH) $(call given,--tests,TESTS)
+.PHONY: test-major-versions
+test-major-versions: dev  # major upgrades of Postgres and RabbitMQ, with kills; each loss of data among etcd and the nodes; 200 event types
+	@tests/run major-versions $(call given,--length,LENGTH) $(call given,--tests,TESTS)
 
 .PHONY: test-ageing
 test-ageing:
-	@$(MAKE) --no-print-directory test-servers
+	@$(MAKE) --no-print-directory test-major-versions
 
 .PHONY: test-any-restore
 test-any-restore:
@@ -161,7 +161,7 @@ test-dashboards:
 
 .PHONY: test-docs
 test-docs:
-	@$(MAKE) --no-print-directory test-browser LENGTH=short
+	@$(MAKE) --no-print-directory test-web-pages LENGTH=short
 
 .PHONY: test-faults-all
 test-faults-all:
@@ -173,11 +173,11 @@ test-first-use:
 
 .PHONY: test-first-year
 test-first-year:
-	@$(MAKE) --no-print-directory test-long TESTS=tests/projects/evolution
+	@$(MAKE) --no-print-directory test-long TESTS=tests/projects/growing_project
 
 .PHONY: test-front
 test-front:
-	@$(MAKE) --no-print-directory test-browser TESTS='-m "not long" tests/shop/browser'
+	@$(MAKE) --no-print-directory test-web-pages TESTS='-m "not long" tests/shop/web_pages'
 
 .PHONY: test-gateways
 test-gateways:
@@ -185,7 +185,7 @@ test-gateways:
 
 .PHONY: test-init
 test-init:
-	@$(MAKE) --no-print-directory test-starter LENGTH=short
+	@$(MAKE) --no-print-directory test-new-project LENGTH=short
 
 .PHONY: test-installed-all
 test-installed-all:
@@ -201,11 +201,11 @@ test-lab:
 
 .PHONY: test-large
 test-large:
-	@$(MAKE) --no-print-directory test-evolution LENGTH=short
+	@$(MAKE) --no-print-directory test-growing-project LENGTH=short
 
 .PHONY: test-login
 test-login:
-	@$(MAKE) --no-print-directory test-browser TESTS=tests/shop/login
+	@$(MAKE) --no-print-directory test-web-pages TESTS=tests/shop/login
 
 .PHONY: test-managed
 test-managed:
@@ -217,11 +217,11 @@ test-oncall-short:
 
 .PHONY: test-project
 test-project:
-	@$(MAKE) --no-print-directory test-starter LENGTH=medium
+	@$(MAKE) --no-print-directory test-new-project LENGTH=medium
 
 .PHONY: test-project-all
 test-project-all:
-	@$(MAKE) --no-print-directory test-starter
+	@$(MAKE) --no-print-directory test-new-project
 
 .PHONY: test-restore-short
 test-restore-short:
@@ -229,19 +229,19 @@ test-restore-short:
 
 .PHONY: test-room
 test-room:
-	@$(MAKE) --no-print-directory test-browser LENGTH=short TESTS='tests/shop/browser/test_dashboards.py tests/shop/browser/test_control_room.py'
+	@$(MAKE) --no-print-directory test-web-pages LENGTH=short TESTS='tests/shop/web_pages/test_dashboards.py tests/shop/web_pages/test_control_room.py'
 
 .PHONY: test-room-drills
 test-room-drills:
-	@$(MAKE) --no-print-directory test-browser LENGTH=short TESTS='tests/shop/browser/test_control_room_drills.py tests/shop/browser/test_control_room.py -k "not test_a_part"'
+	@$(MAKE) --no-print-directory test-web-pages LENGTH=short TESTS='tests/shop/web_pages/test_control_room_drills.py tests/shop/web_pages/test_control_room.py -k "not test_a_part"'
 
 .PHONY: test-room-parts
 test-room-parts:
-	@$(MAKE) --no-print-directory test-browser LENGTH=short FAULTS_LENGTH=full TESTS='tests/shop/browser/test_control_room_drills.py -k test_a_part'
+	@$(MAKE) --no-print-directory test-web-pages LENGTH=short FAULTS_LENGTH=full TESTS='tests/shop/web_pages/test_control_room_drills.py -k test_a_part'
 
 .PHONY: test-room-soak
 test-room-soak:
-	@$(MAKE) --no-print-directory test-browser LENGTH=short SOAK_MINUTES='$(or $(SOAK_MINUTES),60)' TESTS='ROOM_REPLICAS=1 tests/shop/browser/test_control_room_soak.py'
+	@$(MAKE) --no-print-directory test-web-pages LENGTH=short SOAK_MINUTES='$(or $(SOAK_MINUTES),60)' TESTS='ROOM_REPLICAS=1 tests/shop/web_pages/test_control_room_soak.py'
 
 .PHONY: test-scale
 test-scale:

@@ -1,5 +1,5 @@
 # prometheus.yml for Compose: the same jobs, discovered through Docker's DNS, because instances are added and removed.
-# prometheus.yml explains the jobs and their intervals. tests/runtimes/compose compares the two files.
+# prometheus.yml explains the jobs and their intervals. tests/runtimes/docker_compose compares the two files.
 
 global:
   scrape_interval: 5s

@@ -2,7 +2,7 @@
 
 python-dotenv has another dialect: it leaves `$NAME` and `$$` alone, and interpolates within single quotes. Calling
 Compose itself would need Docker's command line, which may be missing: on the native runtime, or inside a container.
-tests/runtimes/compose/test_env_file.py compares this parser with `docker compose config`.
+tests/runtimes/docker_compose/test_env_file.py compares this parser with `docker compose config`.
 """
 
 import codecs

@@ -11,8 +11,6 @@ from pathlib import Path
 
 import aiohttp
 
-from browser.chromium import chromium
-from browser.room import SENTENCE, Room
 from campaign.recording import CUSTOMERS, FILE, Observations
 from outside.waiting import eventually
 from quicksand.base.checkout import PYTHON
@@ -22,6 +20,8 @@ from quicksand.metrics import tell
 from quicksand.observe.boards import find
 from quicksand.observe.preview import draw_all
 from quicksand.runtimes.native import Stack
+from web_pages.chromium import chromium
+from web_pages.room import SENTENCE, Room
 
 DRILL = Path(__file__).with_name("drill.py")
 RATE = 3  # orders/s, which two slow cores carry beside the browser

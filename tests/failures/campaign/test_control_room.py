@@ -2,8 +2,8 @@
 
 import re
 
-from browser.room import MOST_SERVER_MB
 from quicksand.clients.prometheus import SCRAPE_SECONDS
+from web_pages.room import MOST_SERVER_MB
 
 GENERAL = re.compile(r"Everything works|\d+ alerts? |Catching up|Orders are slow")
 MOST_PAGE_MB = 10

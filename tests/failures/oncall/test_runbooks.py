@@ -1,4 +1,4 @@
-"""The runbooks' commands work on plain processes. tests/runtimes/compose/live has the same in containers."""
+"""The runbooks' commands work on plain processes. tests/runtimes/docker_compose/live has the same in containers."""
 
 from faults.system import System
 from oncall import runbooks

@@ -10,7 +10,7 @@ from datetime import UTC, datetime, timedelta
 
 import pytest
 
-from evolution.hotel import Hotel
+from growing_project.hotel import Hotel
 from outside import examples
 from outside.checkout import python
 from outside.project import made, running

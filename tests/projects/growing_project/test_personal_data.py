@@ -3,7 +3,7 @@
 import os
 import signal
 
-from evolution.hotel import Hotel
+from growing_project.hotel import Hotel
 from outside import examples
 from outside.project import made, running
 from outside.search import places_with

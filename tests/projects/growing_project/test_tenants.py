@@ -8,7 +8,7 @@ from pathlib import Path
 import jwt
 import pytest
 
-from evolution.hotel import Hotel
+from growing_project.hotel import Hotel
 from outside import examples
 from outside.checkout import python
 from outside.project import made, running

@@ -7,13 +7,13 @@ from pathlib import Path
 import aiohttp
 import pytest
 
-from browser.chromium import Page
-from browser.conftest import Keep, keep, page  # noqa: F401  fixtures
-from browser.test_map import CLASHES, SIZES
 from large.growth import NAMES, grow
 from outside.checkout import python
 from outside.project import made, quicksand
 from quicksand.base.ports import HOST, STEP, free_base
+from web_pages.chromium import Page
+from web_pages.conftest import Keep, keep, page  # noqa: F401  fixtures
+from web_pages.test_map import CLASHES, SIZES
 
 pytestmark = pytest.mark.long
 

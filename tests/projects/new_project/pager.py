@@ -1,6 +1,6 @@
 """An external service, without the chassis: it replies to every event with pager.sent.v1.
 
-eval "$(quicksand env pager)"; python tests/projects/starter/pager.py
+eval "$(quicksand env pager)"; python tests/projects/new_project/pager.py
 """
 
 import asyncio

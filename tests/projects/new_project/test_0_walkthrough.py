@@ -12,15 +12,15 @@ from dataclasses import replace
 
 import pytest
 
-from compose.live.conftest import have_images
+from docker_compose.live.conftest import have_images
 from installed.conftest import with_pip
+from new_project.conftest import NAME
+from new_project.test_dependencies import UV, locked
 from quicksand.base.checkout import CHECKOUT
 from quicksand.base.ports import free_base
 from quicksand.dev.structure.words import SHOP, Words
 from quicksand.runtimes.docker import images
 from quicksand.runtimes.docker.building import SYSTEM_BUNDLE
-from starter.conftest import NAME
-from starter.test_dependencies import UV, locked
 
 HOLDS = "every invariant holds"
 # The default profile without its latency SLOs, which a busy host misses.

@@ -9,10 +9,10 @@ from uuid import uuid4
 
 import pytest
 
+from new_project.conftest import NAME
+from new_project.test_stack import request, variables
+from new_project.test_verify import sql
 from outside.project import made, quicksand, running
-from starter.conftest import NAME
-from starter.test_stack import request, variables
-from starter.test_verify import sql
 
 pytestmark = [pytest.mark.servers, pytest.mark.long]
 

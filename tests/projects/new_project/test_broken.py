@@ -2,10 +2,10 @@
 
 import pytest
 
+from new_project.conftest import NAME
+from new_project.test_load import PROFILE
 from outside.checkout import run
 from outside.project import made, quicksand, running
-from starter.conftest import NAME
-from starter.test_load import PROFILE
 
 pytestmark = [pytest.mark.long, pytest.mark.timeout(900)]
 

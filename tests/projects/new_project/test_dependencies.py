@@ -13,12 +13,12 @@ from threading import Thread
 
 import pytest
 
+from new_project.test_init import GIT, changed, later
 from outside.checkout import python, run
 from outside.project import made, quicksand
 from quicksand.base.checkout import CHECKOUT, PYTHON
 from quicksand.dev.project import requirements
 from released import project as released
-from starter.test_init import GIT, changed, later
 
 UV = str(PYTHON.with_name("uv"))
 TESTED = (CHECKOUT / requirements.DEV).read_text()

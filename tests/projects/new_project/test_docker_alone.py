@@ -10,15 +10,15 @@ from pathlib import Path
 
 import pytest
 
-from compose.live.conftest import have_images
+from docker_compose.live.conftest import have_images
 from installed.conftest import User
+from new_project.conftest import NAME
 from outside.privileges import require_root
 from outside.project import made
 from quicksand.base.checkout import CHECKOUT
 from quicksand.base.ports import free_base
 from quicksand.runtimes.docker import images, ports
 from quicksand.runtimes.docker.building import SYSTEM_BUNDLE
-from starter.conftest import NAME
 
 pytestmark = pytest.mark.long
 
@@ -92,7 +92,7 @@ def files(clone):
 
 
 def test_the_tests_pass_and_leave_the_clone_as_it_was(compose, kind):
-    """tests/runtimes/registry runs all of the shop's tests in this way."""
+    """tests/runtimes/slow_registry runs all of the shop's tests in this way."""
     before = files(compose.directory)
     said = compose.types(*TEST, *([BUGS[kind].tests] if kind == "shop" else []), seconds=3000)
     print(said)

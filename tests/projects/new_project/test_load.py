@@ -4,9 +4,9 @@ import json
 
 import pytest
 
+from new_project.conftest import NAME
 from outside.checkout import python
 from outside.project import made, quicksand, running
-from starter.conftest import NAME
 
 PROBE = """
 import asyncio, sys

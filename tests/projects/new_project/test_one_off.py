@@ -4,11 +4,11 @@ import re
 
 import pytest
 
+from new_project.conftest import NAME
+from new_project.test_verify import sql
 from outside.project import made, quicksand, running
 from quicksand.base.checkout import KIT
 from quicksand.base.waiting import until
-from starter.conftest import NAME
-from starter.test_verify import sql
 
 pytestmark = [pytest.mark.long, pytest.mark.servers]
 

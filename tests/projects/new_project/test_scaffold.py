@@ -2,9 +2,9 @@
 
 import pytest
 
+from new_project.conftest import NAME
 from outside.checkout import python
 from outside.project import made, quicksand
-from starter.conftest import NAME
 
 pytestmark = pytest.mark.long
 

@@ -13,11 +13,11 @@ from urllib.parse import urlsplit
 
 import pytest
 
+from new_project.conftest import NAME
 from outside.project import made, quicksand, running
 from quicksand.base.checkout import CHECKOUT
 from quicksand.base.ports import DEFAULT_BASE
 from quicksand.base.waiting import until
-from starter.conftest import NAME
 
 pytestmark = [pytest.mark.long, pytest.mark.servers]
 

@@ -10,9 +10,9 @@ from uuid import uuid4
 
 import pytest
 
+from new_project.test_stack import request, variables
 from outside.project import quicksand
 from quicksand.base.waiting import until
-from starter.test_stack import request, variables
 
 pytestmark = pytest.mark.servers
 

@@ -14,7 +14,7 @@ from pathlib import Path
 import psutil
 import pytest
 
-from compose.live.conftest import have_images
+from docker_compose.live.conftest import have_images
 from outside.checkout import run
 from outside.project import made
 from quicksand.base.checkout import CHECKOUT

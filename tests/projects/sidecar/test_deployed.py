@@ -8,7 +8,7 @@ import psutil
 import pytest
 import yaml
 
-from compose.live.conftest import have_images
+from docker_compose.live.conftest import have_images
 from outside.certificates import Authority
 from outside.project import made
 from quicksand.base.ports import free_base

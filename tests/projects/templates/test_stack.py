@@ -8,7 +8,7 @@ from uuid import uuid4
 import aiohttp
 import pytest
 
-from compose.live.conftest import have_images
+from docker_compose.live.conftest import have_images
 from gateways.parties import Localstripe
 from installed.conftest import User
 from outside.waiting import eventually

@@ -9,9 +9,9 @@ from threading import Thread
 import pytest
 import yaml
 
-from browser.chromium import chromium
 from outside.checkout import run
 from quicksand.base.checkout import CHECKOUT
+from web_pages.chromium import chromium
 
 QUESTIONS = yaml.safe_load(Path(__file__).with_name("questions.yml").read_text())
 MOVED = "docs/concepts/cache.html"

@@ -8,7 +8,7 @@ from pathlib import Path
 
 import pytest
 
-from compose.conftest import compose_config
+from docker_compose.conftest import compose_config
 from quicksand.base.checkout import CHECKOUT
 from quicksand.runtimes.compose import Stack
 from quicksand.runtimes.docker import building, containers

@@ -6,7 +6,7 @@ from pathlib import Path, PurePosixPath
 
 import pytest
 
-from compose.conftest import Document, compose_config
+from docker_compose.conftest import Document, compose_config
 from quicksand.base.checkout import CHECKOUT
 from quicksand.base.compose_files import ROOT, merged
 from quicksand.base.ports import HOST

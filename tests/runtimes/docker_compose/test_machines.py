@@ -9,7 +9,7 @@ from pathlib import Path
 
 import pytest
 
-from compose.conftest import Document, compose_config
+from docker_compose.conftest import Document, compose_config
 from quicksand.base import env_file
 from quicksand.base.checkout import CHECKOUT
 from quicksand.runtimes import docker

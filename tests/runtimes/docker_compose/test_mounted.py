@@ -9,7 +9,7 @@ from types import SimpleNamespace
 
 import pytest
 
-from compose.conftest import compose_config
+from docker_compose.conftest import compose_config
 from quicksand.base import env_file
 from quicksand.base.checkout import CHECKOUT
 from quicksand.runtimes.compose import mounted, pitfalls

@@ -3,7 +3,7 @@
 import json
 from pathlib import Path
 
-from compose.conftest import compose_config
+from docker_compose.conftest import compose_config
 from quicksand.base.compose_files import ROOT
 from quicksand.base.services import SERVICES
 

@@ -6,7 +6,7 @@ from pathlib import Path
 
 import pytest
 
-from compose.conftest import Document, compose_config
+from docker_compose.conftest import Document, compose_config
 from quicksand.base.checkout import CHECKOUT
 from quicksand.dev.release import bundle
 from quicksand.dev.release.images import version

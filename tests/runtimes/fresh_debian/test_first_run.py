@@ -11,10 +11,10 @@ from pathlib import Path
 import pytest
 from packaging.utils import canonicalize_name
 
-from browser.chromium import chromium
-from browser.room import Room
 from fresh_debian.machine import PREREQUISITES, ROOT, USER, Account, Machine, bare_machine
 from quicksand.base.ports import Ports
+from web_pages.chromium import chromium
+from web_pages.room import Room
 
 RELEASES = {"Debian 12": "bookworm", "Debian 13": "trixie"}
 BLOCK = re.compile(r"^```sh\n(.*?)^```", re.MULTILINE | re.DOTALL)

@@ -13,7 +13,7 @@ from pathlib import Path
 
 import pytest
 
-from compose.live.conftest import NAME, have_images
+from docker_compose.live.conftest import NAME, have_images
 from installed.conftest import GIT, UV, User, with_pip
 from outside import as_on_windows
 from quicksand.base.checkout import CHECKOUT

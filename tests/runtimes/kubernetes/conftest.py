@@ -7,7 +7,7 @@ from pathlib import Path
 import aiohttp
 import pytest
 
-from compose.live.conftest import have_images, say
+from docker_compose.live.conftest import have_images, say
 from faults import capacity
 from outside.recording import RecordingShop
 from outside.rotated import use_copy_of_secrets

@@ -11,7 +11,7 @@ from contextlib import ExitStack, contextmanager
 import aiohttp
 import pytest
 
-from compose.live.test_released import INSTALLED_SECONDS, forget
+from docker_compose.live.test_released import INSTALLED_SECONDS, forget
 from kubernetes.conftest import NAME
 from kubernetes.test_page import RELEASE, select
 from outside.checkout import run

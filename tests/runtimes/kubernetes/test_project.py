@@ -8,7 +8,7 @@ import os
 
 import pytest
 
-from compose.live.conftest import say
+from docker_compose.live.conftest import say
 from kubernetes.conftest import NAME
 from kubernetes.watched import LOW_RATE
 from outside.checkout import run

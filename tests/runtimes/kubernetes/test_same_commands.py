@@ -4,13 +4,13 @@ import asyncio
 
 import pytest
 
-from browser.chromium import chromium
-from browser.room import Room
 from oncall.typed import run
 from outside.autoscale import autoscale
 from outside.waiting import eventually
 from quicksand.runtimes.kubernetes.components import HOLD
 from quicksand.runtimes.kubernetes.install import CHART
+from web_pages.chromium import chromium
+from web_pages.room import Room
 
 pytestmark = pytest.mark.long
 

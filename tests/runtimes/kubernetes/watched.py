@@ -11,7 +11,7 @@ from pathlib import Path
 
 import pytest
 
-from compose.live.conftest import say
+from docker_compose.live.conftest import say
 from faults.load import Load
 from faults.verdict import verify
 from outside.recording import RecordingShop

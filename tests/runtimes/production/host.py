@@ -10,7 +10,7 @@ from pathlib import Path
 
 import yaml
 
-from compose.live.conftest import have_images
+from docker_compose.live.conftest import have_images
 from outside.checkout import copied
 from quicksand.base import env_file
 from quicksand.base.checkout import CHECKOUT

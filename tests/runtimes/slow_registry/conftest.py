@@ -7,7 +7,7 @@ import pytest
 
 from outside.privileges import require_root
 from quicksand.base.checkout import CHECKOUT
-from registry.hub import filled_registry
+from slow_registry.hub import filled_registry
 
 
 @pytest.fixture(scope="package")

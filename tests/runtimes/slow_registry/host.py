@@ -16,7 +16,7 @@ from quicksand.base.checkout import CHECKOUT
 from quicksand.base.ports import HOST
 from quicksand.base.waiting import until
 from quicksand.runtimes.docker.building import SYSTEM_BUNDLE
-from registry.hub import HOST_NAME, Hub
+from slow_registry.hub import HOST_NAME, Hub
 
 # Every name of Docker Hub, so that no request for it leaves the machine, also after an error.
 HOSTS = f"{HOST} localhost {HOST_NAME} docker.io index.docker.io auth.docker.io registry.hub.docker.com\n"

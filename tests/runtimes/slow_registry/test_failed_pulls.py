@@ -10,8 +10,8 @@ import pytest
 
 from outside.certificates import Authority
 from quicksand.base.checkout import CHECKOUT
-from registry.host import new_host
-from registry.hub import HOST_NAME
+from slow_registry.host import new_host
+from slow_registry.hub import HOST_NAME
 
 pytestmark = pytest.mark.long
 

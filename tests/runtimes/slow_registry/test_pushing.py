@@ -6,7 +6,7 @@ import sys
 import pytest
 
 from quicksand.runtimes.docker import images
-from registry.host import new_host
+from slow_registry.host import new_host
 
 pytestmark = pytest.mark.long
 

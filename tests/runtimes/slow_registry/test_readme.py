@@ -5,7 +5,7 @@ import re
 import pytest
 
 from quicksand.runtimes.docker import images
-from registry.host import new_host
+from slow_registry.host import new_host
 
 pytestmark = [pytest.mark.long, pytest.mark.timeout(3000)]
 

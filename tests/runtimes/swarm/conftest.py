@@ -13,7 +13,7 @@ from typing import Any
 import aiohttp
 import pytest
 
-from compose.live.conftest import have_images, say
+from docker_compose.live.conftest import have_images, say
 from outside.http import Answer
 from outside.recording import RecordingShop
 from outside.rotated import use_copy_of_secrets

@@ -7,7 +7,7 @@ from pathlib import Path
 
 import pytest
 
-from compose.live.conftest import say
+from docker_compose.live.conftest import say
 from outside.rotated import admitted, passwords, rotate_by_hand
 from outside.shop import fresh
 from outside.waiting import eventually

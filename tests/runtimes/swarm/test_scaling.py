@@ -6,7 +6,7 @@ from pathlib import Path
 
 import pytest
 
-from compose.live.conftest import say
+from docker_compose.live.conftest import say
 from outside.autoscale import autoscale
 from outside.waiting import eventually
 from quicksand.runtimes.swarm import Stack

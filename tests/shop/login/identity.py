@@ -45,7 +45,7 @@ class IdentityProvider:
         async for line in self._process.stdout:
             if line == b"listening\n":
                 return
-        raise AssertionError("the provider has not started; `make test-browser` installs it")
+        raise AssertionError("the provider has not started; `make test-web-pages` installs it")
 
     async def stop(self) -> None:
         if self._process is not None and self._process.returncode is None:

@@ -4,9 +4,9 @@ import json
 
 import pytest
 
-from browser.chromium import chromium
 from outside.shop import email_of, fresh
 from outside.waiting import eventually
+from web_pages.chromium import chromium
 
 
 def order_of(sku):

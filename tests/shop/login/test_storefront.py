@@ -4,11 +4,11 @@ from urllib.parse import parse_qs, urlsplit
 
 import pytest
 
-from browser.chromium import chromium
-from browser.storefront import Storefront, part
 from login.identity import API
 from login.journeys import log_in
 from outside.shop import fresh
+from web_pages.chromium import chromium
+from web_pages.storefront import Storefront, part
 
 
 @pytest.fixture

@@ -136,7 +136,7 @@ class Page:
 async def chromium(directory: Path) -> AsyncIterator[Page]:
     """A browser without a past, which keeps its files in `directory`, and its first tab."""
     program = next(filter(None, map(shutil.which, NAMES)), None)
-    assert program is not None, "there is no Chromium: make test-browser installs one"
+    assert program is not None, "there is no Chromium: make test-web-pages installs one"
     command = [program, *OPTIONS, f"--user-data-dir={directory}", "about:blank"]
     process = await asyncio.create_subprocess_exec(
         *command,

@@ -7,10 +7,10 @@ from urllib.parse import urlsplit
 
 import pytest
 
-from browser.chromium import Page, chromium
-from browser.room import Room
 from quicksand.dev.stacks import lock_stack
 from quicksand.runtimes.native import Stack, free_base
+from web_pages.chromium import Page, chromium
+from web_pages.room import Room
 
 Keep = Callable[[str, bytes], None]
 PHONE, DESK = (390, 844), (1000, 760)

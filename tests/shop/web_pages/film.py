@@ -9,7 +9,7 @@ from typing import cast
 
 from PIL import Image
 
-from browser.chromium import Page
+from web_pages.chromium import Page
 
 FRAME_SECONDS = 0.1
 COLOURS = 96

@@ -13,8 +13,8 @@ from typing import Any, Self
 
 import aiohttp
 
-from browser.chromium import LONGEST_MESSAGE, Page
 from outside.waiting import eventually
+from web_pages.chromium import LONGEST_MESSAGE, Page
 
 # Under remote control Firefox switches off most of its background connections. These are the others.
 PREFERENCES = {
@@ -107,7 +107,7 @@ def _plain(remote: dict[str, Any]) -> Any:
 async def firefox(directory: Path, *, dark: bool = False) -> AsyncIterator[Page]:
     """A browser without a past, which keeps its files in `directory`, and a tab. It resolves no host name."""
     program = shutil.which("firefox-esr") or shutil.which("firefox")
-    assert program is not None, "there is no Firefox: make test-browser installs one"
+    assert program is not None, "there is no Firefox: make test-web-pages installs one"
     preferences = PREFERENCES | {"ui.systemUsesDarkTheme": int(dark), "ui.useOverlayScrollbars": 1}
     lines = (f"user_pref({json.dumps(name)}, {json.dumps(value)});\n" for name, value in preferences.items())
     (directory / "user.js").write_text("".join(lines))

@@ -6,9 +6,9 @@ from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager
 from typing import Self
 
-from browser.chromium import Page
 from outside.waiting import eventually
 from quicksand.runtimes.native import Stack
+from web_pages.chromium import Page
 
 DESK = (1440, 900)
 MB = 1e6

@@ -13,13 +13,13 @@ import aiohttp
 from aiohttp import web
 from multidict import CIMultiDictProxy
 
-from browser.accessibility import violations
-from browser.chromium import Page
 from outside.provider import Provider
 from outside.shop import NO_TOKEN, Shop, fresh
 from outside.waiting import eventually
 from quicksand.base.ports import HOST
 from quicksand.stack import Stack
+from web_pages.accessibility import violations
+from web_pages.chromium import Page
 
 DESK, PHONE = (1280, 800), (390, 844)
 MARKUP = "<img src=x onerror=window.attacked=1>"

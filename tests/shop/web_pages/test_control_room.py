@@ -7,8 +7,8 @@ import asyncio
 import os
 from pathlib import Path
 
-from browser.film import Film, smaller
-from browser.room import DESK, Room
+from web_pages.film import Film, smaller
+from web_pages.room import DESK, Room
 
 SIZES = {"phone": (360, 780), "desk": DESK, "wall": (2560, 1540)}
 FILM_BYTES = 3_000_000

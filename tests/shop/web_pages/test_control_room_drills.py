@@ -2,10 +2,10 @@
 
 import pytest
 
-from browser.room import Room
 from faults.length import length
 from quicksand.drill.declared import drills
 from quicksand.drill.offers import component_faults
+from web_pages.room import Room
 
 pytestmark = pytest.mark.long
 

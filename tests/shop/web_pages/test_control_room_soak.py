@@ -10,11 +10,11 @@ from statistics import median
 
 import pytest
 
-from browser.room import DRILL_SECONDS, MOST_SERVER_MB, Room
 from outside.waiting import eventually
 from quicksand.base.checkout import PYTHON
 from quicksand.clients.prometheus import Prometheus
 from quicksand.runtimes.native import Stack
+from web_pages.room import DRILL_SECONDS, MOST_SERVER_MB, Room
 
 SECONDS = 60 * float(os.environ.get("SOAK_MINUTES", "20"))
 

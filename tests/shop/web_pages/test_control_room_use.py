@@ -6,14 +6,14 @@ from pathlib import Path
 import aiohttp
 import pytest
 
-from browser.accessibility import violations
-from browser.chromium import chromium
-from browser.room import DESK, DRILL_SECONDS, WORKS, Room
 from outside.waiting import eventually
 from quicksand.drill.declared import drills
 from quicksand.metrics import faults
 from quicksand.metrics.gateway import groups
 from quicksand.runtimes.native import Stack
+from web_pages.accessibility import violations
+from web_pages.chromium import chromium
+from web_pages.room import DESK, DRILL_SECONDS, WORKS, Room
 
 WAITING = r"^The card provider is down\. \d+ orders wait safely"
 

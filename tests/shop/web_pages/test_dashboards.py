@@ -5,9 +5,9 @@ import json
 import os
 from urllib.parse import urlsplit
 
-from browser.chromium import chromium
-from browser.room import DRILL_SECONDS
 from quicksand.clients.prometheus import Prometheus
+from web_pages.chromium import chromium
+from web_pages.room import DRILL_SECONDS
 
 SCREEN, PHONE = (1280, 860), (360, 780)
 HEALTH = "[aria-label='Component health']"

@@ -8,18 +8,18 @@ from urllib.parse import urlsplit
 import aiohttp
 import pytest
 
-from browser import storefront
-from browser.accessibility import violations
-from browser.chromium import Page
-from browser.conftest import PHONE, Keep
-from browser.firefox import firefox
-from browser.room import DESK, Room
-from browser.storefront import Storefront, part
 from outside.provider import Provider
 from outside.shop import Shop
 from quicksand.base.checkout import CHECKOUT
 from quicksand.clients.tokens import Tokens
 from quicksand.runtimes.native import Stack
+from web_pages import storefront
+from web_pages.accessibility import violations
+from web_pages.chromium import Page
+from web_pages.conftest import PHONE, Keep
+from web_pages.firefox import firefox
+from web_pages.room import DESK, Room
+from web_pages.storefront import Storefront, part
 
 FITS = "document.documentElement.scrollWidth <= document.documentElement.clientWidth"
 DRAWN = "[...document.querySelectorAll('.panels')].every((row) => row.querySelector('svg'))"

@@ -11,14 +11,14 @@ import pytest
 from aiohttp import web
 from aiohttp.test_utils import TestServer
 
-from browser.accessibility import violations
-from browser.chromium import Page
-from browser.conftest import Keep
 from large.growth import NAMES
 from quicksand.control_room.app import PAGE
 from quicksand.control_room.sentence import Sentences
 from quicksand.control_room.snapshot import Flow, Instance, Lane, Node, Outside, Seen
 from quicksand.control_room.verification import VerifyResult
+from web_pages.accessibility import violations
+from web_pages.chromium import Page
+from web_pages.conftest import Keep
 
 SIZES = {"wide": (1440, 900), "narrow": (360, 780)}
 # Services (external with a star, with their simulators after a colon), and lanes with their event types.

@@ -8,13 +8,13 @@ import aiohttp
 import aiosmtplib
 import pytest
 
-from browser.chromium import Page
-from browser.conftest import DESK, PHONE, Keep
 from mailsink.testing import RunningMailsink
 from outside.waiting import eventually
 from provider.testing import RunningProvider
 from quicksand.clients.tokens import ADMIN, Tokens
 from quicksand.runtimes.native import Stack
+from web_pages.chromium import Page
+from web_pages.conftest import DESK, PHONE, Keep
 
 
 @pytest.fixture

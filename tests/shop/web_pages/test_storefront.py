@@ -6,13 +6,13 @@ from pathlib import Path
 import aiohttp
 import pytest
 
-from browser import storefront
-from browser.chromium import Page, tab
-from browser.conftest import Keep
-from browser.storefront import DESK, PHONE, RETRY_AFTER_SECONDS, Customer, Storefront, killed, part
 from outside.provider import Provider
 from outside.shop import Shop, fresh
 from quicksand.runtimes.native import Stack
+from web_pages import storefront
+from web_pages.chromium import Page, tab
+from web_pages.conftest import Keep
+from web_pages.storefront import DESK, PHONE, RETRY_AFTER_SECONDS, Customer, Storefront, killed, part
 
 Look = Callable[[str], Awaitable[None]]
 AGE_THE_ORDER = """{

@@ -9,12 +9,12 @@ from collections import Counter
 import aiohttp
 import pytest
 
-from browser.chromium import chromium
 from outside.checkout import copied, python, run
 from outside.shop import Shop
 from quicksand.base.checkout import CHECKOUT
 from quicksand.clients.tokens import Tokens
 from quicksand.runtimes.native import Stack, free_base
+from web_pages.chromium import chromium
 
 pytestmark = pytest.mark.phase("no_stack")
 

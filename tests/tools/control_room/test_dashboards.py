@@ -1,6 +1,6 @@
 """The control room's dashboards, on canned series.
 
-tests/shop/browser/test_dashboards.py has a real stack and a browser.
+tests/shop/web_pages/test_dashboards.py has a real stack and a browser.
 """
 
 import asyncio

@@ -1,4 +1,4 @@
-"""When `autoscale` takes a step, and when it does not. tests/runtimes/compose/live has it in a surge."""
+"""When `autoscale` takes a step, and when it does not. tests/runtimes/docker_compose/live has it in a surge."""
 
 from dataclasses import replace
 from typing import Any

@@ -1,4 +1,4 @@
-"""What `up --upgrade` advises after Ctrl-C. The upgrades themselves run in tests/upgrades/servers."""
+"""What `up --upgrade` advises after Ctrl-C. The upgrades themselves run in tests/upgrades/major_versions."""
 
 from types import SimpleNamespace
 

@@ -9,6 +9,7 @@ from uuid import uuid4
 import aiohttp
 import pytest
 
+from major_versions import brokers
 from outside import attempts
 from outside.border import ALLOWED, REFUSED, Attempt
 from outside.checkout import run
@@ -17,7 +18,6 @@ from outside.waiting import eventually
 from quicksand.base.checkout import CHECKOUT
 from quicksand.base.ports import HOST, free_base
 from quicksand.runtimes.compose import Stack
-from servers import brokers
 
 NAME = "ageing-types"
 TYPES = [f"subscription.change_{number}.v1" for number in range(200)]

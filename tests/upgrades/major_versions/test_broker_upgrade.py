@@ -11,6 +11,7 @@ import aio_pika
 import aiohttp
 import pytest
 
+from major_versions.brokers import rabbitmq
 from outside.bus import address
 from outside.shop import Shop, fresh
 from outside.waiting import eventually
@@ -20,7 +21,6 @@ from quicksand.dev.stacks import lock_stack
 from quicksand.runtimes.native import Stack, free_base
 from quicksand.stack import remembered
 from quicksand.topology.management import Management
-from servers.brokers import rabbitmq
 
 NAME = "ageing-broker"
 QUICKSAND = (str(PYTHON), "-m", "quicksand")

@@ -5,14 +5,14 @@ import subprocess
 
 import pytest
 
-from compose.live.conftest import have_images
+from docker_compose.live.conftest import have_images
+from major_versions.upgraded import ORDERS, PENDING, Operator, commands
 from quicksand.base.checkout import CHECKOUT
 from quicksand.clients.history import TOKEN
 from quicksand.runtimes import docker
 from quicksand.runtimes.compose import Stack
 from quicksand.runtimes.native import free_base
 from quicksand.stack import remembered
-from servers.upgraded import ORDERS, PENDING, Operator, commands
 
 pytestmark = [pytest.mark.long, pytest.mark.timeout(3600)]
 

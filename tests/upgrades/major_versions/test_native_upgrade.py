@@ -6,6 +6,9 @@ import signal
 
 import pytest
 
+from major_versions import debian13
+from major_versions.brokers import rabbitmq
+from major_versions.upgraded import ORDERS, PENDING, Operator, commands
 from outside.checkout import run
 from quicksand.base.checkout import CHECKOUT
 from quicksand.dev.stacks import lock_stack
@@ -14,9 +17,6 @@ from quicksand.runtimes.native.reaper import send
 from quicksand.stack import remembered
 from quicksand.topology.management import Management
 from released import project
-from servers import debian13
-from servers.brokers import rabbitmq
-from servers.upgraded import ORDERS, PENDING, Operator, commands
 
 pytestmark = [pytest.mark.long, pytest.mark.timeout(3600)]
 

@@ -9,6 +9,7 @@ from dataclasses import replace
 
 import pytest
 
+from major_versions import debian13
 from outside.checkout import run
 from outside.lone_node import NODE, lone_node
 from quicksand.base.errors import StackError
@@ -18,7 +19,6 @@ from quicksand.ops.upgrade.postgres import Node, last_primary
 from quicksand.runtimes.native import postgres, processes
 from quicksand.runtimes.native.reaper import left_in, send
 from quicksand.runtimes.native.temporary import INITDB
-from servers import debian13
 
 pytestmark = pytest.mark.long
 

@@ -7,8 +7,6 @@ from uuid import UUID, uuid4
 import aiohttp
 import pytest
 
-from browser.chromium import chromium
-from browser.storefront import Storefront
 from gateways.parties import Localstripe
 from login.conftest import app_settings, origins  # noqa: F401  fixtures
 from login.identity import API, PROGRAM, IdentityProvider
@@ -23,6 +21,8 @@ from production.host import NAME, new_host, printed
 from production.third_parties import CA, S3_SECRET, STRIPE, ThirdParties
 from quicksand.base.ports import HOST
 from quicksand.clients.tokens import Tokens
+from web_pages.chromium import chromium
+from web_pages.storefront import Storefront
 
 pytestmark = pytest.mark.long
 

@@ -2,7 +2,7 @@
 
 import pytest
 
-from compose.live.conftest import compose, inside
+from docker_compose.live.conftest import compose, inside
 from quicksand.runtimes.compose import Stack
 
 pytestmark = pytest.mark.phase("healthy")

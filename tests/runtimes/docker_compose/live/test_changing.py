@@ -9,7 +9,7 @@ from pathlib import Path
 import aiohttp
 import pytest
 
-from compose.live.conftest import compose, inside, starts
+from docker_compose.live.conftest import compose, inside, starts
 from faults import capacity
 from faults.load import Load
 from outside.probing import REACHED, statuses_during

@@ -7,7 +7,7 @@ from pathlib import Path
 
 import pytest
 
-from compose.live.conftest import say
+from docker_compose.live.conftest import say
 from outside.checkout import run
 from outside.waiting import eventually
 from quicksand.base import env_file

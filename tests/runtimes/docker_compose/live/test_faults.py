@@ -8,7 +8,7 @@ from pathlib import Path
 import aiohttp
 import pytest
 
-from compose.live.conftest import memory, say
+from docker_compose.live.conftest import memory, say
 from faults import capacity
 from faults.length import FULL
 from faults.load import Load

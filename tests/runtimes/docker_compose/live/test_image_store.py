@@ -12,7 +12,7 @@ from pathlib import Path
 
 import pytest
 
-from compose.live.conftest import APART, have_images, need_own_engine
+from docker_compose.live.conftest import APART, have_images, need_own_engine
 from quicksand.base.checkout import CHECKOUT
 from quicksand.base.waiting import until
 from quicksand.runtimes import docker

@@ -7,7 +7,7 @@ from pathlib import Path
 import aiohttp
 import pytest
 
-from compose.live.conftest import compose, inside
+from docker_compose.live.conftest import compose, inside
 from outside.waiting import eventually
 from quicksand.base.checkout import CHECKOUT, PYTHON
 from quicksand.runtimes.compose import Stack

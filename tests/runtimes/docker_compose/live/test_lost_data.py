@@ -1,9 +1,9 @@
-"""Lost volumes of etcd and the Postgres nodes. tests/upgrades/servers has every combination, on the native runtime."""
+"""Lost volumes of etcd and the Postgres nodes. tests/upgrades/major_versions has every combination, natively."""
 
 import pytest
 
-from compose.live.conftest import compose
-from compose.live.test_runbooks import shell
+from docker_compose.live.conftest import compose
+from docker_compose.live.test_runbooks import shell
 from oncall import typed
 from quicksand.base.waiting import until
 from quicksand.runtimes import docker

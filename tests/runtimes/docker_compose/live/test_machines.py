@@ -7,7 +7,7 @@ from pathlib import Path
 
 import pytest
 
-from compose.live.conftest import compose, inside
+from docker_compose.live.conftest import compose, inside
 from quicksand.runtimes import docker
 from quicksand.runtimes.compose import Stack
 from quicksand.runtimes.docker.images import BUILT

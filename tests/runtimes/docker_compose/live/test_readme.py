@@ -11,7 +11,7 @@ from datetime import UTC, datetime, timedelta
 import aiohttp
 import pytest
 
-from compose.live.conftest import compose, starts
+from docker_compose.live.conftest import compose, starts
 from outside.provider import Provider
 from outside.shop import Shop, fresh
 from outside.waiting import eventually
@@ -35,7 +35,7 @@ LINES = (
     .splitlines()
 )
 WORDS = [line.partition(" #")[0].strip() for line in LINES if line.startswith(("docker ", "curl "))]
-# tests/projects/starter/test_docker_alone.py runs the container `test`.
+# tests/projects/new_project/test_docker_alone.py runs the container `test`.
 COMMANDS = [command for command in WORDS if not re.search(r"\$\((make|quicksand) |--rm test$", command)]
 # Each finds one of them.
 UP, DEMO, ORDER, LOAD, DRILL = r"up --wait$", "tools demo", "/orders", "tools load", "tools drill provider-down"

@@ -12,7 +12,7 @@ from pathlib import Path
 
 import pytest
 
-from compose.live.conftest import NAME, have_images
+from docker_compose.live.conftest import NAME, have_images
 from outside.checkout import run
 from quicksand.base.checkout import CHECKOUT, PYTHON
 from quicksand.base.compose_files import texts

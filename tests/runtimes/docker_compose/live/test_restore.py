@@ -10,7 +10,7 @@ from pathlib import Path
 import aiohttp
 import pytest
 
-from compose.live.conftest import compose, inside
+from docker_compose.live.conftest import compose, inside
 from quicksand.base import backup_settings
 from quicksand.base.errors import StackError
 from quicksand.runtimes.compose import Stack

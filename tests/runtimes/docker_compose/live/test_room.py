@@ -5,9 +5,9 @@ from pathlib import Path
 
 import pytest
 
-from browser.chromium import chromium
-from browser.room import Room
 from quicksand.runtimes.compose import Stack
+from web_pages.chromium import chromium
+from web_pages.room import Room
 
 
 async def test_an_order_is_placed_and_payment_is_broken_from_the_page(project: Stack, tmp_path: Path) -> None:

@@ -16,7 +16,7 @@ from pathlib import Path
 
 import pytest
 
-from compose.live.conftest import APART, need_own_engine
+from docker_compose.live.conftest import APART, need_own_engine
 from quicksand.base.waiting import until
 from quicksand.runtimes import docker
 from quicksand.runtimes.docker.containers import LABEL

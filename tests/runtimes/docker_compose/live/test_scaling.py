@@ -5,7 +5,7 @@ import asyncio
 import aiohttp
 import pytest
 
-from compose.live.conftest import compose, inside
+from docker_compose.live.conftest import compose, inside
 from outside.waiting import eventually
 from quicksand.runtimes import docker
 from quicksand.runtimes.compose import Stack

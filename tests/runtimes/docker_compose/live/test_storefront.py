@@ -1,4 +1,4 @@
-"""The storefront in a browser, served by the edge's container. tests/shop/browser has its other tests."""
+"""The storefront in a browser, served by the edge's container. tests/shop/web_pages has its other tests."""
 
 from collections.abc import AsyncIterator
 from pathlib import Path
@@ -6,13 +6,13 @@ from pathlib import Path
 import aiohttp
 import pytest
 
-from browser import storefront
-from browser.chromium import chromium
-from browser.storefront import Customer
 from outside.provider import Provider
 from outside.shop import Shop
 from quicksand.clients.tokens import Tokens
 from quicksand.runtimes.compose import Stack
+from web_pages import storefront
+from web_pages.chromium import chromium
+from web_pages.storefront import Customer
 
 
 @pytest.fixture

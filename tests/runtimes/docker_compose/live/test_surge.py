@@ -12,7 +12,7 @@ from typing import NamedTuple
 import aiohttp
 import pytest
 
-from compose.live.conftest import compose, say
+from docker_compose.live.conftest import compose, say
 from faults.verdict import verify
 from outside.autoscale import autoscale
 from outside.provider import Provider

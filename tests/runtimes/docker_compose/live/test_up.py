@@ -8,7 +8,7 @@ import time
 
 import pytest
 
-from compose.live.conftest import inside, memory, say, starts
+from docker_compose.live.conftest import inside, memory, say, starts
 from oncall.typed import run
 from outside.waiting import eventually
 from quicksand.base.checkout import CHECKOUT, PYTHON

@@ -1,7 +1,7 @@
 """`make test`, `make demo` and `quicksand test` on hosts that cannot install the servers, or whose Python is too old.
 
 A host is a PATH with few programs, among them a `docker` that only prints its arguments. The containers themselves run
-in tests/projects/starter/test_docker_alone.py.
+in tests/projects/new_project/test_docker_alone.py.
 """
 
 import ast
