@@ -84,7 +84,8 @@ def compare(payment: Payment, refunds: Sequence[Refund], charge: Charge) -> Bala
     is_blocked = any(dispute.blocks_refunds for dispute in disputes)
     charged_back_cents = sum(dispute.amount_cents for dispute in disputes if dispute.status == "lost")
     otherwise_cents = payment.repaid_cents + charged_back_cents  # what has gone back without a refund
-    unpaid_cents = payment.amount_cents - otherwise_cents - charge.returned_cents  # the customer lacks this
+    returned_cents = charge.returned_cents + _unreported_cents(refunds, charge)
+    unpaid_cents = payment.amount_cents - otherwise_cents - returned_cents  # the customer lacks this
     left_cents = unpaid_cents - charge.returning_cents  # and no refund of this is pending
     status = charge.status
     if charge.is_kept or status == "refund_pending":
@@ -128,6 +129,14 @@ def known_disputes(payment: Payment) -> list[Dispute]:
 def limit(max_failures: int | None) -> int:
     """The number of failed attempts at which a refund is left to an operator."""
     return MAX_FAILED_REFUNDS if max_failures is None else max_failures
+
+
+def _unreported_cents(refunds: Sequence[Refund], charge: Charge) -> int:
+    """The parts that an operator has refunded by hand, if the gateway does not report such refunds."""
+    if charge.other_refunds is not None:
+        return 0
+    ours = {id_ for id_, part in charge.parts.items() if part.status == "succeeded"}
+    return sum(row.amount_cents for row in refunds if row.resolution == "refunded" and row.id not in ours)
 
 
 def _external_cents(payment: Payment, charge: Charge) -> int:

@@ -88,6 +88,7 @@ class CheckCharge(Effect, kind="check"):
     trigger: Literal["webhook", "poll"] = "poll"
     polls: int = 0
     is_unpaid: bool = False  # the payment waits for its customer, so asking for disputes would waste a request
+    rejection: str = ""  # why the provider has just rejected a partial refund, for the dead letter
 
     @classmethod
     def of(cls, payment: Payment, trigger: Literal["webhook", "poll"] = "poll", polls: int = 0) -> Self:

@@ -4,6 +4,7 @@ Each call is an effect (a durable job), and returns the whole charge. Its outcom
 calls of one payment run one after the other, so no outcome is out of date.
 """
 
+from dataclasses import dataclass
 from typing import TypeVar
 
 from sqlalchemy import select
@@ -35,6 +36,13 @@ SUMS = (
 )
 
 EffectT = TypeVar("EffectT", bound=Effect)
+
+
+@dataclass(frozen=True)
+class PartRejected(CallRejected):
+    """The provider has rejected a partial refund, although `charge` allows it."""
+
+    charge: Charge
 
 
 class ProviderCall(Performer[EffectT, Outcome]):
@@ -93,7 +101,7 @@ class ProviderCall(Performer[EffectT, Outcome]):
             case None if payment.is_polled:  # this call has superseded the check of a new dispute
                 self._waiting.poll_later(changes, payment)
             case AskOperator(reason) if check and not has_changed:
-                raise ParkError(reason)
+                raise ParkError(f"{check.rejection}; so {reason}" if check.rejection else reason)
             # A dead letter rolls its transaction back. So commit this one, and let a check become the dead letter: its
             # replay then reads the charge again, and moves no money by itself.
             case AskOperator():
@@ -205,17 +213,29 @@ class PartRefunder(ProviderCall[RefundPart]):
             charge = await self._provider.refund_part(key, id_, effect.refund_id, effect.amount_cents)
         except RejectedError as error:  # a person's refund may have been faster
             after = await self._read(attempt, id_)
-            return after if isinstance(after, Charge) and not effect.may_start(after) else CallRejected(str(error))
+            return PartRejected(str(error), after) if isinstance(after, Charge) and effect.may_start(after) else after
         if effect.refund_id not in charge.parts:
             raise RetryableError(f"the charge does not show the partial refund {effect.refund_id}", alive=True)
         return charge.model_copy(update={"disputes": before.disputes}) if charge.disputes is None else charge
 
     async def apply_outcome(self, attempt: Attempt, outcome: Outcome, changes: Transaction) -> None:
-        if isinstance(outcome, CallRejected):
-            payment, part = await changes.locked_or_draft(Payment, attempt.aggregate_id), self.read(attempt)
-            advice = resolutions(payment, part.amount_cents)
-            raise ParkError(f"the partial refund {part.refund_id} was rejected: {outcome.reason}; or {advice}")
-        await self._follow(attempt, outcome, changes)
+        if isinstance(outcome, PartRejected):
+            await self._leave_to_operator(attempt, outcome, changes)
+        elif isinstance(outcome, CallRejected):  # an earlier attempt may have succeeded, so only a replay is safe
+            raise ParkError(f"the partial refund {self.read(attempt).refund_id} waits: {outcome.reason}")
+        else:
+            await self._follow(attempt, outcome, changes)
+
+    async def _leave_to_operator(self, attempt: Attempt, outcome: PartRejected, changes: Transaction) -> None:
+        """Record the part as failed for good. A person may now pay it, so no later call may refund it by itself."""
+        payment, part = await changes.locked_or_draft(Payment, attempt.aggregate_id), self.read(attempt)
+        rejection = f"the partial refund {part.refund_id} was rejected: {outcome.reason}"
+        if (row := await changes.session.get(Refund, part.refund_id)) is None:  # the rest of a cancelled charge
+            raise ParkError(f"{rejection}; or {resolutions(payment, part.amount_cents)}")
+        row.max_failures = outcome.charge.parts[row.id].failures if row.id in outcome.charge.parts else 0
+        await self._follow(attempt, outcome.charge, changes)
+        check = CheckCharge(provider_id=payment.provider_id, rejection=rejection)
+        request(changes, payment, check, supersedes=CheckCharge)
 
 
 class Checker(ProviderCall[CheckCharge]):

@@ -153,7 +153,7 @@ class History:
         await self.system.advance(seconds=11)
         while self.refunds("pending"):
             await self.end_pending()
-        for _ in DISPUTE:
+        while self.stripe.disputes and self.stripe.disputes[0]["status"] in DISPUTE:  # end it, but open none
             await self.dispute()
         if self.has_webhook:
             await self.deliver_webhook()

@@ -1,10 +1,16 @@
 """Refunds that fail, and what people do about them: the payment service on the model of a Stripe account."""
 
+from importlib import import_module
+
 import pytest
 import stripe
 
+from chassis.testing import uuid7
 from gateways.subject import PRICE
 from payment import handlers
+from payment.balance import compare
+from payment.gateway import Charge
+from payment.models import Payment, Refund
 from payment.resolve import NotResolvedError
 from payment_ops.stripe_account import API_VERSION
 
@@ -85,7 +91,10 @@ async def test_a_wrong_amount_or_a_repeat_is_rejected(owing):
     assert (await owing.payment())["repaid_cents"] == 900
 
 
-async def test_a_rejected_part_can_be_paid_in_another_way(paid, system, monkeypatch):
+@pytest.fixture
+async def rejected(paid, system, monkeypatch):
+    """The provider has rejected a part of 900, and would now accept it."""
+
     def reject(*_):
         raise stripe.InvalidRequestError("the charge is too old", None, http_status=400)
 
@@ -93,11 +102,71 @@ async def test_a_rejected_part_can_be_paid_in_another_way(paid, system, monkeypa
         patch.setattr(paid.stripe, "refund", reject)
         paid.credit("note-1", 900)
         await system.settle()
-        await paid.resolve("repaid")
-    paid.cancel()
+    [letter] = await paid.letters()
+    assert "the charge is too old" in letter
+    return paid
+
+
+@pytest.mark.parametrize(("how", "at_stripe"), [("retry", PRICE), ("repaid", PRICE - 900)])
+async def test_a_rejected_part_is_resolved_like_a_failed_one(rejected, system, how, at_stripe):
+    await rejected.resolve(how)
+    assert rejected.stripe.total("succeeded") + rejected.stripe.repaid == 900
+    rejected.cancel()
     await system.settle()
 
-    assert (paid.stripe.total("succeeded"), await paid.letters()) == (PRICE - 900, [])
+    assert (rejected.stripe.total("succeeded"), await rejected.letters()) == (at_stripe, [])
+
+
+async def test_a_rejected_part_is_withheld_from_a_cancellation(rejected, system):
+    await rejected.drop()
+    rejected.cancel()
+    await system.settle()
+
+    assert (rejected.stripe.total("succeeded"), await rejected.asked_cents()) == (PRICE - 900, 900)
+
+
+async def test_a_rejected_part_is_not_tried_again_after_its_dead_letter_is_dropped(rejected, system):
+    await rejected.drop()
+    await rejected.webhook()
+    await system.settle()
+
+    assert (rejected.stripe.total("succeeded"), await rejected.asked_cents()) == (0, 900)
+
+
+async def test_the_migration_withholds_a_part_that_was_parked_before_it(paid, system):
+    paid.stripe.is_readable = False  # this parks the call itself, as a rejection did in 1.4.0
+    paid.credit("note-1", 900)
+    await system.settle()
+    await paid.drop()
+    paid.stripe.is_readable = True
+
+    await system.fetch("payment", import_module("payment.migrations.0004_owed_refunds").WITHHOLD_PARKED)
+    await paid.webhook()
+    await system.settle()
+    assert (paid.stripe.total("succeeded"), await paid.asked_cents()) == (0, 900)
+
+
+async def test_a_part_of_an_unreadable_charge_is_only_to_be_replayed(paid, system):
+    """An earlier attempt may have succeeded, so nobody should pay it in another way."""
+    paid.stripe.is_readable = False
+    paid.credit("note-1", 900)
+    await system.settle()
+    [letter] = await paid.letters()
+    assert letter.endswith("then replay")
+
+    paid.stripe.is_readable = True
+    await paid.replay()
+    assert paid.stripe.total("succeeded") == 900
+
+
+def test_a_part_that_was_refunded_by_hand_counts_without_the_gateway_reporting_it():
+    payment = Payment(status="refunding", amount_cents=PRICE, repaid_cents=900, external_cents=0)
+    refunds = [
+        Refund(id=uuid7(), key="a", amount_cents=500, resolution="refunded"),
+        Refund(id=uuid7(), key="b", amount_cents=900, resolution="repaid"),
+    ]
+
+    assert compare(payment, refunds, Charge(status="captured", amount_cents=PRICE)).rest_cents == PRICE - 1400
 
 
 @pytest.mark.parametrize("is_whole", [True, False])
