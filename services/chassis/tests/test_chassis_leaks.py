@@ -310,6 +310,16 @@ async def test_a_procedure_that_commits_has_its_tenant_in_each_batch(app, owner,
     assert not any(await asyncio.gather(*(app.fetch(VISIBLE) for _ in range(12))))
 
 
+async def test_a_procedure_that_commits_has_a_setting_whose_name_is_composed(app, owner, listen):
+    await owner.execute(
+        "CREATE OR REPLACE FUNCTION set_context(text, text) RETURNS text RETURN set_config('context.' || $1, $2, true)"
+    )
+    listen(Session, "after_begin", lambda *arguments: arguments[-1].execute(select(func.set_context("region", "eu"))))
+
+    with pytest.raises(DBAPIError, match="in eu"):
+        await app.fetch(text("DO $$ BEGIN COMMIT; RAISE 'in %', current_setting('context.region'); END $$"))
+
+
 async def test_a_procedure_that_commits_keeps_the_role_of_a_listener(owner, owner_settings, listen):
     listen(Session, "after_begin", lambda *arguments: arguments[-1].execute(text("SET LOCAL ROLE leaks_app")))
     database = Database(owner_settings)

@@ -17,7 +17,7 @@ from chassis.data.orm.session import announce_begin
 
 NEEDS_AUTOCOMMIT = {"25001", "2D000"}  # active_sql_transaction, as for VACUUM; invalid_transaction_termination
 # Postgres does not list custom settings such as `app.tenant`. So this tries every dotted name in the listeners' SQL,
-# and in the functions that change a setting.
+# and in the functions that change a setting. For a name such as `'app.' || key`, it tries that prefix with every word.
 EXTEND_SETTINGS = text(r"""
     WITH sources AS (
         SELECT CAST(:sent AS text) AS source UNION ALL
@@ -26,6 +26,9 @@ EXTEND_SETTINGS = text(r"""
     ), custom AS (
         SELECT lower(found[1]) AS name
         FROM sources, regexp_matches(replace(source, '"', ''), '(\w+(\.\w+)+)', 'g') AS found
+        UNION SELECT lower(prefix[1] || word[1])
+        FROM (SELECT DISTINCT regexp_matches(source, '(\w+\.)[''%]', 'g') FROM sources) AS prefixes (prefix),
+            (SELECT DISTINCT regexp_matches(source, '\w+', 'g') FROM sources) AS words (word)
     )
     SELECT set_config(name, value, false) FROM (
         SELECT name FROM custom EXCEPT SELECT name FROM pg_settings
