@@ -57,7 +57,13 @@ class ProviderCall(Performer[EffectT, Outcome]):
         await self._follow(attempt, outcome, changes)
 
     async def _follow(
-        self, attempt: Attempt, outcome: Outcome, changes: Transaction, check: CheckCharge | None = None
+        self,
+        attempt: Attempt,
+        outcome: Outcome,
+        changes: Transaction,
+        check: CheckCharge | None = None,
+        *,
+        rejection: str = "",
     ) -> None:
         payment = await changes.locked_or_draft(Payment, attempt.aggregate_id)
         refunds = []
@@ -75,7 +81,8 @@ class ProviderCall(Performer[EffectT, Outcome]):
             emit(changes, payment, event)
         if check and decision.move and outcome:
             changes.state(metrics.Updates).append(check.trigger)
-        self._continue(payment, decision, changes, None if decision.move else check, has_changed=has_changed)
+        check = None if decision.move else check
+        self._continue(payment, decision, changes, check, has_changed=has_changed, rejection=rejection)
 
     def _continue(
         self,
@@ -85,6 +92,7 @@ class ProviderCall(Performer[EffectT, Outcome]):
         check: CheckCharge | None,
         *,
         has_changed: bool,
+        rejection: str,
     ) -> None:
         """Request the next step. `check` is the call that has just ended, if it is a check that moved nothing."""
         match decision.next:
@@ -105,7 +113,8 @@ class ProviderCall(Performer[EffectT, Outcome]):
             # A dead letter rolls its transaction back. So commit this one, and let a check become the dead letter: its
             # replay then reads the charge again, and moves no money by itself.
             case AskOperator():
-                request(changes, payment, CheckCharge(provider_id=payment.provider_id), supersedes=CheckCharge)
+                last = CheckCharge(provider_id=payment.provider_id, rejection=rejection)
+                request(changes, payment, last, supersedes=CheckCharge)
 
     async def _look_up(self, attempt: Attempt, provider_id: str | None, *, is_unpaid: bool = False) -> Charge | None:
         """Return the charge with its disputes, as far as the gateway knows them. Raises `RejectedError`."""
@@ -213,7 +222,10 @@ class PartRefunder(ProviderCall[RefundPart]):
             charge = await self._provider.refund_part(key, id_, effect.refund_id, effect.amount_cents)
         except RejectedError as error:  # a person's refund may have been faster
             after = await self._read(attempt, id_)
-            return PartRejected(str(error), after) if isinstance(after, Charge) and effect.may_start(after) else after
+            if not (isinstance(after, Charge) and effect.may_start(after)):
+                return after
+            get_logger().warning("the provider rejected a partial refund", reason=str(error))
+            return PartRejected(f"the partial refund {effect.refund_id} was rejected: {error}", after)
         if effect.refund_id not in charge.parts:
             raise RetryableError(f"the charge does not show the partial refund {effect.refund_id}", alive=True)
         return charge.model_copy(update={"disputes": before.disputes}) if charge.disputes is None else charge
@@ -229,13 +241,10 @@ class PartRefunder(ProviderCall[RefundPart]):
     async def _leave_to_operator(self, attempt: Attempt, outcome: PartRejected, changes: Transaction) -> None:
         """Record the part as failed for good. A person may now pay it, so no later call may refund it by itself."""
         payment, part = await changes.locked_or_draft(Payment, attempt.aggregate_id), self.read(attempt)
-        rejection = f"the partial refund {part.refund_id} was rejected: {outcome.reason}"
         if (row := await changes.session.get(Refund, part.refund_id)) is None:  # the rest of a cancelled charge
-            raise ParkError(f"{rejection}; or {resolutions(payment, part.amount_cents)}")
+            raise ParkError(f"{outcome.reason}; replay, or {resolutions(payment, part.amount_cents)}")
         row.max_failures = outcome.charge.parts[row.id].failures if row.id in outcome.charge.parts else 0
-        await self._follow(attempt, outcome.charge, changes)
-        check = CheckCharge(provider_id=payment.provider_id, rejection=rejection)
-        request(changes, payment, check, supersedes=CheckCharge)
+        await self._follow(attempt, outcome.charge, changes, rejection=outcome.reason)
 
 
 class Checker(ProviderCall[CheckCharge]):

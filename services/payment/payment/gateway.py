@@ -181,7 +181,7 @@ class Gateway(ABC):
 
         Raises `RejectedError` if less than the amount is left of the charge.
         """
-        raise RejectedError(f"{type(self).__name__} makes no partial refunds: implement refund_part, then replay")
+        raise RejectedError(f"{type(self).__name__} makes no partial refunds: implement refund_part")
 
     @abstractmethod
     async def look_up(self, key: UUID, id_: str | None = None) -> Charge | None:
