@@ -45,8 +45,12 @@ PATIENCE_SECONDS = 60.0
 # No drill fires these, for the reason that is given.
 NOT_FIRED = {
     "BackupBehind",  # takes a day, or four minutes with a broken store
+    "ChargeDisputed",  # no drill has the simulator open a dispute
+    "ChargeOverRefunded",  # needs a lost dispute, too
+    "ChargesRejected",  # the load test sends no invalid charges
     "DatabaseDiskLow",  # the nodes may share the disk with the whole host
     "DeadLetters",  # takes two faults at once: a service that is away, and events that the broker gives up
+    "DisputesUnknown",  # the simulator reports disputes
     "EffectsGivenUp",  # charge-hangs fires it, but does not wait the two minutes until it ends
     "EmailsFailing",  # so many failed emails break invariant 5, which no drill may
     "ErasurePending",  # takes a day

@@ -94,6 +94,9 @@ def stack(monkeypatch, tmp_path):
 def typed(stack, monkeypatch, capsys):
     """Runs a command line, and returns its error, or "worked". Only the modules of `OWN_LOCK` really run."""
     run_module = program.run_module
+    for module in (COMMANDS[name].module for name in OWN_LOCK):  # runpy warns of one that another test has imported
+        main = f"{module}.__main__" if hasattr(sys.modules.get(module), "__path__") else module
+        monkeypatch.delitem(sys.modules, main, raising=False)
     monkeypatch.setattr(environment, "enter", lambda *_: None)
     monkeypatch.setattr(
         program, "run_module", lambda one, *rest: (run_module if one.name in OWN_LOCK else work)(one, *rest)
