@@ -20,6 +20,7 @@ from slow_registry.hub import HOST_NAME, Hub
 
 # Every name of Docker Hub, so that no request for it leaves the machine, also after an error.
 HOSTS = f"{HOST} localhost {HOST_NAME} docker.io index.docker.io auth.docker.io registry.hub.docker.com\n"
+WITH_PYTEST = ("setpriv", "--pdeathsig=KILL")  # a killed test run leaves no host running
 NAMESPACES = ("unshare", "--net", "--mount", "--pid", "--fork", "--kill-child", "--mount-proc")
 # The shell stays process 1, and reaps the daemons of a native stack or of the Swarm lab.
 BOOT = """
@@ -101,7 +102,8 @@ def new_host(registry_port, engine, *, disk=""):
         (directory / "daemon.json").write_text('{"features": {"containerd-snapshotter": true}}' if engine else "{}")
         path = f"{engine}/usr/bin:{engine}/usr/sbin:" * bool(engine) + "/usr/sbin:/usr/bin:/sbin:/bin"
         variables = {"PATH": path, "SSL_CERT_FILE": str(authority.file), "DISK": disk}
-        outer = cleanup.enter_context(subprocess.Popen([*NAMESPACES, "sh", "-ec", BOOT, directory], env=variables))
+        boot = [*WITH_PYTEST, *NAMESPACES, "sh", "-ec", BOOT, directory]
+        outer = cleanup.enter_context(subprocess.Popen(boot, env=variables))
         children = Path(f"/proc/{outer.pid}/task/{outer.pid}/children")
         cleanup.callback(outer.kill)
         assert until(children.read_text, 60)
