@@ -97,6 +97,7 @@ async def test_what_a_released_version_has_stored_opens_and_comes_to_its_end(
     assert "replayed" in command(own_stack, "chassis", "parked", "replay", "payment")
     requests = json.loads((directory / "requests.json").read_text())
     shop = Shop(session, own_stack.url("edge"), Tokens.load(own_stack.name))
+    await until_order_accepts(own_stack, session)
     for asked in requests.values():
         key = {"Idempotency-Key": asked["key"]}
         answer = await shop.ask("POST", "/orders", customer=asked["customer"], body=asked["body"], headers=key)
@@ -136,11 +137,7 @@ async def test_the_last_release_serves_while_its_databases_are_migrated(
 
     try:
         await asyncio.gather(*(instance.start() for instance in instances))
-        # The dump has an old unpublished event. Order sheds load until it is published, and the outbox sampled again.
-        unpublished = partial(own_stack.sql, "SELECT id FROM outbox WHERE published_at IS NULL", "orders")
-        await eventually(lambda: asyncio.to_thread(unpublished), lambda ids: not ids)
-        backlog = partial(Meters(own_stack, session).total, "order", "outbox_backlog_age_seconds")
-        await eventually(backlog, lambda seconds: seconds == 0)
+        await until_order_accepts(own_stack, session)
         await shop.stock_up(100_000, sku="migrating")
         async with load.closed_loop(8), asyncio.TaskGroup() as group:
             group.create_task(load.run(100_000, 20, {"tok_ok": 1}))
@@ -175,6 +172,14 @@ def test_a_dump_that_was_cut_off_is_refused(own_stack: Stack, tmp_path: Path, mi
     restore(own_stack, directory)
     with pytest.raises(StackError, match=r"the database of 'order' is a part of one, .*: nothing was changed"):
         services.migrate(own_stack.layout, own_stack.plan, "order")
+
+
+async def until_order_accepts(stack: Stack, session: ClientSession) -> None:
+    """Each dump has an old unpublished event. Order sheds load until it is published, and the outbox sampled again."""
+    unpublished = partial(stack.sql, "SELECT id FROM outbox WHERE published_at IS NULL", "orders")
+    await eventually(lambda: asyncio.to_thread(unpublished), lambda ids: not ids)
+    backlog = partial(Meters(stack, session).total, "order", "outbox_backlog_age_seconds")
+    await eventually(backlog, lambda seconds: seconds == 0)
 
 
 def command(stack: Stack, module: str, *words: str) -> str:
