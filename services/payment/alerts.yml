@@ -24,7 +24,7 @@
   annotations:
     summary: the provider has rejected {{ $value | humanize }} requests for a charge within an hour, and tried no card
 - alert: ChargeDisputed
-  expr: sum(increase(payment_disputes_total{event="opened"}[1d])) > 0
+  expr: sum(increase(payment_disputes_total{event="opened"}[1d])) > 0 and max(payment_disputed) > 0
   labels: {severity: ticket}
   annotations:
     summary: a customer has disputed a charge within the last day, and the provider awaits an answer

@@ -57,7 +57,7 @@ groups:
       runbook_url: '{{ $externalURL }}/user/runbooks.html#ChargesRejected'
       dashboard_url: '{{ $externalLabels.grafana_url }}/d/overview'
   - alert: ChargeDisputed
-    expr: sum(increase(payment_disputes_total{event="opened"}[1d])) > 0
+    expr: sum(increase(payment_disputes_total{event="opened"}[1d])) > 0 and max(payment_disputed) > 0
     labels:
       severity: ticket
     annotations:

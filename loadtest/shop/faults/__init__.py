@@ -4,10 +4,11 @@ from quicksand.drill.extension import Scenario
 from quicksand.drill.gray import Buggy
 from quicksand.drill.mistakes import Locked
 from shop.faults.customer import Customer
+from shop.faults.disputes import Disputed
 from shop.faults.recovery import OrderRecovery
 from shop.faults.simulated import Simulated
 
-KINDS = (Customer, Simulated)
+KINDS = (Customer, Disputed, Simulated)
 RECOVERY = OrderRecovery
 CALLED = {"provider": "the card provider", "mailsink": "the mail server"}  # how messages name the simulators
 

@@ -93,8 +93,12 @@ class Customer(Fault):
             if self.card == bank.CARD and (action := (await self._wait(client, path, "action")).get("action")):
                 page = bank.page(action["url"], stack.addresses["PROVIDER_URL"])
                 await asyncio.to_thread(bank.decide, page, confirmed=True)
-            if self.cancels and await self._wait(client, path):
-                await client.ask("POST", f"{path}/cancel", customer=self.customer)
+            await self._follow_up(client, stack, path)
+
+    async def _follow_up(self, client: Client, stack: Stack, path: str) -> None:
+        """What happens to an accepted order afterwards."""
+        if self.cancels and await self._wait(client, path):
+            await client.ask("POST", f"{path}/cancel", customer=self.customer)
 
     async def _wait(self, client: Client, path: str, field: str = "") -> dict[str, Any]:
         """Poll the order until it has ended or has this field, and return it. Return {} on a timeout."""

@@ -52,6 +52,7 @@ service = Service(
     ),
     timers,
     Every(PACE_SECONDS, partial(settle_next, ledger), "settlement"),
+    Every(metrics.INTERVAL_SECONDS, metrics.update_disputed, "open disputes"),
     OnCommit(metrics.count),
     ReplicaReads(),
     RateLimit(Redis(settings.redis), settings.rate),

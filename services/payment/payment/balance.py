@@ -51,6 +51,7 @@ class Balance:
     unresolved_cents: int
     owed_cents: int
     external_cents: int
+    external_pending_cents: int
     charged_back_cents: int
     excess_cents: int
     max_failures: int | None
@@ -62,8 +63,9 @@ class Balance:
 
     @property
     def is_awaited(self) -> bool:
-        """Whether a partial refund or a dispute has yet to end."""
-        return bool(self.refunding_cents) or any(dispute.status == "open" for dispute in self.disputes)
+        """Whether a partial refund, a person's refund or a dispute has yet to end."""
+        is_disputed = any(dispute.status == "open" for dispute in self.disputes)
+        return bool(self.refunding_cents or self.external_pending_cents) or is_disputed
 
     @property
     def next_part(self) -> PartState | None:
@@ -116,6 +118,7 @@ def compare(payment: Payment, refunds: Sequence[Refund], charge: Charge) -> Bala
         unresolved_cents=left_cents if has_rest_failed else left_cents - free_cents,
         owed_cents=0 if status in GIVEN_BACK else min(debt_cents, unpaid_cents),
         external_cents=_external_cents(payment, charge),
+        external_pending_cents=0 if is_cancelled else _external_pending_cents(payment, charge),
         charged_back_cents=charged_back_cents,
         excess_cents=_excess_cents(payment, charge, otherwise_cents),
         max_failures=max_failures,
@@ -149,6 +152,14 @@ def _external_cents(payment: Payment, charge: Charge) -> int:
         return payment.external_cents
     is_kept = payment.status not in CANCELLED and "captured" in (payment.status, charge.status)
     return cents if is_kept else min(cents, payment.external_cents)
+
+
+def _external_pending_cents(payment: Payment, charge: Charge) -> int:
+    if charge.other_refunds:
+        return charge.other_refunds.pending_cents
+    if charge.status == "refund_pending":
+        return payment.amount_cents - charge.returned_cents - charge.returning_cents
+    return 0
 
 
 def _excess_cents(payment: Payment, charge: Charge, otherwise_cents: int) -> int:

@@ -5,16 +5,16 @@ calls of one payment run one after the other, so no outcome is out of date.
 """
 
 from dataclasses import dataclass
-from typing import TypeVar
 
 from sqlalchemy import select
+from typing_extensions import TypeVar  # before Python 3.13, `typing.TypeVar` takes no default
 
 from chassis.data import ParkError, Transaction
 from chassis.effects import Attempt, Effect, Performer, RetryableError, request
 from chassis.messaging import emit
 from chassis.resilience import Guard
 from chassis.telemetry import get_logger
-from payment import metrics
+from payment import former, metrics
 from payment.balance import Balance
 from payment.calls import ChargeCard, CheckCharge, RefundCharge, RefundPart, VoidCharge
 from payment.decision import AskOperator, Decision, Outcome, Wait, decide, resolutions
@@ -30,12 +30,14 @@ SUMS = (
     "unresolved_cents",
     "owed_cents",
     "external_cents",
+    "external_pending_cents",
     "charged_back_cents",
     "excess_cents",
     "max_failures",
 )
 
 EffectT = TypeVar("EffectT", bound=Effect)
+OutcomeT = TypeVar("OutcomeT", bound=Outcome, default=Outcome)
 
 
 @dataclass(frozen=True)
@@ -45,7 +47,7 @@ class PartRejected(CallRejected):
     charge: Charge
 
 
-class ProviderCall(Performer[EffectT, Outcome]):
+class ProviderCall(Performer[EffectT, OutcomeT]):
     """The base of the performers. They differ in their call, and treat every outcome alike."""
 
     def __init__(self, provider: Gateway, guard: Guard, waiting: Waiting | None = None) -> None:
@@ -298,3 +300,10 @@ def _unless(charge: Charge, *unfinished: str) -> Charge:
     if charge.status in unfinished:
         raise RetryableError(f"the charge is still {charge.status}", alive=True)
     return charge
+
+
+def __getattr__(name: str) -> object:
+    """Offer the names that this module had in 1.4.0."""
+    if name.startswith("_") or not hasattr(former, name):
+        raise AttributeError(f"module {__name__} has no attribute {name}")
+    return getattr(former, name)

@@ -109,7 +109,7 @@ class Charge(BaseModel):
 class LedgerEntry(BaseModel):
     """A line of the provider's ledger. The settlement compares the kinds `capture` and `refund`.
 
-    It has a payment checked for the kinds `dispute` and `chargeback`.
+    It has a payment checked for the kinds `dispute`, `chargeback` and `refund_pending`.
     """
 
     key: str

@@ -2,9 +2,10 @@
 
 from uuid import UUID
 
-from prometheus_client import Counter
+from prometheus_client import Counter, Gauge
+from sqlalchemy import text
 
-from chassis.data import Changes
+from chassis.data import Changes, Database
 from chassis.messaging import Event, emitted, saga
 from chassis.telemetry import get_logger, metrics
 from payment.models import GIVEN_UP, REJECTED
@@ -16,6 +17,9 @@ from payment.published import (
     PaymentRefundRejected,
     PaymentVoided,
 )
+
+INTERVAL_SECONDS = 10.0
+COUNT_DISPUTED = text("""SELECT count(*) FROM payments WHERE disputes @> '[{"status": "open"}]'""")
 
 UPDATES_TOTAL = Counter(
     "payment_updates_total",
@@ -31,6 +35,7 @@ REJECTIONS_TOTAL = Counter(
     "payment_rejections_total", "Charges that failed because the provider rejected our request, and tried no card."
 )
 DISPUTES_TOTAL = Counter("payment_disputes_total", "Disputes that were opened, won or lost.", ("event",))
+DISPUTED = Gauge("payment_disputed", "Payments with an open dispute or inquiry.")
 DISPUTES_UNKNOWN_TOTAL = Counter(
     "payment_disputes_unknown_total", "Reads of a charge whose disputes the gateway or its API key could not report."
 )
@@ -66,6 +71,12 @@ def count(changes: Changes) -> None:
         get_logger().info("more has gone back than was charged", subject=subject, excess_cents=cents)
     for emission in emitted(changes):
         _count_event(emission.event)
+
+
+async def update_disputed(database: Database) -> None:
+    """A periodic job: set the gauge of the disputed payments."""
+    [[disputed]] = await database.poll(COUNT_DISPUTED)
+    DISPUTED.set(disputed)
 
 
 def _count_event(event: Event | None) -> None:

@@ -105,7 +105,9 @@ class Payment(StateMachine):
     repaid_cents: Mapped[int] = mapped_column(BigInteger, default=0)
     # Set once the full refund has failed for good. It then replaces `MAX_FAILED_REFUNDS`, and a retry raises it.
     max_failures: Mapped[int | None]
-    external_cents: Mapped[int] = mapped_column(BigInteger, default=0)  # refunded by others while it was captured
+    # What others have refunded while it was captured, and the sum of their refunds that are still pending.
+    external_cents: Mapped[int] = mapped_column(BigInteger, default=0)
+    external_pending_cents: Mapped[int] = mapped_column(BigInteger, default=0)
     # Each `Dispute` as it was last seen, and the sum of the lost ones. The list is empty from a dispute's first webhook
     # until a check has read it.
     disputes: Mapped[list[dict[str, Any]] | None] = mapped_column(JSONB(none_as_null=True))
@@ -151,7 +153,7 @@ class Payment(StateMachine):
 
     @property
     def is_polled(self) -> bool:
-        return bool(self.waiting_for) or self.is_disputed or self.disputes == []
+        return bool(self.waiting_for or self.external_pending_cents) or self.is_disputed or self.disputes == []
 
     @property
     def given_up(self) -> bool:

@@ -49,7 +49,8 @@ class Waiting:
         waited, interval = self._backoff(payment, polls)
         if waited >= MAX_WAIT and not payment.is_disputed:  # a dispute takes months
             advice = "resolve it at the provider, then replay"
-            status = "refund_pending" if payment.waiting_for == "refund" else payment.status
+            is_refund = payment.waiting_for == "refund" or payment.external_pending_cents
+            status = "refund_pending" if is_refund else payment.status
             raise ParkError(f"the payment has been {status} for {MAX_WAIT.days} days: {advice}")
         schedule(changes, payment, Poll(number=polls + 1), after=interval)
 

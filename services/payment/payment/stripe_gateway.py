@@ -503,7 +503,9 @@ def _dispute(dispute: stripe.Dispute) -> Dispute:
 def _entry(kind: str, move: Move, intent: object) -> LedgerEntry | None:
     """The ledger's line for money that has moved for one of our subjects."""
     subject = _subject(_metadata(intent)) if isinstance(intent, PaymentIntent) else None
-    if subject is None or (move.status != "succeeded" and kind != "dispute"):
+    if kind == "refund" and move.status not in ("succeeded", *FAILED):  # no later day will list it
+        kind = "refund_pending"
+    if subject is None or (move.status != "succeeded" and kind in ("capture", "refund")):
         return None
     at, currency = datetime.fromtimestamp(move.created, UTC), move.currency.upper()
     part = str(id_) if (id_ := _part_id(move)) else None

@@ -10,6 +10,7 @@ broker-killed: BrokerConnectionDown
 broker-wiped: BrokerDataLost
 cards-declined: CompensationRatioHigh
 charge-hangs: "payment: .*the effect 'charge'"
+charges-disputed: ChargeDisputed
 clock-off: 'lag of payment.*MessageAgeHigh'
 constraint-wrong: 'likely cause: order.*: responds 500 to POST /orders'
 database-cut: "^broken order: its health check 'database' fails"

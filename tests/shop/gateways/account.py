@@ -5,6 +5,7 @@ It assumes what Stripe documents:
 - A charge is refunded in any number of parts, and never beyond its amount: https://docs.stripe.com/api/refunds/create
 - A refund may be pending, and may fail after it has succeeded: https://docs.stripe.com/refunds#failed-refunds
 - A dispute has its own amount, and says whether refunds remain possible: https://docs.stripe.com/api/disputes/object
+- A charge in EUR is at least 0.50: https://docs.stripe.com/currencies#minimum-and-maximum-charge-amounts
 - An idempotency key replays its first response: https://docs.stripe.com/api/idempotent_requests
 """
 
@@ -15,6 +16,7 @@ from types import SimpleNamespace
 import stripe
 
 PART = "quicksand_refund_id"
+MINIMUM = 50
 
 
 class Page:
@@ -109,6 +111,8 @@ class Account:
 
     def _create(self, params, options):
         def create():
+            if params["amount"] < MINIMUM:
+                raise stripe.InvalidRequestError("the amount is too small", "amount", http_status=400)
             id_ = f"pi_{len(self.intents)}"
             self.intents[id_] = dict(params, id=id_, status="requires_confirmation", last_payment_error=None)
             return self.intents[id_]

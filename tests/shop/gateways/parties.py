@@ -42,6 +42,7 @@ CAPABILITIES = {
     "search": "finds a charge by its subject at once, where Stripe's search lags",
     "authentication": "lets a test answer 3-D Secure for the customer",
     "slow_refund": "has a card whose refund is pending",
+    "disputes": "lets a test open and lose a dispute",
     "editing": "lets a test set the status of a charge or a refund",
     "webhooks": "sends Stripe's signed webhooks to the loopback",
     "any_currency": "accepts every currency, whatever the account's country",
@@ -96,9 +97,13 @@ class Party(ABC):
         """Answer 3-D Secure as the customer. Returns whether the party has accepted the answer."""
         raise NotImplementedError
 
+    async def dispute(self, key: UUID, status: str) -> None:
+        """Open or end a dispute as the customer's bank."""
+        raise NotImplementedError
+
 
 class Simulator(Party):
-    can = frozenset({"http", "idempotency", "search", "authentication", "slow_refund", "any_currency"})
+    can = frozenset({"http", "idempotency", "search", "authentication", "slow_refund", "any_currency", "disputes"})
     taking = "/charges"
     cards: ClassVar = {
         "pays": "tok_ok",
@@ -131,11 +136,14 @@ class Simulator(Party):
             await response.read()
             return response.ok
 
+    async def dispute(self, key: UUID, status: str) -> None:
+        await ask(self.session, "POST", f"{self.url}/v1/dashboard/charges/{key}/dispute", {"status": status})
+
 
 class Fake(Party):
     """The fake that a copy of the service has for its tests and for `explore`."""
 
-    can = frozenset({"idempotency", "search", "authentication", "any_currency"})
+    can = frozenset({"idempotency", "search", "authentication", "any_currency", "disputes"})
     cards = Simulator.cards
 
     @classmethod
@@ -158,6 +166,9 @@ class Fake(Party):
         is_open = self.fake.charges[key].status == "requires_action"
         (self.fake.confirm if passed else self.fake.reject)(key)
         return is_open
+
+    async def dispute(self, key: UUID, status: str) -> None:
+        self.fake.dispute(key, status)
 
 
 class Stripe(Party):

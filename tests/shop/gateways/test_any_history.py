@@ -5,14 +5,15 @@ Each seed is one history. `HISTORIES=500` runs more of them.
 
 import os
 import random
+from operator import attrgetter
 from uuid import uuid5
 
 import pytest
 
 from chassis.effects import request
-from gateways.account import PART
+from gateways.account import MINIMUM, PART
 from gateways.subject import PRICE, Subject
-from payment import balance, decision, handlers
+from payment import balance, decision, effects, handlers
 from payment.calls import RefundPart
 from payment.inputs import RefundedInParts, RefundFailed
 from payment.stripe_gateway import StripeGateway
@@ -88,8 +89,7 @@ class History:
     async def end_pending(self):
         for refund in self.refunds("pending")[:1]:
             refund["status"] = "failed" if self.chance.random() < self.failure_rate else "succeeded"
-            # Polls make up for the lost webhook of a partial refund.
-            self.has_webhook |= PART not in refund["metadata"] or self.chance.random() < 0.5
+            self.has_webhook |= self.chance.random() < 0.5  # polls make up for a lost one
 
     async def fail_late(self):
         if succeeded := self.refunds("succeeded"):
@@ -165,13 +165,13 @@ async def test_at_rest_the_payment_equals_the_account(subject, seed):
     await check_history(subject, seed)
 
 
-def without(move, *, status=None):
+def without(move, *, when=lambda _: True):
     """Replaces the table of moves by one that lacks this move."""
     table = decision._move
 
     def lacking(payment, *rest):
         found = table(payment, *rest)
-        return None if isinstance(found, move) and status in (None, payment.status) else found
+        return None if isinstance(found, move) and when(payment) else found
 
     return decision, "_move", lacking
 
@@ -193,7 +193,9 @@ FAULTS = {
         "request",
         lambda *call, **more: isinstance(call[2], RefundPart) or request(*call, **more),
     ),
-    "a refund that fails late stays done": without(RefundFailed, status="refunded"),
+    "a refund that fails late stays done": without(RefundFailed, when=lambda payment: payment.status == "refunded"),
+    "a part is forgotten if the refund that included it fails": without(RefundFailed, when=attrgetter("has_parts")),
+    "a rejected request is a declined card": (effects, "REJECTED", "card_declined"),
     "a full refund by hand leaves it captured": without(RefundedInParts),
     "a partial refund by hand is not recorded": (balance, "_external_cents", lambda *_: 0),
     "a chargeback shows nowhere": (StripeGateway, "disputes", no_disputes),
@@ -217,6 +219,9 @@ async def test_some_history_finds_a_planted_fault(system_host, monkeypatch, faul
 
 async def check_history(subject, seed):
     history, stripe = History(subject, seed), subject.stripe
+    if seed % 12 == 11:
+        await check_rejection(subject, history.chance.randrange(1, MINIMUM))
+        return
     await history.play()
     await history.come_to_rest()
     assert await subject.letters() or not await subject.findings(), history
@@ -237,6 +242,13 @@ async def check_history(subject, seed):
     check_parts(history, parts)
     check_customer(history, payment, parts)
     check_events(history, payment, parts)
+
+
+async def check_rejection(subject, cents):
+    """The provider rejects a total below its minimum, and tries no card."""
+    subject.charge(cents=cents)
+    await subject.system.settle()
+    assert (subject.published("declined"), subject.stripe.intents) == ([{"reason": "rejected"}], {})
 
 
 def check_parts(history, parts):

@@ -1,6 +1,7 @@
 """What the saga relies on in every gateway."""
 
 import asyncio
+from contextlib import nullcontext
 from datetime import UTC, datetime, timedelta
 from functools import partial
 from uuid import uuid4
@@ -54,6 +55,38 @@ async def test_a_refund_is_made_once_however_often_it_is_requested(order_with):
     assert [(await call()).status for call in (order.refund, order.refund, order.look_up)] == ["refunded"] * 3
     assert (await order.void()).status in GIVEN_BACK
     assert await order.moves() == (1, 1)
+
+
+async def disputes_of(order):
+    """As the service reads them. `None` means unknown."""
+    disputes = (await order.look_up()).disputes
+    return await order.gateway.disputes(order.key, order.id) if disputes is None else disputes
+
+
+async def test_an_undisputed_charge_shows_no_dispute(order_with):
+    order = await order_with("pays")
+    await order.charge()
+
+    assert await disputes_of(order) in ([], None)
+
+
+@pytest.mark.needs("disputes")
+@pytest.mark.parametrize("result", ["won", "lost"])
+async def test_a_dispute_is_shown_and_forbids_a_refund_until_it_is_won(order_with, party, result):
+    order = await order_with("pays")
+    await order.charge()
+    await party.dispute(order.key, "open")
+
+    [dispute] = await disputes_of(order)
+    assert (dispute.status, dispute.amount_cents, dispute.blocks_refunds) == ("open", 4500, True)
+    with pytest.raises(RejectedError):
+        await order.refund()
+
+    await party.dispute(order.key, result)
+    assert [(each.id, each.status) for each in await disputes_of(order)] == [(dispute.id, result)]
+    with nullcontext() if result == "won" else pytest.raises(RejectedError):
+        await order.refund()
+    assert await order.moves() == (1, int(result == "won"))
 
 
 async def test_a_void_gives_captured_money_back(order_with):

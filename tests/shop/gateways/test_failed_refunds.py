@@ -182,6 +182,19 @@ async def test_a_refund_that_fails_while_its_charge_is_unreadable_is_not_forgott
     assert paid.stripe.total("succeeded") == (PRICE if is_whole else 900)
 
 
+@pytest.mark.parametrize(("cents", "status"), [(300, "captured"), (PRICE, "refunded")])
+async def test_a_pending_refund_by_hand_is_polled_until_it_ends(paid, system, cents, status):
+    paid.stripe.statuses = ["pending"]
+    by_hand = paid.stripe.refund(cents)
+    await paid.webhook()
+    await system.advance(seconds=20)
+
+    by_hand["status"] = "succeeded"  # without a webhook
+    await system.advance(minutes=2)
+    payment = await paid.payment()
+    assert (payment["status"], payment["external_cents"], await paid.rows("timers")) == (status, cents, [])
+
+
 async def test_a_part_that_was_included_in_a_refund_that_fails_is_made(paid, system):
     by_hand = paid.stripe.refund()
     paid.credit("note-1", 900)

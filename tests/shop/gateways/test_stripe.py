@@ -521,6 +521,18 @@ async def test_no_telemetry_is_sent(order_with, proxy):
         assert json.loads(each.headers["X-Stripe-Client-User-Agent"]).keys().isdisjoint({"platform", "telemetry_id"})
 
 
+@pytest.mark.needs("editing")
+async def test_the_settlements_ledger_names_a_pending_refund(order_with, gateway, party):
+    first_day, order = datetime.now(UTC).date(), await order_with("pays")
+    await order.charge()
+    await order.refund()
+    await party.api(f"refunds/{(await party.refunds(order.id))[0]['id']}", {"status": "pending"})
+
+    days = {first_day, datetime.now(UTC).date()}
+    entries = [each for day in days async for page in gateway.pages(day) for each in page]
+    assert sorted(each.kind for each in entries if each.key == str(order.key)) == ["capture", "refund_pending"]
+
+
 async def test_both_ledgers_read_all_pages_and_leave_other_payments_out(order_with, gateway, party, monkeypatch):
     for module in (stripe_gateway, stripe_account):
         monkeypatch.setattr(module, "PAGE", 2)

@@ -45,8 +45,7 @@ PATIENCE_SECONDS = 60.0
 # No drill fires these, for the reason that is given.
 NOT_FIRED = {
     "BackupBehind",  # takes a day, or four minutes with a broken store
-    "ChargeDisputed",  # no drill has the simulator open a dispute
-    "ChargeOverRefunded",  # needs a lost dispute, too
+    "ChargeOverRefunded",  # lasts a day; tests/shop/gateways/test_disputes.py causes an excess
     "ChargesRejected",  # the load test sends no invalid charges
     "DatabaseDiskLow",  # the nodes may share the disk with the whole host
     "DeadLetters",  # takes two faults at once: a service that is away, and events that the broker gives up

@@ -25,8 +25,9 @@ ChargesRejected:
   fires: {payment_rejections_total: "0+1"}
   silent: {payment_rejections_total: "0x30 2x30"}
 ChargeDisputed:
-  fires: {'payment_disputes_total{event="opened"}': "0x5 1x300"}
-  silent: {'payment_disputes_total{event="opened"}': 1, 'payment_disputes_total{event="won"}': "0x5 1x300"}
+  fires: {'payment_disputes_total{event="opened"}': "0x5 1x300", payment_disputed: 1}
+  silent: {'payment_disputes_total{event="opened"}': 1, 'payment_disputes_total{event="won"}': "0x5 1x300", payment_disputed: 1}
+  silent once it has ended: {'payment_disputes_total{event="opened"}': "0x5 1x300", payment_disputed: 0}
 ChargeOverRefunded:
   fires: {payment_excesses_total: "0x5 1x300"}
   silent: {payment_excesses_total: 1}

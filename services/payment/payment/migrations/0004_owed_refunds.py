@@ -20,7 +20,7 @@ WITHHOLD_PARKED = """
 
 
 def upgrade() -> None:
-    for name in ("owed_cents", "unresolved_cents", "repaid_cents", "external_cents"):
+    for name in ("owed_cents", "unresolved_cents", "repaid_cents", "external_cents", "external_pending_cents"):
         op.add_column("payments", sa.Column(name, sa.BigInteger, nullable=False, server_default="0"))
     for table in ("payments", "partial_refunds"):
         op.add_column(table, sa.Column("max_failures", sa.Integer))

@@ -28,6 +28,7 @@ from payment.models import Payment
 
 DAY = timedelta(days=1)
 KINDS = ("capture", "refund")
+CHECKED_KINDS = ("dispute", "chargeback", "refund_pending")
 
 TRY_LOCK = text("SELECT pg_try_advisory_lock(hashtext('settlement'))")
 UNLOCK = text("SELECT pg_advisory_unlock(hashtext('settlement'))")
@@ -65,6 +66,7 @@ CLEARED = ("voiding", "voided", "declined")
 UNDECIDED = ("pending", "requires_action")
 CHECKED = ("captured", *GIVEN_BACK)  # a payment in any other status has a call or a poll, or has taken no money
 CHECKS_PER_TRANSACTION = 100
+TAKEN = PAID  # its name in 1.4.0
 
 
 class Settlement(Base):
@@ -90,7 +92,7 @@ class Books:
         self.ours: Entries = {}
         self.theirs: Entries = {}
         self.differences: list[dict[str, Any]] = []
-        self.disputed: set[str] = set()  # the keys of the day's disputes
+        self.to_check: set[str] = set()  # the keys of the day's disputes and pending refunds
         self._totals: defaultdict[tuple[str, str, str], list[int]] = defaultdict(lambda: [0, 0])
 
     def add(self, ours: Entries, theirs: Entries) -> None:
@@ -144,7 +146,7 @@ async def settle(database: Database, ledger: Gateway, day: date) -> Settlement:
     async with alone(database) as connection:
         books = await _read(connection, ledger, day)
         keys = [*(key for key, _ in (*books.ours, *books.theirs)), *(each["key"] for each in books.differences)]
-        ids = [found[0] for key in (*keys, *books.disputed) if (found := ID.match(key))]
+        ids = [found[0] for key in (*keys, *books.to_check) if (found := ID.match(key))]
         payments = {row.key: row for row in await connection.execute(KNOWN, {"ids": ids})}
         for (key, kind), money in books.ours.items():
             part = books.theirs.pop((key, kind), None)
@@ -154,7 +156,7 @@ async def settle(database: Database, ledger: Gateway, day: date) -> Settlement:
         values = {"totals": books.totals, "differences": differences, "settled_at": func.now()}
         statement = insert(Settlement).values(day=day, **values)
         statement = statement.on_conflict_do_update(index_elements=["day"], set_=values)
-        changed = books.disputed | {each["key"] for each in differences}
+        changed = books.to_check | {each["key"] for each in differences}
         await _check(database, sorted({payments[key].id for key in changed & payments.keys()}))
         async with database.transaction("settlement") as transaction:
             return (await transaction.scalars(statement.returning(Settlement))).one()
@@ -197,7 +199,7 @@ async def _read(connection: AsyncConnection, ledger: Gateway, day: date) -> Book
     async for page in ledger.pages(day):
         until = max([since, *(line.at for line in page)])
         theirs: Entries = {}
-        books.disputed |= {line.key for line in page if line.kind in ("dispute", "chargeback")}
+        books.to_check |= {line.key for line in page if line.kind in CHECKED_KINDS}
         moves = [line for line in page if line.kind in KINDS]
         _accumulate(theirs, [((_key(line), line.kind), (line.amount_cents, line.currency)) for line in moves])
         books.add(await _our_entries(connection, since, until), theirs)

@@ -546,7 +546,8 @@ groups:
         no card', runbook_url: '{{ $externalURL }}/user/runbooks.html#ChargesRejected', dashboard_url: '{{ $externalLabels.grafana_url
         }}/d/overview'}
   - alert: ChargeDisputed
-    expr: sum(increase(payment_disputes_total{namespace="${NAMESPACE}",event="opened"}[1d])) > 0
+    expr: sum(increase(payment_disputes_total{namespace="${NAMESPACE}",event="opened"}[1d])) > 0 and max(payment_disputed{namespace="${NAMESPACE}"})
+      > 0
     labels: {severity: ticket, namespace: '${NAMESPACE}'}
     annotations: {summary: 'a customer has disputed a charge within the last day, and the provider awaits an answer', runbook_url: '{{
         $externalURL }}/user/runbooks.html#ChargeDisputed', dashboard_url: '{{ $externalLabels.grafana_url }}/d/overview'}
