@@ -1,5 +1,10 @@
 """Invariants 6, 7 and 10, as SQL queries: no work is stuck, no event is out of order, and none is applied twice."""
 
+from collections.abc import Mapping
+from uuid import UUID
+
+import asyncpg
+
 from quicksand.base.project import PROJECT
 from quicksand.clients.database import INBOX_EVENTS, with_timers
 from quicksand.verify import project
@@ -28,10 +33,12 @@ REJECTED_REPEATS = """
     SELECT id, subject, data ->> 'reason' AS reason FROM outbox WHERE type LIKE '%.repeat\\_rejected.v1' AND id >= $1
 """
 BACKWARD = """
-    SELECT id, source, subject, sequence, before
-    FROM (SELECT *, lag(sequence) OVER (PARTITION BY source, subject ORDER BY position) AS before FROM inbox) AS row
+    SELECT id, source, subject, sequence, before, before_id
+    FROM (SELECT *, lag(sequence) OVER handled AS before, lag(id) OVER handled AS before_id FROM inbox
+          WINDOW handled AS (PARTITION BY source, subject ORDER BY position)) AS row
     WHERE sequence < before
 """
+EMITTED = "SELECT id, seq, sequence FROM outbox WHERE id = ANY($1)"
 LATE = "SELECT count(*) FROM inbox WHERE source ^@ 'late:'"  # counts events from `quicksand backfill --late`
 REPEATED = f"SELECT coalesce(sum(seen - 1), 0) FROM {INBOX_EVENTS} WHERE id >= $1"  # noqa: S608  a constant
 # Finds events that were handled twice. Handling an event once emits all resulting events in one transaction, and so
@@ -96,7 +103,7 @@ async def check_sequence(snapshot: Snapshot) -> Result:
     events.
     """
     result = Result(7, "sequence")
-    backward = await snapshot.fetch(BACKWARD)
+    backward = await _overtaken(snapshot)
     unexplained = [
         f"{consumer} handled {row['sequence']} of {row['source']} after {row['before']}:"
         f" event {row['id']} of {PROJECT.subject} {row['subject']}"
@@ -111,6 +118,31 @@ async def check_sequence(snapshot: Snapshot) -> Result:
     if late := sum(row[0] for [row] in (await snapshot.fetch(LATE)).values()):
         result.counts["accepted late"] = late
     return result
+
+
+async def _overtaken(snapshot: Snapshot) -> dict[str, list[asyncpg.Record]]:
+    """Return, by consumer, the events that were handled after a later one of their source and subject.
+
+    A lower `sequence` alone does not prove that, because each aggregate of a subject counts its events from 1.
+    """
+    lower = await snapshot.fetch(BACKWARD)
+    ids = [row[column] for rows in lower.values() for row in rows for column in ("id", "before_id")]
+    outboxes = await snapshot.fetch(EMITTED, ids) if ids else {}
+    emitted = {row["id"]: row for rows in outboxes.values() for row in rows}
+    return {
+        consumer: [row for row in rows if not _was_emitted_so(row, emitted, snapshot.since)]
+        for consumer, rows in lower.items()
+    }
+
+
+def _was_emitted_so(handled: asyncpg.Record, emitted: Mapping[UUID, asyncpg.Record], kept_since: UUID) -> bool:
+    """Whether the publisher emitted this event after the one that was handled before it, with these numbers."""
+    first, second = emitted.get(handled["before_id"]), emitted.get(handled["id"])
+    if first is None or second is None:
+        # After the outbox's retention, only the times in the ids are left.
+        return bool(handled["before_id"] < min(kept_since, handled["id"]))
+    numbers_match = (first["sequence"], second["sequence"]) == (handled["before"], handled["sequence"])
+    return bool(numbers_match and first["seq"] < second["seq"])
 
 
 async def check_duplicates(snapshot: Snapshot) -> Result:

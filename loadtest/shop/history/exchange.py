@@ -6,6 +6,7 @@ from urllib.parse import parse_qsl, unquote
 
 from pydantic import ValidationError
 
+from quicksand.base.tokens import ADMIN
 from quicksand.clients.history import READING, REPLAYED, SERVED_BY, TOKEN, Exchange, Line, Status, default_line
 from shop.history import lines
 from shop.history.lines import ACCEPTED, OK
@@ -36,6 +37,8 @@ def line(exchange: Exchange) -> Line | None:
             kind, specific = lines.ProductSeen, {"sku": unquote(sku)}
         case "GET", ["products", sku, "stock"]:
             kind, specific = lines.StockSeen, {"sku": unquote(sku)}
+        case "GET", ["payments" | "notifications"] if exchange.customer == ADMIN:
+            return None  # staff may read those of any customer
         case "GET", parts if (
             _body_of(exchange) and (overview := _overview(_body_of(exchange), parts, query)) is not None
         ):

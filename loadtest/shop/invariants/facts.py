@@ -90,6 +90,12 @@ NOTIFICATIONS = """
     ) AS tries ON aggregate_id = notifications.id
     WHERE order_id BETWEEN $1 AND $2
 """
+HAS_CORRECTIONS = "SELECT to_regclass('address_corrections') IS NOT NULL"  # version 1.4 lacks this table
+CORRECTIONS = """
+    SELECT notification_id, (array_agg(rejected_recipient ORDER BY corrected_at))[1],
+           (array_agg(corrected_recipient ORDER BY corrected_at DESC))[1]
+    FROM address_corrections WHERE order_id = ANY($1) GROUP BY notification_id
+"""
 
 # The remaining queries concern all orders.
 STORED = {"order": "SELECT id FROM orders WHERE id = ANY($1)", "payment": "SELECT id FROM payments WHERE id = ANY($1)"}
@@ -194,7 +200,7 @@ async def read_facts(
         attempts=attempts,
         orders={row[0]: rows.Order._make(row) for row in orders},
         payments=stored,
-        notifications={row[0]: rows.Notification._make(row) for row in notifications},
+        notifications=await _with_corrections(notification, notifications),
         keys={(who, key): rows.Key(who, key, UUID(id_), answer) for who, key, id_, answer in from_json(array(keys))},
         published=events.published,
         ends={id_: rows.Ends(*times) for id_, *times in await order.fetch(ENDS, *subjects, whole.since)},
@@ -252,6 +258,17 @@ def spool_keys(page: list[asyncpg.Record], spool: Spool, history: History) -> No
     """
     spool.add(map(_key, page))
     history.spool.own((on_disk.key_name(customer, key), id_) for customer, key, id_, _ in page)
+
+
+async def _with_corrections(database: Scoped, found: list[asyncpg.Record]) -> dict[UUID, rows.Notification]:
+    """Return the notifications by id, with the addresses of those that were resent to another one."""
+    emails = {row[0]: rows.Notification(*row) for row in found}
+    resent = [email.order_id for email in emails.values() if email.was_resent]
+    if resent and await database.connection.fetchval(HAS_CORRECTIONS):
+        for id_, first, last in await database.fetch(CORRECTIONS, resent):
+            if id_ in emails:
+                emails[id_] = emails[id_]._replace(corrected_from=first, corrected_to=last)
+    return emails
 
 
 def _scoped(snapshot: Snapshot, service: str) -> Scoped:

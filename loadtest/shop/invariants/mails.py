@@ -175,7 +175,7 @@ def _unlogged(facts: Facts) -> set[UUID]:
 def _violations(facts: Facts, expected: Expected, unlogged: set[UUID], row: Notification) -> Iterator[str]:
     order, placed = expected.get(row.id, (None, ""))[0], facts.record.accepted.get(row.order_id)
     copies = facts.mails.get(message_id(row.id), [])
-    given = (placed or order or row).email
+    given = _recipient(facts, row, (placed or order or row).email)
     if row.status == "sent" and not copies:
         yield "sent, but it never arrived at the mail server"
     if row.status == "failed" and not SMTP_REJECTION.match(row.reason or ""):
@@ -209,6 +209,13 @@ def _violations(facts: Facts, expected: Expected, unlogged: set[UUID], row: Noti
             for mail in copies
             for phrase in content_violations(mail, row.kind, order.id, *amounts, reason=order.reason)
         }
+
+
+def _recipient(facts: Facts, row: Notification, given: str) -> str:
+    """Return the address that the customer gave, or the one that an operator has recorded in its place."""
+    if row.corrected_from and row.corrected_to and facts.has_address(row.order_id, row.corrected_from, given):
+        return row.corrected_to
+    return given
 
 
 def _amounts(units: int, currency: str | None, *, exact: bool) -> list[str]:

@@ -116,6 +116,9 @@ def _other_past_statuses(facts: Facts, payment: Payment) -> Iterator[str]:
 def _notification_violations(id_: UUID, row: Notification | None, shown: NotificationShown) -> Violations:
     if row is None or row.order_id != id_:
         yield "a notification was shown that the order does not have", f"{id_}: {shown.kind}"
+    elif row.was_resent and shown.status == "failed":  # the reason of that failure is no longer stored
+        earlier = row._asdict() | {"status": "failed", "reason": shown.reason}
+        yield from _differences("a notification", id_, shown, earlier)
     else:
         yield from _differences("a notification", id_, shown, _expected_fields(row, shown.status))
 

@@ -77,6 +77,7 @@ class Notification(NamedTuple):
     """A requested email. `attempts` is `None` once retention has deleted the jobs (effects) that sent the email.
 
     `exact` says whether amounts have the currency's own number of decimals. Older releases always wrote two.
+    `corrected_from` and `corrected_to` are the first and the last address, if `resend --to` has changed it.
     """
 
     id: UUID
@@ -89,6 +90,13 @@ class Notification(NamedTuple):
     attempts: int | None
     exact: bool
     key: str = ""
+    corrected_from: str | None = None
+    corrected_to: str | None = None
+
+    @property
+    def was_resent(self) -> bool:
+        """Whether the email has failed before. Each outcome increases `version`."""
+        return self.version > (0 if self.status == "waiting" else 1)
 
 
 class Key(NamedTuple):

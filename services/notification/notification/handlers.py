@@ -11,7 +11,7 @@ from notification.effects import SendMail
 from notification.events import CONTRACT
 from notification.mapping import EVENTS, KINDS, SKIP_HISTORY, to_request
 from notification.metrics import Duplicates
-from notification.models import Notification, notification_id
+from notification.models import AddressCorrection, Notification, notification_id
 from notification.published import RepeatRejected
 
 
@@ -21,8 +21,6 @@ def _id_without_key(envelope: Envelope) -> UUID:
 
 
 consumer = Consumer(CONTRACT, Notification, key=_id_without_key, timeout_seconds=1)
-if ErasureRequested.type in CONTRACT.homes:
-    erasures = ErasureParticipant(consumer, subjects=[Notification.order_id], also=["variables_digest"])
 
 
 @consumer.on(*EVENTS, skip_history=SKIP_HISTORY)
@@ -51,3 +49,10 @@ async def notify(event: Event, changes: Changes) -> None:
     else:
         reason = f"an earlier email {kind} had the same key and other variables: give each its own key in mapping.py"
         reject_repeat(changes, notification, RepeatRejected.of(notification, reason=reason))
+
+
+# A copy of this service takes part in erasures of personal data only if its contract subscribes to them.
+if ErasureRequested.type in CONTRACT.homes:
+    erasures = ErasureParticipant(
+        consumer, subjects=[Notification.order_id, AddressCorrection.order_id], also=["variables_digest"]
+    )

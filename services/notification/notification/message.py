@@ -123,7 +123,7 @@ def write(
     """
     if sum(len(file.content) for file in attachments) > MAX_ATTACHED_BYTES:
         raise ValueError(f"its attachments have more than {MAX_ATTACHED_BYTES:,} bytes: send a link instead")
-    if not RECIPIENT.fullmatch(email) or ENCODED_WORD.search(email):
+    if not is_recipient(email):
         raise ValueError(f"{email!r} is no address")
     shown = subject if PLAIN.fullmatch(subject) else Header(subject, "utf-8", header_name="Subject").encode()
     content = _part("text/plain", body.encode()) if html is None else _alternatives(body, html)
@@ -142,6 +142,11 @@ def write(
     if len(message) > MAX_MESSAGE_BYTES:
         raise ValueError(f"it has more than {MAX_MESSAGE_BYTES:,} bytes in base64: send a link instead")
     return message
+
+
+def is_recipient(text: str) -> bool:
+    """Whether the text is one address in ASCII, without a name."""
+    return bool(RECIPIENT.fullmatch(text)) and not ENCODED_WORD.search(text)
 
 
 def _alternatives(body: str, html: str) -> str:

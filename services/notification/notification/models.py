@@ -1,17 +1,19 @@
 """A notification is one email about an aggregate, such as a purchase. That aggregate's id is called the subject."""
 
+from datetime import datetime
 from typing import Literal
 from uuid import UUID, uuid5
 
 from sqlalchemy import Index
 from sqlalchemy.orm import Mapped, mapped_column
 
-from chassis.data import Changes, StateMachine, Verdict, table
+from chassis.data import Base, Changes, StateMachine, Verdict, table
+from chassis.personal import personal
 from notification.inputs import MailRequested, ResendRequested
 from notification.mapping import Kind
 from notification.outcomes import MailAccepted, MailRefused
 
-__all__ = ["TRANSITIONS", "Kind", "Notification", "ResendRequested", "Status", "notification_id"]
+__all__ = ["TRANSITIONS", "AddressCorrection", "Kind", "Notification", "ResendRequested", "Status", "notification_id"]
 
 Status = Literal["waiting", "sent", "failed"]
 
@@ -57,6 +59,24 @@ class Notification(StateMachine):
         elif isinstance(event, ResendRequested):
             self.reason = None
         return True
+
+
+class AddressCorrection(Base):
+    """The record that an operator has resent a failed email to another address, with `resend --to`.
+
+    The rejected address is kept, so that an erasure also finds it where a mail server's reply has quoted it.
+    """
+
+    __tablename__ = "address_corrections"
+    __table_args__ = (Index("address_corrections_subject", "order_id"),)
+
+    id: Mapped[UUID] = mapped_column(primary_key=True)
+    notification_id: Mapped[UUID]
+    order_id: Mapped[UUID]
+    rejected_recipient: Mapped[str] = mapped_column(info=personal())
+    corrected_recipient: Mapped[str] = mapped_column(info=personal())
+    corrected_by: Mapped[str]
+    corrected_at: Mapped[datetime]
 
 
 def notification_id(order_id: UUID, kind: str, key: str = "") -> UUID:

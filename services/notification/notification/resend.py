@@ -1,6 +1,7 @@
 """Queue failed emails again, after the cause is repaired. The running notification service then sends them.
 
-An email that is waiting or sent is left alone, so the command can be repeated.
+An email that is waiting or sent is left alone, so the command can be repeated. With --to, one subject's failed emails
+go to another address, and both addresses are recorded with the name in --by.
 """
 
 import argparse
@@ -9,20 +10,21 @@ import json
 from collections import Counter
 from contextlib import suppress
 from datetime import datetime
-from typing import Any
+from typing import Any, NamedTuple
 from uuid import UUID
 
 from sqlalchemy import Row, text
 from sqlalchemy.exc import DBAPIError
 
-from chassis.data import Cause, ConnectError, Database
+from chassis.data import Cause, ConnectError, Database, Transaction, uuid7
 from chassis.effects import request
 from chassis.personal import ERASED
 from notification.effects import SendMail
 from notification.events import upcast
 from notification.inputs import ResendRequested
 from notification.mapping import SUPERSEDED_BY
-from notification.models import Notification
+from notification.message import is_recipient
+from notification.models import AddressCorrection, Notification
 from notification.settings import Settings
 
 BATCH = 100
@@ -48,15 +50,25 @@ FAILED = text("""
 """)
 
 
+class NewAddress(NamedTuple):
+    """Where to send the emails instead, and the person who has decided that."""
+
+    recipient: str
+    by: str
+
+
 async def resend(
     database: Database,
     *,
     order_id: UUID | None = None,
     since: datetime | None = None,
     reason: str = "",
+    to: NewAddress | None = None,
     dry_run: bool = False,
 ) -> Counter[str]:
     """Request the failed emails that match all arguments again, and print a line for each. Returns counts by result."""
+    if to and not order_id:
+        raise ValueError("`to` needs `order_id`, or every customer's failed emails would go to that address")
     chosen = {"order_id": order_id, "since": since, "reason": reason}
     rows = await database.fetch(FAILED, {**chosen, "superseded_by": json.dumps(SUPERSEDED_BY)})
     counts = Counter[str]()
@@ -64,7 +76,7 @@ async def resend(
         batch = rows[start : start + BATCH]
         results = {row.id: OUTDATED if row.outdated else SELECTED if row.payload else EXPIRED for row in batch}
         if not dry_run:
-            results |= await _queue(database, [row for row in batch if results[row.id] == SELECTED])
+            results |= await _queue(database, [row for row in batch if results[row.id] == SELECTED], to)
         for row in batch:
             name = f"{row.kind} {row.key}".strip()
             print(f"{row.order_id} {name} ({' '.join(row.reason.split())}): {results[row.id]}")
@@ -72,7 +84,7 @@ async def resend(
     return counts
 
 
-async def _queue(database: Database, rows: list[Row[Any]]) -> dict[UUID, str]:
+async def _queue(database: Database, rows: list[Row[Any]], to: NewAddress | None) -> dict[UUID, str]:
     results = {row.id: CHANGED for row in rows}
     async with database.transaction("resend") as transaction:
         await transaction.lock(Notification, results)
@@ -81,16 +93,49 @@ async def _queue(database: Database, rows: list[Row[Any]]) -> dict[UUID, str]:
             if notification and notification.email != ERASED and notification.apply(ResendRequested(), transaction):
                 transaction.cause = Cause(row.correlation_id, row.causation_id, notification.partition)
                 stored = upcast(json.loads(row.payload), maybe_sent=False)
+                if to and to.recipient != notification.email:
+                    _correct_address(transaction, notification, to)
+                stored["email"] = notification.email
                 mail = SendMail.model_validate({"template": row.kind, **stored})
                 request(transaction, notification, mail, tenant=notification.customer)
                 results[row.id] = QUEUED
     return results
 
 
+def _correct_address(transaction: Transaction, notification: Notification, to: NewAddress) -> None:
+    transaction.session.add(
+        AddressCorrection(
+            id=uuid7(),
+            notification_id=notification.id,
+            order_id=notification.order_id,
+            rejected_recipient=notification.email,
+            corrected_recipient=to.recipient,
+            corrected_by=to.by,
+            corrected_at=transaction.now,
+        )
+    )
+    notification.email = to.recipient
+
+
+def parse_arguments(parser: argparse.ArgumentParser) -> argparse.Namespace:
+    """Parse the command line into the keyword arguments of `resend`. Exits after a usage error."""
+    add_arguments(parser)
+    arguments = parser.parse_args()
+    by = vars(arguments).pop("by")
+    if arguments.to and not arguments.order_id:
+        parser.error("--to needs an ID, or every customer's failed emails would go to that address")
+    if bool(arguments.to) != bool(by):
+        parser.error("--to and --by go together: give the new address, and your name for the record")
+    arguments.to = NewAddress(arguments.to, by) if by else None
+    return arguments
+
+
 def add_arguments(parser: argparse.ArgumentParser) -> None:
     parser.add_argument("order_id", nargs="?", type=UUID, metavar="ID", help="only the emails about this subject")
     parser.add_argument("--since", type=_time, metavar="TIME", help="only failures since, as 2026-01-31T12:00:00Z")
     parser.add_argument("--reason", default="", metavar="TEXT", help="only failures whose reason contains this text")
+    parser.add_argument("--to", type=_recipient, metavar="ADDRESS", help="send them there instead; needs ID and --by")
+    parser.add_argument("--by", type=_name, metavar="NAME", help="who corrects the address, for the record")
     parser.add_argument("--dry-run", action="store_true", help="list the emails with their reasons, and change nothing")
 
 
@@ -99,6 +144,18 @@ def _time(value: str) -> datetime:
         if (time := datetime.fromisoformat(value)).tzinfo:
             return time
     raise argparse.ArgumentTypeError(f"'{value}' is no time with a time zone: write it as 2026-01-31T12:00:00Z")
+
+
+def _recipient(value: str) -> str:
+    if not is_recipient(value):
+        raise argparse.ArgumentTypeError(f"{value!r} is no address: write one in ASCII, as ann@example.com")
+    return value
+
+
+def _name(value: str) -> str:
+    if not value.strip() or not value.isprintable():
+        raise argparse.ArgumentTypeError(f"{value!r} is no name: write yours, in printable characters")
+    return value.strip()
 
 
 async def _run(arguments: argparse.Namespace) -> Counter[str]:
@@ -110,10 +167,9 @@ async def _run(arguments: argparse.Namespace) -> Counter[str]:
 
 
 def main() -> None:
-    parser = argparse.ArgumentParser(prog="python -m notification.resend", description=__doc__)
-    add_arguments(parser)
+    arguments = parse_arguments(argparse.ArgumentParser(prog="python -m notification.resend", description=__doc__))
     try:
-        counts = asyncio.run(_run(parser.parse_args()))
+        counts = asyncio.run(_run(arguments))
     except (ConnectError, DBAPIError, OSError) as error:
         reason = str(error).partition("\n")[0]
         raise SystemExit(f"the service's database failed ({reason}): repeat the command for the rest") from None

@@ -7,8 +7,7 @@ from quicksand.ops.as_service import run_as
 
 def main() -> None:
     parser = Parser(prog="quicksand resend", description=resend.__doc__)
-    resend.add_arguments(parser)
-    parser.parse_args()  # handle --help and usage errors here, so that they work without a running stack
+    resend.parse_arguments(parser)  # handle --help and usage errors here, so that they work without a running stack
     run_as("notification", resend.__name__, "resend")
 
 

@@ -1,7 +1,9 @@
 """Resending failed emails, on a real database."""
 
+import argparse
 import asyncio
 import json
+import sys
 from datetime import UTC, datetime, timedelta
 
 import pytest
@@ -10,9 +12,10 @@ from sqlalchemy import text
 from chassis.testing import deliver, uuid7
 from notification.events import OrderCancelled, OrderConfirmed
 from notification.handlers import consumer
-from notification.resend import BATCH, EXPIRED, OUTDATED, QUEUED, SELECTED, resend
+from notification.resend import BATCH, EXPIRED, OUTDATED, QUEUED, SELECTED, parse_arguments, resend
 
 FIELDS = {"customer": "c", "currency": "EUR", "email": "c@shop.example", "total_cents": 1250}
+ID = "01a1fce4-d4af-74a6-8b82-5b43771941ae"
 FIRST_FORMAT = """
     UPDATE effects SET payload = payload - 'template' - 'amount_cents' - 'decimals' - 'reason'
         || '{"kind": "order_confirmed", "customer": "c", "total_cents": 1250}'
@@ -76,6 +79,24 @@ async def test_only_what_matches_is_resent(database):
     assert await resend(database, reason="5.1.1") == await resend(database, since=now + day) == {}
     assert await resend(database, order_id=first.subject, reason="5.4.5", since=now - day) == {QUEUED: 1}
     assert await pending(database) == requested[:1]
+
+
+@pytest.mark.parametrize(
+    ("arguments", "message"),
+    [
+        (["--to", "a@b.example", "--by", "sam"], "--to needs an ID"),
+        ([ID, "--to", "a@b.example"], "--to and --by go together"),
+        ([ID, "--by", "sam"], "--to and --by go together"),
+        ([ID, "--to", "a@b.example", "--by", " "], "is no name"),
+        ([ID, "--to", "a@b.example, c@d.example", "--by", "sam"], "is no address"),
+        ([ID, "--to", "", "--by", "sam"], "is no address"),
+    ],
+)
+def test_another_address_needs_a_subject_and_a_name(arguments, message, monkeypatch, capsys):
+    monkeypatch.setattr(sys, "argv", ["resend", *arguments])
+    with pytest.raises(SystemExit):
+        parse_arguments(argparse.ArgumentParser())
+    assert message in capsys.readouterr().err
 
 
 async def test_an_outdated_confirmation_and_an_email_without_content_are_skipped(database):

@@ -4,19 +4,30 @@ These routes have a separate router that requires the scope `admin`, so the cust
 A cancellation stores who made it. Who read an order is only logged, because reads may run on the read-only replica.
 """
 
+from typing import Annotated
 from uuid import UUID
 
-from fastapi import APIRouter
+from fastapi import APIRouter, Request
 from pydantic import BaseModel, Field
 from sqlalchemy import func, select
 
-from chassis.http import Admin, AdminId, CurrentQuery, CurrentTransaction, ProblemError, ServiceRoute
+from chassis.http import (
+    Admin,
+    AdminId,
+    CurrentQuery,
+    CurrentReading,
+    CurrentTransaction,
+    ProblemError,
+    ServiceRoute,
+    provided,
+)
 from chassis.messaging import emit
 from chassis.telemetry import get_logger
 from order.api import MAX_PAGE, Action, OrderOut
 from order.email import Email
 from order.events import CancelRequested, OrderCancelled
 from order.models import Order
+from order.timeline import Peers, Timeline, gather_timeline
 
 router = APIRouter(prefix="/orders/staff", route_class=ServiceRoute, dependencies=[Admin])
 
@@ -44,6 +55,12 @@ class StaffOrderPage(BaseModel):
     cursor: UUID | None = None
 
 
+class StaffTimeline(Timeline):
+    """A timeline as the staff see it. An email also has the corrections of its address."""
+
+    order: StaffOrder
+
+
 @router.post("/search")
 async def search_orders(staff: AdminId, body: OrderSearch, query: CurrentQuery) -> StaffOrderPage:
     """Find orders by email address. This query is a POST, because URLs reach access logs and traces."""
@@ -64,6 +81,19 @@ async def read_any_order(staff: AdminId, order_id: UUID, query: CurrentQuery) ->
     order = _require_order(await query.get(Order, order_id), order_id)
     get_logger().info("staff read an order", staff=staff, subject=order_id)
     return StaffOrder.model_validate(order)
+
+
+@router.get("/{order_id:uuid}/timeline")
+async def read_any_timeline(
+    staff: AdminId, order_id: UUID, request: Request, reading: CurrentReading, peers: Annotated[Peers, provided(Peers)]
+) -> StaffTimeline:
+    """Read an order of any customer, with its payment and emails."""
+
+    async def read_order() -> StaffOrder:
+        async with reading.session() as query:
+            return await read_any_order(staff, order_id, query)
+
+    return StaffTimeline(**await gather_timeline(order_id, read_order, peers, request))
 
 
 @router.post("/{order_id:uuid}/cancel")

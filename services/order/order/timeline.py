@@ -5,8 +5,10 @@ This scatter-gather degrades instead of failing. `harvest` is the share of the s
 """
 
 import asyncio
+from collections.abc import Awaitable, Callable
 from contextlib import AsyncExitStack
 from typing import Annotated, Any, Self
+from uuid import UUID
 
 import aiohttp
 from fastapi import APIRouter, Request
@@ -57,13 +59,24 @@ async def read_timeline(
     peers: Annotated[Peers, provided(Peers)],
 ) -> Timeline:
     """Read one of the caller's orders, with its payment and emails."""
+
+    async def read_order() -> OrderOut:
+        async with reading.session() as query:
+            return OrderOut.model_validate(own(await query.get(Order, order_id), order_id, customer))
+
+    return Timeline(**await gather_timeline(order_id, read_order, peers, request))
+
+
+async def gather_timeline(
+    order_id: UUID, read_order: Callable[[], Awaitable[OrderOut]], peers: Peers, request: Request
+) -> dict[str, Any]:
+    """Return the fields of a `Timeline`. The other services get the request's token, and decide what it may see."""
     tasks = {
         part: asyncio.create_task(_fetch_part(peer, f"/{part}?order_id={order_id}", part, request))
         for part, peer in peers.by_part.items()
     }
     try:
-        async with reading.session() as query:
-            order = OrderOut.model_validate(own(await query.get(Order, order_id), order_id, customer))
+        order = await read_order()
         parts = dict(zip(tasks, await asyncio.gather(*tasks.values()), strict=True))
     finally:
         for task in tasks.values():
@@ -71,7 +84,7 @@ async def read_timeline(
     missing = [peers.by_part[part].name for part, rows in parts.items() if rows is None]
     harvest = (1 + len(parts) - len(missing)) / (1 + len(parts))
     metrics.TIMELINE_HARVEST.observe(harvest)
-    return Timeline(order=order, **parts, harvest=round(harvest, 2), missing=missing)
+    return {"order": order, **parts, "harvest": round(harvest, 2), "missing": missing}
 
 
 async def _fetch_part(peer: Peer, path: str, part: str, request: Request) -> list[dict[str, Any]] | None:

@@ -1,4 +1,4 @@
-"""The payment service's HTTP API: a customer reads the status of a payment."""
+"""The payment service's HTTP API: a customer, or a member of staff, reads the status of a payment."""
 
 from typing import Annotated, Literal
 from uuid import UUID
@@ -6,7 +6,8 @@ from uuid import UUID
 from fastapi import APIRouter, Query
 from pydantic import BaseModel, Field, field_validator
 
-from chassis.http import CallerId, CurrentQuery, ServiceRoute
+from chassis.http import CurrentCaller, CurrentQuery, ServiceRoute
+from chassis.telemetry import get_logger
 from chassis.values import MINOR_UNIT, plain, typed
 from payment.models import Payment, WaitingFor
 
@@ -45,9 +46,13 @@ class Payments(BaseModel):
 
 @router.get("")
 async def list_payments(
-    order_id: Annotated[UUID, Query(), typed(plain)], customer: CallerId, query: CurrentQuery
+    order_id: Annotated[UUID, Query(), typed(plain)], caller: CurrentCaller, query: CurrentQuery
 ) -> Payments:
-    """The caller's payment for this subject."""
+    """The caller's payment for this subject. Staff, who have the scope `admin`, get that of any customer."""
+    is_staff = "admin" in caller.scopes
+    if is_staff:
+        get_logger().info("staff read a payment", staff=caller.principal, subject=order_id)
     payment = await query.get(Payment, order_id)
-    found = [PaymentOut.model_validate(payment)] if payment and payment.customer == customer else []
-    return Payments(payments=found)
+    if payment and (is_staff or payment.customer == caller.principal):
+        return Payments(payments=[PaymentOut.model_validate(payment)])
+    return Payments(payments=[])

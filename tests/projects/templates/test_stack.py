@@ -95,7 +95,8 @@ async def test_a_decline_cancels_the_booking(hotel):
 async def test_a_failed_email_can_be_resent(hotel):
     booking = await hotel.book(email="no address")
     await hotel.shows(f"/mail?booking_id={booking}", "failed")
-    assert "1 queued again" in hotel.operator.types("resend", booking)
+    assert "1 queued again" in hotel.operator.types("resend", booking, "--to", "ann@example.com", "--by", "sam")
+    await hotel.shows(f"/mail?booking_id={booking}", "sent")
 
 
 async def test_verify_finds_a_double_charge_and_reconcile_refunds_it(hotel):

@@ -69,6 +69,7 @@ CASES = [
     Case("GET", "/orders/{order_id}/timeline", owner=200, other=404, admin=404),
     Case("POST", "/orders/staff/search", owner=403, other=403, admin=200),
     Case("GET", "/orders/staff/{order_id}", owner=403, other=403, admin=200),
+    Case("GET", "/orders/staff/{order_id}/timeline", owner=403, other=403, admin=200),
     Case("POST", "/orders/staff/{order_id}/cancel", owner=403, other=403, admin=200),
     Case("POST", "/erasures", owner=403, other=403, admin=422),  # without a body
     Case("GET", "/erasures", owner=403, other=403, admin=200),
@@ -191,7 +192,10 @@ async def test_everybody_gets_what_is_theirs_and_nothing_else(
             assert "insufficient_scope" in answer.headers["WWW-Authenticate"]
         if case.method == "GET" and not case.anonymous:
             assert world.order_id in own.text or case.route == "/notifications" or own.status == 403
-            assert not ids(own) & ids(answer)
+            if customer == "admin" and case.route in ("/payments", "/notifications"):
+                assert ids(own) & ids(answer)
+            else:
+                assert not ids(own) & ids(answer)
 
 
 async def test_everybody_may_read_how_many_are_sold_and_reserved(shop: Shop, customer: str, sku: str) -> None:

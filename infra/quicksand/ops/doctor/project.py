@@ -10,6 +10,7 @@ from quicksand.base.errors import DeclarationError
 from quicksand.base.project import PROJECT
 from quicksand.base.services import SERVICES
 from quicksand.clients.database import Node
+from quicksand.ops.doctor.findings import Finding, Severity, hint
 from quicksand.ops.doctor.symptoms import Symptom
 
 FILE = f"loadtest/{PROJECT.package}/doctor.py"
@@ -49,8 +50,8 @@ def symptom_queries() -> dict[str, str]:
     return queries
 
 
-async def symptoms(node: Node) -> AsyncIterator[Symptom]:
-    """Yield a symptom for each row of the project's queries. Raises `DeclarationError` if a query is wrong."""
+async def symptoms(node: Node) -> AsyncIterator[Symptom | Finding]:
+    """Yield a symptom or a hint for each row of the project's queries. Raises `DeclarationError` for a wrong query."""
     for service, query in symptom_queries().items():
         try:
             rows = await node[service].fetch(query)
@@ -60,4 +61,7 @@ async def symptoms(node: Node) -> AsyncIterator[Symptom]:
             what, runbook, cause = (str(row.get(column) or "") for column in ("what", "runbook", "cause"))
             if not what:
                 raise DeclarationError(f"{FILE}: SYMPTOMS of {service} must select a sentence as the column what")
-            yield Symptom(service, what, runbook, cause)
+            if row.get("severity") == Severity.WARNING:
+                yield hint(service, f"{what}: {cause}" if cause else what, runbook)
+            else:
+                yield Symptom(service, what, runbook, cause)
