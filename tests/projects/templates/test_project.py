@@ -39,7 +39,9 @@ def test_its_services_pass_their_tests(reader):
 
 @pytest.mark.parametrize("service", ["billing", "mail"])
 def test_a_copys_migrations_fit_its_models(reader, service):
-    assert "no migration is needed" in reader.types("new-migration", service, "again")
+    said = reader.types("new-migration", service, "again")
+    assert "no migration is needed" in said
+    assert "--drop" not in said
 
 
 def test_explore_passes(reader):

@@ -7,6 +7,7 @@ from typing import Any
 import sqlalchemy as sa
 from alembic.operations import ops
 
+from chassis.data import StateMachine
 from quicksand.dev.scaffold import enums
 from quicksand.dev.scaffold.column_types import stored_as
 
@@ -28,22 +29,42 @@ PROBE = "chassis_probe"  # the name of a temporary constraint, added to see how 
 def changes(
     connection: sa.Connection, models: sa.MetaData, ignored: Collection[str]
 ) -> tuple[list[ops.MigrateOperation], list[str]]:
-    """Return operations that widen CHECK constraints for new enum members, and notes for the migration's author."""
+    """Return operations that widen CHECK constraints for new states and enum members, and notes for the author."""
     operations: list[ops.MigrateOperation] = []
     notes: list[str] = []
     for (_, name), key in sorted(sa.inspect(connection).get_multi_pk_constraint().items()):
         if name not in models.tables or name in ignored:
             continue
         table = _Table(connection, models.tables[name])
-        notes += [*table.changed_key(key["constrained_columns"]), *table.new_checks()]
+        notes += [*table.changed_key(key["constrained_columns"]), *table.new_checks(), *table.rejected_members()]
         for column, members, statement in table.new_members():
-            if stored_as(column.type).create_constraint:
+            if any(_states(column)) or stored_as(column.type).create_constraint:
                 # Escape colons, which SQLAlchemy takes for bind parameters.
                 operations.append(ops.ExecuteSQLOp(statement.replace(":", r"\:")))
                 notes.append(f"older code cannot read {members} from {column}: write it only after this deployment")
             else:  # a hand-written constraint may be narrow on purpose, so only suggest the change
                 notes.append(f"{MANUAL}a check of {column} rejects {members}. Put into a migration: {statement}")
     return operations, notes
+
+
+def _states(column: sa.Column[Any], base: type[StateMachine] = StateMachine) -> Iterator[str]:
+    """Yield the states that the imported state machines write into this column."""
+    for model in base.__subclasses__() if column.name == "status" else ():
+        if str(getattr(model, "__table__", "")) == str(column.table):
+            yield from (each for each in getattr(model, "transitions", {}).values() if isinstance(each, str))
+        yield from _states(column, model)
+
+
+def _members(column: sa.Column[Any]) -> list[str]:
+    """Return the values that the models write into a text column, if they have a list of them."""
+    if isinstance(enum := stored_as(column.type), sa.Enum):
+        return [] if enum.native_enum else enum.enums
+    return [*dict.fromkeys(_states(column))]
+
+
+def _is_list(column: sa.Column[Any], condition: str) -> bool:
+    values = rf"{LITERAL}|ANY \(ARRAY\[{LITERAL}(?:, {LITERAL})*\]\)"
+    return bool(re.fullmatch(rf'"?{re.escape(column.name)}"? = (?:{values})', condition))
 
 
 class _Table:
@@ -98,16 +119,25 @@ class _Table:
             )
 
     def new_members(self) -> Iterator[tuple[sa.Column[Any], str, str]]:
-        """Yield (column, missing values, ALTER statement) for each `CHECK (column IN (..))` that lacks enum members."""
+        """Yield (column, missing values, ALTER statement) for each `CHECK (column IN (..))` that lacks members."""
         for column in self._model.columns:
-            if not isinstance(enum := stored_as(column.type), sa.Enum) or enum.native_enum:
-                continue
-            is_list = rf'"?{re.escape(column.name)}"? = (?:{LITERAL}|ANY \(ARRAY\[{LITERAL}(?:, {LITERAL})*\]\))'
             for name, condition in self._stored.items():
                 allowed = [each[1:-1].replace("''", "'") for each in re.findall(LITERAL, condition)]
-                if re.fullmatch(is_list, condition) and (new := [each for each in enum.enums if each not in allowed]):
+                if _is_list(column, condition) and (new := [each for each in _members(column) if each not in allowed]):
                     wider = f"{self._preparer.quote(column.name)} IN ({enums.literals([*allowed, *new])})"
                     yield column, enums.literals(new), self._statement(name, wider)
+
+    def rejected_members(self) -> Iterator[str]:
+        """Yield a note for each other check of a single column that rejects members of that column."""
+        rows = self._connection.execute(CHECKS_OF_COLUMNS, {"table": self._model.name}).all()
+        for column in filter(_members, self._model.columns):
+            for name, condition in self._stored.items():
+                if [used for check, used in rows if check == name] != [column.name] or _is_list(column, condition):
+                    continue
+                value = self._preparer.quote(column.name)
+                query = f"SELECT {value} FROM unnest(ARRAY[{enums.literals(_members(column))}]) AS {value}"  # noqa: S608  quoted
+                if new := self._connection.exec_driver_sql(f"{query} WHERE NOT ({condition})").scalars().all():
+                    yield f"{MANUAL}the check {name} rejects {enums.literals(new)} in {column}: replace that check"
 
     def _checks(self) -> dict[str, str]:
         rows = self._connection.execute(CHECKS, {"table": self._model.name})

@@ -22,6 +22,7 @@ from sqlalchemy.dialects import postgresql
 from quicksand.base.errors import StackError
 from quicksand.dev.scaffold import column_types, constraints, enums, renames
 from quicksand.dev.scaffold.constraints import MANUAL
+from quicksand.dev.scaffold.renames import Intent
 
 DIALECT: Any = postgresql.dialect(paramstyle="named")  # type: ignore[no-untyped-call]  # SQLAlchemy's own
 UNCHECKED = MANUAL + (
@@ -29,15 +30,6 @@ UNCHECKED = MANUAL + (
     " index"
 )
 UNUSED = "{0} is in no model, and stays. If nothing uses it any more: --drop {0}"
-
-
-@dataclass(frozen=True)
-class Intent:
-    """The user's decisions that the models cannot express: the options `--drop`, `--rename` and `--new`."""
-
-    drop: Collection[str] = ()
-    rename: Collection[str] = ()
-    new: Collection[str] = ()
 
 
 @dataclass
@@ -53,12 +45,12 @@ class Differences:
 
     @classmethod
     def find(
-        cls, connection: sa.Connection, models: sa.MetaData, ignored: Collection[str], intent: Intent
+        cls, connection: sa.Connection, models: sa.MetaData, ignored: Collection[str], intent: Intent, command: str
     ) -> "Differences":
         """Compare the database with the models, except `ignored` tables. The caller must roll the transaction back.
 
-        Raises `StackError` for a new column that existing rows or older code cannot fill, a likely rename, or a wrong
-        name in the intent.
+        Raises one `StackError` for all new columns that existing rows or older code cannot fill, likely renames, and
+        wrong names in the intent. `command` begins the commands in that message.
         """
         renamed = renames.apply(connection, models, ignored, intent.rename)
         options = {
@@ -73,8 +65,8 @@ class Differences:
         proposed = [each for group in found.ops for each in getattr(group, "ops", [group])]
         # Drop tables last, after the columns that refer to them.
         proposed.sort(key=lambda each: isinstance(each, ops.DropTableOp))
-        renames.reject_likely(connection, proposed, intent.new)
-        _reject_changed_indexes(proposed)
+        by_triggers = {*connection.scalars(renames.SET_BY_TRIGGERS)}
+        problems = []
         new = {each.table_name for each in proposed if isinstance(each, ops.CreateTableOp)}
         differences = cls(renamed, contracts=bool(renamed))
         for operations, notes in (enums.changes(connection, models), constraints.changes(connection, models, ignored)):
@@ -84,9 +76,19 @@ class Differences:
         for operation in proposed:
             if isinstance(operation, ops.AlterColumnOp) and operation.modify_type is not None:
                 differences._retype(connection, operation)
-            differences._add(operation, new, drop=intent.drop)
-        if wrong := sorted({*intent.drop} - {*map(_dropped, differences.operations)}):
-            raise StackError(f"--drop {wrong[0]}: name a TABLE or TABLE.COLUMN that exists, and is in no model")
+            try:
+                differences._add(operation, new, drop=intent.drop)
+            except StackError as error:
+                problems.append(str(error))
+        differences.notes = [each for each in differences.notes if each not in map(UNUSED.format, by_triggers)]
+        for name in intent.drop:
+            if name not in map(_dropped, differences.operations):
+                problems.append(f"--drop {name}: name a TABLE or TABLE.COLUMN that exists, and is in no model")
+            elif name in by_triggers:
+                problems.append(f"--drop {name}: a trigger sets it; first change or drop that trigger in a migration")
+        problems += [*_changed_indexes(proposed), *renames.questions(proposed, by_triggers, intent, command)]
+        if problems:
+            raise StackError("\n".join(problems))
         return differences
 
     def _add(self, operation: ops.MigrateOperation, new_tables: Collection[str], *, drop: Collection[str]) -> None:
@@ -167,12 +169,12 @@ class Differences:
         self.notes.append(f"older code can now read NULL from {table}.{column}: if it cannot, delete compatible_from")
 
 
-def _reject_changed_indexes(operations: Collection[ops.MigrateOperation]) -> None:
-    """Reject an index that changed under the same name: Alembic would drop and recreate it, locking the table."""
+def _changed_indexes(operations: Collection[ops.MigrateOperation]) -> Iterator[str]:
+    """Yield an error for each index that changed under its name: Alembic would recreate it, locking the table."""
     dropped = {each.index_name for each in operations if isinstance(each, ops.DropIndexOp)}
     for each in operations:
         if isinstance(each, ops.CreateIndexOp) and each.index_name in dropped:
-            raise StackError(f"the index {each.index_name} has changed: give it a new name, and drop the old one later")
+            yield f"the index {each.index_name} has changed: give it a new name, and drop the old one later"
 
 
 def _dropped(operation: ops.MigrateOperation) -> str | None:

@@ -8,6 +8,7 @@ import importlib
 import os
 import pkgutil
 import re
+import shlex
 import subprocess
 import sys
 from collections.abc import Collection
@@ -33,7 +34,8 @@ from quicksand.base.services import SERVICES
 from quicksand.dev.scaffold import enums
 from quicksand.dev.scaffold.column_types import stored_as
 from quicksand.dev.scaffold.constraints import MANUAL
-from quicksand.dev.scaffold.differences import DIALECT, Differences, Intent
+from quicksand.dev.scaffold.differences import DIALECT, Differences
+from quicksand.dev.scaffold.renames import Intent
 from quicksand.runtimes.native.temporary import temporary_postgres
 
 NOT_IMPORTED = ("app", "__main__", "migrations")  # these modules have side effects on import, or define no model
@@ -99,7 +101,7 @@ def write(
     what = " ".join(what.split())
     if not (slug := "_".join(re.findall(r"[a-z0-9]+", what.lower()))[:40].strip("_")) or len(what) > MAX_DESCRIPTION:
         raise StackError(f'say what changes in up to {MAX_DESCRIPTION} characters, such as "express shipments"')
-    found = asyncio.run(_compare(service, models, address, Intent(**intent)))
+    found = asyncio.run(_compare(service, what, models, address, Intent(**intent)))
     if not found.operations:
         return None, found.notes
     revisions = migrations.revisions(service)
@@ -120,16 +122,17 @@ def write(
     file.write_text(_tidied(source, file), encoding="utf-8")
     with ExitStack() as on_failure:
         on_failure.callback(file.unlink)
-        if asyncio.run(_compare(service, models, address, Intent())).operations:
+        if asyncio.run(_compare(service, what, models, address, Intent())).operations:
             raise StackError("the generated migration does not bring the tables to the models: write it by hand")
         on_failure.pop_all()
     return file, found.notes
 
 
-async def _compare(service: str, models: sa.MetaData, address: str, intent: Intent) -> Differences:
+async def _compare(service: str, what: str, models: sa.MetaData, address: str, intent: Intent) -> Differences:
     def compare(connection: sa.Connection) -> Differences:
         ignored = {*CHASSIS_TABLES, *connection.scalars(WITHOUT_MODEL)}
-        return Differences.find(connection, models, ignored, intent)
+        command = shlex.join(["quicksand", "new-migration", service, what])
+        return Differences.find(connection, models, ignored, intent, command)
 
     try:
         database = databases.as_owner(await databases.create(address, service))

@@ -1,6 +1,8 @@
 """Detects and applies renames of tables and columns. Alembic's autogenerate sees only a drop and an empty addition."""
 
+import shlex
 from collections.abc import Collection, Iterator
+from dataclasses import dataclass
 from difflib import SequenceMatcher
 from itertools import product
 
@@ -11,12 +13,21 @@ from quicksand.base.errors import StackError
 from quicksand.dev.scaffold.column_types import same_kind
 
 SIMILAR = 0.7  # the minimum similarity of two names, or of two tables' column lists
-# Finds the columns that triggers set. Models often omit these on purpose, so a new column of the same type does not
-# suggest a rename.
+# Finds the columns that triggers set. Models often omit these on purpose, so they are in use, and a new column of the
+# same type does not suggest a rename.
 SET_BY_TRIGGERS = sa.text(r"""
     SELECT relname || '.' || (regexp_matches(prosrc, 'NEW\.(\w+)\s*:=', 'gi'))[1]
     FROM pg_trigger JOIN pg_proc ON pg_proc.oid = tgfoid JOIN pg_class ON pg_class.oid = tgrelid
 """)
+
+
+@dataclass(frozen=True)
+class Intent:
+    """The user's decisions that the models cannot express: the options `--drop`, `--rename` and `--new`."""
+
+    drop: Collection[str] = ()
+    rename: Collection[str] = ()
+    new: Collection[str] = ()
 
 
 def apply(
@@ -51,20 +62,33 @@ def _stored(connection: sa.Connection, ignored: Collection[str]) -> Iterator[str
             yield from (table, *(f"{table}.{column['name']}" for column in columns))
 
 
-def reject_likely(
-    connection: sa.Connection, operations: Collection[ops.MigrateOperation], new: Collection[str]
-) -> None:
-    """Raise `StackError` if an added table or column resembles a removed one, unless `new` lists it."""
-    if likely := [each for each in _likely(operations, {*connection.scalars(SET_BY_TRIGGERS)}) if each[2] not in new]:
-        _, old, added = max(likely)
+def questions(
+    operations: Collection[ops.MigrateOperation], set_by_triggers: Collection[str], intent: Intent, command: str
+) -> Iterator[str]:
+    """Yield the choices for all added tables and columns that resemble a removed one, unless the intent lists them.
+
+    Each choice has a command that leaves no question open. `command` is its beginning, without the intent's options.
+    """
+    ranked = sorted(_likely(operations, set_by_triggers), key=lambda each: -each[0])
+    if not (likely := [(old, added) for _, old, added in ranked if added not in intent.new]):
+        return
+
+    def answer(renamed: str = "", to: str = "") -> str:
+        options = {
+            "drop": [each for each in intent.drop if each != renamed],
+            "rename": [*intent.rename, *([f"{renamed}={to.rpartition('.')[2]}"] if renamed else [])],
+            "new": dict.fromkeys([*intent.new, *(added for old, added in likely if old != renamed and added != to)]),
+        }
+        return " ".join([command, *(f"--{name} {shlex.quote(each)}" for name in options for each in options[name])])
+
+    yield "nothing was written, because a renamed table or column would start empty. Choose one:"
+    for old, added in likely:
         table, _, column = old.partition(".")
         keep = f'mapped_column("{column}")' if column else f'__tablename__ = "{table}"'
-        raise StackError(
-            f"{old} seems to be renamed to {added}, which would start empty, so nothing was written. Choose one:\n"
-            f"  keep the data, without downtime: leave the name in the database, with {keep}\n"
-            f"  keep the data, and stop older instances first: --rename {old}={added.rpartition('.')[2]}\n"
-            f"  it is no rename: --new {added} (you are asked until a migration has dropped {old})"
-        )
+        yield f"  {old} is renamed to {added}: keep the name in the database with {keep}, or accept downtime:"
+        yield f"    {answer(old, added)}"
+    yield "  nothing is renamed (you are asked until a migration has dropped what is old):"
+    yield f"    {answer()}"
 
 
 def _likely(

@@ -3,18 +3,24 @@
 import asyncio
 import importlib
 import json
+import re
+import shlex
 import sys
 from datetime import timedelta
 from enum import Enum
 from types import SimpleNamespace
+from typing import Literal
 
 import asyncpg
 import pytest
 import sqlalchemy as sa
 from sqlalchemy.dialects.postgresql import JSONB
 
+from chassis.data import StateMachine, table
 from chassis.schema import indexes, migrations
 from chassis.testing.databases import settings_at
+from outside.checkout import python
+from quicksand.base.checkout import CHECKOUT
 from quicksand.base.errors import StackError
 from quicksand.dev.scaffold.column_types import holds
 from quicksand.dev.scaffold.migration import write
@@ -288,9 +294,79 @@ async def test_a_likely_rename_is_rejected_and_each_way_out_works(draft, databas
     assert [*migrations.revisions("inn").values()] == ["0001", "0002", "0003"]
 
 
-def test_a_column_that_a_trigger_fills_is_not_taken_for_a_renamed_one(draft, by_hand):
+@pytest.mark.parametrize("choice", range(4))
+def test_all_questions_come_at_once_and_each_printed_command_settles_them(draft, choice):
+    added = {name: sa.Column(sa.String) for name in ("first", "middle", "last")}
+    models = rooms(name=None, **added)
+    with pytest.raises(StackError) as asked:
+        draft(models, "it's split", drop=["rooms.name"])
+    commands = [shlex.split(each) for each in re.findall(r"quicksand new-migration (.*)", str(asked.value))]
+    assert len(commands) == 4
+    service, what, *words = commands[choice]
+    options = {}
+    for option, value in zip(words[::2], words[1::2], strict=True):
+        options.setdefault(option.removeprefix("--"), []).append(value)
+    source = draft(models, what, **options)[0].read_text()
+    assert (service, what) == ("inn", "it's split")
+    assert ("drop_column" in source, "RENAME" in source) == (choice == 3, choice != 3)
+
+
+def test_all_mistakes_come_at_once(draft):
+    required = {name: sa.Column(sa.Integer, nullable=False) for name in ("beds", "floor")}
+    models = rooms(sa.Index("rooms_name", "name", unique=True), note=None, notes=sa.Column(sa.String), **required)
+    with pytest.raises(
+        StackError, match=r"(?s)rooms.beds has no.*rooms.floor has no.*rooms_name has.*--new rooms.notes"
+    ):
+        draft(models)
+
+
+@pytest.mark.parametrize("service", ["notification", "payment"])
+def test_a_template_and_so_its_fresh_copy_has_no_difference(service, monkeypatch):
+    monkeypatch.delenv("TEST_DATABASE_URL", raising=False)  # other tests use the service's database there
+    try:
+        printed = python(CHECKOUT, "-m", "quicksand.dev.scaffold.migration", service, "unwanted")
+    finally:
+        for file in CHECKOUT.glob(f"services/{service}/{service}/migrations/*_unwanted.py"):
+            file.unlink()
+    assert printed == "no migration is needed\n"
+
+
+@pytest.fixture
+def stays(draft, by_hand):
+    """Drafts a migration for a state machine whose table has this check."""
+
+    class Stay(StateMachine):
+        __abstract__ = True  # a mapped class would stay in every service's registry
+        __table__ = sa.Table("stays", rooms(), sa.Column("status", sa.Text, nullable=False))
+        transitions = table(Literal["open", "paid", "lost"], {int: {None: "open", "open": "paid", "paid": "lost"}})
+
+    def stays(check):
+        by_hand(f"CREATE TABLE stays (status text NOT NULL CHECK ({check}))")
+        return draft(Stay.__table__.metadata)
+
+    return stays
+
+
+async def test_a_new_state_widens_the_check_of_the_status(stays, database_address):
+    _, [note] = await asyncio.to_thread(stays, "status IN ('open', 'paid')")
+    assert note.startswith("older code cannot read 'lost' from stays.status")
+    insert = "INSERT INTO stays VALUES ('{}')"
+    await value_of(database_address, insert.format("lost"))
+    with pytest.raises(asyncpg.CheckViolationError):
+        await value_of(database_address, insert.format("other"))
+
+
+def test_a_check_of_another_form_that_rejects_a_state_is_a_manual_step(stays):
+    _, [note] = stays("status = 'open' OR status LIKE 'p%'")
+    assert note.startswith("manual step: the check stays_status_check rejects 'lost' in stays.status")
+
+
+def test_a_column_that_a_trigger_fills_is_in_use_and_no_renamed_one(draft, by_hand):
     by_hand("CREATE FUNCTION fill() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN NEW.note := 'x'; RETURN NEW; END $$")
     by_hand("CREATE TRIGGER fill BEFORE INSERT ON rooms FOR EACH ROW EXECUTE FUNCTION fill()")
+    assert draft(rooms(note=None)) == (None, [])
+    with pytest.raises(StackError, match=r"--drop rooms\.note: a trigger sets it"):
+        draft(rooms(note=None), drop=["rooms.note"])
     assert draft(rooms(note=None, view=sa.Column(sa.String)))[0]
 
 
