@@ -162,7 +162,8 @@ def test_two_branches_each_have_the_next_migration(hotel):
     assert "0002_floor.py in the database, but 0002_desk.py in this code" in hotel.stopped("up")
     hotel.git("checkout", "main")
     hotel.git("merge", "--no-edit", "other")
-    assert "are both migration 0002" in hotel.stopped("up")
+    for command in ("generate --check", "up"):
+        assert "0002_desk.py and 0002_floor.py are both migration 0002" in hotel.stopped(*command.split())
 
     old, new = (f"slot/slot/migrations/{number}_desk.py" for number in ("0002", "0003"))
     (hotel.services / old).rename(hotel.services / new)

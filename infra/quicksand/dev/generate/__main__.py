@@ -80,7 +80,7 @@ def main() -> None:
     _reject_conflicts()
     from quicksand.dev.generate import limits  # noqa: PLC0415  see the docstring
 
-    for warning in (*limits.of_checkout(), *dependencies.warnings()):
+    for warning in (*limits.of_checkout(), *dependencies.warnings(), *_branched_migrations()):
         print(f"warning: {warning}")
 
 
@@ -88,8 +88,21 @@ def _check() -> None:
     if outdated := dependencies.drift():  # check first, because the imports below may need a library that is not locked
         raise SystemExit(f"{outdated} is out of date: {COMMAND}")
     _check_contracts(accept=[])
-    if lines := list(drift()):
+    if lines := [*_branched_migrations(), *drift()]:
         raise SystemExit("\n".join(lines))
+
+
+def _branched_migrations() -> Iterator[str]:
+    """Yield a message for each service whose migrations are no single line, as after a merge. Its job would fail."""
+    from chassis.schema import migrations  # noqa: PLC0415  see `main`
+    from quicksand.base.services import SERVICES  # noqa: PLC0415  see `main`
+
+    for service in SERVICES:
+        try:
+            with suppress(ImportError):  # a migration may need a library that only the service's image has
+                migrations.revisions(service)
+        except migrations.NotMigratedError as error:
+            yield f"services/{service}/{service}/migrations: {error}"
 
 
 def _check_contracts(accept: list[str]) -> None:
