@@ -1,8 +1,11 @@
 """Logging: one JSON object a line, which names what was worked on and no secret."""
 
 import json
+import os
+import pty
 import subprocess
 import sys
+from contextlib import suppress
 from typing import Any
 
 import pytest
@@ -162,3 +165,45 @@ def test_a_collector_that_is_away_costs_no_line_of_the_output() -> None:
     with Collector() as gone:
         port = gone.port
     assert {"inside", "failed"} <= set(exported(port, 0.1))
+
+
+RAISING = """
+import asyncio, json, logging
+from chassis.telemetry import configure, get_logger
+
+async def route():
+    json.loads("ann@a.example")
+
+configure("maker", "info")
+logging.getLogger("a.library").warning("its words")
+try:
+    asyncio.run(route())
+except ValueError as error:
+    get_logger().error("failed", to="ann@b.example", exc_info=error)
+"""
+
+
+def on_a_terminal(directory, environment):
+    (directory / "mine.py").write_text(RAISING)
+    screen, terminal = pty.openpty()
+    variables, shown = os.environ | {"ENVIRONMENT": environment}, b""
+    with subprocess.Popen([sys.executable, directory / "mine.py"], stdout=terminal, env=variables):
+        os.close(terminal)
+        with suppress(OSError):  # a terminal's end
+            while more := os.read(screen, 1000):
+                shown += more
+    os.close(screen)
+    return shown.decode().splitlines()
+
+
+def test_a_terminal_gets_text_in_which_the_own_frames_stand_out(tmp_path):
+    library, failed, *traceback = on_a_terminal(tmp_path, "development")
+    assert library.endswith(" warning maker: its words")
+    assert failed.endswith(" error   maker: failed to=***@b.example")
+    frames = [line.split()[-1] if "File" in line else "folded" for line in traceback if "File" in line or "[fr" in line]
+    assert frames == ["<module>", "folded", "route", "folded", "raw_decode"]
+    assert traceback[-1].startswith("    json.decoder.JSONDecodeError")
+
+
+def test_in_production_a_terminal_gets_json(tmp_path):
+    assert [json.loads(line)["event"] for line in on_a_terminal(tmp_path, "production")] == ["its words", "failed"]

@@ -9,7 +9,7 @@ from contextlib import suppress
 
 import pytest
 
-from quicksand.ops.logs import as_text
+from chassis.log_text import as_text
 
 HEAD = {"time": "12:00", "level": "error", "service": "order", "event": "failed"}
 LINE = json.dumps(HEAD | {"tries": 2, "why": "a b", "exception": "Traceback:\n  File x\nKeyError: 'é'"}) + "\n"

@@ -1,4 +1,4 @@
-"""Structured logging: one JSON object per line, on standard output.
+"""Structured logging: one JSON object per line, on standard output. In development, a terminal gets text instead.
 
 Code binds the ids of its work once, with `with bound(id=..)`, and every line logged inside that block has those ids.
 
@@ -9,6 +9,7 @@ levels are too frequent to copy. Lines are printed however `logging` is configur
 import inspect
 import json
 import logging
+import os
 import sys
 import traceback
 from collections.abc import Callable
@@ -17,6 +18,7 @@ from typing import Any
 
 import structlog
 
+from chassis.log_text import as_text
 from chassis.telemetry.masking import masked
 from chassis.telemetry.problems import count
 from chassis.telemetry.transient import is_transient
@@ -76,8 +78,12 @@ def _complete(_: object, __: str, fields: structlog.typing.EventDict) -> structl
 _render = structlog.processors.JSONRenderer(default=str)
 
 
+def _as_text(_: object, __: str, line: Any) -> str:
+    return as_text(line).removesuffix("\n")
+
+
 def _emit(_: object, method: str, fields: structlog.typing.EventDict) -> str | bytes:
-    """The last processor: returns the line to print, and passes it to `logging` if it is a warning or worse."""
+    """The processor that returns the JSON line, and passes it to `logging` if it is a warning or worse."""
     exc_info = fields.get("exc_info")
     fields = _complete(None, method, fields)
     line = _render(None, method, fields)
@@ -118,8 +124,10 @@ def configure(service: str, level: str, *more: structlog.typing.Processor) -> No
     """Send all logs, including the standard library's, to standard output as JSON lines. `Service.run` calls this.
 
     Each line has `time`, `level`, `service`, `event` and the bound fields. `more` are further structlog processors.
-    The root logger keeps its handlers, except those that write to standard output or standard error.
+    The root logger keeps its handlers, except those that write to standard output or standard error. A terminal
+    gets text instead of JSON, unless ENVIRONMENT is production.
     """
+    readable = [_as_text] if sys.stdout.isatty() and os.environ.get("ENVIRONMENT") != "production" else []
     shared: list[structlog.typing.Processor] = [
         merge_bound,
         structlog.stdlib.add_log_level,
@@ -128,13 +136,14 @@ def configure(service: str, level: str, *more: structlog.typing.Processor) -> No
         lambda _, __, fields: {**fields, "service": service},
     ]
     structlog.configure(
-        processors=[*shared, _emit],
+        processors=[*shared, _emit, *readable],
         wrapper_class=structlog.make_filtering_bound_logger(level),
         logger_factory=structlog.PrintLoggerFactory(sys.stdout),
         cache_logger_on_first_use=True,
     )
     handler, root = logging.StreamHandler(sys.stdout), logging.getLogger()
-    handler.setFormatter(structlog.stdlib.ProcessorFormatter(foreign_pre_chain=shared, processors=[_complete, _render]))
+    last: list[structlog.typing.Processor] = [_complete, _render, *readable]
+    handler.setFormatter(structlog.stdlib.ProcessorFormatter(foreign_pre_chain=shared, processors=last))
     handler.addFilter(lambda record: not hasattr(record, "_printed"))
     handler.addFilter(_lower_outages)
     printing = (sys.stdout, sys.stderr)
