@@ -55,6 +55,7 @@ groups:
         expr: >-
           max_over_time(min_over_time(service:up:count[30s])[10m:15s])
           - (service:up:count or 0 * max_over_time(service:up:count[10m])) > 0
+          and on (service) service:declared
           unless on (service) (service:up:count >= on (service) autoscale_wanted_instances
           and on (service) time() - autoscale_step_timestamp_seconds < 720)
           unless on (service) label_replace(workload_wanted_instances > 0, "service", "$1", "workload", "(.+)")

@@ -13,7 +13,7 @@ from quicksand.observe.boards import boards
 from quicksand.observe.boards.grafana import TEMPLATE, panels
 from quicksand.observe.generated import files
 
-RECORDED = {"queue:messages_ready:partition", "service:up:count", "stack:starting"}
+RECORDED = {"queue:messages_ready:partition", "service:declared", "service:up:count", "stack:starting"}
 
 
 def expressions() -> list[str]:

@@ -107,6 +107,7 @@ InstanceGone:
     'autoscale_wanted_instances{job="autoscale",service="order"}': 1
     'autoscale_step_timestamp_seconds{job="autoscale",service="order"}': -3600
   fires when none is left: {up: 1, 'up{job="services",service="order",instance="10.0.0.2:8081"}': "1+0x20 stale"}
+  silent for a service that was removed: {up: 1, 'up{job="services",service="retired",instance="10.0.0.2:8081"}': "1+0x20 stale"}
   silent at 8m while Prometheus stores nothing: {up: "1x20", 'up{job="services",service="order"}': "1x20"}
   fires at 3m25s while one comes and goes:
     'up{job="services",service="order",instance="10.0.0.2:8081"}': "1+0"

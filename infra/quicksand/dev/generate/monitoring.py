@@ -76,6 +76,12 @@ def regions() -> dict[str, dict[str, str]]:
             "subjects": "          summary: "
             f'"{{{{ $labels.service }}}} retries failing events of {{{{ $value }}}} {PROJECT.subjects}"\n',
         },
+        "infra/prometheus/rules/instances.yml": {
+            "declared": "".join(
+                f"      - {{record: 'service:declared', expr: vector(1), labels: {{service: '{name}'}}}}\n"
+                for name in SERVICES
+            )
+        },
         "infra/alertmanager/alertmanager.yml": {"smtp": _smtp(), "receiver": _receiver()},
     }
 

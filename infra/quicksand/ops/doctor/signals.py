@@ -62,7 +62,8 @@ WAITING = Check(
 )
 NO_INSTANCE = Check(
     broken,
-    'max by (service) (max_over_time(service:up:count[10m])) unless count by (service) (up{job="services"})',
+    'max by (service) (max_over_time(service:up:count[10m])) unless count by (service) (up{job="services"})'
+    " and on (service) service:declared",
     "{service}",
     "has no instance left",
     "InstanceGone",

@@ -30,12 +30,13 @@ groups:
       dashboard_url: '{{ $externalLabels.grafana_url }}/d/services'}
   - alert: InstanceGone
     expr: max_over_time(min_over_time(service:up:count{namespace="${NAMESPACE}"}[30s])[10m:15s]) - (service:up:count{namespace="${NAMESPACE}"}
-      or 0 * max_over_time(service:up:count{namespace="${NAMESPACE}"}[10m])) > 0 unless on (service) (service:up:count{namespace="${NAMESPACE}"}
-      >= on (service) autoscale_wanted_instances{namespace="${NAMESPACE}"} and on (service) time() - autoscale_step_timestamp_seconds{namespace="${NAMESPACE}"}
-      < 720) unless on (service) label_replace(workload_wanted_instances{namespace="${NAMESPACE}"} > 0, "service", "$1", "workload",
-      "(.+)") unless on () absent_over_time(up{namespace="${NAMESPACE}"}[1m] offset 15s) or max by (service) (label_replace(
-      min by (workload) (min_over_time(workload_wanted_instances{namespace="${NAMESPACE}"}[3m])) - max by (workload) (workload_ready_instances{namespace="${NAMESPACE}"})
-      > 0 unless on (workload) workload_updating{namespace="${NAMESPACE}"} > 0, "service", "$1", "workload", "(.+)"))
+      or 0 * max_over_time(service:up:count{namespace="${NAMESPACE}"}[10m])) > 0 and on (service) service:declared{namespace="${NAMESPACE}"}
+      unless on (service) (service:up:count{namespace="${NAMESPACE}"} >= on (service) autoscale_wanted_instances{namespace="${NAMESPACE}"}
+      and on (service) time() - autoscale_step_timestamp_seconds{namespace="${NAMESPACE}"} < 720) unless on (service) label_replace(workload_wanted_instances{namespace="${NAMESPACE}"}
+      > 0, "service", "$1", "workload", "(.+)") unless on () absent_over_time(up{namespace="${NAMESPACE}"}[1m] offset 15s)
+      or max by (service) (label_replace( min by (workload) (min_over_time(workload_wanted_instances{namespace="${NAMESPACE}"}[3m]))
+      - max by (workload) (workload_ready_instances{namespace="${NAMESPACE}"}) > 0 unless on (workload) workload_updating{namespace="${NAMESPACE}"}
+      > 0, "service", "$1", "workload", "(.+)"))
     for: 30s
     labels: {severity: page, namespace: '${NAMESPACE}'}
     annotations: {summary: '{{ $labels.service }} is missing {{ $value }} of its instances', runbook_url: '{{ $externalURL
@@ -473,6 +474,15 @@ groups:
   - record: service:up:count
     expr: count by (service) (up{namespace="${NAMESPACE}",job="services"})
     labels: {namespace: '${NAMESPACE}'}
+  - record: service:declared
+    expr: vector(1)
+    labels: {service: order, namespace: '${NAMESPACE}'}
+  - record: service:declared
+    expr: vector(1)
+    labels: {service: payment, namespace: '${NAMESPACE}'}
+  - record: service:declared
+    expr: vector(1)
+    labels: {service: notification, namespace: '${NAMESPACE}'}
 - name: lab
   rules:
   - alert: AvailabilityBurning
