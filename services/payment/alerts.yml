@@ -34,7 +34,9 @@
   annotations:
     summary: a customer has got back more than was charged, within the last day
 - alert: DisputesUnknown
-  expr: sum(increase(payment_disputes_unknown_total[1h])) > 0
+  expr: sum by (missing) (increase(payment_disputes_unknown_total[1h])) > 0
   labels: {severity: ticket}
   annotations:
-    summary: disputes go unnoticed, because the API key may not read them, or the gateway does not report them
+    summary: >-
+      {{ if eq $labels.missing "webhook" }}a dispute was found late: the webhook endpoint may lack the dispute
+      events{{ else }}disputes go unnoticed: the API key may not read them, or the gateway does not report them{{ end }}

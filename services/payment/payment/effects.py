@@ -76,6 +76,9 @@ class ProviderCall(Performer[EffectT, OutcomeT]):
             return
         if decision.balance and decision.balance.excess_cents > payment.excess_cents:
             changes.state(metrics.Excesses).append((payment.id, decision.balance.excess_cents))
+        is_poll = check is not None and check.trigger == "poll"
+        if is_poll and payment.disputes is None and decision.balance and decision.balance.disputes:
+            changes.state(metrics.UnreportedDisputes).append(payment.id)
         has_changed = bool(decision.balance and _store(decision.balance, payment, refunds, changes))
         if check and decision.balance and not payment.disputes:
             payment.disputes = None
@@ -124,7 +127,7 @@ class ProviderCall(Performer[EffectT, OutcomeT]):
         if charge is None or charge.disputes is not None or is_unpaid or charge.status not in PAID:
             return charge
         if (disputes := await self._provider.disputes(attempt.subject, provider_id)) is None:
-            metrics.DISPUTES_UNKNOWN_TOTAL.inc()
+            metrics.DISPUTES_UNKNOWN_TOTAL.labels("access").inc()
         return charge.model_copy(update={"disputes": disputes})
 
     async def _read(self, attempt: Attempt, provider_id: str | None) -> Charge | CallRejected:

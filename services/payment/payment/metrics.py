@@ -37,10 +37,13 @@ REJECTIONS_TOTAL = Counter(
 DISPUTES_TOTAL = Counter("payment_disputes_total", "Disputes that were opened, won or lost.", ("event",))
 DISPUTED = Gauge("payment_disputed", "Payments with an open dispute or inquiry.")
 DISPUTES_UNKNOWN_TOTAL = Counter(
-    "payment_disputes_unknown_total", "Reads of a charge whose disputes the gateway or its API key could not report."
+    "payment_disputes_unknown_total",
+    "Reads of a charge that lacked `access` to its disputes, or found a dispute that no `webhook` had reported.",
+    ("missing",),
 )
 EXCESSES_TOTAL = Counter("payment_excesses_total", "Times that more money went back than was charged.")
 
+metrics.preset(DISPUTES_UNKNOWN_TOTAL, ("access", "webhook"))
 metrics.preset(DISPUTES_TOTAL, ("opened", "won", "lost"))
 metrics.preset(saga.COMPENSATIONS_TOTAL, ("void_charge", "refund_payment"))
 metrics.preset(UPDATES_TOTAL, ("webhook", "poll"))
@@ -59,6 +62,10 @@ class Excesses(list[tuple[UUID, int]]):
     """The payments of which a transaction has found more returned than charged, each with that excess."""
 
 
+class UnreportedDisputes(list[UUID]):
+    """The payments whose dispute a poll or the settlement has found in this transaction, before any webhook."""
+
+
 def count(changes: Changes) -> None:
     """A commit listener: count the updates and compensations, and log the requests that had no effect."""
     for kind, subject, key in changes.state(Duplicates):
@@ -69,6 +76,8 @@ def count(changes: Changes) -> None:
     for subject, cents in changes.state(Excesses):
         EXCESSES_TOTAL.inc()
         get_logger().info("more has gone back than was charged", subject=subject, excess_cents=cents)
+    for _ in changes.state(UnreportedDisputes):
+        DISPUTES_UNKNOWN_TOTAL.labels("webhook").inc()
     for emission in emitted(changes):
         _count_event(emission.event)
 

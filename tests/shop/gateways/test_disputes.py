@@ -32,8 +32,8 @@ def names(system):
     return [event.type.split(".")[1] for event in system.events if event.source == "payment"]
 
 
-def counted(name):
-    return REGISTRY.get_sample_value(f"payment_{name}_total")
+def counted(name, **labels):
+    return REGISTRY.get_sample_value(f"payment_{name}_total", labels)
 
 
 async def test_a_chargeback_ends_the_payment_and_is_no_refund(subject, dispute, system):
@@ -96,8 +96,22 @@ async def test_the_money_of_a_reversed_chargeback_is_not_kept(subject, dispute):
 
 async def test_disputes_that_the_key_may_not_read_are_unknown_and_not_gone(subject, dispute):
     await dispute("needs_response")
-    subject.stripe.may_read_disputes, before = False, counted("disputes_unknown")
+    subject.stripe.may_read_disputes, before = False, counted("disputes_unknown", missing="access")
     await dispute("won")
 
     assert subject.published("dispute_closed") == []
-    assert counted("disputes_unknown") - before == 1
+    assert counted("disputes_unknown", missing="access") - before == 1
+
+
+@pytest.mark.parametrize("has_webhook", [True, False])
+async def test_a_dispute_that_only_a_poll_finds_counts_as_a_missing_webhook(subject, dispute, system, has_webhook):
+    subject.stripe.statuses, before = ["pending"], counted("disputes_unknown", missing="webhook")
+    subject.credit("note-1", 900)
+    await system.settle()
+    if has_webhook:
+        await dispute("warning_needs_response")
+    subject.stripe.dispute("warning_needs_response")
+    await system.advance(minutes=1)
+
+    assert len(subject.published("dispute_opened")) == 1
+    assert counted("disputes_unknown", missing="webhook") - before == (not has_webhook)

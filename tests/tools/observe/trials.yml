@@ -32,8 +32,9 @@ ChargeOverRefunded:
   fires: {payment_excesses_total: "0x5 1x300"}
   silent: {payment_excesses_total: 1}
 DisputesUnknown:
-  fires: {payment_disputes_unknown_total: "0+1"}
-  silent: {payment_disputes_unknown_total: 1}
+  fires: {'payment_disputes_unknown_total{missing="access"}': "0+1"}
+  fires without a webhook: {'payment_disputes_unknown_total{missing="webhook"}': "0x5 1x300"}
+  silent: {'payment_disputes_unknown_total{missing="access"}': 1}
 WebhooksMissing:
   fires: {'payment_updates_total{trigger="poll"}': "0+2", 'payment_updates_total{trigger="webhook"}': "0+1"}
   silent: {'payment_updates_total{trigger="poll"}': "0+2", 'payment_updates_total{trigger="webhook"}': "0+8"}

@@ -567,10 +567,11 @@ groups:
     annotations: {summary: 'a customer has got back more than was charged, within the last day', runbook_url: '{{ $externalURL
         }}/user/runbooks.html#ChargeOverRefunded', dashboard_url: '{{ $externalLabels.grafana_url }}/d/overview'}
   - alert: DisputesUnknown
-    expr: sum(increase(payment_disputes_unknown_total{namespace="${NAMESPACE}"}[1h])) > 0
+    expr: sum by (missing) (increase(payment_disputes_unknown_total{namespace="${NAMESPACE}"}[1h])) > 0
     labels: {severity: ticket, namespace: '${NAMESPACE}'}
-    annotations: {summary: 'disputes go unnoticed, because the API key may not read them, or the gateway does not report them',
-      runbook_url: '{{ $externalURL }}/user/runbooks.html#DisputesUnknown', dashboard_url: '{{ $externalLabels.grafana_url
+    annotations: {summary: '{{ if eq $labels.missing "webhook" }}a dispute was found late: the webhook endpoint may lack the
+        dispute events{{ else }}disputes go unnoticed: the API key may not read them, or the gateway does not report them{{
+        end }}', runbook_url: '{{ $externalURL }}/user/runbooks.html#DisputesUnknown', dashboard_url: '{{ $externalLabels.grafana_url
         }}/d/overview'}
 - name: notification
   rules:

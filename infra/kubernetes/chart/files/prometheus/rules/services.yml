@@ -73,11 +73,11 @@ groups:
       runbook_url: '{{ $externalURL }}/user/runbooks.html#ChargeOverRefunded'
       dashboard_url: '{{ $externalLabels.grafana_url }}/d/overview'
   - alert: DisputesUnknown
-    expr: sum(increase(payment_disputes_unknown_total[1h])) > 0
+    expr: sum by (missing) (increase(payment_disputes_unknown_total[1h])) > 0
     labels:
       severity: ticket
     annotations:
-      summary: disputes go unnoticed, because the API key may not read them, or the gateway does not report them
+      summary: '{{ if eq $labels.missing "webhook" }}a dispute was found late: the webhook endpoint may lack the dispute events{{ else }}disputes go unnoticed: the API key may not read them, or the gateway does not report them{{ end }}'
       runbook_url: '{{ $externalURL }}/user/runbooks.html#DisputesUnknown'
       dashboard_url: '{{ $externalLabels.grafana_url }}/d/overview'
 - name: notification
