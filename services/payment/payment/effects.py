@@ -17,11 +17,13 @@ from chassis.telemetry import get_logger
 from payment import former, metrics
 from payment.balance import Balance
 from payment.calls import ChargeCard, CheckCharge, RefundCharge, RefundPart, VoidCharge
+from payment.cards import record_owner
 from payment.decision import AskOperator, Decision, Outcome, Wait, decide, resolutions
 from payment.gateway import PAID, Charge, ConflictError, Gateway, RejectedError
 from payment.inputs import CallRejected, ChargeCreated, ChargeDeclined, ChargeGivenUp
 from payment.models import REJECTED, Payment, Refund
 from payment.polling import Waiting
+from payment.published import PaymentCardSaved
 
 UNREADABLE = "the provider does not show the charge: check QS_PROVIDER, the API key and its account, then replay"
 SUMS = (
@@ -84,6 +86,8 @@ class ProviderCall(Performer[EffectT, OutcomeT]):
             payment.disputes = None
         for event in decision.events:
             emit(changes, payment, event)
+            if isinstance(event, PaymentCardSaved):
+                record_owner(event, changes)
         if check and decision.move and outcome:
             changes.state(metrics.Updates).append(check.trigger)
         check = None if decision.move else check

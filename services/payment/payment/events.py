@@ -14,6 +14,7 @@ from payment.published import (
     PaymentExternallyRefunded,
     PaymentPartiallyRefunded,
     PaymentRefundRejected,
+    RepeatRejected,
 )
 
 
@@ -43,6 +44,7 @@ CONTRACT = Contract(
         PaymentPartiallyRefunded,
         PaymentRefundRejected,
         PaymentExternallyRefunded,
+        RepeatRejected,
     ),
     consumes={"orders": (OrderPlaced, OrderCancelled, ErasureRequested)},
     owners={"orders": "order"},

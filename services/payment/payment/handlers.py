@@ -10,17 +10,21 @@ from chassis.timers import Timers
 from chassis.webhooks import Delivery
 from payment import metrics
 from payment.calls import ChargeCard, CheckCharge, RefundCharge, RefundPart, VoidCharge
+from payment.cards import SavedCard, may_charge
 from payment.events import CONTRACT
-from payment.inputs import CancelRequested, ChargeRequested, DeadlinePassed, RefundRequested, Request
+from payment.inputs import CancelRequested, ChargeDeclined, ChargeRequested, DeadlinePassed, RefundRequested, Request
 from payment.mapping import EVENTS, SKIP_HISTORY, to_request
-from payment.models import NO_CURRENCY, Payment, Refund
+from payment.models import NOT_CARD_OWNER, Payment, Refund
 from payment.polling import Poll
 from payment.published import PaymentDeclined, PaymentPartiallyRefunded, PaymentRefundRejected
+from payment.repeats import handle_repeat
 
 consumer = Consumer(CONTRACT, Payment, timeout_seconds=1)
 timers = Timers(Payment)
 if ErasureRequested.type in CONTRACT.homes:
-    erasures = ErasureParticipant(consumer, subjects=[Payment.id])
+    erasures = ErasureParticipant(
+        consumer, subjects=[Payment.id, SavedCard.payment_id], also=["payment_token", "card_digest", "card_owner"]
+    )
 
 
 @consumer.on(*EVENTS, skip_history=SKIP_HISTORY)
@@ -38,7 +42,7 @@ async def handle_request(wanted: Request | None, transaction: Transaction) -> No
             await cancel_payment(wanted, transaction)
 
 
-async def charge_card(wanted: ChargeRequested, changes: Changes) -> None:
+async def charge_card(wanted: ChargeRequested, changes: Transaction) -> None:
     payment = await changes.locked_or_draft(
         Payment,
         wanted.subject,
@@ -46,16 +50,23 @@ async def charge_card(wanted: ChargeRequested, changes: Changes) -> None:
         email=wanted.email,
         amount_cents=wanted.amount_cents,
         currency=wanted.currency,
+        reference=wanted.reference,
+        card_digest=wanted.card_digest,
         off_session=wanted.off_session,
     )
     if not payment.apply(wanted, changes):
-        # A payment without a currency is no duplicate: it only records a cancellation that came before this request.
-        if payment.currency != NO_CURRENCY:
-            changes.state(metrics.Duplicates).append(("charge", payment.id, None))
-    elif wanted.expires_at is None or changes.now < wanted.expires_at:
+        handle_repeat(wanted, payment, changes)
+    elif wanted.expires_at and changes.now >= wanted.expires_at:
+        _decline(payment, DeadlinePassed(), changes)
+    elif wanted.off_session and not await may_charge(wanted.customer, wanted.payment_token, changes):
+        _decline(payment, ChargeDeclined(NOT_CARD_OWNER), changes)
+    else:
         charge = ChargeCard.of(payment, wanted.payment_token, save_card=wanted.save_card)
         request(changes, payment, charge, tenant=payment.customer)
-    elif payment.apply(DeadlinePassed(), changes):
+
+
+def _decline(payment: Payment, cause: DeadlinePassed | ChargeDeclined, changes: Changes) -> None:
+    if payment.apply(cause, changes):
         emit(changes, payment, PaymentDeclined.of(payment))
 
 

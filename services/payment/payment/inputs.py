@@ -7,7 +7,7 @@
 import re
 from dataclasses import dataclass, field
 from datetime import datetime
-from uuid import UUID
+from uuid import UUID, uuid5
 
 from chassis.data import ParkError
 
@@ -16,7 +16,7 @@ CURRENCY = re.compile("[A-Z]{3}")
 
 @dataclass(frozen=True, kw_only=True)
 class ChargeRequested:
-    """Charge a card. A subject is charged once: any further request for it is ignored, even after a decline."""
+    """Charge a card. A subject is charged once, even after a decline: see `repeats.py` for any further request."""
 
     subject: UUID
     customer: str  # the caller who may read the payment
@@ -24,6 +24,7 @@ class ChargeRequested:
     currency: str  # ISO 4217, in capitals
     payment_token: str = field(repr=False)
     email: str = ""  # copied into refund events, so that their consumers can notify the customer
+    reference: str = ""  # what this is for, such as `deposit`; the payment's events return it
     expires_at: datetime | None = None  # a request that is handled after this time is declined
     save_card: bool = False  # publish a token for off-session charges
     off_session: bool = False  # the customer is not present, and `payment_token` stands for a saved card
@@ -36,6 +37,13 @@ class ChargeRequested:
         if self.save_card and self.off_session:
             advice = "let mapping.py give either save_card or off_session, then replay"
             raise ParkError(f"the card of an off-session charge is saved already: {advice}")
+        if not isinstance(self.reference, str):
+            raise ParkError(f"{self.reference!r} is no reference: let mapping.py give a string, then replay")
+
+    @property
+    def card_digest(self) -> UUID:
+        """Tells this card from another in the subject's requests, and cannot be charged."""
+        return uuid5(self.subject, str(self.payment_token))
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -47,6 +47,7 @@ NO_CURRENCY = "XXX"  # ISO 4217: no currency is involved
 PROVIDER_UNAVAILABLE = "provider_unavailable"
 NOT_CONFIRMED = "not_confirmed"
 REJECTED = "rejected"  # the provider has rejected our request, and has tried no card
+NOT_CARD_OWNER = "not_card_owner"
 GIVEN_UP = (PROVIDER_UNAVAILABLE, NOT_CONFIRMED)
 
 IGNORED = dict.fromkeys(get_args(Status), IGNORE)
@@ -94,6 +95,8 @@ class Payment(StateMachine):
     amount_cents: Mapped[int] = mapped_column(BigInteger, default=0)
     currency: Mapped[str] = mapped_column(default=NO_CURRENCY)
     email: Mapped[str] = mapped_column(default="")
+    reference: Mapped[str] = mapped_column(default="")
+    card_digest: Mapped[UUID | None]  # `None` after an erasure, and in the rows of earlier releases
     off_session: Mapped[bool] = mapped_column(default=False)
     # The sums of the partial refunds whose money has gone back, and of the others.
     refunded_cents: Mapped[int] = mapped_column(BigInteger, default=0)

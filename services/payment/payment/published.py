@@ -2,10 +2,18 @@
 
 from typing import Literal
 
+from pydantic import BaseModel
+
 from chassis.messaging import Event
 
 
-class PaymentActionRequired(Event, type="payment.action_required.v1"):
+class Referenced(BaseModel):
+    """Every event returns the `reference` of the request that has begun its payment."""
+
+    reference: str = ""
+
+
+class PaymentActionRequired(Event, Referenced, type="payment.action_required.v1"):
     """The customer has `ttl_seconds` to confirm the payment: at `url`, or in the provider's SDK with the secret."""
 
     url: str | None
@@ -13,34 +21,35 @@ class PaymentActionRequired(Event, type="payment.action_required.v1"):
     ttl_seconds: float
 
 
-class PaymentCardSaved(Event, type="payment.card_saved.v1"):
+class PaymentCardSaved(Event, Referenced, type="payment.card_saved.v1"):
     """The card of a captured charge was saved. An off-session charge takes this `payment_token`."""
 
     customer: str
     payment_token: str
 
 
-class PaymentCaptured(Event, type="payment.captured.v1"):
+class PaymentCaptured(Event, Referenced, type="payment.captured.v1"):
     """The customer was charged."""
 
     amount_cents: int
     currency: str
 
 
-class PaymentDeclined(Event, type="payment.declined.v1"):
+class PaymentDeclined(Event, Referenced, type="payment.declined.v1"):
     """The customer was not charged, and will not be.
 
-    `reason` is `rejected` if the provider has rejected the request itself, so that no card was declined.
+    `reason` is `rejected` if the provider has rejected the request itself, so that no card was declined. It is
+    `not_card_owner` for a saved card of another customer, or of an erased one.
     """
 
     reason: str
 
 
-class PaymentVoided(Event, type="payment.voided.v1"):
+class PaymentVoided(Event, Referenced, type="payment.voided.v1"):
     """The charge was cancelled before its outcome was known. The provider keeps no money."""
 
 
-class PaymentRefunded(Event, type="payment.refunded.v1"):
+class PaymentRefunded(Event, Referenced, type="payment.refunded.v1"):
     """The whole charge is refunded. The amount is that of the charge, and includes earlier partial refunds."""
 
     customer: str
@@ -49,7 +58,7 @@ class PaymentRefunded(Event, type="payment.refunded.v1"):
     email: str
 
 
-class PaymentPartiallyRefunded(Event, type="payment.partially_refunded.v1"):
+class PaymentPartiallyRefunded(Event, Referenced, type="payment.partially_refunded.v1"):
     """The partial refund with this `key` has succeeded."""
 
     key: str
@@ -59,7 +68,7 @@ class PaymentPartiallyRefunded(Event, type="payment.partially_refunded.v1"):
     email: str
 
 
-class PaymentRefundRejected(Event, type="payment.refund_rejected.v1"):
+class PaymentRefundRejected(Event, Referenced, type="payment.refund_rejected.v1"):
     """A request for a partial refund had no effect. `reason` is `not_captured`, `exceeds_charge` or `key_reused`."""
 
     key: str
@@ -67,7 +76,7 @@ class PaymentRefundRejected(Event, type="payment.refund_rejected.v1"):
     reason: str
 
 
-class PaymentExternallyRefunded(Event, type="payment.externally_refunded.v1"):
+class PaymentExternallyRefunded(Event, Referenced, type="payment.externally_refunded.v1"):
     """Somebody else has refunded a captured charge, as in the provider's dashboard.
 
     The amount is the sum of all such refunds. If the bank returns one, this event has the lower sum.
@@ -79,7 +88,7 @@ class PaymentExternallyRefunded(Event, type="payment.externally_refunded.v1"):
     email: str
 
 
-class PaymentRefundOwed(Event, type="payment.refund_owed.v1"):
+class PaymentRefundOwed(Event, Referenced, type="payment.refund_owed.v1"):
     """A refund has failed for good, even if it was published as done. The customer is owed this amount in all.
 
     `failed_attempts` counts the charge's failed refunds, and so tells one debt from a later one.
@@ -92,7 +101,7 @@ class PaymentRefundOwed(Event, type="payment.refund_owed.v1"):
     failed_attempts: int
 
 
-class PaymentRefundSettled(Event, type="payment.refund_settled.v1"):
+class PaymentRefundSettled(Event, Referenced, type="payment.refund_settled.v1"):
     """The amount that was owed has been paid, by a refund or in another way. Nothing is owed any more."""
 
     customer: str
@@ -102,7 +111,7 @@ class PaymentRefundSettled(Event, type="payment.refund_settled.v1"):
     failed_attempts: int
 
 
-class PaymentDisputeOpened(Event, type="payment.dispute_opened.v1"):
+class PaymentDisputeOpened(Event, Referenced, type="payment.dispute_opened.v1"):
     """The customer contests this amount at their bank. Answer the dispute in the provider's dashboard."""
 
     dispute_id: str
@@ -110,7 +119,7 @@ class PaymentDisputeOpened(Event, type="payment.dispute_opened.v1"):
     currency: str
 
 
-class PaymentDisputeClosed(Event, type="payment.dispute_closed.v1"):
+class PaymentDisputeClosed(Event, Referenced, type="payment.dispute_closed.v1"):
     """A dispute has ended. If it is `lost`, the bank has given this amount back to the customer."""
 
     dispute_id: str
@@ -119,13 +128,19 @@ class PaymentDisputeClosed(Event, type="payment.dispute_closed.v1"):
     result: Literal["won", "lost"]
 
 
-class PaymentChargedBack(Event, type="payment.charged_back.v1"):
+class PaymentChargedBack(Event, Referenced, type="payment.charged_back.v1"):
     """The whole charge has gone back, at least partly by a lost dispute. It is not published as refunded."""
 
     customer: str
     amount_cents: int
     currency: str
     email: str
+
+
+class RepeatRejected(Event, Referenced, type="payment.repeat_rejected.v1"):
+    """A further request for this subject asked for something else, and had no effect. `reference` is that request's."""
+
+    reason: str
 
 
 PUBLISHED = (
@@ -143,4 +158,5 @@ PUBLISHED = (
     PaymentDisputeOpened,
     PaymentDisputeClosed,
     PaymentChargedBack,
+    RepeatRejected,
 )

@@ -8,6 +8,7 @@ from structlog.testing import capture_logs
 
 from chassis.data import ParkError
 from chassis.effects import EffectSettings, effect_guard
+from chassis.personal import ERASED
 from chassis.testing import apply_outcome, emitted, fire, requests, uuid7
 from chassis.webhooks import Delivery
 from payment import metrics
@@ -45,8 +46,8 @@ class Service:
         self._performed = self._published = 0
 
     async def charge(self, card="tok_ok", **options):
-        fields = {"amount_cents": 2900, "currency": "EUR", "payment_token": card}
-        return await self.handle(ChargeRequested(subject=self.subject, customer="ann", **fields, **options))
+        fields = {"amount_cents": 2900, "currency": "EUR", "payment_token": card, "customer": "ann"}
+        return await self.handle(ChargeRequested(subject=self.subject, **fields | options))
 
     async def refund(self, key, cents):
         return await self.handle(RefundRequested(subject=self.subject, key=key, amount_cents=cents))
@@ -258,3 +259,62 @@ async def test_ignored_duplicates_are_logged_and_counted(paid):
     assert [(line["event"], line["subject"], line["key"]) for line in lines] == [
         ("ignored a duplicate request", paid.subject, key) for key in (None, "a")
     ]
+
+
+@pytest.mark.parametrize(
+    ("first", "second", "reason"),
+    [
+        ("tok_ok", {"amount_cents": 1600}, "16.00 EUR was requested after 29.00 EUR"),
+        ("tok_ok", {"currency": "USD"}, "29.00 USD was requested after 29.00 EUR"),
+        ("tok_ok", {"reference": "fare"}, "another reference"),
+        ("tok_declined", {}, "another card"),
+        ("tok_3ds", {}, "another card"),
+    ],
+)
+async def test_a_second_charge_that_differs_is_rejected(service, first, second, reason):
+    await service.charge(first, reference="deposit")
+    ledger, version = [*service.provider.ledger], (await service.payment()).version
+
+    [(name, rejected)] = (await service.charge(**second)).items()
+
+    assert (name, rejected.reference) == ("repeat_rejected", second.get("reference", ""))
+    assert reason in rejected.reason
+    assert (service.provider.ledger, (await service.payment()).version) == (ledger, version)
+
+
+@pytest.mark.parametrize(
+    ("first", "second"), [("tok_declined", "tok_declined"), ("tok_declined", ERASED), ("tok_ok", "tok_3ds")]
+)
+async def test_a_repeat_that_asks_for_nothing_new_is_a_duplicate(service, first, second):
+    await service.charge(first)
+
+    assert await service.charge(second, reference="new in the mapping") == {}
+
+
+async def test_a_payment_without_a_digest_matches_any_card(service):
+    await service.charge("tok_declined")
+    (await service.payment()).card_digest = None
+
+    assert await service.charge() == {}
+
+
+async def test_every_event_returns_the_reference(service):
+    events = await service.charge("tok_3ds", save_card=True, reference="fare")
+    service.provider.confirm(service.subject)
+    events |= await service.webhook() | await service.refund("a", 900) | await service.cancel()
+
+    assert [each.reference for each in events.values()] == ["fare"] * 5
+    with pytest.raises(ParkError, match="is no reference"):
+        await service.charge(reference=7)
+
+
+async def test_a_saved_card_is_declined_for_another_customer(service):
+    token = (await service.charge(save_card=True))["card_saved"].payment_token
+    service.subject = uuid7()
+
+    assert (await service.charge(token, off_session=True, customer="bob"))["declined"].reason == "not_card_owner"
+    assert service.subject not in service.provider.charges
+
+
+async def test_a_card_that_an_earlier_release_has_saved_has_no_owner(service):
+    assert [*await service.charge("card_0.tok_ok", off_session=True)] == ["captured"]

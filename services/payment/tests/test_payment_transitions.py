@@ -1,5 +1,6 @@
 """Every (state, input) pair of the payment's table, on a real database, with what it asks for and emits."""
 
+from dataclasses import replace
 from datetime import UTC, datetime, timedelta
 from itertools import product
 from typing import Any, get_args
@@ -116,7 +117,8 @@ async def when(transaction: Transaction, payment: Payment | None, event: type) -
     if event is CancelRequested:
         await handle_request(CancelRequested(subject=id_), transaction)
     elif event is ChargeRequested:
-        await handle_request(requested(id_, expires_in_seconds=60), transaction)
+        wanted = requested(id_, expires_in_seconds=60)
+        await handle_request(replace(wanted, amount_cents=payment.amount_cents) if payment else wanted, transaction)
     elif event is DeadlinePassed:
         (await transaction.locked_or_draft(Payment, id_)).apply(DeadlinePassed(), transaction)
     elif event is ChargeGivenUp:

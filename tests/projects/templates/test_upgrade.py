@@ -82,7 +82,7 @@ def test_the_corrections_are_taken_as_the_page_says(old):
     listed = "PaymentActionRequired, PaymentCaptured, PaymentVoided, PaymentRefunded"
     needed = f"{listed}, PaymentCardSaved, PaymentPartiallyRefunded, PaymentRefundRejected"
     needed += ", PaymentRefundOwed, PaymentRefundSettled, PaymentExternallyRefunded"
-    needed += ", PaymentDisputeOpened, PaymentDisputeClosed, PaymentChargedBack"
+    needed += ", PaymentDisputeOpened, PaymentDisputeClosed, PaymentChargedBack, RepeatRejected"
     assert f"without_subscribers=({listed})" in contract.read_text()
     text = contract.read_text().replace(listed, needed)
     contract.write_text(text.replace("import PUBLISHED", f"import PUBLISHED, {needed}"))

@@ -21,7 +21,7 @@ from quicksand.base.checkout import CHECKOUT
 
 PRICE = 2900
 COMMAND = re.compile(r"`quicksand resolve-refund (\S+) (\d+) HOW`")
-RESTORED = ("payments", "partial_refunds", "effects", "timers", "parked", "quarantine")
+RESTORED = ("payments", "partial_refunds", "saved_cards", "effects", "timers", "parked", "quarantine")
 COLUMNS = """
     SELECT string_agg(quote_ident(attname), ', ') FROM pg_attribute
     WHERE attrelid = $1::text::regclass AND attnum > 0 AND NOT attisdropped AND attgenerated = ''

@@ -1,8 +1,11 @@
 """Erasure in the shop's services, with the order of deliveries under the test's control."""
 
+from dataclasses import replace
+
 import pytest
 
 from chassis.personal import ERASED, copies, subjects
+from payment import handlers, mapping
 from quicksand.explore import Deliver, Run
 from quicksand.system import ResponseError
 from shop.actions import EMAIL, cancel, decide_at_bank, erase, place, prepare
@@ -58,6 +61,28 @@ async def test_the_address_is_erased_everywhere_and_all_else_stays(system, order
     assert await system.user("ann").get(f"/orders/{order}") == before | {"email": ERASED}
     [placing] = [request for request, _ in system.sent if request.path == "/orders" and EMAIL.encode() in request.body]
     assert (await system.send(placing))["id"] == order
+
+
+async def test_tokens_are_erased_and_a_saved_card_pays_no_more(system, monkeypatch):
+    def with_cards(**options):
+        monkeypatch.setattr(handlers, "to_request", lambda event: replace(mapping.to_request(event), **options))
+
+    await prepare(system)
+    with_cards(save_card=True)
+    order = await place(system, "tok_ok")
+    await system.settle()
+    [token] = [each.data["payment_token"] for each in system.events if each.type == "payment.card_saved.v1"]
+    assert await places(system, token)
+
+    await completed(system, await erase(system, order))
+
+    assert await places(system, token) == await places(system, "tok_ok") == set()
+    assert await system.fetch("payment", "SELECT card_digest FROM payments") == [(None,)]
+    await place(system, "tok_ok")
+    with_cards(payment_token=token, off_session=True)
+    with system.paused("order"):
+        await system.settle()
+    assert system.events[-1].data["reason"] == "not_card_owner"
 
 
 async def test_the_copies_of_a_deleted_order_are_erased(system, order):

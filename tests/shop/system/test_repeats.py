@@ -7,7 +7,7 @@ import pytest
 from prometheus_client import REGISTRY
 
 from chassis.messaging import reject_repeat
-from order.events import OrderConfirmed
+from order.events import OrderConfirmed, OrderPlaced
 from quicksand.explore import action, report
 from quicksand.explore.actions import Workload
 from quicksand.explore.player import Player
@@ -43,8 +43,8 @@ async def snapshot(system, **chosen):
     return Snapshot(**empty | known | chosen | {"databases": await system.world.databases()})
 
 
-async def doctor(system):
-    return [each async for each in rejected_repeats("notification", (await system.world.databases())["notification"])]
+async def doctor(system, service="notification"):
+    return [each async for each in rejected_repeats(service, (await system.world.databases())[service])]
 
 
 async def test_a_faithful_repeat_raises_no_alarm(system, order):
@@ -104,3 +104,20 @@ async def test_an_erasure_clears_the_digest(system, order):
 def test_an_event_that_the_tools_would_miss_is_rejected():
     with pytest.raises(ValueError, match=r"give it the type SERVICE\.repeat_rejected\.v1"):
         reject_repeat(None, None, OrderConfirmed.model_construct())
+
+
+async def test_a_second_charge_with_another_amount_is_named_and_blocks_no_refund(system, order):
+    first = next(event for event in system.events if event.type == OrderPlaced.type)
+    system.publish(OrderPlaced(subject=first.subject, **first.data))
+    await system.verify()
+
+    system.publish(OrderPlaced(subject=first.subject, **first.data | {"total_cents": 1600}))
+    await cancel(system, order)
+    await system.settle()
+
+    assert await system.fetch("payment", "SELECT status FROM payments") == [("refunded",)]
+    [finding] = await doctor(system, "payment")
+    assert "16.00 EUR was requested after" in finding.what
+    assert not (await check_leftovers(await snapshot(system))).ok
+    with pytest.raises(ViolationError, match="payment rejects a repeat that differs"):
+        await system.verify()

@@ -16,6 +16,7 @@ from payment.events import CONTRACT as PAYMENT
 CONTRACTS: tuple[Contract, ...] = (ORDER, PAYMENT, NOTIFICATION)
 IDENTITY = "subject"  # an event about another order is another event: no field of this one
 SETTING = "ttl_seconds"  # `verify` does not know the services' settings, so any value may be right
+REFERENCE = "reference"  # the shop gives none
 
 # What makes a customer's order come to each event. A new event needs a line here.
 SCENARIOS: Mapping[str, Scenario] = {
@@ -33,6 +34,7 @@ SCENARIOS: Mapping[str, Scenario] = {
 }
 UNUSED = (  # by the shop
     "notification.repeat_rejected.v1",
+    "payment.repeat_rejected.v1",
     "payment.card_saved.v1",
     "payment.partially_refunded.v1",
     "payment.refund_rejected.v1",
@@ -65,7 +67,7 @@ def mutants() -> list[Mutant]:
 
 
 def _fields(event: type[Event]) -> list[str]:
-    return [field for field in event.model_fields if field not in (IDENTITY, SETTING)]
+    return [field for field in event.model_fields if field not in (IDENTITY, SETTING, REFERENCE)]
 
 
 def _left_out(contract: Contract, event: type[Event]) -> Mutant:
