@@ -248,7 +248,7 @@ async def check_rejection(subject, cents):
     """The provider rejects a total below its minimum, and tries no card."""
     subject.charge(cents=cents)
     await subject.system.settle()
-    assert (subject.published("declined"), subject.stripe.intents) == ([{"reason": "rejected"}], {})
+    assert ([each["reason"] for each in subject.published("declined")], subject.stripe.intents) == (["rejected"], {})
 
 
 def check_parts(history, parts):
