@@ -1,6 +1,7 @@
-"""Finds emails by their Message-ID, at the SMTP simulator or at Mailpit."""
+"""Finds emails by their Message-ID or their time, at the SMTP simulator or at Mailpit."""
 
-from collections.abc import Iterable
+from collections.abc import AsyncIterator, Iterable
+from datetime import datetime
 from typing import Any
 
 import aiohttp
@@ -8,6 +9,9 @@ import aiohttp
 from quicksand.clients.http import NotThereError, ask
 
 BATCH_SIZE = 1_000  # the most ids that the simulator accepts in one request
+PAGE = 5_000
+
+Pages = AsyncIterator[list[dict[str, Any]]]
 
 
 async def look_up(client: aiohttp.ClientSession, url: str, ids: Iterable[object]) -> list[dict[str, Any]]:
@@ -25,3 +29,40 @@ async def look_up(client: aiohttp.ClientSession, url: str, ids: Iterable[object]
             page = await ask(client, "GET", f"{url}/api/v1/search", query=f"message-id:{id_}", limit=BATCH_SIZE)
             found += [each for each in page["messages"] if each["MessageID"].startswith(f"{id_}@")]
     return found
+
+
+async def arrivals(client: aiohttp.ClientSession, url: str, since: datetime | None = None) -> Pages:
+    """Page through the emails that have arrived since then, without their text. Raises `StackError`.
+
+    At Mailpit, a new arrival can make an email appear twice.
+    """
+    try:
+        async for page in _pages(client, f"{url}/api/v1/arrivals", "messages", since, 0):
+            yield page
+    except NotThereError:  # Mailpit only lists the newest first
+        start = 0
+        while page := (await ask(client, "GET", f"{url}/api/v1/messages", start=start, limit=PAGE))["messages"]:
+            recent = [each for each in page if since is None or datetime.fromisoformat(each["Created"]) >= since]
+            yield recent
+            if len(recent) < len(page):
+                return
+            start += len(page)
+
+
+def replies(client: aiohttp.ClientSession, url: str, since: datetime | None = None, after: int = 0) -> Pages:
+    """Page through the simulator's log of SMTP replies: those after the number `after`, or else since `since`.
+
+    The log has rejections, and acceptances that the sender may not have read (`heard` is false for those). Raises
+    `NotThereError` at Mailpit, which has no log, and `StackError`.
+    """
+    return _pages(client, f"{url}/api/v1/log", "replies", since, after)
+
+
+async def _pages(
+    client: aiohttp.ClientSession, url: str, name: str, since: datetime | None, after: int | None
+) -> Pages:
+    window = {"since": since.isoformat()} if since else {}
+    while after is not None:
+        page = await ask(client, "GET", url, None, after=after, limit=PAGE, **window)
+        after = page["next"]
+        yield page[name]

@@ -28,6 +28,8 @@ class VerifyResult:
     unasked: list[int] = field(default_factory=list)  # invariants that had no data to check
     refusal: str = ""  # why `verify` could not run
     names: dict[int, str] = field(default_factory=dict)  # number -> name, for all invariants
+    partial: dict[int, list[str]] = field(default_factory=dict)  # number -> the parts that were not checked
+    warnings: list[int] = field(default_factory=list)  # invariants that hold, but with a warning
 
 
 async def check(history: Path, failures: Failures) -> VerifyResult:
@@ -46,7 +48,11 @@ async def check(history: Path, failures: Failures) -> VerifyResult:
         )
     unasked = [each["number"] for each in found if not each["checked"]]
     names = {each["number"]: each["name"] for each in found}
-    return VerifyResult(time.time(), report["seconds"], broken, unasked, names=names)
+    partial = {each["number"]: each["unchecked"] for each in found if each["unchecked"]}
+    warnings = [each["number"] for each in found if each["status"] == "warning"]
+    return VerifyResult(
+        time.time(), report["seconds"], broken, unasked, names=names, partial=partial, warnings=warnings
+    )
 
 
 def _describe(finding: dict[str, Any]) -> str:

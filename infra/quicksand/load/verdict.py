@@ -44,6 +44,7 @@ class Verdict:
     noise: float = 0.0  # the share of the host's CPU time that other processes used
     interrupted: bool = False
     notes: list[str] = field(default_factory=list)  # remarks that do not change the outcome
+    incomplete: list[int] = field(default_factory=list)  # the invariants that were not fully checked
 
     @property
     def outcome(self) -> Outcome:
@@ -61,7 +62,7 @@ class Verdict:
         reasons = self.broken or self.doubts or [str(check) for check in self.checks if not check.ok]
         parts = [_abbreviated(reasons, 1) or "every criterion is met"]
         if not (self.broken or self.doubts):
-            parts.append("every invariant holds")
+            parts.append("every invariant holds" + " as far as it could be checked" * bool(self.incomplete))
         if self.broken and self.interrupted:
             parts.append("the run was interrupted")
         if self.faults:
@@ -80,7 +81,12 @@ class Verdict:
         yield from (f"RED   {message}" for message in self.broken)
         yield from (f"invalid: {doubt}" for doubt in self.doubts)
         if not self.broken and not self.doubts:
-            yield "ok    every invariant holds"
+            gaps = ", ".join(map(str, self.incomplete))
+            yield (
+                f"part  every invariant holds, but {gaps} could not be fully checked"
+                if gaps
+                else "ok    every invariant holds"
+            )
         yield self.summary
 
     @property
@@ -119,7 +125,9 @@ def judge(gates: Gates, results: dict[str, Any], verified: dict[str, Any] | None
     noise = used["cpu"].get(ELSEWHERE, 0.0) / used["seconds"] / (used["cores"] or 1)
     checks, broken = list(_checks(gates, results)), list(_violations(verified))
     notes = [*_notes(results), *(verified or {}).get("unseen", ())]
-    return Verdict(checks, doubts, broken, results["faults"], noise, interrupted, notes)
+    rows = verified["invariants"] if verified else ()
+    incomplete = [row["number"] for row in rows if row.get("unchecked") or not row.get("checked", True)]
+    return Verdict(checks, doubts, broken, results["faults"], noise, interrupted, notes, incomplete)
 
 
 def _notes(results: dict[str, Any]) -> Iterator[str]:

@@ -1,7 +1,7 @@
 """Stores the result of the last `verify` in the Pushgateway, and reads it back: the violations of each invariant."""
 
 import time
-from collections.abc import Mapping
+from collections.abc import Collection, Mapping
 from typing import NamedTuple
 
 from prometheus_client import CollectorRegistry, Gauge
@@ -22,7 +22,9 @@ class Verdict(NamedTuple):
     marks: Marks
 
 
-def registry(violations: Mapping[int, int], seconds: float, marks: Marks | None = None) -> CollectorRegistry:
+def registry(
+    violations: Mapping[int, int], seconds: float, marks: Marks | None = None, incomplete: Collection[int] = ()
+) -> CollectorRegistry:
     metrics = CollectorRegistry()
     found = Gauge(
         VIOLATIONS,
@@ -30,8 +32,11 @@ def registry(violations: Mapping[int, int], seconds: float, marks: Marks | None 
         ("invariant",),
         registry=metrics,
     )
+    help_text = "1 if the last verify checked an invariant only in part, or not at all."
+    gaps = Gauge("verify_invariant_incomplete", help_text, ("invariant",), registry=metrics)
     for number, count in violations.items():
         found.labels(number).set(count)
+        gaps.labels(number).set(number in incomplete)
     help_text = "Start of the window in which verify --live found a violation of this subject."
     starts = Gauge(MARKS, help_text, ("invariant", "subject"), registry=metrics)
     for number, subjects in (marks or {}).items():
@@ -42,9 +47,15 @@ def registry(violations: Mapping[int, int], seconds: float, marks: Marks | None 
     return metrics
 
 
-def tell(gateway: str, violations: Mapping[int, int], seconds: float, marks: Marks | None = None) -> bool:
+def tell(
+    gateway: str,
+    violations: Mapping[int, int],
+    seconds: float,
+    marks: Marks | None = None,
+    incomplete: Collection[int] = (),
+) -> bool:
     """Push a run's result to the Pushgateway. Return whether that succeeded."""
-    return push(gateway, registry(violations, seconds, marks), job="verify")
+    return push(gateway, registry(violations, seconds, marks, incomplete), job="verify")
 
 
 def last(gateway: str) -> Verdict | None:

@@ -2,6 +2,8 @@
 
 from dataclasses import dataclass
 
+STALL_SECONDS = 30.0  # without `--max-gap-seconds`, a longer gap is a warning
+
 
 @dataclass(frozen=True)
 class Bounds:

@@ -24,6 +24,10 @@ from quicksand.verify.row_security import see_all_rows
 from quicksand.verify.snapshot import Snapshot, open_snapshot
 from quicksand.verify.wording import BUILT_IN
 
+NO_HISTORY = (
+    "harm that leaves no trace in any server, such as a request that was acknowledged and never stored, shows only in"
+    " a client history: give one with --told FILE"
+)
 MIN_ATTEMPTS = 3  # without a timeout, a changing system is read at least this many times
 
 
@@ -53,6 +57,7 @@ async def run(
         snapshot_of_system = partial(open_snapshot, databases.primary, queues, addresses, stored)
         take_snapshot = partial(snapshot_of_system, recorded=record is not None, explained=explained, bounds=bounds)
         unseen, seconds_left = [*_unchecked(addresses, databases)], wait_seconds
+        unseen += [NO_HISTORY] * (record is None)
         for reading in count(1):
             sample, rest = await wait(sampling, seconds_left)
             waiting = await observe() if sample.undelivered and not rest.ok else None
@@ -84,8 +89,9 @@ async def run(
             unseen.append("the other invariants were not checked, because work is still in flight")
             break
     report = await build_report(results, time.monotonic() - started, unseen, addresses)
-    if addresses.pushgateway and not tell(addresses.pushgateway, report.violations, report.seconds):
-        warn_unpublished(addresses.pushgateway)
+    gateway = addresses.pushgateway
+    if gateway and not tell(gateway, report.violations, report.seconds, incomplete=report.incomplete):
+        warn_unpublished(gateway)
     return report
 
 
@@ -93,6 +99,10 @@ async def build_report(results: list[Result], seconds: float, unseen: Iterable[s
     """Build the report of these results, and add whether the services are available now."""
     for result in results:
         result.wording = result.wording or BUILT_IN.get((result.number, result.name))
+        if result.number in (0, 6) and not addresses.management:
+            result.unchecked.add("what only the broker's management API shows")
+        if result.number == 10:
+            result.unchecked.update(f"the events of the external service {name}" for name in EXTERNAL)
     report = Report(sorted(results, key=lambda result: result.number), seconds, unseen=tuple(unseen))
     with project.reporting_errors("conclude"):
         return await (project.invariants().conclude or outage.conclude)(report, addresses)

@@ -16,6 +16,7 @@ from quicksand.base.checkout import INFRA
 from quicksand.clients.client import KEY
 from quicksand.clients.database import KEPT_DAYS, from_each
 from quicksand.clients.history import Command, succeeded, unknown
+from quicksand.verify.bounds import STALL_SECONDS
 from quicksand.verify.history import ACCEPTED
 from quicksand.verify.report import Result
 from quicksand.verify.snapshot import Snapshot
@@ -61,6 +62,8 @@ async def check_commands(snapshot: Snapshot, since: datetime | None = None) -> R
         for identity, attempts in batch:
             result.counts["not comparable"] -= len(attempts)
             _compare(attempts, stored[identity], snapshot, result)
+    if result.counts["not comparable"]:
+        result.unchecked.add("commands without a stored idempotency key")
     return result
 
 
@@ -70,6 +73,7 @@ def check_liveness(snapshot: Snapshot) -> Result:
         return _unchecked(11, "liveness", snapshot)
     seconds, limit = snapshot.history.waits.gap(ACCEPTED), snapshot.bounds.max_gap_seconds
     result = Result(11, "liveness", {"s longest without a command accepted": round(seconds)})
+    result.loud = limit is None and seconds > STALL_SECONDS
     if snapshot.bounds.max_unasked is not None:
         result.remark = "only invariants of the project can apply --max-unasked"
     if limit is not None and seconds > limit:

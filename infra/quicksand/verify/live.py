@@ -93,7 +93,8 @@ async def run(
         await window.drain(wait_seconds)
         results = await checks.merge_results(_check(window, services, outside))
     _number_services(results)
-    unseen = (*_unchecked(since, services), *window.unseen, *checks.unchecked_at_broker(addresses))
+    unseen = [*_unchecked(since, services), *window.unseen, *checks.unchecked_at_broker(addresses)]
+    unseen += [checks.NO_HISTORY] * (record is None)
     report = await checks.build_report(results, time.monotonic() - started, unseen, addresses)
     return _publish(report, window, since)
 
@@ -110,6 +111,8 @@ async def is_history_large(addresses: Addresses) -> bool:
 async def _check(window: Window, services: Checks, outside: dict[str, object]) -> AsyncIterator[Result]:
     labels = {"judged": f"{PROJECT.subjects} checked"}
     yield Result(0, "rest", {"judged": 0}, wording=Wording("Nothing overdue", labels))
+    if project.invariants().pending and not project.invariants().unfinished:
+        yield Result(0, "rest", unchecked={f"whether the {PROJECT.subjects} have ended"})
     if check := project.invariants().check_live:
         async for result in project.results("check_live", check, window):
             yield result
@@ -127,7 +130,7 @@ async def _check(window: Window, services: Checks, outside: dict[str, object]) -
         yield result
     for number, (service, found) in enumerate(services.items(), UNNUMBERED):
         live = [check for check in found if check.is_live]
-        yield Result(number, service, {"checks": len(live)}, asked=bool(live))
+        yield Result(number, service, {"checks": len(live)}, asked=bool(live), unchecked={*_not_live(found)})
         for each in live:
             if "subjects" not in each.needs:
                 yield await _check_twice(window, each, outside, number)
@@ -157,7 +160,7 @@ async def _check_twice(window: Window, check: own.Check, outside: dict[str, obje
     both = {message: [*{*names} & {*first.findings[message]}] for message, names in second.findings.items()}
     if not any(both.values()):
         window.unseen.append(f"{check.name} is undecided, because its two calls found different violations")
-        return Result(number, "", loud=True)
+        return Result(number, "", loud=True, unchecked={check.name})
     return replace(second, findings=defaultdict(list, {message: names for message, names in both.items() if names}))
 
 
@@ -177,8 +180,13 @@ def _unchecked(since: datetime, services: Checks) -> Iterator[str]:
         if getattr(invariants, complete) and not getattr(invariants, live):
             yield f"{complete} in {project.MODULE} was not run, because it assumes quiescence: add {live}"
     for service, found in services.items():
-        if names := [check.name for check in found if not check.is_live and "fake" not in check.needs]:
+        if names := _not_live(found):
             yield f"not run, because they take neither subjects nor since: {', '.join(names)} of {service}"
+
+
+def _not_live(found: list[own.Check]) -> list[str]:
+    """Return the names of the checks that only a complete run makes."""
+    return [check.name for check in found if not check.is_live and "fake" not in check.needs]
 
 
 def _publish(report: Report, window: Window, since: datetime) -> Report:
@@ -193,6 +201,9 @@ def _publish(report: Report, window: Window, since: datetime) -> Report:
         return report
     merged = carryover.Carryover(earlier, {each.number: each for each in report.results}, window, since.timestamp())
     new = merged.verdict
-    if not verdict.tell(gateway, new.violations, report.seconds, new.marks):
+    for result in report.results:
+        if result.ok and new.violations[result.number]:
+            result.unchecked.add("an earlier violation")
+    if not verdict.tell(gateway, new.violations, report.seconds, new.marks, report.incomplete):
         checks.warn_unpublished(gateway)
     return replace(report, unseen=(*report.unseen, *merged.messages))

@@ -5,7 +5,7 @@ service name, and returns the violations. The first line of the check's docstrin
 
 A check that needs external systems also takes a parameter from `OUTSIDE`, and runs only where that is available.
 `verify --live` runs only the checks that take a parameter from `LIVE`. A complete run passes `None` for those
-parameters.
+parameters. A check that cannot compare here raises `UncheckedError`.
 """
 
 import inspect
@@ -21,7 +21,7 @@ from quicksand.base.checkout import CHECKOUT
 from quicksand.base.errors import StackError
 from quicksand.base.services import EXTERNAL
 from quicksand.clients.database import Node
-from quicksand.verify.report import Result
+from quicksand.verify.report import Result, UncheckedError
 
 FIRST_NUMBER = 17  # lower numbers are reserved for the built-in invariants and the project-wide invariants
 OUTSIDE = (
@@ -51,7 +51,11 @@ class Check:
     async def run(self, databases: Node, arguments: Mapping[str, object], result: Result) -> None:
         """Run the check, and add its violations to `result`. Raises `StackError` if it cannot be run."""
         with _reporting_errors(f"{self.name} in {self.file}"):
-            found = await self.function(databases, **{name: arguments[name] for name in self.needs})
+            try:
+                found = await self.function(databases, **{name: arguments[name] for name in self.needs})
+            except UncheckedError as error:
+                result.unchecked.add(str(error) or self.name)
+                return
             wrong = [describe(each) for each in found]
         result.blame((inspect.getdoc(self.function) or self.name).splitlines()[0].removesuffix("."), wrong)
 
@@ -64,7 +68,7 @@ async def check_own(
     results = []
     for number, (service, checks) in enumerate(load(databases, services).items(), first):
         runnable = [check for check in checks if check.needs <= arguments.keys()]
-        results.append(Result(number, service, {"checks": len(runnable)}))
+        results.append(Result(number, service, {"checks": len(runnable)}, asked=bool(runnable)))
         for check in runnable:
             await check.run(databases, arguments, results[-1])
     return results

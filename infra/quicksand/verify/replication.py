@@ -27,6 +27,8 @@ async def check_replica(databases: Databases) -> Result:
     if not databases.replica:
         return Result(8, "replica", asked=False, remark="there is none")
     result = Result(8, "replica", {"tables": 0, "rows compared": 0, "behind": 0})
+    result.unchecked.update(f"the database of {name}" for name in databases.primary.keys() - databases.replica)
+    result.unchecked.update(f"the node {name}" for name in databases.others)
     results = await asyncio.gather(
         *(_compare(databases.primary[service], replica) for service, replica in databases.replica.items())
     )

@@ -4,13 +4,22 @@ import re
 from collections import defaultdict
 from collections.abc import Callable, Iterable, Iterator, Mapping
 from dataclasses import dataclass, field
-from typing import Any, TypeVar
+from typing import Any, Literal, TypeVar
 
 NAMES_SHOWN = 10
 INDENT = " " * 9
 UUIDS = re.compile(r"\b[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}\b")
 
 T = TypeVar("T")
+Status = Literal["violated", "unchecked", "warning", "partial", "ok"]
+MARKS: dict[Status, str] = {"violated": "RED", "unchecked": "--", "warning": "!!", "partial": "part", "ok": "ok"}
+
+
+class UncheckedError(Exception):
+    """Raised by a service's check that cannot compare here. The message says what was not checked, and why.
+
+    The service's invariant then shows as partly checked.
+    """
 
 
 @dataclass(frozen=True)
@@ -26,8 +35,9 @@ class Result:
     """The result of one invariant. Results with the same `number` are added up.
 
     `counts` says how much was checked, and `remark` is printed after the counts. `findings` lists the violators under
-    each message. Set `asked` to false if the invariant could not be checked, and set `loud` for a warning that is not a
-    violation. `wording` changes the printed report, but not the JSON.
+    each message. Set `asked` to false if the invariant could not be checked. If only a part of it could not, name that
+    part in `unchecked`. Set `loud` for a warning that is not a violation. `wording` changes the printed report, but not
+    the JSON.
     """
 
     number: int
@@ -38,6 +48,7 @@ class Result:
     remark: str = ""
     loud: bool = False
     wording: Wording | None = None
+    unchecked: set[str] = field(default_factory=set)
 
     def blame(self, words: str, names: Iterable[object]) -> int:
         """Record each of `names` as a violation with the message `words`.
@@ -67,6 +78,7 @@ class Result:
         for message, names in part.findings.items():
             self.findings[message] += names
         self.loud |= part.loud
+        self.unchecked |= part.unchecked
 
     def settle(self) -> None:
         """Sort the findings and remove duplicates, so that the output does not depend on how the data was split."""
@@ -78,12 +90,30 @@ class Result:
         return not self.findings
 
     @property
+    def is_complete(self) -> bool:
+        """Whether all that the invariant claims was checked."""
+        return self.asked and not self.unchecked
+
+    @property
+    def status(self) -> Status:
+        """The first that applies of `violated`, `unchecked`, `warning`, `partial` and `ok`."""
+        if not self.ok:
+            return "violated"
+        if not self.asked:
+            return "unchecked"
+        return "warning" if self.loud else "partial" if self.unchecked else "ok"
+
+    @property
+    def _remark(self) -> str:
+        gaps = self.unchecked and f"not checked: {'; '.join(sorted(self.unchecked))}"
+        return "; ".join(part for part in (self.remark, gaps) if part)
+
+    @property
     def lines(self) -> Iterator[str]:
-        mark = "RED " if not self.ok else "--  " if not self.asked else "!!  " if self.loud else "ok  "
         wording = self.wording or Wording(self.name)
         counts = ", ".join(f"{count:,} {wording.labels.get(what, what)}" for what, count in self.counts.items())
-        remark = f" ({self.remark})" if self.remark and counts else self.remark
-        yield f"{mark} {self.number:>2}  {wording.guarantee}: {counts}{remark}"
+        remark = f" ({self._remark})" if self._remark and counts else self._remark
+        yield f"{MARKS[self.status]:4} {self.number:>2}  {wording.guarantee}: {counts}{remark}"
         for message, names in self.findings.items():
             yield f"{INDENT}{message}:"
             yield from (f"{INDENT}  {name}" for name in names[:NAMES_SHOWN])
@@ -97,8 +127,10 @@ class Result:
             "name": self.name,
             "ok": self.ok,
             "checked": self.asked,
+            "status": self.status,
+            "unchecked": sorted(self.unchecked),
             "counts": self.counts,
-            "remark": self.remark,
+            "remark": self._remark,
             "findings": [{"words": message, "names": names} for message, names in self.findings.items()],
         }
 
@@ -128,9 +160,14 @@ class Report:
         return {result.number: sum(map(len, result.findings.values())) for result in self.results}
 
     @property
+    def incomplete(self) -> list[int]:
+        """The numbers of the invariants that were checked only in part, or not at all."""
+        return [result.number for result in self.results if not result.is_complete]
+
+    @property
     def lines(self) -> list[str]:
         red = [str(result.number) for result in self.results if not result.ok]
-        green = "every invariant holds as far as it could be checked" if self.unseen else "every invariant holds"
+        green = "every invariant holds" + " as far as it could be checked" * bool(self.unseen or self.incomplete)
         verdict = f"RED: {', '.join(red)}" if red else green
         closed = (
             [f"!!       {self.outage}: {self.closed}; quicksand status says what is missing"] if self.closed else []

@@ -68,6 +68,11 @@ class Saga:
     received: dict[str, set[Event]] = field(default_factory=dict)
     others: set[tuple[str, UUID]] = field(default_factory=set)  # (service, id) of effects, webhooks and parked events
 
+    @property
+    def only_polls(self) -> bool:
+        """Whether all that it waits for are timers and effects that poll an external system."""
+        return all(wait.what.rpartition(" ")[2] in project.invariants().polls for wait in self.waits)
+
 
 def periods(start: datetime, end: datetime) -> Iterator[tuple[datetime, datetime]]:
     """Yield consecutive periods from `start` on.

@@ -28,6 +28,7 @@ from quicksand.verify.snapshot import PARKED, Snapshot, snapshots
 from quicksand.verify.spool import FIRST, LAST, Slice
 
 BATCH = 500  # subjects per batch
+REREADS = 3  # of a suspect that keeps moving, as a saga does that polls an external system
 
 
 @dataclass(kw_only=True)
@@ -116,11 +117,13 @@ class Window:
                 yield result
         if slow:
             self._backlog = await quiescence.observe(self.databases, self.broker)
-        elif suspects:
-            await asyncio.sleep(quiescence.INTERVAL_SECONDS)
-        for subjects in _batches(suspects | slow):
-            for result in await self._second_pass(subjects, check):
-                yield result
+        for _ in range(REREADS):
+            if suspects and not slow:
+                await asyncio.sleep(quiescence.INTERVAL_SECONDS)
+            for subjects in _batches(suspects | slow):
+                for result in await self._second_pass(subjects, check):
+                    yield result
+            suspects, slow = suspects - self.judged, set()
         if self._behind and (queued := self._behind & subscribers_of(await self.broker.ready())):
             self.unseen.append(f"the events that {', '.join(sorted(queued))} never received may still be in a queue")
 
@@ -143,13 +146,14 @@ class Window:
     ) -> list[Result]:
         """Return the results of the subjects without findings.
 
-        Subjects with a finding are added to `suspects`, and subjects with a late delivery to `slow`.
+        Subjects with a finding or a poll in flight go to `suspects`, and those with a late delivery to `slow`.
         """
         while True:
             batch, found, results = await self._check(subjects, check, is_reread=False)
             late = batch.now - timedelta(seconds=STATISTICS_AGE_SECONDS)
             busy = found.keys() - batch.subjects
             slow.update(id_ for id_ in busy if any(wait.publisher and wait.since < late for wait in found[id_].waits))
+            suspects.update(id_ for id_ in busy if found[id_].only_polls)
             blamed = {id_ for ids in _subjects_by_finding(results, batch.subjects).values() for id_ in ids}
             if not blamed:
                 return self._accept(batch, results)

@@ -12,7 +12,7 @@ from shop.invariants.amounts import format_amount
 from shop.invariants.rows import Facts, Key, Order
 
 KEY_RETENTION = timedelta(days=7)  # the services delete idempotency keys after this time
-NO_RECORD = "no client history: give one with --told FILE"
+NO_RECORD = "no client history"
 OTHER_ADDRESS = "the order's email address differs from the one in the request"
 
 
@@ -21,7 +21,6 @@ def check_acknowledged(facts: Facts) -> Result:
     result = Result(1, "told", {"keys": len(facts.keys)})
     _check_keys(facts, result)
     if not facts.whole.recorded:
-        result.remark = NO_RECORD
         return result
     placed = facts.attempts
     accepted = [line for line in facts.record.placed if line.accepted]

@@ -11,6 +11,7 @@ from datetime import datetime
 from functools import partial
 from uuid import UUID
 
+from payment_ops.stripe_account import StripeAccount
 from quicksand.base.errors import StackError
 from quicksand.clients.addresses import Addresses
 from quicksand.clients.database import Node
@@ -19,14 +20,25 @@ from quicksand.verify.report import Result
 from quicksand.verify.scope import Scoped
 from quicksand.verify.snapshot import Snapshot
 from quicksand.verify.window import Batch, Window
-from shop.invariants import acknowledgements, asynchronous, emitted, endings, facts, live, lost, mails, money, stock
+from shop.invariants import (
+    acknowledgements,
+    asynchronous,
+    coverage,
+    emitted,
+    endings,
+    facts,
+    live,
+    lost,
+    mails,
+    money,
+    stock,
+)
 from shop.invariants.failed_mails import FailedMails
 from shop.invariants.liveness import Liveness, liveness
 from shop.invariants.reads import check_reads
 from shop.invariants.responses import check_responses
 from shop.invariants.rows import Facts
 from shop.invariants.statements import check_statements, count_statements
-from shop.invariants.stripe_account import StripeAccount, with_stripe_remark
 from shop.invariants.wording import WORDING
 
 SLICE_CHECKS = (
@@ -88,11 +100,18 @@ class Totals:
     waits: Liveness
     paid: Counter[str] = field(default_factory=Counter)
     failed: FailedMails = field(default_factory=FailedMails)
+    has_history: bool = False  # a history without an accepted order proves no more than none
 
     def add(self, found: Facts) -> None:
         self.paid.update(stock.paid_for(found))
         self.failed.add(found)
         self.waits.add(found)
+        self.has_history |= bool(found.record.accepted)
+
+    def results(self, *, at_stripe: bool) -> list[Result]:
+        """Return the results that span all slices, and what was not checked. `waits` must still be open."""
+        gaps = coverage.gaps(has_history=self.has_history, at_stripe=at_stripe)
+        return [self.waits.result(), self.failed.result(), *gaps]
 
 
 async def _check_all(snapshot: Snapshot) -> AsyncGenerator[Result]:
@@ -106,15 +125,14 @@ async def _check_all(snapshot: Snapshot) -> AsyncGenerator[Result]:
                     yield result
                 totals.add(found)
                 advance(len(found.orders))
-            yield waits.result()
-    yield totals.failed.result()
+            yield stock.check_stock(whole, totals.paid)
+            for result in totals.results(at_stripe=whole.at_stripe):
+                yield result
     yield emitted.check_forgotten(whole)
     yield check_statements(whole)
-    yield stock.check_stock(whole, totals.paid)
 
 
 async def _check_window(window: Window) -> AsyncGenerator[Result]:
-    window.unseen += live.UNSEEN
     window.timeless.add(4)  # invariant 4 checks the current stock, whatever the time window
     async with live.reading(window) as reading:
         with liveness(window.bounds, recorded=window.recorded) as waits:
@@ -131,16 +149,18 @@ async def _check_window(window: Window) -> AsyncGenerator[Result]:
                 yield result
             async for result in window.judge(check_batch):
                 yield result
-            yield waits.result()
-        yield totals.failed.result()
+            yield await reading.check_stock(empty_batch, totals.paid)
+            if reading.mails:
+                yield await reading.mails.check_orphans(window)
+            for result in totals.results(at_stripe=reading.stripe is not None):
+                yield result
         for result in await reading.check_unknown_keys():
             yield result
-        yield stock.check_stock(await reading.with_stock(empty_batch), totals.paid)
 
 
 def _check_slice(found: Facts, losses: dict[str, int], addresses: Addresses) -> Iterator[Result]:
     for each in SLICE_CHECKS:
-        yield with_stripe_remark(each(found)) if found.whole.at_stripe else each(found)
+        yield each(found)
     if "mailsink" in addresses.simulators_in_use:
         yield mails.check_mails(found)
     else:

@@ -7,11 +7,12 @@ from dataclasses import dataclass, field
 import aiohttp
 from pydantic_core import to_json
 
+from payment_ops.stripe_account import StripeAccount
+from quicksand.clients import mailbox
 from quicksand.clients.http import NotThereError
 from quicksand.verify.spool import Row, Spool, subject_of
 from shop.invariants import outside
 from shop.invariants.rows import Failures, MailLog
-from shop.invariants.stripe_account import StripeAccount
 
 
 @dataclass
@@ -49,12 +50,9 @@ class ExternalReader:
             complete &= all(row["Text"] is not None for row in page)
         rejections: Counter[tuple[str, str]] = Counter()
         try:
-            async for page in outside.reply_pages(self.client, url):
-                # `heard` is false if the sender may have missed the server's reply, and so may send the email again.
-                unread = (outside.normalized_id(row["message_id"], row["sender"]) for row in page if not row["heard"])
-                self._add([_named(id_, "unheard", id_) for id_ in unread])
-                final = (row for row in page if row["heard"] and row["reply"].startswith("5"))
-                rejections.update((row["recipient"], row["reply"][:3]) for row in final)
+            async for page in mailbox.replies(self.client, url):
+                self._add([_named(id_, "unheard", id_) for id_ in outside.unheard_of(page)])
+                rejections.update(outside.rejections_of(page))
         except NotThereError:
             return
         self.mail_log = MailLog(rejections, complete)

@@ -15,6 +15,7 @@ from uuid import UUID
 import asyncpg
 from pydantic_core import from_json, to_json
 
+from payment_ops.stripe_account import account_of
 from quicksand.clients.database import Connection, Node
 from quicksand.clients.http import session
 from quicksand.verify.deliveries import Events
@@ -30,7 +31,6 @@ from shop.invariants.external_reader import ExternalReader
 from shop.invariants.mails import ORDER_ID, message_id
 from shop.invariants.rows import Facts, GlobalFacts
 from shop.invariants.statements import RULES, read_statements
-from shop.invariants.stripe_account import account_of
 
 SLICE = 1_000  # orders per slice
 # A slice ends early once a source has `SLICE` times this many rows. This bounds memory even if orders were deleted.
@@ -83,9 +83,11 @@ REFUNDS = """
     WHERE subject BETWEEN $1 AND $2 AND type = 'payment.refunded.v1' GROUP BY subject
 """
 NOTIFICATIONS = """
-    SELECT notifications.id, version, order_id, kind, status, reason, email, attempts, coalesce(exact, false), key
+    SELECT notifications.id, version, order_id, kind, status, reason, email, attempts, coalesce(exact, false), key,
+           requested_at
     FROM notifications LEFT JOIN (
-        SELECT aggregate_id, sum(attempt - untried) AS attempts, bool_and(payload ? 'decimals') AS exact
+        SELECT aggregate_id, sum(attempt - untried) AS attempts, bool_and(payload ? 'decimals') AS exact,
+               min(created_at) AS requested_at
         FROM effects WHERE kind = 'mail' AND subject BETWEEN $1 AND $2 GROUP BY 1
     ) AS tries ON aggregate_id = notifications.id
     WHERE order_id BETWEEN $1 AND $2

@@ -9,6 +9,7 @@ from uuid import UUID
 
 import aiohttp
 
+from payment_ops.stripe_account import StripeAccount, account_of
 from quicksand.base.errors import StackError
 from quicksand.clients.http import ask, session
 from quicksand.verify.report import UUIDS, Result
@@ -17,31 +18,17 @@ from quicksand.verify.spool import Spool, spooling
 from quicksand.verify.window import Batch, Window
 from shop.history import on_disk
 from shop.history.client_record import Record
-from shop.invariants import charges, facts, outside
+from shop.invariants import charges, facts, outside, sold, stock
 from shop.invariants.endings import FAILED_BEFORE
 from shop.invariants.money import NO_ORDER, NO_PAYMENT
 from shop.invariants.outside import Document
-from shop.invariants.rows import Facts, Failures, GlobalFacts, Stock
-from shop.invariants.stripe_account import StripeAccount, account_of
+from shop.invariants.recent_mails import RecentMails
+from shop.invariants.rows import Facts, Failures, GlobalFacts
 
-# What a live run cannot check. The report lists these notes.
-UNSEEN = (
-    "the units sold were not compared with the confirmed orders",
-    "emails that belong to no notification were not searched for",
-)
 KEY_MARGIN = timedelta(minutes=1)  # the margin by which an idempotency key may be older than its order
 KEYS = f"{facts.KEYS} AND created_at >= $1 AND created_at < $2"
 INTENTS = "SELECT id::text, provider_id FROM payments WHERE id = ANY($1) AND starts_with(provider_id, 'pi_')"
 NOTIFICATIONS = "SELECT id FROM notifications WHERE order_id = ANY($1)"
-# A single statement reads from a single snapshot. `sold` is selected twice: the second stands in for the units of the
-# confirmed orders, because summing those would read every order.
-STOCK = """
-    SELECT sku, coalesce(stocked, 0), coalesce(available, 0), coalesce(reserved, 0), coalesce(sold, 0),
-           coalesce(sold, 0), coalesce(pending, 0)
-    FROM stock FULL JOIN (
-        SELECT item ->> 'sku' AS sku, sum(CAST(item ->> 'quantity' AS integer)) AS pending
-        FROM orders, jsonb_array_elements(items) AS item WHERE status = 'pending' GROUP BY 1) AS ordered USING (sku)
-"""
 
 
 @dataclass
@@ -57,6 +44,7 @@ class Reading:
     record: Record
     stripe: StripeAccount | None
     intents: dict[str, list[Document]]
+    mails: RecentMails | None  # `None` if the mail server cannot be read
     failures: Failures = field(default_factory=Failures)
 
     @property
@@ -72,17 +60,18 @@ class Reading:
             external.charges.extend(map(charges.encoded, found["charges"]))
             external.entries.extend(found["entries"])
             external.requests.extend(found["requests"])
-        if "mailsink" in batch.addresses.simulators_in_use:
+        if self.mails:
             ids = [row[0] for row in await batch.databases["notification"].fetch(NOTIFICATIONS, batch.subjects)]
-            external.mails.extend(await outside.whole_mails(self.client, batch.addresses.simulators["mailsink"], ids))
+            external.mails.extend(await outside.whole_mails(self.client, self.mails.url, ids))
         keys = self.keys.read(batch.subjects)["key"]
         loaded = await facts.read_facts(batch, await self._whole(batch), batch.events, external, keys)
         await self._read_failures(loaded)
-        return loaded
+        return await self.mails.with_log(batch, loaded) if self.mails else loaded
 
-    async def with_stock(self, batch: Batch) -> GlobalFacts:
-        """Return the data that concerns all orders, including the current stock."""
-        return replace(await self._whole(batch), stock=[*map(Stock._make, await batch.databases["order"].fetch(STOCK))])
+    async def check_stock(self, batch: Batch, paid: Counter[str]) -> Result:
+        """Invariant 4, for all products. `paid` has the units that the client history's orders have paid for."""
+        rows, unchecked = await sold.read_stock(batch.databases["order"], batch.addresses.pushgateway)
+        return replace(stock.check_stock(replace(await self._whole(batch), stock=rows), paid), unchecked=unchecked)
 
     async def check_unknown_keys(self) -> tuple[Result, Result]:
         """Invariants 3 and 15: each recent key at the provider has a payment and an order, which precede any call."""
@@ -167,4 +156,7 @@ async def reading(window: Window) -> AsyncIterator[Reading]:
                 async for page in stripe.ledger_pages(client, window.since):
                     for entry in page:
                         intents.setdefault(entry["key"], []).append(entry)
-            yield Reading(window, client, keys, on_disk.read_common(window.history.spool), stripe, intents)
+            addresses = window.addresses
+            is_readable = "mailsink" in addresses.simulators_in_use
+            mails = RecentMails(client, addresses.simulators["mailsink"]) if is_readable else None
+            yield Reading(window, client, keys, on_disk.read_common(window.history.spool), stripe, intents, mails)

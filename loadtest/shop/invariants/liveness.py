@@ -9,7 +9,7 @@ from collections.abc import Iterable, Iterator
 from contextlib import contextmanager
 from uuid import UUID
 
-from quicksand.verify.bounds import Bounds
+from quicksand.verify.bounds import STALL_SECONDS, Bounds
 from quicksand.verify.gaps import RETRY_SECONDS, Waits, served, waiting
 from quicksand.verify.report import Result
 from shop.history.lines import Placed
@@ -74,6 +74,7 @@ class Liveness:
         for what in GAP_TOLERANCE_SECONDS if self._recorded else ():
             seconds = self.gap(what)
             counts[f"s longest without an order {what}"] = round(seconds)
+            result.loud |= bounds.max_gap_seconds is None and seconds > STALL_SECONDS
             if bounds.max_gap_seconds is not None and seconds > bounds.max_gap_seconds:
                 result.blame(f"no order was {what} for longer than {bounds.max_gap_seconds:g} s", [f"{seconds:.1f} s"])
         return result

@@ -7,8 +7,8 @@ and hide new violations. An order is excluded only if no database has it, and th
 from dataclasses import replace
 
 from shop.history.client_record import Record
-from shop.invariants.mails import ORDER_ID, message_id
-from shop.invariants.rows import Facts, Mail
+from shop.invariants.mails import message_id, order_of
+from shop.invariants.rows import Facts
 
 
 def set_aside(facts: Facts) -> tuple[Facts, dict[str, int]]:
@@ -21,7 +21,7 @@ def set_aside(facts: Facts) -> tuple[Facts, dict[str, int]]:
         id_ for id_ in absent & {*facts.ledger, *facts.provider_requests, *accepted} if not _holds_money(facts, id_)
     }
     known = {message_id(id_) for id_ in facts.notifications}
-    forgotten = {id_ for id_, copies in facts.mails.items() if id_ not in known and _order_of(copies[0]) in explained}
+    forgotten = {id_ for id_, copies in facts.mails.items() if id_ not in known and order_of(copies[0]) in explained}
     left = replace(
         facts,
         record=Record(line for line in facts.record.lines if str(getattr(line, "order_id", "")) not in lost),
@@ -37,7 +37,3 @@ def set_aside(facts: Facts) -> tuple[Facts, dict[str, int]]:
 def _holds_money(facts: Facts, key: str) -> bool:
     kinds = [entry.kind for entry in facts.ledger.get(key, ())]
     return kinds.count("capture") != kinds.count("refund")
-
-
-def _order_of(mail: Mail) -> str:
-    return next(iter(ORDER_ID.findall(mail.subject)), "")

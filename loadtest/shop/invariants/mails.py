@@ -6,7 +6,7 @@ notification is compared with the customer's address, the delivered text, and th
 
 import re
 from collections import Counter
-from collections.abc import Collection, Iterator
+from collections.abc import Collection, Iterable, Iterator, Mapping
 from datetime import timedelta
 from functools import partial
 from itertools import pairwise
@@ -15,12 +15,13 @@ from uuid import UUID, uuid5
 from quicksand.verify.report import Result
 from shop.history.spellings import address, matches
 from shop.invariants.amounts import DEFAULT_DECIMALS, format_amount, with_decimals
-from shop.invariants.rows import ERASED, Facts, Mail, Notification, Order
+from shop.invariants.rows import CLOCK_SKEW, ERASED, Facts, Mail, Notification, Order
 
 DOMAIN = "quicksand.example"
 ON_CALL = f"on-call@{DOMAIN}"  # the recipient of alerts, which use the same mail server
 EVENTS_UNLESS_CONFIRMED = 2  # placed and cancelled: an order with one more was confirmed in between
 SENT = "notification.sent.v1"
+ORPHAN = "an email at the mail server belongs to no notification"
 SMTP_REJECTION = re.compile(r"5\d\d\b")
 WORDS = {  # what a mail of each kind says in its subject or its text
     "order_confirmed": "confirmed",
@@ -87,13 +88,7 @@ def check_mails(facts: Facts) -> Result:
     )
     judged = (row for row in notifications.values() if not facts.excused(row.order_id))
     result.judge(judged, partial(_violations, facts, expected, _unlogged(facts)), partial(_describe, facts))
-    known = {message_id(id_) for id_ in notifications}
-    orphans = [
-        id_ or "(an email without Message-ID)"
-        for id_, copies in mails.items()
-        if id_ not in known and any(mail.recipients != {ON_CALL} for mail in copies)
-    ]
-    result.blame("an email at the mail server belongs to no notification", orphans)
+    result.blame(ORPHAN, orphans(mails, notifications))
     result.blame("fewer emails arrived than were published as sent", _published_unsent(facts))
     states = Counter(row.status for row in notifications.values())
     result.counts = {
@@ -103,10 +98,26 @@ def check_mails(facts: Facts) -> Result:
         "missing": len(absent),
         "extra copies": sum(len(copies) - 1 for copies in mails.values()),
     }
-    if not facts.whole.mail_log:
-        why = "a live run reads no log" if facts.whole.keys_since else "this mail server keeps no log"
-        result.remark = f"{why}: rejections are taken on trust"
+    if states["failed"] and not (facts.whole.mail_log and facts.whole.mail_log.complete):
+        result.unchecked.add("whether the mail server has made the rejections, because it has no complete log")
+    if any(_without_cause(facts, row) for row in notifications.values()):
+        result.unchecked.add("the cause of duplicates without a lost reply or a recorded fault, which may be a crash")
     return result
+
+
+def orphans(mails: Mapping[str, list[Mail]], notifications: Iterable[UUID]) -> dict[str, str]:
+    """Return the names of the emails that are neither alerts nor of these notifications, each with its order or ""."""
+    known = {*map(message_id, notifications)}
+    return {
+        f"{id_ or '(an email without Message-ID)'}: {copies[0].subject}": order_of(copies[0])
+        for id_, copies in mails.items()
+        if id_ not in known and any(mail.recipients != {ON_CALL} for mail in copies)
+    }
+
+
+def order_of(mail: Mail) -> str:
+    """Return the order that the email's subject names, or ""."""
+    return next(iter(ORDER_ID.findall(mail.subject)), "")
 
 
 def _expected(facts: Facts) -> Expected:
@@ -184,17 +195,7 @@ def _violations(facts: Facts, expected: Expected, unlogged: set[UUID], row: Noti
         yield "recorded as rejected, but the mail server never rejected it"
     if row.status not in ("sent", "failed"):
         yield "neither sent nor rejected"
-    due = 0 if row.status == "failed" else 1
-    extra = len(copies) - due
-    disturbed = any(facts.record.disturbed(mail.arrived.timestamp()) for mail in copies[due:])
-    explained = (
-        disturbed or not facts.whole.mail_log or extra <= facts.unread[message_id(row.id)] + _late_copies(copies)
-    )
-    if row.attempts is not None and extra > row.attempts - 1:
-        yield "more duplicates than its attempts explain"
-    # Judge only the orders in the client history, because other orders may have met faults that it does not record.
-    elif placed and not explained:
-        yield "an unexplained duplicate"
+    yield from _duplicate_violations(facts, row, copies)
     if not facts.has_address(row.order_id, row.email, given):
         yield "requested for an address other than the customer's"
     is_known = given != ERASED or not facts.is_erasing(row.order_id)
@@ -222,6 +223,40 @@ def _amounts(units: int, currency: str | None, *, exact: bool) -> list[str]:
     """Return the acceptable spellings of an amount. Unless `exact`, two decimals are accepted for any currency."""
     legacy = [] if exact else [with_decimals(units, currency, DEFAULT_DECIMALS)]
     return [format_amount(units, currency), *legacy]
+
+
+def _duplicate_violations(facts: Facts, row: Notification, copies: list[Mail]) -> Iterator[str]:
+    due = 0 if row.status == "failed" else 1
+    extra = len(copies) - due
+    disturbed = any(facts.record.disturbed(mail.arrived.timestamp()) for mail in copies[due:])
+    explained = (
+        disturbed or not facts.whole.mail_log or extra <= facts.unread[message_id(row.id)] + _late_copies(copies)
+    )
+    if row.attempts is not None and extra > row.attempts - 1:
+        yield "more duplicates than its attempts explain"
+    elif _is_within_lease(facts, row):
+        yield "a duplicate without a lost reply, sooner than a crash would allow"
+    # Judge only the orders in the client history, because other orders may have met faults that it does not record.
+    elif row.order_id in facts.record.accepted and not explained:
+        yield "an unexplained duplicate"
+
+
+def _without_cause(facts: Facts, row: Notification) -> list[Mail]:
+    """Return the duplicates that neither a lost reply nor a fault in the client history explains."""
+    duplicates = facts.mails.get(message_id(row.id), [])[1:]
+    if any(facts.record.disturbed(mail.arrived.timestamp()) for mail in duplicates):
+        return []
+    return duplicates[facts.unread[message_id(row.id)] :]
+
+
+def _is_within_lease(facts: Facts, row: Notification) -> bool:
+    """Whether a duplicate came too soon after the email's request. After a crash, the job's lease must first expire."""
+    duplicates, requested = _without_cause(facts, row), row.requested_at
+    if not (duplicates and requested and facts.whole.mail_log):
+        return False
+    if facts.mails[message_id(row.id)][0].arrived < requested - CLOCK_SKEW:  # the clocks cannot be compared
+        return False
+    return any(mail.arrived < requested + leases * LATE for leases, mail in enumerate(duplicates, 1))
 
 
 def _late_copies(copies: list[Mail]) -> int:

@@ -106,6 +106,7 @@ def check_charges(facts: Facts) -> Result:
     """Invariant 15: each request at the provider is for an order, with its total and its customer's card."""
     requests = list(chain.from_iterable(facts.provider_requests.values()))
     result = Result(15, "charges", {"requests": len(requests), "failed there": sum(row.failed for row in requests)})
+    result.asked = not facts.whole.at_stripe
     unknown = set(facts.provider_requests) - set(map(str, facts.orders))
     result.blame(NO_ORDER, unknown)
     result.judge(facts.orders.values(), partial(_charge_violations, facts), partial(_describe_requests, facts))

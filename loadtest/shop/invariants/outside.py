@@ -29,20 +29,12 @@ def request_pages(client: aiohttp.ClientSession, url: str, since: datetime | Non
     return _pages(client, f"{url}/v1/requests", "requests", since)
 
 
-def reply_pages(client: aiohttp.ClientSession, url: str) -> Pages:
-    """Page through the mail server's SMTP reply log. Raises `NotThereError` if there is no log, as with Mailpit.
-
-    The log has rejections, and also acceptances that the sender may not have received (`heard` is false for those).
-    """
-    return _pages(client, f"{url}/api/v1/log", "replies")
-
-
 async def mail_pages(client: aiohttp.ClientSession, url: str) -> Pages:
     """Page through the emails, newest first. `Text` is only a snippet. New arrivals can make an email appear twice."""
     start, total = 0, 1
     while start < total:
         page = await ask(client, "GET", f"{url}/api/v1/messages", start=start, limit=PAGE)
-        total, mails = page["total"], [_essentials(mail) for mail in page.pop("messages")]
+        total, mails = page["total"], [essentials(mail) for mail in page.pop("messages")]
         if not mails:
             return
         start += len(mails)
@@ -66,7 +58,7 @@ async def whole_mails(client: aiohttp.ClientSession, url: str, notification_ids:
     listed = await mailbox.look_up(client, url, notification_ids)
     sources = {mail["ID"]: mail["Source"].encode("latin-1") for mail in listed if mail.get("Source")}
     sources |= await read_each(client, url, [mail["ID"] for mail in listed if "Source" not in mail])
-    return [_with_content(_essentials(mail), sources.get(mail["ID"])) for mail in listed]
+    return [_with_content(essentials(mail), sources.get(mail["ID"])) for mail in listed]
 
 
 def _with_content(mail: Document, source: bytes | None) -> Document:
@@ -82,12 +74,22 @@ def normalized_id(message_id: str, sender: str) -> str:
     return f"{name}@{DOMAIN}" if name and domain == sender.rpartition("@")[2] else message_id
 
 
-def _essentials(mail: Document) -> Document:
+def essentials(mail: Document) -> Document:
     """Reduce a listed email to the fields that the checks use."""
     recipients = [to["Address"] for kind in TO for to in mail[kind] or ()]
     message_id = normalized_id(mail["MessageID"], (mail["From"] or {}).get("Address", ""))
     own = {"MessageID": message_id, "To": recipients, "Text": mail.get("Snippet"), "HTML": None}
     return {name: mail.get(name) for name in ("ID", "Subject", "Created")} | own
+
+
+def unheard_of(replies: Iterable[Document]) -> list[str]:
+    """Return a Message-ID for each acceptance that the sender may not have read, and so may have sent again."""
+    return [normalized_id(row["message_id"], row["sender"]) for row in replies if not row["heard"]]
+
+
+def rejections_of(replies: Iterable[Document]) -> list[tuple[str, str]]:
+    """Return the recipient and the code of each permanent rejection."""
+    return [(row["recipient"], row["reply"][:3]) for row in replies if row["heard"] and row["reply"].startswith("5")]
 
 
 def ledger_of(entries: Iterable[Document]) -> dict[str, list[Entry]]:

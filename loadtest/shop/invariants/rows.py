@@ -90,6 +90,7 @@ class Notification(NamedTuple):
     attempts: int | None
     exact: bool
     key: str = ""
+    requested_at: datetime | None = None  # when its first job was created, while `attempts` is known
     corrected_from: str | None = None
     corrected_to: str | None = None
 
@@ -250,7 +251,7 @@ class GlobalFacts:
     stock: list[Stock]
     failures: Failures
     charges_listed: bool  # whether the provider lists its charges, as the simulator does
-    mail_log: MailLog | None  # `None` if the mail server keeps no log
+    mail_log: MailLog | None  # `None` if the mail server keeps no log, or a live run does not need it
     forgotten: list[asyncpg.Record]  # violations of invariant 10, each as a message and an order
     statements: list[asyncpg.Record]  # violations of invariant 16, in the same form
     erasures: dict[str, UUID] = field(default_factory=dict)  # by customer, the last order that an erasure covers

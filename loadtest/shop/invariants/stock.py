@@ -68,8 +68,6 @@ def _describe(row: Stock, put: Collection[int] = ()) -> str:
 def check_prices(facts: Facts) -> Result:
     """Invariant 13: each total is the sum of its lines, and equals the acknowledged and the charged amount."""
     result = Result(13, "prices", {"orders": len(facts.orders), "recomputed": 0})
-    if not facts.whole.recorded:
-        result.remark = "only the stored prices were checked: give a client history with --told FILE"
     result.blame_each(
         found for order in facts.orders.values() for found in _price_violations(facts, order, result.counts)
     )

@@ -1,9 +1,9 @@
 """The subset of Mailpit's HTTP API (v1) that `quicksand verify` needs, with Mailpit's paths, fields and errors."""
 
 import json
-from typing import Any
+from typing import Any, Literal
 
-from pydantic import ValidationError
+from pydantic import AwareDatetime, TypeAdapter, ValidationError
 from starlette.applications import Starlette
 from starlette.requests import Request
 from starlette.responses import HTMLResponse, JSONResponse, PlainTextResponse, Response
@@ -22,6 +22,7 @@ DEFAULT_PAGE, MAX_PAGE = 50, 10_000
 MAX_NUMBER = 2**63 - 1
 BODY_LIMIT_BYTES = 1024 * 1024
 MAX_SOURCES = 1000
+MOMENT = TypeAdapter(AwareDatetime)
 # An email's HTML is untrusted: it may use inline styles, but runs no script, loads nothing, and has its own origin.
 VIEW_POLICY = "sandbox; default-src 'none'; style-src 'unsafe-inline'; img-src data:"
 
@@ -47,6 +48,7 @@ class Api:
             Route("/api/v1/search", self.find, methods=["GET"]),
             Route("/api/v1/chaos", self.show_chaos, methods=["GET"]),
             Route("/api/v1/chaos", self.set_chaos, methods=["PUT"]),
+            Route("/api/v1/arrivals", self.read_arrivals, methods=["GET"]),
             Route("/api/v1/log", self.read_log, methods=["GET"]),
             Route("/livez", self.live, methods=["GET"]),
             Route("/readyz", self.ready, methods=["GET"]),
@@ -106,11 +108,15 @@ class Api:
 
     async def read_log(self, request: Request) -> Response:
         """Return a page of the SMTP reply log; pass `next` as `after` for the next page. Mailpit lacks this route."""
-        after = _int_parameter(request, "after", 0, MAX_NUMBER)
-        limit = _int_parameter(request, "limit", DEFAULT_PAGE, MAX_PAGE)
+        after, limit = self._range(request, "log")
         replies = self._mailbox.replies(after, limit + 1)
-        following = replies[limit - 1]["n"] if len(replies) > limit > 0 else None
-        return JSONResponse({"replies": replies[:limit], "next": following})
+        return JSONResponse({"replies": replies[:limit], "next": _next(replies, limit)})
+
+    async def read_arrivals(self, request: Request) -> Response:
+        """Return a page of the emails, paged like the log. Unlike `list_all`, it does not count the mailbox."""
+        after, limit = self._range(request, "mails")
+        rows = self._mailbox.numbered("mails", after, limit + 1)
+        return JSONResponse({"messages": [*map(_summary, rows[:limit])], "next": _next(rows, limit)})
 
     async def show_chaos(self, _: Request) -> Response:
         return JSONResponse(self._chaos.triggers.model_dump())
@@ -136,6 +142,15 @@ class Api:
         """Respond with 200 if the mailbox can be read. The SMTP server starts before HTTP, so needs no check."""
         self._mailbox.count(Filter("false"))
         return PlainTextResponse("ok")
+
+    def _range(self, request: Request, table: Literal["mails", "log"]) -> tuple[int, int]:
+        """Return the row number after which a page begins, and its size. Without `after`, it begins at `since`."""
+        after, since = _int_parameter(request, "after", 0, MAX_NUMBER), request.query_params.get("since")
+        try:
+            after = after or (self._mailbox.last_before(table, MOMENT.validate_python(since)) if since else 0)
+        except (ValidationError, OverflowError):
+            raise BadRequest("since must be a time with its zone, such as 2030-01-31T12:00:00Z") from None
+        return after, _int_parameter(request, "limit", DEFAULT_PAGE, MAX_PAGE)
 
     def _find_by_id(self, request: Request) -> Row | None:
         wanted = request.path_params["id"]
@@ -189,6 +204,11 @@ def _summary(row: Row) -> dict[str, Any]:
         "Tags": [],
         "Size": row["size"],
     }
+
+
+def _next(rows: list[Row], limit: int) -> int | None:
+    """Return the `after` of the following page. `rows` has one more than `limit` if there is such a page."""
+    return rows[limit - 1]["n"] if len(rows) > limit > 0 else None
 
 
 def _int_parameter(request: Request, name: str, default: int, maximum: int) -> int:

@@ -9,7 +9,8 @@ import json
 import sqlite3
 from collections.abc import Sequence
 from dataclasses import dataclass
-from typing import Any
+from datetime import UTC, datetime
+from typing import Any, Literal
 
 from mailsink.mail import now, summarise
 from mailsink.search import Filter
@@ -37,6 +38,7 @@ OF_LOCAL_PARTS = """
     CROSS JOIN mails ON message_id >= wanted.value || '@' AND message_id < wanted.value || 'A'
     LEFT JOIN sources USING (n) ORDER BY n DESC
 """
+TIME_COLUMNS = {"mails": "received_at", "log": "at"}
 LOG = "INSERT INTO log VALUES (NULL, ?, ?, ?, ?, ?, ?, ?)"
 
 Row = dict[str, Any]
@@ -85,6 +87,12 @@ class Mailbox(Store):
     def replies(self, after: int, limit: int) -> list[Row]:
         """At most `limit` of the logged replies with numbers above `after`, oldest first."""
         return [{**row, "heard": bool(row["heard"])} for row in self.numbered("log", after, limit)]
+
+    def last_before(self, table: Literal["mails", "log"], moment: datetime) -> int:
+        """Return the number of the last row that is older than `moment`, or 0. Only the newer rows are read."""
+        query = f"SELECT n FROM {table} WHERE {TIME_COLUMNS[table]} < ? ORDER BY n DESC LIMIT 1"  # noqa: S608  fixed SQL
+        row = self.reader.execute(query, (moment.astimezone(UTC).isoformat(timespec="milliseconds"),)).fetchone()
+        return int(row[0]) if row else 0
 
     async def delete(self, numbers: Sequence[int] | None = None) -> int:
         """Delete these emails, or by default all emails and the log. Return the number of deleted emails."""

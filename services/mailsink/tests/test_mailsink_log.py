@@ -2,6 +2,7 @@
 
 import asyncio
 from collections.abc import AsyncIterator, Iterator
+from datetime import UTC, datetime, timedelta
 from pathlib import Path
 from typing import Any
 
@@ -118,3 +119,19 @@ async def test_a_sender_who_ends_the_connection_after_the_answer_may_not_have_re
         while not (found := await logged(http, "command", "recipient", "heard")):  # noqa: ASYNC110  likewise
             await asyncio.sleep(0.02)
     assert found == [("DATA", "last@example.com", False)], "who went on with the next mail has read the answer"
+
+
+@pytest.mark.parametrize(("path", "name"), [("log", "replies"), ("arrivals", "messages")])
+async def test_since_skips_what_is_older(
+    sink: RunningMailsink, http: aiohttp.ClientSession, path: str, name: str
+) -> None:
+    await send(sink, "customer@example.com")
+    with pytest.raises(aiosmtplib.SMTPRecipientsRefused):
+        await send(sink, "refused@example.com")
+    for minutes, count in ((-5, 1), (5, 0)):
+        since = datetime.now(UTC) + timedelta(minutes=minutes)
+        async with http.get(f"/api/v1/{path}", params={"since": since.isoformat()}) as answer:
+            assert len((await answer.json())[name]) == count
+    for since in ("yesterday", "2030-01-31T12:00:00", "0001-01-01T00:00:00+10:00"):
+        async with http.get(f"/api/v1/{path}", params={"since": since}) as answer:
+            assert (answer.status, (await answer.text())[:20]) == (400, "since must be a time")

@@ -137,7 +137,8 @@ async def test_orders_flow_and_every_invariant_holds(managed: Managed) -> None:
     assert status == 0
     assert f"{RATE * SECONDS} confirmed" in said
     assert "ok    8  Replica matches primary" in said
-    assert "every invariant holds (" in said
+    assert "every invariant holds" in said
+    assert said.count("\n--       ") == 1  # only the client history is missing
 
 
 def test_verify_names_a_spoiled_row(managed: Managed) -> None:
@@ -181,7 +182,7 @@ def test_what_is_not_named_is_said_to_be_unseen(managed: Managed, tmp_path: Path
     report, _ = json.JSONDecoder().raw_decode(said)  # progress on stderr may follow
     assert status == 0
     assert {5, 8} <= {result["number"] for result in report["invariants"] if not result["checked"]}
-    causes = ("QS_DATABASE_HOSTS", "MANAGEMENT_URL", "MAILSINK_URL")
+    causes = ("QS_DATABASE_HOSTS", "MANAGEMENT_URL", "--told", "MAILSINK_URL")
     assert all(cause in sentence for cause, sentence in zip(causes, report["unseen"], strict=True))
 
     status, said = quicksand(variables, "doctor")

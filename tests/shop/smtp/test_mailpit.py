@@ -1,7 +1,9 @@
 """What sends email or reads the mail server's API works with the real Mailpit, which the Compose stack runs."""
 
 import subprocess
+from collections import Counter
 from contextlib import contextmanager
+from datetime import UTC, datetime, timedelta
 from types import SimpleNamespace
 from uuid import uuid4, uuid5
 
@@ -23,6 +25,7 @@ from outside.shop import email_of
 from quicksand.base.checkout import CHECKOUT
 from quicksand.base.compose_files import merged
 from quicksand.base.waiting import until
+from quicksand.clients import mailbox
 from quicksand.clients.http import NotThereError, ask
 from quicksand.stack import probes
 from shop.faults.simulated import FAULTS_AT
@@ -113,7 +116,7 @@ async def send(mailpit, order, to=None, security=None, **options):
 async def verified(session, mailpit, *orders):
     """What `verify` finds wrong with the emails of these orders."""
     with pytest.raises(NotThereError):
-        await anext(outside.reply_pages(session, mailpit.url))
+        await anext(mailbox.replies(session, mailpit.url))
     facts = SimpleNamespace(
         has_address=lambda *arguments: Facts.has_address(facts, *arguments),
         whole=SimpleNamespace(mail_log=None, keys_since=None),
@@ -123,6 +126,7 @@ async def verified(session, mailpit, *orders):
         record=Record(),
         published={"notification": []},
         payments={},
+        unread=Counter(),
         excused=lambda _: False,
     )
     return list(check_mails(facts).findings)
@@ -164,6 +168,15 @@ async def test_every_page_is_read(session, mailpit, monkeypatch):
         await send(mailpit, order)
 
     assert await verified(session, mailpit, *orders) == []
+
+
+async def test_the_arrivals_since_a_time_are_read(session, mailpit, monkeypatch):
+    monkeypatch.setattr(mailbox, "PAGE", 2)
+    for _ in range(3):
+        await send(mailpit, confirmed("a@shop.example"))
+    for minutes, count in ((-5, 3), (5, 0)):
+        since = datetime.now(UTC) + timedelta(minutes=minutes)
+        assert sum([len(page) async for page in mailbox.arrivals(session, mailpit.url, since)]) == count
 
 
 async def test_the_drills_fault_is_temporary_and_ends(session, mailpit):

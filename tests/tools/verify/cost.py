@@ -105,6 +105,7 @@ class Copies:
         key = f"printf('{_earlier(self.order)}%04x-7000-8000-%012x', i >> 4, i)"
         at = "strftime('%Y-%m-%dT%H:%M:%f+00:00', 'now', '-3 hours')"
         special = {"n": "-1 - i", "key": key, "message_id": f"{key} || '@quicksand.example'", "at": at}
+        special["received_at"] = at
         for name, file, table in (*OUTSIDE, ("provider", "ledger.sqlite3", "charges")):
             with simulator(self.stack, name, file) as db:
                 values = ", ".join(special.get(row[1], row[1]) for row in db.execute(f"PRAGMA table_info({table})"))

@@ -16,6 +16,8 @@ import pytest
 
 from quicksand.base.errors import StackError
 from quicksand.clients.addresses import SECRETS, SIMULATOR_VARIABLES, VARIABLES, Addresses
+from quicksand.metrics import gateway
+from quicksand.verify import checks
 from quicksand.verify.report import Report, Result, Wording
 from shop.history import client_record
 from shop.invariants import closed
@@ -40,11 +42,36 @@ def verify(*arguments: str, **environment: str) -> subprocess.CompletedProcess[s
 def test_green_is_one_line_per_invariant_and_status_0(world: World) -> None:
     done = verify("--stack", world.stack.name, "--told", str(world.record))
     lines = done.stdout.splitlines()
-    assert [line[:8] for line in lines[:-1]] == [f"ok   {number:>2} " for number in range(17)]
+    marks = dict.fromkeys(range(17), "ok")
+    if "the cause of duplicates" in lines[5]:  # another test has killed a service
+        assert ", 0 duplicates" not in lines[5]
+        marks[5] = "part"
+    assert [line[:8] for line in lines[:-1]] == [f"{mark:4} {number:>2} " for number, mark in marks.items()]
     assert lines[-1].startswith("every invariant holds")
     assert done.returncode == 0
     # The last acknowledgements may still be on their way: progress is told, apart from the report.
     assert all(line.startswith("waiting for quiescence: ") for line in done.stderr.splitlines())
+
+
+@pytest.mark.parametrize("empty", [False, True], ids=["no history", "an empty history"])
+async def test_what_needs_a_history_is_not_ok_without_one(world: World, *, empty: bool) -> None:
+    report = await checks.run(world.addresses, [] if empty else None, wait_seconds=20)
+    assert report.ok
+    assert {*report.incomplete} - {5} == {1, 4, 9, 11, 12, 13, 14, 15}
+    assert all(report.of(number).status != "ok" for number in report.incomplete)
+    assert report.unseen == (() if empty else (checks.NO_HISTORY,))
+    assert report.lines[-1].startswith("every invariant holds as far as it could be checked")
+    [group] = gateway.read_groups(world.addresses.pushgateway, "verify")
+    samples = group["verify_invariant_incomplete"]["metrics"]
+    assert {int(each["labels"]["invariant"]) for each in samples if each["value"] == "1"} == {*report.incomplete}
+
+
+def test_a_gap_in_one_slice_shows_in_the_text_and_the_json() -> None:
+    result = Result(4, "stock", {"sold": 1})
+    result.include(Result(4, "stock", unchecked={"the shelf"}))
+    assert list(result.lines) == ["part  4  stock: 1 sold (not checked: the shelf)"]
+    expected = {"ok": True, "checked": True, "status": "partial", "unchecked": ["the shelf"]}
+    assert expected.items() <= result.document.items()
 
 
 def test_a_terminal_shows_the_progress(world: World) -> None:

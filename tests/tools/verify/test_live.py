@@ -21,13 +21,12 @@ from shop.history import client_record
 from shop.invariants import live as shop
 from tools.verify.test_command import verify
 from tools.verify.test_damage import DAMAGES
-from tools.verify.world import World, charged_again, red
+from tools.verify.world import World, charged_again, mail_copied, red
 
 pytest_plugins = ("tools.verify.fixtures",)
 pytestmark = pytest.mark.usefixtures("quickly", "no_verdict")
 
-IN_CI = ("inbox", "mail lost", "effect", "parked", "payment's status", "key lost")
-UNSEEN = {"refusal lost"}  # the mail server's log is not read
+IN_CI = ("inbox", "mail lost", "effect", "parked", "payment's status", "key lost", "stock", "refusal lost")
 TICKET = {"qs-test-concert-floor": 1}
 CHECKS = """
 calls = []
@@ -68,7 +67,7 @@ def violated(world: World) -> set[int]:
 def test_the_command_is_green_and_names_what_it_has_not_checked(world: World) -> None:
     done = verify("--stack", world.stack.name, "--live", "--since", "2h", "--wait", "20")
     assert done.returncode == 0, done.stdout + done.stderr
-    for words in ("0 in flight", "not compared in a live run", "orders that ended before", "units sold were not"):
+    for words in ("0 in flight", "not compared in a live run", "orders that ended before", "part  1  No order lost"):
         assert words in done.stdout
     assert "longer than the events' retention" in verify("--stack", world.stack.name, "--live", "--since", "7d").stderr
     assert "need --live" in verify("--since", "1h").stderr
@@ -76,15 +75,22 @@ def test_the_command_is_green_and_names_what_it_has_not_checked(world: World) ->
 
 @pytest.mark.parametrize(
     "name",
-    [pytest.param(name, marks=() if name in IN_CI else pytest.mark.long) for name in DAMAGES if name not in UNSEEN],
+    [pytest.param(name, marks=() if name in IN_CI else pytest.mark.long) for name in DAMAGES],
 )
 async def test_a_damaged_row_is_named(world: World, name: str) -> None:
     damage = DAMAGES[name]
     with damage.harm(world):
         report = await check(world, record=client_record.read(world.record), overdue_seconds=0.001, wait_seconds=0)
     found = "\n".join(report.lines)
-    assert damage.breaks - {4} <= red(report) <= damage.breaks, found  # the units sold are not compared
-    assert report.ok or str(damage.names(world)) in found
+    assert red(report) == damage.breaks, found
+    assert str(damage.names(world)) in found
+
+
+async def test_an_email_that_nobody_requested_is_named_in_its_window(world: World) -> None:
+    with mail_copied(world.stack, "stray@elsewhere.example", "somebody@mail.example"):
+        later, found = await check(world, since=datetime.now(UTC) + timedelta(seconds=1)), await check(world)
+    assert later.ok
+    assert (red(found), [*found.of(5).findings.values()]) == ({5}, [["stray@elsewhere.example: "]])
 
 
 async def test_a_saga_is_in_flight_until_it_is_overdue(world: World, stage: Stage) -> None:
@@ -143,8 +149,8 @@ async def test_a_saga_that_moves_after_the_snapshot_is_no_violation(world, stage
     monkeypatch.setattr(shop.Reading, "facts", after_a_refund)
     report = await check(world, since=since, wait_seconds=20)
     assert report.ok, "\n".join(report.lines)
-    assert readings == [order, order]
-    assert report.of(0).counts == {"judged": reading == "first", "in flight": reading == "second"}
+    assert readings == [order] * (2 if reading == "first" else 3)
+    assert report.of(0).counts == {"judged": 1, "in flight": 0}
 
 
 async def test_a_violation_outside_the_window_is_checked_again_until_it_is_repaired(world: World) -> None:
@@ -166,6 +172,7 @@ async def test_what_was_not_checked_again_stays(world: World, monkeypatch: pytes
     assert violated(world) == {4, 5, 8}
     later = await check(world, since=datetime.now(UTC))
     assert violated(world) == {4, 8}
+    assert "an earlier violation" in later.of(4).unchecked
     assert "invariant 4 was not checked again, and stays: verify without --live" in "".join(later.unseen)
 
 
@@ -184,6 +191,7 @@ async def test_only_the_checks_run_that_say_that_they_can(world: World, tmp_path
     monkeypatch.setattr(window, "BATCH", 2)
     report = await check(world)
     assert report.of(17).findings == {"check_orders": [str(world.declined)], "check_recent": ["lasting"]}
+    assert report.of(17).unchecked == {"check_old"}
     assert "not run, because they take neither subjects nor since: check_old of order" in report.unseen
 
 

@@ -81,6 +81,12 @@ async def test_what_ended_badly_unasked_is_counted_aloud_and_red_beyond_a_bound(
 
 
 @pytest.mark.usefixtures("quickly")
+async def test_without_a_bound_a_stall_is_a_warning(world: World, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr("shop.invariants.liveness.STALL_SECONDS", 0)
+    assert (await world.check()).of(11).status == "warning"
+
+
+@pytest.mark.usefixtures("quickly")
 async def test_a_time_without_orders_is_red_beyond_a_bound(world: World) -> None:
     report = await world.check(bounds=Bounds(max_gap_seconds=0))
     said = "\n".join(report.lines)

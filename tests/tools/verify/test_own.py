@@ -60,6 +60,13 @@ async def test_a_check_that_cannot_be_run_is_not_green(
         await check_own(databases, tmp_path)
 
 
+async def test_a_check_that_cannot_compare_is_not_ok(databases: Node, tmp_path: Path) -> None:
+    check = "async def check_post(databases): raise UncheckedError('the post, which cannot be read')"
+    write(tmp_path, f"from quicksand.verify.report import UncheckedError\n{check}")
+    [result] = await check_own(databases, tmp_path)
+    assert [*result.lines] == ["part 17  loyalty: 1 checks (not checked: the post, which cannot be read)"]
+
+
 @pytest.mark.parametrize("offered", ["addresses", "fake"])
 async def test_a_check_of_the_outside_world_runs_only_where_it_gets_that(databases, tmp_path, offered):
     checks = (f"async def check_{name}(databases, {name}): return [{name}]\n" for name in ("addresses", "fake"))

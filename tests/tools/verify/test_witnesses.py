@@ -1,17 +1,25 @@
 """A second copy of a mail, or an unavailable provider, is believed only where somebody outside confirms it."""
 # ruff: noqa: S608  the statements are the tests' own
 
+import runpy
 from collections.abc import Iterator
-from contextlib import contextmanager
-from datetime import datetime, timedelta
+from contextlib import ExitStack, contextmanager, suppress
+from dataclasses import replace
+from datetime import UTC, datetime, timedelta
+from uuid import uuid5
 
 import pytest
 
+from quicksand.base.checkout import KIT
 from quicksand.clients.history import Fault
+from quicksand.clients.primary import primary
+from quicksand.verify import checks, live
+from quicksand.verify.report import UncheckedError
 from shop.history import client_record
 from shop.history.client_record import Record
 from shop.invariants import endings
-from tools.verify.world import World, confirmation, harmed, red, simulator
+from tools.verify.test_damage import DAMAGES
+from tools.verify.world import World, confirmation, harmed, mail_copied, red, simulator
 
 pytest_plugins = ("tools.verify.fixtures",)
 pytestmark = pytest.mark.usefixtures("quickly")
@@ -20,29 +28,28 @@ COLUMNS = "message_id, subject, addresses, sender, size, received_at, read, snip
 COPY = f"INSERT INTO mails ({COLUMNS}) SELECT {COLUMNS} FROM mails WHERE message_id = ?"
 ARRIVED = "SELECT received_at FROM mails WHERE n = ?"
 UNHEARD = (
-    "INSERT INTO log (command, sender, recipient, message_id, reply, heard, at) VALUES ('DATA', '', '', ?, '', 0, '')"
+    "INSERT INTO log (command, sender, recipient, message_id, reply, heard, at) VALUES ('DATA', '', '', ?, '', 0, ?)"
 )
 
 
 @contextmanager
-def second_copy(world: World, *, unheard: bool = False, seconds: float = 0) -> Iterator[None]:
+def second_copy(world: World, *, unheard: bool = False, seconds: float = 0, queued: float = 5) -> Iterator[None]:
     """The confirmation arrived twice, so many seconds apart, in two attempts.
 
-    `unheard`: the first time its sender left before the answer.
+    `unheard`: the first time its sender left before the answer. `queued`: the seconds from the request to the first.
     """
     sent_as = confirmation(world.paid)
     effect = f"aggregate_id = '{sent_as.partition('@')[0]}'"
-    twice = f"UPDATE effects SET attempt = 2 WHERE {effect}"
-    with (
-        harmed(world.stack, "notifications", "effects", effect, twice),
-        simulator(world.stack, "mailsink", "mailbox.sqlite3") as mailbox,
-    ):
+    with simulator(world.stack, "mailsink", "mailbox.sqlite3") as mailbox, ExitStack() as changed:
         copy = mailbox.execute(COPY, (sent_as,)).lastrowid
         (arrived,) = mailbox.execute(ARRIVED, (copy,)).fetchone()
+        requested = datetime.fromisoformat(arrived) - timedelta(seconds=queued)
+        twice = f"UPDATE effects SET attempt = 2, created_at = '{requested}' WHERE {effect}"
+        changed.enter_context(harmed(world.stack, "notifications", "effects", effect, twice))
         later = datetime.fromisoformat(arrived) + timedelta(seconds=seconds)
         mailbox.execute("UPDATE mails SET received_at = ? WHERE n = ?", (later.isoformat(), copy))
         if unheard:
-            mailbox.execute(UNHEARD, (sent_as,))
+            mailbox.execute(UNHEARD, (sent_as, arrived))
         yield
         mailbox.execute("DELETE FROM mails WHERE n = ?", (copy,))
         mailbox.execute("DELETE FROM log WHERE message_id = ?", (sent_as,))
@@ -76,6 +83,44 @@ async def test_a_record_does_not_speak_of_what_others_ordered(world: World) -> N
     with second_copy(world):
         report = await world.check(record=Record(others))
     assert report.ok, "\n".join(report.lines)
+    assert report.of(5).status != "ok"
+
+
+@pytest.mark.parametrize("unheard", [False, True])
+async def test_a_copy_within_the_first_lease_needs_a_lost_reply(world: World, *, unheard: bool) -> None:
+    """No crash explains it, so no history is needed."""
+    since = datetime.fromtimestamp((world.paid.int >> 80) / 1000 - 1, UTC)
+    with second_copy(world, unheard=unheard, seconds=0.2, queued=0.1):
+        reports = await checks.run(world.addresses), await live.run(world.addresses, since=since)
+    for report in reports:
+        assert red(report) == (set() if unheard else {5}), "\n".join(report.lines)
+        assert unheard or "sooner than a crash would allow" in "".join(report.lines)
+
+
+@pytest.mark.parametrize("is_live", [False, True], ids=["complete", "live"])
+async def test_the_templates_checks_compare_the_mailbox_in_both_directions(world: World, *, is_live: bool) -> None:
+    template = runpy.run_path(str(KIT / "services/notification/template/checks/emails.py"))
+    subjects, since = ([world.paid, world.unmailable], datetime.now(UTC)) if is_live else (None, None)
+    stray = str(uuid5(world.paid, "stray"))
+    async with primary(world.addresses) as node:
+
+        async def found(check: str, scope: object = subjects) -> str:
+            with suppress(UncheckedError):  # another test's crash has left a duplicate
+                return " ".join(await template[check]({"notifications": node["notification"]}, world.addresses, scope))
+            return ""
+
+        assert not any([await found("check_mailbox"), await found("check_rejections")])
+        with DAMAGES["refusal lost"].harm(world):
+            assert str(world.unmailable) in await found("check_rejections")
+        with DAMAGES["mail copied"].harm(world):
+            assert str(world.paid) in await found("check_duplicates")
+        for unheard in (False, True):
+            with second_copy(world, unheard=unheard, seconds=0.2, queued=0.1):
+                assert (str(world.paid) in await found("check_duplicates")) != unheard
+        with mail_copied(world.stack, f"{stray}@mail.example", "somebody@mail.example"):
+            assert await found("check_strays", since) == stray
+        with pytest.raises(UncheckedError, match="only the mail simulator"):
+            await template["check_strays"](node, replace(world.addresses, simulators={"mailsink": ""}), since)
 
 
 async def test_a_second_copy_is_explained_by_a_fault_before_it(world: World) -> None:

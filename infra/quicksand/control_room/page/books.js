@@ -4,7 +4,9 @@ import { project, words } from "./system.js";
 import { explained } from "./terms.js";
 
 const FIRST = 3;
-const MARKS = { yes: ["✓", "holds"], no: ["✕", "violated"], open: ["–", "not verified"] };
+const MARKS = {
+  yes: ["✓", "holds"], no: ["✕", "violated"], open: ["–", "not verified"], partly: ["~", "partly checked"], warned: ["!", "warning"],
+};
 
 const section = $("books");
 const [title, result, when, summary] = [make("span"), make("small"), make("p", { class: "found soft" }), make("summary")];
@@ -27,20 +29,28 @@ function totals({ counts: { events = 0, parked = 0 }, pending }) {
   return [[events, "events in 10 min"], [pending, "pending", pending > 5 && "moving"], [parked, "parked"]];
 }
 
-function headline({ at, broken, checking, refusal: why }, all, open) {
+// Whether all that the invariants claim was checked.
+export const isComplete = ({ unasked, partial }) => !unasked.length && !Object.keys(partial).length;
+
+function headline(books, all, open) {
+  const { at, broken, checking, refusal: why } = books;
   if (checking) return ["verifying…"];
   if (open) return ["not verified yet"];
   if (why) return ["could not be verified", "bad"];
   const bad = Object.keys(broken).length;
-  return !at ? ["not verified yet"] : bad ? [`${bad} of ${all} violated`, "bad"] : [`all hold at ${clock(at)}`, "good"];
+  if (!at) return ["not verified yet"];
+  if (bad) return [`${bad} of ${all} violated`, "bad"];
+  return isComplete(books) ? [`all hold at ${clock(at)}`, "good"] : ["all hold as far as checked"];
 }
 
-function rule([number, { short, long }], { at, broken, unasked, refusal: why }, open) {
+function rule([number, { short, long }], { at, broken, unasked, partial, warnings, refusal: why }, open) {
   const known = at && !open && !why && !unasked.includes(Number(number));
-  const kind = number in broken && !open ? "no" : known ? "yes" : "open";
+  const holds = warnings.includes(Number(number)) ? "warned" : number in partial ? "partly" : "yes";
+  const kind = number in broken && !open ? "no" : known ? holds : "open";
   const [mark, said] = MARKS[kind];
   return make("li", { class: kind }, make("i", { role: "img", "aria-label": said, title: said }, mark),
     make("div", {}, make("b", {}, short), make("p", { class: "soft" }, long),
+      ...(known && number in partial ? [make("p", { class: "soft" }, `Not checked: ${partial[number].join("; ")}.`)] : []),
       ...(kind === "no" ? broken[number].map((finding) => make("p", { class: "bad" }, finding)) : [])));
 }
 

@@ -1,4 +1,5 @@
 // Lists the drills as buttons, each with the question that it answers, and shows the progress of the running one.
+import { isComplete } from "./books.js";
 import { curve } from "./curve.js";
 import { $, ask, make, show } from "./dom.js";
 import { anchor, file, grafana, links, runbook } from "./links.js";
@@ -102,7 +103,7 @@ function verdict({ verdict: found, refusal: why }, rules) {
   if (!found) return null;
   const bad = Object.keys(found.broken).length;
   if (bad) return make("p", { class: "bad verdict" }, `✕ ${bad} of ${rules} invariants ${bad > 1 ? "are" : "is"} violated.`);
-  return make("p", { class: "good verdict" }, found.unasked.length ? "✓ Every invariant holds." : `✓ All ${rules} invariants hold.`);
+  return make("p", { class: "good verdict" }, isComplete(found) ? `✓ All ${rules} invariants hold.` : "✓ Every invariant holds as far as checked.");
 }
 
 // Summarizes a finished drill in one line.

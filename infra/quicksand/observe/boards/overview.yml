@@ -59,7 +59,7 @@ panels:
     size: [4, 4]
     link: messaging
   - title: Invariant violations
-    normal: 0 in the last run of `quicksand verify`, which names any violated invariant.
+    normal: 0 in the last run of `quicksand verify`, among what it could check. Click for the invariants not fully checked.
     unit: none
     kind: stat
     queries:

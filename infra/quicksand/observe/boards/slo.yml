@@ -37,7 +37,17 @@ panels:
       all: sum(verify_invariant_violations)
       "invariant {{invariant}}": max by (invariant) (verify_invariant_violations) > 0
     steps: {~: good, 1: bad}
-    size: [12, 7]
+    size: [8, 7]
+    needs: verify
+  - title: Invariants not fully checked
+    normal: >-
+      Those that need a client history, and in a live run the replica. For these, no violation is no proof. The output of
+      `quicksand verify` says what was not checked.
+    unit: none
+    queries:
+      all: sum(verify_invariant_incomplete)
+      "invariant {{invariant}}": max by (invariant) (verify_invariant_incomplete) > 0
+    size: [8, 7]
     needs: verify
   - title: Verification age
     normal: Below the period at which `quicksand verify --live` runs. The violations are as old as its last run.
@@ -46,5 +56,5 @@ panels:
       age: time() - max(verify_last_run_timestamp_seconds)
       duration: max(verify_duration_seconds)
       oldest window with a violation: time() - min(verify_violation_window_start_timestamp_seconds > 0)
-    size: [12, 7]
+    size: [8, 7]
     needs: verify

@@ -1,20 +1,23 @@
-"""Every email that counts as sent has arrived: for `quicksand verify`, and for `explore`.
+"""The mailbox agrees with the table `notifications`: for `quicksand verify`, and for `explore`.
 
-SMTP delivers at least once, so a duplicate with the same Message-ID is no violation. A real mail server cannot be read.
-`subjects` are those to check in `verify --live`, and else `None`.
+SMTP delivers at least once, so each attempt may leave a copy with the same Message-ID. A real server cannot be read.
+In `verify --live`, `subjects` are those to check, and `since` is the start of the window. Otherwise both are `None`.
 """
 
-from collections import defaultdict
-from collections.abc import AsyncIterator, Callable, Iterable, Sequence
+from collections import Counter, defaultdict
+from collections.abc import Callable, Iterable, Sequence
+from contextlib import suppress
+from datetime import datetime, timedelta
 from email import message_from_bytes
 from typing import Any
 from uuid import UUID
 
 from chassis.personal import ERASED
+from quicksand.clients import mailbox
 from quicksand.clients.addresses import Addresses
 from quicksand.clients.database import Node
-from quicksand.clients.http import ask, session
-from quicksand.clients.mailbox import look_up
+from quicksand.clients.http import NotThereError, session
+from quicksand.verify.report import UncheckedError
 
 DATABASE = "notifications"
 CHOSEN = "($1::uuid[] IS NULL OR order_id = ANY($1))"
@@ -24,17 +27,69 @@ STUCK = f"""
     AND NOT EXISTS (SELECT FROM effects WHERE subject = email.order_id AND aggregate_id = email.id AND done_at IS NULL)
     AND NOT EXISTS (SELECT FROM parked WHERE subject = email.order_id)
 """  # noqa: S608  it has only constants
+# Retention deletes old effects, and their emails are then left out.
+ATTEMPTED = f"""
+    SELECT id, order_id, kind, status, reason, email, attempts, requested_at FROM notifications AS email, LATERAL (
+        SELECT sum(attempt - untried) AS attempts, min(created_at) AS requested_at
+        FROM effects WHERE subject = email.order_id AND aggregate_id = email.id) AS tries
+    WHERE {CHOSEN} AND attempts IS NOT NULL
+"""  # noqa: S608  it has only constants
+HAS_EMAILS = """
+    SELECT count(*) = 3 FROM pg_attribute
+    WHERE attrelid = to_regclass('notifications') AND attname IN ('id', 'order_id', 'email')
+"""
+KNOWN = "SELECT id::text FROM notifications WHERE id = ANY($1)"
+LEASE = timedelta(seconds=1)  # shorter than any lease on an effect
+MARGIN = timedelta(minutes=1)  # for clocks that differ
 
 Arrival = tuple[str, str]  # a Message-ID, and a recipient
 
 
 async def check_mailbox(databases: Node, addresses: Addresses, subjects: list[UUID] | None) -> list[str]:
     """A sent email has not arrived, or has reached another address."""
-    if "mailsink" not in addresses.simulators_in_use:
-        return []
     sent = await databases[DATABASE].fetch(SENT, subjects)
-    pages = _pages(addresses.simulators["mailsink"], None if subjects is None else [row["id"] for row in sent])
-    return _wrong(sent, [arrival async for page in pages for message in page for arrival in _arrivals(message)])
+    return _wrong(sent, [each for message in await _messages(addresses, sent, subjects) for each in _arrivals(message)])
+
+
+async def check_duplicates(databases: Node, addresses: Addresses, subjects: list[UUID] | None) -> list[str]:
+    """An email has arrived more often than lost replies and expired leases explain."""
+    rows = await databases[DATABASE].fetch(ATTEMPTED, subjects)
+    arrived = defaultdict(list)
+    for message in await _messages(addresses, rows, subjects):
+        arrived[_local_part(message["MessageID"])].append(datetime.fromisoformat(message["Created"]))
+    repeated = [(row, sorted(times)) for row in rows if len(times := arrived[str(row["id"])]) > 1]
+    if wrong := [_name(row) for row, times in repeated if len(times) > row["attempts"]]:
+        return wrong
+    replies = await _replies(addresses, [row for row, _ in repeated])
+    lost = Counter(_local_part(reply["message_id"]) for reply in replies if not reply["heard"])
+    left = [(row, rest[0]) for row, times in repeated if (rest := times[1 + lost[str(row["id"])] :])]
+    early = [_name(row) for row, at in left if row["requested_at"] <= at < row["requested_at"] + LEASE]
+    if left and not early:
+        raise UncheckedError("the cause of duplicates without a lost reply, which may be a crash")
+    return early
+
+
+async def check_rejections(databases: Node, addresses: Addresses, subjects: list[UUID] | None) -> list[str]:
+    """An email counts as rejected, but the mail server has not rejected it."""
+    rows = await databases[DATABASE].fetch(f"{ATTEMPTED} AND status = 'failed' AND reason ~ '^5[0-9]{{2}}'", subjects)
+    logged = {(reply["recipient"].lower(), reply["reply"][:3]) for reply in await _replies(addresses, rows)}
+    return [
+        _name(row)
+        for row in rows  # a rejection of the sender has no recipient
+        if row["email"] != ERASED and logged.isdisjoint((to, row["reason"][:3]) for to in (row["email"].lower(), ""))
+    ]
+
+
+async def check_strays(databases: Node, addresses: Addresses, since: datetime | None) -> list[str]:
+    """An email has the Message-ID of a notification that does not exist."""
+    # Other copies of this service use the same mail server.
+    senders = [connection for connection in databases.values() if await connection.fetchval(HAS_EMAILS)]
+    strays = set()
+    async with session() as client:
+        async for page in mailbox.arrivals(client, _simulator(addresses), since):
+            ids = {id_ for message in page if (id_ := _notification_id(message["MessageID"]))}
+            strays |= ids - {row[0] for connection in senders for row in await connection.fetch(KNOWN, [*ids])}
+    return sorted(strays)
 
 
 async def check_fake_mailbox(databases: Node, fake: Callable[[type], Any]) -> list[str]:
@@ -50,16 +105,47 @@ async def check_progress(databases: Node, subjects: list[UUID] | None) -> list[s
     return [f"{kind} of {subject}" for subject, kind in await databases[DATABASE].fetch(STUCK, subjects)]
 
 
-async def _pages(url: str, ids: list[UUID] | None) -> AsyncIterator[list[Any]]:
-    """The simulator's messages for these notifications, or all of them."""
+def _simulator(addresses: Addresses) -> str:
+    if "mailsink" not in addresses.simulators_in_use:
+        raise UncheckedError("the mailbox, because only the mail simulator can be read")
+    return addresses.simulators["mailsink"]
+
+
+async def _messages(addresses: Addresses, rows: Sequence[Any], subjects: list[UUID] | None) -> list[Any]:
+    """The simulator's messages for these notifications, or without `subjects` all of them."""
     async with session() as client:
-        if ids is not None:
-            yield await look_up(client, url, ids)
-            return
-        start = 0
-        while page := (await ask(client, "GET", f"{url}/api/v1/messages", start=start, limit=10_000))["messages"]:
-            start += len(page)
-            yield page
+        if subjects is not None:
+            return await mailbox.look_up(client, _simulator(addresses), [row["id"] for row in rows])
+        pages = mailbox.arrivals(client, _simulator(addresses))
+        return [*{message["ID"]: message async for page in pages for message in page}.values()]
+
+
+async def _replies(addresses: Addresses, rows: Sequence[Any]) -> list[Any]:
+    """The mail server's rejections and lost replies, since the first of these emails was requested."""
+    if not rows:
+        return []
+    since = min(row["requested_at"] for row in rows) - MARGIN
+    async with session() as client:
+        try:
+            return [reply async for page in mailbox.replies(client, _simulator(addresses), since) for reply in page]
+        except NotThereError:
+            raise UncheckedError("rejections and duplicates, because the mail server keeps no log") from None
+
+
+def _local_part(message_id: str) -> str:
+    return message_id.lstrip("<").partition("@")[0]
+
+
+def _notification_id(message_id: str) -> str | None:
+    """The id in a Message-ID that has this service's form. Alerts and other senders have other forms."""
+    with suppress(ValueError):
+        if (id_ := UUID(_local_part(message_id))).version == 5:
+            return str(id_)
+    return None
+
+
+def _name(row: Any) -> str:
+    return f"{row['kind']} of {row['order_id']}"
 
 
 def _arrivals(message: dict[str, Any]) -> list[Arrival]:
@@ -69,7 +155,7 @@ def _arrivals(message: dict[str, Any]) -> list[Arrival]:
 def _wrong(sent: Sequence[Any], arrivals: Iterable[Arrival]) -> list[str]:
     recipients = defaultdict(set)
     for message_id, address in arrivals:
-        recipients[message_id.lstrip("<").partition("@")[0]].add(address.lower())
+        recipients[_local_part(message_id)].add(address.lower())
     return [
         f"{kind} of {subject}"
         for id_, subject, kind, email in sent
