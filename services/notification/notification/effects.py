@@ -1,4 +1,9 @@
-"""The effect (a durable job) that sends an email, and its performer, which makes the SMTP call."""
+"""Sends the emails that `handlers.py` has requested.
+
+`SendMail` is the stored request, an *effect*. The chassis passes it to `MailSender.perform`, which makes the SMTP call
+outside any transaction, and is retried until it returns an outcome. `MailSender.apply_outcome` then stores the outcome
+and publishes it, in one transaction.
+"""
 
 import asyncio
 import json
@@ -46,8 +51,9 @@ class SendMail(Effect, MailContent, kind="mail"):
 
     @classmethod
     def of(cls, wanted: MailRequested, kind: Kind, subject: UUID) -> Self:
-        fields = wanted.model_dump(exclude={"customer", "key", "sender"}) | {"template": wanted.template or kind}
-        return cls(order_id=subject, mail_from=wanted.sender, **fields)
+        fields = wanted.model_dump(exclude={"customer", "key", "sender", "template"})
+        template: Any = wanted.template or kind  # validated as a `Kind`
+        return cls(template=template, order_id=subject, mail_from=wanted.sender, **fields)
 
 
 class MailSender(Performer[SendMail, Outcome]):
@@ -74,7 +80,8 @@ class MailSender(Performer[SendMail, Outcome]):
         fields = effect.model_dump()
         try:
             if attach := ATTACHMENTS.get(effect.template):
-                fields["attachments"] = await self._produce_attachments(attach, fields | fields.get("variables", {}))
+                variables = fields | fields.get("variables", {})
+                fields["attachments"] = await self._produce_attachments(attach, variables)
             mail = compose(attempt.aggregate_id, templates=self._templates, sender=self._sender, **fields)
             reply = await self._mailer.send(mail)
         except BrokenTemplateError as error:
@@ -84,7 +91,7 @@ class MailSender(Performer[SendMail, Outcome]):
             return _deferred(error, effect, attempt)
         except (ValueError, LookupError, HeaderParseError) as error:
             return MailRefused(f"cannot be written: {error}")
-        if isinstance(reply, Unanswered):
+        if isinstance(reply, Unanswered):  # the server has the text, but may scan it for minutes before it replies
             return Unanswered(_late_outcome(reply.answer, effect, attempt), reply.seconds)
         return _outcome(reply)
 
@@ -110,6 +117,7 @@ class MailSender(Performer[SendMail, Outcome]):
 
 
 def _outcome(rejection: str | None) -> Outcome:
+    """Convert the mailer's reply: the text of a permanent rejection, or `None` if the email was accepted."""
     return MailAccepted() if rejection is None else MailRefused(rejection)
 
 

@@ -7,10 +7,7 @@ from pydantic import BaseModel, Field
 from chassis.messaging import Contract, Event
 from chassis.personal import ErasureRequested, erasure_report
 from chassis.values import digits
-from notification.outcomes import MailAccepted, MailRefused
-from notification.published import PUBLISHED, NotificationFailed, NotificationSent, RepeatRejected
-
-__all__ = ["MailAccepted", "MailRefused", "NotificationFailed", "NotificationSent"]  # released under this module's name
+from notification.published import PUBLISHED, RepeatRejected
 
 
 class OrderConfirmed(Event, type="order.confirmed.v1"):
@@ -89,3 +86,9 @@ CONTRACT = Contract(
     without_subscribers=(RepeatRejected,),
     owners={"orders": "order", "payments": "payment"},
 )
+
+# Earlier releases had these names here, and programs may still import them from this module.
+from notification.outcomes import MailAccepted, MailRefused  # noqa: E402
+from notification.published import NotificationFailed, NotificationSent  # noqa: E402
+
+__all__ = ["MailAccepted", "MailRefused", "NotificationFailed", "NotificationSent"]

@@ -1,4 +1,7 @@
-"""The handler of the consumed events. `mapping.py` says what to send."""
+"""The notification service's step of the saga: each consumed event becomes a stored request to send an email.
+
+`mapping.py` says which email an event causes. After the commit, `MailSender` in `effects.py` sends it.
+"""
 
 from uuid import UUID
 
@@ -16,7 +19,10 @@ from notification.published import RepeatRejected
 
 
 def _id_without_key(envelope: Envelope) -> UUID:
-    """Return the id of the row to lock before the handler runs. For an email with a `key`, `notify` locks another."""
+    """Return the id of the row that `notify` will probably need, so that one statement can lock a whole batch's rows.
+
+    An email with a `key` has another id, and `notify` locks that row itself.
+    """
     return notification_id(envelope.subject, KINDS.get(envelope.type, envelope.type))
 
 
@@ -26,11 +32,12 @@ consumer = Consumer(CONTRACT, Notification, key=_id_without_key, timeout_seconds
 @consumer.on(*EVENTS, skip_history=SKIP_HISTORY)
 async def notify(event: Event, changes: Changes) -> None:
     """Request the email, unless the address was erased, or an email with this subject id, kind and key exists."""
-    wanted, kind = to_request(event), KINDS[event.type]
+    wanted = to_request(event)
     if wanted is None or wanted.email == ERASED:
         return
+    kind = KINDS[event.type]
     id_ = notification_id(event.subject, kind, wanted.key)
-    digest = wanted.digest(id_)
+    digest = wanted.digest(id_)  # tells a duplicate from another email with the same id
     notification = await changes.locked_or_draft(
         Notification,
         id_,

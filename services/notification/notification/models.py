@@ -13,12 +13,11 @@ from notification.inputs import MailRequested, ResendRequested
 from notification.mapping import Kind
 from notification.outcomes import MailAccepted, MailRefused
 
-__all__ = ["TRANSITIONS", "AddressCorrection", "Kind", "Notification", "ResendRequested", "Status", "notification_id"]
-
 Status = Literal["waiting", "sent", "failed"]
 
 IGNORE = Verdict.IGNORE
 
+# For each input: the status before and after it. `None` means that the email has no row yet.
 TRANSITIONS = table(
     Status,
     {
@@ -82,3 +81,6 @@ class AddressCorrection(Base):
 def notification_id(order_id: UUID, kind: str, key: str = "") -> UUID:
     """Derive the email's id and so its Message-ID. Even after a restore, mail clients then recognize a duplicate."""
     return uuid5(order_id, f"{kind}/{key}" if key else kind)
+
+
+__all__ = ["TRANSITIONS", "AddressCorrection", "Kind", "Notification", "ResendRequested", "Status", "notification_id"]

@@ -1,12 +1,13 @@
-"""The customer's routes: place, read, list and cancel orders. See also `products.py`, `timeline.py` and `staff.py`."""
+"""The customer's routes: place, read, list and cancel orders. An order's way through the system begins here.
 
-from collections.abc import Callable, Coroutine
-from datetime import datetime
-from typing import Annotated, Any, Literal
+No route commits. The chassis commits a route's changes after the route has returned, and only then sends the response.
+The bodies are in `schemas.py`. Further routes are in `products.py`, `timeline.py` and `staff.py`.
+"""
+
+from typing import Annotated
 from uuid import UUID
 
-from fastapi import APIRouter, Query, Request, Response
-from pydantic import BaseModel, Field, field_validator
+from fastapi import APIRouter, Query, Response
 from sqlalchemy import select
 
 from chassis.http import (
@@ -16,146 +17,33 @@ from chassis.http import (
     CurrentQuery,
     CurrentTransaction,
     ProblemError,
-    ServiceRoute,
     idempotent,
     provided,
 )
 from chassis.messaging import Partitions, emit
 from chassis.personal import erasure_router
-from chassis.values import MINOR_UNIT, Code, plain, typed
-from order import metrics
-from order.email import Email
-from order.errors import OrderRejectedError
+from chassis.values import plain
 from order.events import CancelRequested, OrderCancelled, OrderPlaced
-from order.models import MAX_TOTAL_CENTS, Order, Status
-from order.products import SKU
+from order.metrics import OrderRoute
+from order.models import Order
+from order.schemas import (
+    ACCEPTED_OPENAPI,
+    MAX_PAGE,
+    Cursor,
+    OrderAccepted,
+    OrderId,
+    OrderOut,
+    OrderPage,
+    PlaceOrder,
+    StatusFilter,
+)
 from order.settings import Settings
-from order.stock import Item
-
-MAX_LINES = 50
-MAX_QUANTITY = 1000
-MAX_PAGE = 100
-EXAMPLE: Any = {"items": [{"sku": "concert", "quantity": 2}], "payment_token": "tok_ok", "email": "me@shop.example"}
-ACCEPTED_OPENAPI = {  # the OpenAPI header and links of the 202 response, which FastAPI cannot infer
-    "headers": {"Location": {"description": "The order's path.", "schema": {"type": "string"}}},
-    "links": {
-        operation: {
-            "operationId": operation,
-            "parameters": {
-                "path.order_id": "$response.body#/id",
-                "header.X-Consistency-Token": "$response.header.X-Consistency-Token",
-            },
-        }
-        for operation in ("read_order", "read_timeline")
-    }
-    | {"cancel_order": {"operationId": "cancel_order", "parameters": {"path.order_id": "$response.body#/id"}}},
-}
-
-
-class OrderRoute(ServiceRoute):
-    """A route that counts rejected orders."""
-
-    def get_route_handler(self) -> Callable[[Request], Coroutine[Any, Any, Response]]:
-        """Wrap the whole transaction, because stock is checked only after the endpoint has returned."""
-        handler = super().get_route_handler()
-
-        async def count_rejections(request: Request) -> Response:
-            try:
-                return await handler(request)
-            except OrderRejectedError as error:
-                metrics.REJECTED_TOTAL.labels(error.reason).inc()
-                raise
-
-        return count_rejections
-
-
-OrderId = Annotated[UUID, typed(plain)]
 
 router = APIRouter(prefix="/orders", route_class=OrderRoute)
-erasures = erasure_router()
 
 
-class Line(BaseModel, extra="forbid"):
-    """A SKU and the quantity to order."""
-
-    sku: SKU
-    quantity: int = Field(ge=1, le=MAX_QUANTITY, strict=True)
-
-
-class ExpectedTotal(BaseModel, extra="forbid"):
-    """The total that the customer has agreed to pay."""
-
-    total_cents: int = Field(ge=1, le=MAX_TOTAL_CENTS, strict=True, description=MINOR_UNIT)
-    # Not checked against ISO 4217, because an old product may have a withdrawn currency.
-    currency: str = Field(pattern="^[A-Z]{3}$")
-
-
-class PlaceOrder(BaseModel, extra="forbid", json_schema_extra={"examples": [EXAMPLE]}):
-    """A request to place an order."""
-
-    items: list[Line] = Field(min_length=1, max_length=MAX_LINES)
-    payment_token: Annotated[str, Code("_-", sign_first=True)]
-    email: Email
-    expected: ExpectedTotal | None = Field(None, description="If the order's total differs, the response is 409.")
-
-    @field_validator("items")
-    @classmethod
-    def reject_duplicates(cls, items: list[Line]) -> list[Line]:
-        """Allow only one line for each product."""
-        skus = [line.sku for line in items]
-        if duplicates := sorted({sku for sku in skus if skus.count(sku) > 1}):
-            raise ValueError(f"each product may stand in one line only, not {', '.join(duplicates)}")
-        return items
-
-    @property
-    def quantities(self) -> dict[str, int]:
-        """The quantities by SKU."""
-        return {line.sku: line.quantity for line in self.items}
-
-
-class OrderAccepted(BaseModel):
-    """The order exists and its stock is reserved."""
-
-    id: UUID
-    status: Literal["pending"]
-    total_cents: int = Field(description=MINOR_UNIT)
-    currency: str
-    expires_at: datetime
-
-    @classmethod
-    def of(cls, order: Order) -> "OrderAccepted":
-        return cls.model_validate(order, from_attributes=True)
-
-
-class Action(BaseModel):
-    """The bank asks the customer to confirm the payment (3-D Secure), in one of two ways."""
-
-    url: str | None = Field(description="A page to open.")
-    client_secret: str | None = Field(description="For the provider's SDK, if there is no page.")
-
-
-class OrderOut(BaseModel, from_attributes=True):
-    """An order as its customer sees it."""
-
-    id: UUID
-    status: Status
-    reason: str | None
-    items: list[Item]
-    total_cents: int = Field(description=MINOR_UNIT)
-    currency: str
-    email: str
-    created_at: datetime
-    expires_at: datetime
-    action: Action | None = Field(None, description="What the customer must do before `expires_at`.")
-
-
-class OrderPage(BaseModel):
-    """Orders, newest first; `cursor` requests the next page and is absent on the last."""
-
-    orders: list[OrderOut]
-    cursor: UUID | None = None
-
-
+# A retry with the same `Idempotency-Key` gets the stored response, if its body is the same. With `meaning=plain`, the
+# bodies may differ in the blanks and invisible characters that pasting adds.
 @router.post("", status_code=202, responses={202: ACCEPTED_OPENAPI})
 @idempotent(meaning=plain)
 async def place_order(
@@ -180,7 +68,7 @@ async def place_order(
         expected=(body.expected.total_cents, body.expected.currency) if body.expected else None,
         max_unpaid_units=settings.max_unpaid_units,
     )
-    emit(changes, order, OrderPlaced.of(order, payment_token=body.payment_token))
+    emit(changes, order, OrderPlaced.of(order, payment_token=body.payment_token))  # payment charges the card for it
     response.headers["Location"] = f"/orders/{order.id}"
     return OrderAccepted.of(order)
 
@@ -195,8 +83,8 @@ async def read_order(order_id: OrderId, customer: CallerId, query: CurrentQuery)
 async def list_orders(
     customer: CallerId,
     query: CurrentQuery,
-    status: Annotated[Status | None, typed(plain)] = None,
-    cursor: Annotated[UUID | None, typed(plain)] = None,
+    status: StatusFilter = None,
+    cursor: Cursor = None,
     limit: Annotated[int, Query(ge=1, le=MAX_PAGE)] = 20,
 ) -> OrderPage:
     """List the caller's orders, newest first."""
@@ -213,6 +101,7 @@ async def list_orders(
 @router.post("/{order_id}/cancel")
 async def cancel_order(order_id: OrderId, customer: CallerId, transaction: CurrentTransaction) -> OrderOut:
     """Cancel an order, paid or not; cancelling it again changes nothing."""
+    # Locking a row needs a `Transaction`: `Changes` that have a database connection to themselves.
     order = own(await transaction.locked(Order, order_id), order_id, customer)
     if order.apply(CancelRequested(), transaction):
         emit(transaction, order, OrderCancelled.of(order))
@@ -224,3 +113,10 @@ def own(order: Order | None, order_id: UUID, customer: str) -> Order:
     if order is None or order.customer != customer:
         raise ProblemError(404, f"there is no order {order_id} of yours")
     return order
+
+
+erasures = erasure_router()  # the chassis' routes `/erasures`, with which staff erase a customer's personal data
+
+# Earlier releases had these names here, and programs may still import them from this module.
+from order.errors import OrderRejectedError as OrderRejectedError  # noqa: E402, PLC0414
+from order.schemas import *  # noqa: E402, F403

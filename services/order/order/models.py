@@ -1,10 +1,11 @@
 """The models of products and orders, and the order's transition table."""
 
+from collections.abc import Iterable, Mapping, Set
 from datetime import datetime, timedelta
-from typing import Literal, get_args
+from typing import Any, Literal, get_args
 from uuid import UUID
 
-from sqlalchemy import BigInteger, text
+from sqlalchemy import BigInteger, Row, text
 from sqlalchemy.dialects.postgresql import JSONB
 from sqlalchemy.orm import Mapped, mapped_column
 
@@ -34,6 +35,8 @@ MAX_TOTAL_CENTS = 10**11  # a card payment of more is not expected to succeed
 IGNORE = Verdict.IGNORE
 IGNORED = dict.fromkeys((None, *get_args(Status)), IGNORE)
 
+# For each event: the order's status before and after it. `IGNORE` is for an event that needs no action, usually because
+# it is late. In any other status the event is impossible, and is dead-lettered. `None` means that there is no order.
 TRANSITIONS = table(
     Status,
     {
@@ -66,24 +69,6 @@ class Product(Base):
     currency: Mapped[str]
     version: Mapped[int] = mapped_column(default=1)
     withdrawn: Mapped[bool] = mapped_column(default=False)
-
-
-# Counts the pending orders of each queue partition. Both queries omit orders that wait for their customer (`action`).
-PENDING = text("SELECT partition, count(*) FROM orders WHERE status = 'pending' AND action IS NULL GROUP BY partition")
-# For load shedding: takes the `last` newest orders that are at least `seconds` old, and counts the pending ones among
-# them. The limit keeps the query from reading the whole history.
-UNFINISHED = text("""
-    SELECT count(*) FILTER (WHERE status = 'pending' AND action IS NULL), array_agg(customer) FROM (
-        SELECT status, action, customer FROM orders
-        WHERE created_at <= now() - make_interval(secs => :seconds)
-            AND reason IS DISTINCT FROM 'customer_request' AND reason IS DISTINCT FROM 'staff_request'
-        ORDER BY id DESC LIMIT :last
-    ) AS last
-""")
-
-
-class EndedAfterAction(set[UUID]):
-    """The orders that a transaction has ended after a wait for 3-D Secure. The saga latency metric omits them."""
 
 
 class Order(StateMachine):
@@ -128,15 +113,8 @@ class Order(StateMachine):
         too.
         """
         products = await changes.find(Product, quantities)
-        if unknown := sorted(quantities.keys() - products.keys()):
-            detail = f"items: no such product: {', '.join(unknown)}"
-            raise OrderRejectedError("unknown_product", detail, products=unknown)
-        if withdrawn := sorted(sku for sku, product in products.items() if product.withdrawn):
-            raise WithdrawnError(withdrawn)
-        if len(currencies := {product.currency for product in products.values()}) > 1:
-            detail = f"items: one order cannot mix currencies ({', '.join(sorted(currencies))})"
-            raise OrderRejectedError("mixed_currencies", detail)
-        [currency] = currencies
+        _require_on_sale(quantities.keys(), products)
+        currency = _common_currency(products.values())
         items = [
             Item(sku=sku, quantity=quantities[sku], unit_price_cents=product.price_cents)
             for sku, product in products.items()
@@ -146,7 +124,7 @@ class Order(StateMachine):
             limit = amount(MAX_TOTAL_CENTS, currency)
             detail = f"items: together they cost more than {limit}; order less at once"
             raise OrderRejectedError("too_expensive", detail)
-        if expected not in (None, (total_cents, currency)):
+        if expected is not None and expected != (total_cents, currency):
             raise PriceChangedError(total_cents, currency)
         order = cls(
             id=id_,
@@ -161,7 +139,8 @@ class Order(StateMachine):
             expires_at=changes.now + timedelta(seconds=ttl_seconds),
         )
         if max_unpaid_units:
-            changes.state(quota.Claims).append(quota.Claim(id_, customer, sum(quantities.values()), max_unpaid_units))
+            claim = quota.Claim(id_, customer, units=sum(quantities.values()), limit=max_unpaid_units)
+            changes.state(quota.Claims).append(claim)
         stock.reserve(changes, items)
         return changes.create(order)
 
@@ -188,6 +167,21 @@ class Order(StateMachine):
         self.expires_at = max(self.expires_at, now + timedelta(seconds=event.ttl_seconds))
 
 
+def _require_on_sale(skus: Set[str], products: Mapping[str, Row[Any]]) -> None:
+    if unknown := sorted(skus - products.keys()):
+        raise OrderRejectedError("unknown_product", f"items: no such product: {', '.join(unknown)}", products=unknown)
+    if withdrawn := sorted(sku for sku, product in products.items() if product.withdrawn):
+        raise WithdrawnError(withdrawn)
+
+
+def _common_currency(products: Iterable[Row[Any]]) -> str:
+    currencies: list[str] = sorted({product.currency for product in products})
+    if len(currencies) > 1:
+        detail = f"items: one order cannot mix currencies ({', '.join(currencies)})"
+        raise OrderRejectedError("mixed_currencies", detail)
+    return currencies[0]
+
+
 def _cancellation_reason(event: object) -> str | None:
     """Return the cancellation reason for this event, or `None` if it does not cancel."""
     match event:
@@ -202,3 +196,21 @@ def _cancellation_reason(event: object) -> str | None:
         case CancelRequested(staff):
             return "customer_request" if staff is None else "staff_request"
     return None
+
+
+class EndedAfterAction(set[UUID]):
+    """The orders that a transaction has ended after a wait for 3-D Secure. The saga latency metric omits them."""
+
+
+# Counts the pending orders of each queue partition. Both queries omit orders that wait for their customer (`action`).
+PENDING = text("SELECT partition, count(*) FROM orders WHERE status = 'pending' AND action IS NULL GROUP BY partition")
+# For load shedding: takes the `last` newest orders that are at least `seconds` old, and counts the pending ones among
+# them. The limit keeps the query from reading the whole history.
+UNFINISHED = text("""
+    SELECT count(*) FILTER (WHERE status = 'pending' AND action IS NULL), array_agg(customer) FROM (
+        SELECT status, action, customer FROM orders
+        WHERE created_at <= now() - make_interval(secs => :seconds)
+            AND reason IS DISTINCT FROM 'customer_request' AND reason IS DISTINCT FROM 'staff_request'
+        ORDER BY id DESC LIMIT :last
+    ) AS last
+""")

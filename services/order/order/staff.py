@@ -23,10 +23,10 @@ from chassis.http import (
 )
 from chassis.messaging import emit
 from chassis.telemetry import get_logger
-from order.api import MAX_PAGE, Action, OrderOut
 from order.email import Email
 from order.events import CancelRequested, OrderCancelled
 from order.models import Order
+from order.schemas import MAX_PAGE, Action, OrderOut
 from order.timeline import Peers, Timeline, gather_timeline
 
 router = APIRouter(prefix="/orders/staff", route_class=ServiceRoute, dependencies=[Admin])

@@ -1,9 +1,13 @@
 """Stock reservation: reserved when an order is placed, sold when it is paid, available again when it is cancelled.
 
-Many orders change the same stock row, so that row is locked as late as possible. `move` only defers an UPDATE to the
-commit, which merges the UPDATEs of all orders in the transaction. Just before the commit, `_allot` locks the stock rows
-and rejects the orders that cannot get their stock. To prevent deadlocks, stock rows are locked after the order's row,
-and sorted by SKU.
+Many orders need the same stock row, so that row is locked only for the commit. A reservation has three steps:
+
+1. In the route, `reserve` only notes what the order needs. It reads and locks nothing.
+2. Just before the commit, the chassis calls `_allot`, once for all orders that share the transaction. `_allot` locks
+   the stock rows, and rejects the orders for which there is not enough. This prevents overselling.
+3. One UPDATE, `LOCK_AND_CHANGE`, moves the units of the remaining orders.
+
+To prevent deadlocks, stock rows are locked after the order's row, and sorted by SKU.
 """
 
 from collections import Counter
@@ -18,21 +22,6 @@ from order.errors import OutOfStockError
 from order.quota import Quotas
 
 Bucket = Literal["available", "reserved", "sold"]
-
-LOCK_AND_CHANGE = """
-    WITH change AS (
-        SELECT sku, sum(available) AS available, sum(reserved) AS reserved, sum(sold) AS sold
-        FROM unnest(CAST(:stock_sku AS text[]), CAST(:stock_available AS int[]),
-                    CAST(:stock_reserved AS int[]), CAST(:stock_sold AS int[]))
-            AS change (sku, available, reserved, sold)
-        GROUP BY sku
-    ), locked AS MATERIALIZED (
-        SELECT sku FROM stock WHERE sku = ANY(CAST(:stock_sku AS text[])) ORDER BY sku FOR UPDATE
-    )
-    UPDATE stock SET available = stock.available + change.available, reserved = stock.reserved + change.reserved,
-        sold = stock.sold + change.sold
-    FROM change JOIN locked USING (sku) WHERE stock.sku = change.sku
-"""
 
 
 class Item(TypedDict):
@@ -63,9 +52,9 @@ class Demand(Counter[str]):
 
 
 def reserve(changes: Changes, items: Sequence[Item]) -> None:
-    """Reserve the stock of a new order. The commit raises `OutOfStockError` if there is not enough."""
+    """Have the commit reserve the stock of a new order. The commit raises `OutOfStockError` if there is not enough."""
     move(changes, items, "available", "reserved")
-    changes.check(_allot)
+    changes.check(_allot)  # registers `_allot` to run before the commit
 
 
 def move(changes: Changes, items: Sequence[Item], source: Bucket, target: Bucket) -> None:
@@ -76,12 +65,14 @@ def move(changes: Changes, items: Sequence[Item], source: Bucket, target: Bucket
     deltas[target] = [item["quantity"] for item in items]
     changes.defer_write(Write("stock", LOCK_AND_CHANGE, {"sku": skus, **deltas}))
 
-    demand = changes.state(Demand)
+    demand = changes.state(Demand)  # an object that lives as long as these changes, where `_allot` finds it
     for sku, delta in zip(skus, deltas["available"], strict=True):
         demand[sku] -= delta
-    # With `_allot`, a stuck row fails only the orders that need it, at the cost of a round trip. Event handlers skip
-    # `_allot` unless a row was stuck recently, because the consumer splits and retries a batch that hits a lock.
-    if changes.cause.event_id is None or ROWS.suspects_any(demand):
+    # A sale or a cancellation cannot run out of stock, but `_allot` also keeps a stuck row from failing the orders of
+    # other products. That costs a round trip. Event handlers save it unless one of their rows was stuck recently,
+    # because the consumer splits and retries a batch that hits a lock.
+    is_event_handler = changes.cause.event_id is not None
+    if not is_event_handler or ROWS.suspects_any(demand):
         changes.check(_allot)
 
 
@@ -107,3 +98,20 @@ async def _allot(transaction: Transaction, orders: Sequence[Changes]) -> dict[Ch
             available.subtract(demand)
             demand.clear()  # `_allot` may run again in this transaction, and must not grant the units twice
     return rejected
+
+
+# Adds up the moves of all orders in a transaction, and writes each product's row once.
+LOCK_AND_CHANGE = """
+    WITH change AS (
+        SELECT sku, sum(available) AS available, sum(reserved) AS reserved, sum(sold) AS sold
+        FROM unnest(CAST(:stock_sku AS text[]), CAST(:stock_available AS int[]),
+                    CAST(:stock_reserved AS int[]), CAST(:stock_sold AS int[]))
+            AS change (sku, available, reserved, sold)
+        GROUP BY sku
+    ), locked AS MATERIALIZED (
+        SELECT sku FROM stock WHERE sku = ANY(CAST(:stock_sku AS text[])) ORDER BY sku FOR UPDATE
+    )
+    UPDATE stock SET available = stock.available + change.available, reserved = stock.reserved + change.reserved,
+        sold = stock.sold + change.sold
+    FROM change JOIN locked USING (sku) WHERE stock.sku = change.sku
+"""

@@ -18,8 +18,9 @@ from chassis.http import CallerId, CurrentReading, Peer, ServiceRoute, provided
 from chassis.resilience import RefusedError
 from chassis.telemetry import get_logger
 from order import metrics
-from order.api import OrderId, OrderOut, own
+from order.api import own
 from order.models import Order
+from order.schemas import OrderId, OrderOut
 
 router = APIRouter(prefix="/orders", route_class=ServiceRoute)
 

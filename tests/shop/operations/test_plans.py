@@ -96,7 +96,7 @@ NAMED = {
     "partitions": [0, 1, 2, 3],
     "currency": "EUR",
     "age": 0,  # as if the tables had grown over days; otherwise the result depends on how fast this test is
-    "room": 32,
+    "limit": 32,
     "before_seq": 10**9,
     "batch": 100,
     "last": 20,

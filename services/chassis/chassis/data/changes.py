@@ -3,6 +3,10 @@
 Handlers and models add to `Changes`, which needs no connection. The code that called the handler (a route, the consumer
 or the effect runner) then writes the changes, possibly those of several commands in one statement
 (`chassis.data.group`).
+
+A `Transaction` is the subclass that also has a connection, and can run SQL. A variable is named after its type:
+`changes` or `transaction`. Only the parameter of released functions such as `emit` is named `session`, because callers
+may pass it by keyword. It is the same object.
 """
 
 from collections.abc import Awaitable, Callable, Iterable, Mapping, Sequence
@@ -73,7 +77,7 @@ class Changes(FormerChanges):
     closed = False
     is_replay = False
     """Whether a backfill is rerunning the handler to rebuild data. Events, effects and timers are then discarded."""
-    # The error that `unconnected` returned. It is stored, because the command may catch it.
+    # The error that `rerun_alone` returned. It is stored, because the command may catch it.
     needs_own_transaction: NeedsOwnTransactionError | Literal[False] = False
 
     def __init__(self, cause: Cause | None = None, shared: Mapping[type, object] = MappingProxyType({})) -> None:
@@ -117,11 +121,11 @@ class Changes(FormerChanges):
 
     async def find(self, model: type[Base], keys: Iterable[Any]) -> dict[Any, Row[Any]]:
         """Read rows by primary key, without locks. Returns read-only rows by key, and omits keys without a row."""
-        raise self.unconnected()
+        raise self.rerun_alone()
 
     async def lock(self, model: type[AggregateT], ids: Iterable[UUID]) -> None:
         """Lock these rows until the commit, in one round trip. The ids are sorted, so two calls cannot deadlock."""
-        raise self.unconnected()
+        raise self.rerun_alone()
 
     async def locked(self, model: type[AggregateT], id_: UUID) -> AggregateT | None:
         """Lock the row with this id until the commit, and return it. Returns `None` if it does not exist.
@@ -130,7 +134,7 @@ class Changes(FormerChanges):
         """
         row = self._buffer.objects.get((model, id_))
         if not isinstance(row, model):
-            raise self.unconnected()
+            raise self.rerun_alone()
         return row
 
     async def locked_or_draft(self, model: type[AggregateT], id_: UUID, **fields: Any) -> AggregateT:
@@ -146,7 +150,7 @@ class Changes(FormerChanges):
         """Add a new aggregate, as SQLAlchemy's `session.add` does, and return it."""
         self._require_open()
         if not (self._buffer.accepts(row) or self._buffer.has(row)):
-            raise self.unconnected()
+            raise self.rerun_alone()
         self._buffer.add(row)
         return row
 
@@ -232,7 +236,7 @@ class Changes(FormerChanges):
     async def _flush(self) -> None:
         self._validate()
         if not self._buffer.can_write(self._buffer.used, Catalog()):
-            raise self.unconnected()
+            raise self.rerun_alone()
 
     def _validate(self) -> None:
         validations, self._validations = self._validations, {}
@@ -251,7 +255,10 @@ class Changes(FormerChanges):
         if self.closed:
             raise ClosedError
 
-    def unconnected(self, *, lasting: bool = False) -> Exception:
-        """Return the error for an operation that needs a connection. The route then reruns the command unbatched."""
-        self.needs_own_transaction = NeedsOwnTransactionError(lasting=lasting)
+    def rerun_alone(self, *, always: bool = False) -> Exception:
+        """Return the error to raise if an operation needs a connection, which commands in a shared transaction lack.
+
+        The route then runs the command again in a transaction of its own. With `always`, so do its later commands.
+        """
+        self.needs_own_transaction = NeedsOwnTransactionError(lasting=always)
         return ClosedError() if self.closed else self.needs_own_transaction

@@ -1,7 +1,11 @@
 """Group commit: HTTP commands that arrive together share one transaction, as its *members*.
 
-The members' concurrent reads are combined in one query, and their writes in one statement at the end. So a rejected
-command has written nothing, and the other commands continue.
+Each command's endpoint gets a `Member` as its `Changes`, which collects the command's rows and events in memory. The
+members' concurrent reads are combined in one query, and their writes in one statement at the end. So a rejected command
+has written nothing, and the other commands continue. `chassis.http.commands` calls the endpoints, and commits.
+
+A member has no connection of its own. If its endpoint needs one, for example to lock a row, the member raises
+`rerun_alone()`, and the command starts again in a separate transaction.
 """
 
 import asyncio
@@ -67,9 +71,10 @@ class CommandTransaction(Transaction):
                 rules.setdefault(rule, []).append(member)
         for rule, concerned in rules.items():
             rejected |= await rule(self, [member for member in concerned if member not in rejected])
-        for member in {member for concerned in rules.values() for member in concerned} - rejected.keys():
+        checked = {member for concerned in rules.values() for member in concerned}
+        for member in checked - rejected.keys():
             if member.is_pending:  # a rule has added changes, which need a separate transaction
-                rejected[member] = member.unconnected()
+                rejected[member] = member.rerun_alone()
         self._members = [member for member in members if member not in rejected]
         self.rows.staged = [write for member in self._members for write in writes[member]]
         await self.rows.write()
@@ -142,11 +147,11 @@ class Member(Changes, FormerSession):
 
     @property
     def session(self) -> NoReturn:
-        raise self.unconnected(lasting=True)
+        raise self.rerun_alone(always=True)
 
     async def locked(self, model: type[AggregateT], id_: UUID) -> AggregateT | None:
         """Make the command rerun alone: members would overwrite each other's changes, and all wait for the lock."""
-        raise self.unconnected()
+        raise self.rerun_alone()
 
     async def find(self, model: type[Base], keys: Iterable[Any]) -> dict[Any, Row[Any]]:
         """Read rows by primary key, in one query for all commands that read at the same time."""
@@ -154,7 +159,7 @@ class Member(Changes, FormerSession):
         wanted = list(keys)
         # A custom type may read this command's context variables, which the shared read does not have.
         if any(isinstance(each.type, TypeDecorator) for each in model.__table__.c):
-            raise self.unconnected(lasting=True)
+            raise self.rerun_alone(always=True)
         if self._buffer.affects(model, wanted, self._loader.catalog, self._buffer.used):
-            raise self.unconnected()
+            raise self.rerun_alone()
         return await self._loader.find(model, wanted)

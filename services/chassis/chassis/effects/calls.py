@@ -1,4 +1,8 @@
-"""Runs each attempt at an effect in a separate task, under the dependency's guard (timeout, bulkhead, breaker)."""
+"""Runs each attempt at an effect in a separate task, under the dependency's guard (timeout, bulkhead, breaker).
+
+The usual path: `start` creates the task, `_perform_guarded` waits for a bulkhead slot, and `_call` runs the performer's
+`perform`, and passes the outcome to `Results`. The rest is for calls that are long, run in a thread, or respond late.
+"""
 
 import asyncio
 import inspect
@@ -99,7 +103,7 @@ class Calls:
         with bound(**attempt.log_fields):
             if attempt.expired:
                 crash_points.reach("effects.after_lease")
-                self._results.add(Result(attempt))
+                self._results.add(Result.given_up(attempt))
             else:
                 await self._perform_guarded(attempt, lane)
 
@@ -129,7 +133,7 @@ class Calls:
                 self._results.add(Result(attempt, later=INTERRUPTED, pause_seconds=TAKE_OVER_SECONDS))
             raise
         if unanswered:
-            self._add(await self._wait(attempt, (dependency, lane), unanswered), started)
+            self._add(await self._wait(attempt, lane, unanswered), started)
 
     def _may_begin(self, attempt: Attempt, lane: Lane) -> bool:
         """Whether the call should still be made, after the wait for a bulkhead slot."""
@@ -175,9 +179,10 @@ class Calls:
             result = replace(result, retry_for_seconds=retry_for - seconds)
         self._results.add(replace(result, is_long=True) if kind in self._renewed else result)
 
-    async def _wait(self, attempt: Attempt, lane: tuple[Dependency, Lane], unanswered: Unanswered[Any]) -> Result:
+    async def _wait(self, attempt: Attempt, lane: Lane, unanswered: Unanswered[Any]) -> Result:
         """Extend the lease, and wait for a late response."""
-        self._unanswered[lane] += 1
+        dependency = self._dependencies[attempt.kind]
+        self._unanswered[dependency, lane] += 1
         self._notify()  # this call no longer holds a slot
         response = asyncio.ensure_future(unanswered.answer)
         try:
@@ -188,7 +193,7 @@ class Calls:
                 response.cancel()  # cancel the call too, and let the call's own error decide when to retry
             return await result_of(attempt, response)
         finally:
-            self._unanswered[lane] -= 1
+            self._unanswered[dependency, lane] -= 1
 
 
 def _cancel_outdated(task: "asyncio.Task[Any] | None", attempt: Attempt, invocation: Invocation) -> None:

@@ -2,7 +2,7 @@
 
 Each lease begins an attempt with a new number. A result is only committed if its attempt is still the latest, so that a
 slow or frozen process cannot overwrite a newer result. Numbers are never reused. Attempts that ended without a call are
-counted in `untried`.
+counted in `untried`, so `attempt - untried` is the number of calls so far.
 
 All instances of a service are *competing consumers* of the effects: each instance takes effects that are due and not
 leased.
@@ -30,7 +30,10 @@ from chassis.effects.performer import Performer
 
 
 class Lane(Enum):
-    """The classes of due effects that are leased separately."""
+    """A class of due effects that is leased separately, and has its own slots for calls.
+
+    So effects that keep failing cannot take the slots of healthy ones. Without failures, only `NEW` is used.
+    """
 
     NEW = auto()  # first attempts
     FAILING_KIND = auto()  # first attempts of a kind that keeps failing
@@ -72,13 +75,14 @@ class Selection:
 
 OLDEST_FIRST = Selection()
 EARLY_RETRIES = 3
+CALLS = "attempt - untried"  # SQL for the number of an effect's calls so far
 DUE = "due_at <= now() AND (leased_until IS NULL OR leased_until < now())"
 INTERRUPTED = "interrupted by a shutdown"  # stored in the column `outcome` of an effect that is still open
 # Selects the subjects whose long job is making progress: the job is running or moving to another instance, and has been
 # repeated at most once. A running job is recognized by a lease and a future `due_at`, which only `RENEW` sets together.
 BUSY_SUBJECTS = f"""
     SELECT subject FROM effects
-    WHERE open AND due_at > now() AND (leased_until > now() OR outcome = '{INTERRUPTED}') AND attempt - untried <= 2
+    WHERE open AND due_at > now() AND (leased_until > now() OR outcome = '{INTERRUPTED}') AND {CALLS} <= 2
 """  # noqa: S608  a constant of this module
 OF_FAILING_TENANT = """(tenant IS NOT NULL AND (kind, tenant) IN (
     SELECT * FROM unnest(CAST(:tenant_kinds AS text[]), CAST(:tenants AS text[]))))"""
@@ -87,15 +91,23 @@ IN_LANE = {
     Lane.NEW: f"{FIRST_ATTEMPT} AND NOT background",
     Lane.FAILING_KIND: f"{FIRST_ATTEMPT} AND NOT background",
     Lane.BACKGROUND: f"{FIRST_ATTEMPT} AND background",
-    Lane.RETRY: f"attempt - untried BETWEEN 1 AND {EARLY_RETRIES} AND NOT {OF_FAILING_TENANT}",
+    Lane.RETRY: f"{CALLS} BETWEEN 1 AND {EARLY_RETRIES} AND NOT {OF_FAILING_TENANT}",
     Lane.SWEEP: f"NOT ({FIRST_ATTEMPT})",
     Lane.LIMITED: "tenant = :tenant",
     Lane.INTERRUPTED: f"outcome = '{INTERRUPTED}'",
     Lane.EXPIRED: "give_up_at <= now()",
     None: "true",
 }
-# Statements that join a list of effects also filter with `id = ANY(..)`. Without that filter the planner, which expects
-# few open effects, would scan all open effects for the join.
+# Leases up to `:limit` effects. Read it from the inside out:
+#
+# 1. The LATERAL subquery runs once for each kind, because the index is by kind and `seq`. It takes the open effects
+#    that are due and in the lane (`condition`), without the ids and tenants that the `Selection` excludes.
+# 2. `seq = (SELECT min(seq) ..)` keeps only the first unfinished effect of each subject, which gives the order.
+# 3. `FOR UPDATE SKIP LOCKED` passes over the rows that another instance is leasing at this moment.
+# 4. The outer SELECT merges the kinds, and cuts the list to `:limit` again.
+# 5. The UPDATE begins the next attempt, whose number is the fencing token, and sets the lease's end. It also sets the
+#    deadline `give_up_at`: from `:give_up` if there is none, and to at most `:retry_for` from now if this is a retry.
+#    These two arrays have one value for each of `:kinds`.
 LEASE = """
     UPDATE effects SET attempt = attempt + 1, leased_until = clock_timestamp() + make_interval(secs => :lease),
         give_up_at = least(
@@ -111,8 +123,8 @@ LEASE = """
               AND (tenant IS NULL OR tenant NOT IN (SELECT unnest(CAST(:without_tenants AS text[]))))
               AND seq = (SELECT min(seq) FROM effects WHERE subject = due.subject AND (
                   done_at IS NULL OR outcome = 'parked' AND (SELECT true FROM parked WHERE parked.id = effects.id)))
-            ORDER BY seq {direction} LIMIT :room FOR UPDATE SKIP LOCKED) AS first
-        ORDER BY seq {direction} LIMIT :room))
+            ORDER BY seq {direction} LIMIT :limit FOR UPDATE SKIP LOCKED) AS first
+        ORDER BY seq {direction} LIMIT :limit))
     RETURNING id, kind, subject, aggregate_id, CAST(payload AS text) AS payload, partition, correlation_id,
               causation_id, traceparent, attempt AS number, untried, coalesce(now() >= give_up_at, false) AS expired,
               date_part('epoch', now() - created_at) AS age_seconds, seq, tenant, background
@@ -124,6 +136,8 @@ WAITING = text(f"""
            bool_or(due AND attempt > untried) AS retries, bool_or(due AND give_up_at <= now()) AS expired
     FROM (SELECT *, {DUE} AS due FROM effects WHERE open) AS pending GROUP BY kind
 """)  # noqa: S608  a constant of this module
+# Statements that join a list of effects also filter with `id = ANY(..)`. Without that filter the planner, which expects
+# few open effects, would scan all open effects for the join. `effects.attempt = row.attempt` checks the fencing token.
 FINISH = text("""
     UPDATE effects SET done_at = now(), leased_until = NULL, outcome = row.outcome
     FROM unnest(CAST(:id AS uuid[]), CAST(:attempt AS int[]), CAST(:outcome AS text[])) AS row (id, attempt, outcome)
@@ -192,13 +206,13 @@ async def waiting(database: Database) -> Waiting:
 async def lease(
     query: DriverAccess | Query | Transaction,
     kinds: Sequence[str],
-    room: int,
+    limit: int,
     seconds: float,
     selection: Selection = OLDEST_FIRST,
     *,
     performers: Mapping[str, Performer[Any, Any]] | None = None,
 ) -> Sequence[Attempt]:
-    """Lease up to `room` due effects of these kinds for `seconds`.
+    """Lease up to `limit` due effects of these kinds for `seconds`.
 
     The effects are always sorted by `seq`, which has an index. Any other order would read the whole backlog each time.
 
@@ -208,7 +222,7 @@ async def lease(
     """
     parameters = {
         "kinds": kinds,
-        "room": room,
+        "limit": limit,
         "lease": seconds,
         "before_seq": selection.before,
         "with_background": selection.with_background,

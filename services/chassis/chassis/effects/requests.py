@@ -26,6 +26,8 @@ SUPERSEDE = text("""
     WHERE (done_at IS NULL OR outcome = 'parked') AND subject = ANY(CAST(:subject AS uuid[])) AND (subject, kind) IN (
         SELECT * FROM unnest(CAST(:subject AS uuid[]), CAST(:supersedes AS text[])))
 """)
+# A row is inserted with a lease if this process wants to perform it at once (`hand_over`), and if the subject has no
+# earlier effect that is unfinished, in the table or in this statement.
 INSERT = """
     INSERT INTO effects (id, kind, subject, aggregate_id, payload, partition, correlation_id, causation_id, traceparent,
                          tenant, background, give_up_at, attempt, leased_until)
@@ -98,7 +100,7 @@ def request(
     tenant: str | None = None,
     background: bool = False,
 ) -> None:
-    """Store an effect in the unit of work `session`. After the commit, a subject's effects are performed in order.
+    """Store an effect in `session`, the caller's `Changes`. After the commit, a subject's effects run in order.
 
     `supersedes` cancels the subject's pending or parked (dead-lettered) effects of that class. `tenant` names whose
     work this is, such as an account: if one tenant's calls keep failing, they do not delay other tenants' calls. A
@@ -162,7 +164,7 @@ def _not_superseded(requests: list[Request]) -> list[Attempt]:
 async def _supersede(changes: Changes, requests: list[Request]) -> None:
     if requests:
         if not isinstance(changes, Transaction):
-            raise changes.unconnected()
+            raise changes.rerun_alone()
         subjects = [request.attempt.subject for request in requests]
         kinds = [request.supersedes for request in requests]
         await changes.access.fetch(SUPERSEDE, {"subject": subjects, "supersedes": kinds})

@@ -14,7 +14,7 @@ from collections import Counter
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass
 from itertools import islice
-from typing import Any
+from typing import Any, Self
 
 from chassis.data import Database, Transaction
 from chassis.data.aggregate import Aggregate
@@ -59,6 +59,11 @@ class Result:
     retry_for_seconds: float | None = None
     is_long: bool = False  # whether the call could outlast a lease
 
+    @classmethod
+    def given_up(cls, attempt: Attempt) -> Self:
+        """Return the result of an attempt that is `expired`. Writing it calls the performer's `give_up`."""
+        return cls(attempt)
+
 
 class Results:
     """Writes results in batches, calling `listeners` after each batch. Also releases leases of calls never begun."""
@@ -67,7 +72,7 @@ class Results:
     max_held = 100
     max_waiting = 1000
     held_retry_seconds = 1.0
-    retry_base_seconds = 0.2  # the backoff before the second attempt; it grows up to `RETRY_CAP_SECONDS`
+    retry_base_seconds = 0.2  # the longest backoff is this * 2 ** calls, and at most `RETRY_CAP_SECONDS`
 
     def __init__(
         self, database: Database, performers: Mapping[str, Performer[Any, Any]], aggregate: type[Aggregate]
@@ -194,6 +199,7 @@ class Results:
             ids = {result.attempt.aggregate_id for result in batch}
             await transaction.rows.lock_ahead(self._aggregate, ids, progress.lock_seconds)
             current = await _fence(transaction, batch, self.retry_base_seconds)
+            # Apply the results that end their effect, unless a later attempt has begun.
             final = [n for n, each in enumerate(batch) if each.attempt.token in current and each.later is None]
             await run_batch(transaction, final, lambda n: self._apply(transaction, batch[n]), progress)
         for result in batch:
@@ -248,17 +254,19 @@ class Results:
 
 async def _fence(transaction: Transaction, batch: Sequence[Result], retry_base_seconds: float) -> set[Token]:
     """Finish or postpone the effects whose attempt is still the latest. Returns the tokens of those attempts."""
-    final = [(each.attempt, "given up" if each.attempt.expired else "done") for each in batch if each.later is None]
-    later = [(each.attempt, each.later) for each in batch if each.later is not None]
-    pauses = [
-        jittered(each.attempt.tries, retry_base_seconds, RETRY_CAP_SECONDS)
-        if each.pause_seconds is None
-        else each.pause_seconds
-        for each in batch
-        if each.later is not None
-    ]
-    retry_for = [each.retry_for_seconds for each in batch if each.later is not None]
-    return await finish(transaction, final) | await postpone(transaction, later, pauses, retry_for)
+    outcomes, reasons, pauses, retry_for = [], [], [], []
+    for result in batch:
+        attempt = result.attempt
+        if result.later is None:
+            outcomes.append((attempt, "given up" if attempt.expired else "done"))
+            continue
+        pause_seconds = result.pause_seconds
+        if pause_seconds is None:
+            pause_seconds = jittered(attempt.tries, retry_base_seconds, RETRY_CAP_SECONDS)
+        reasons.append((attempt, result.later))
+        pauses.append(pause_seconds)
+        retry_for.append(result.retry_for_seconds)
+    return await finish(transaction, outcomes) | await postpone(transaction, reasons, pauses, retry_for)
 
 
 def _count(result: Result, *, stale: bool) -> None:

@@ -44,6 +44,8 @@ Outcome = Response | BaseException
 
 
 class Command:
+    """One request that waits for a shared transaction, and for its `response`."""
+
     def __init__(self, key: Key, cause: Cause, endpoint: Endpoint) -> None:
         self.key = key
         self.cause = cause
@@ -161,20 +163,25 @@ async def transact(database: Database, commands: Sequence[Command]) -> list[Comm
 
 
 async def _commit(database: Database, commands: Sequence[Command]) -> dict[Command, Outcome]:
-    async with database.command() as transaction:
+    """Take the three steps of a shared transaction. A command whose key is in use elsewhere gets no outcome."""
+    async with database.command() as transaction:  # commits at the end of the block
+        # 1. Claim the keys. A retry gets its stored response, and only the new commands go on.
         claimed = await claim_free(transaction, [command.key for command in commands])
         rows = {command: row for command, row in zip(commands, claimed, strict=True) if row is not None}
         outcomes = {command: _stored(command.key, row) for command, row in rows.items()}
         new = [command for command, stored in outcomes.items() if stored is None]
+        # 2. Call their endpoints, each with its own `Changes`.
         members = dict(zip(new, transaction.members([command.cause for command in new]), strict=True))
         try:
             outcomes |= await _run(members, rows)
+            # 3. Write the changes. A rule that was registered with `Changes.check` may still reject a command.
             rejected = await transaction.write_members([members[each] for each in new if _succeeded(outcomes[each])])
         finally:
             await transaction.end_reads()
         outcomes |= {command: rejected[changes] for command, changes in members.items() if changes in rejected}
         if any(map(_succeeded, outcomes.values())):
-            await release(transaction, [rows[command] for command in new if not _succeeded(outcomes[command])])
+            failed = [rows[command] for command in new if not _succeeded(outcomes[command])]
+            await release(transaction, failed)  # their keys may be used again
         else:
             await transaction.rollback()
     for outcome in outcomes.values():
@@ -198,7 +205,10 @@ async def _run(members: Mapping[Command, Changes], rows: Mapping[Command, Row[An
     for outcome in outcomes.values():
         if isinstance(outcome, DBAPIError):
             raise outcome
-    return outcomes | {command: error for command in members if (error := members[command].needs_own_transaction)}
+    for command, changes in members.items():
+        if changes.needs_own_transaction:  # even if the endpoint has caught that error
+            outcomes[command] = changes.needs_own_transaction
+    return outcomes
 
 
 def _succeeded(outcome: Outcome | None) -> bool:

@@ -1,6 +1,13 @@
 """The route class: an HTTP command is one transaction, which is committed before the response is sent.
 
-After a transient error the whole command is retried. A query that fails on the replica is retried on the primary. The
+An endpoint never commits. A request takes these steps:
+
+1. `handle`, in `ServiceRoute.get_route_handler`, authenticates the caller, and applies rate limits and load shedding.
+2. `_run_command` gives the command its transaction, and retries both after a transient error.
+3. An idempotent command shares its transaction with those that arrive at the same time:
+   `commands.py` calls their endpoints, and commits. For any other command, `run_alone` in `attempts.py` does both.
+
+A query takes `run_query` instead of steps 2 and 3. If it fails on the replica, it is retried on the primary. The
 response to a command has a consistency token, and a query with this token sees at least the command's changes
 (`chassis.data.consistency`). This separation of commands from queries is CQRS, with the same tables for both.
 """
@@ -22,7 +29,6 @@ from chassis.data.ids import uuid7
 from chassis.http import metrics
 from chassis.http.admission import Admission
 from chassis.http.attempts import (
-    SERVED_BY_HEADER,
     Attempts,
     Endpoint,
     own_dependencies,
@@ -35,23 +41,12 @@ from chassis.http.attempts import (
 from chassis.http.bodies import JsonRequest
 from chassis.http.callers import authentication_for
 from chassis.http.commands import Command, Commands
-from chassis.http.decorators import ALONE, ANONYMOUS, KEYED, anonymous, idempotent
+from chassis.http.decorators import ALONE, ANONYMOUS, KEYED
 from chassis.http.dependencies import (
     OUTER_STACK,
     READING,
     REQUEST_STACK,
     WRITING,
-    Admin,
-    AdminId,
-    CallerId,
-    CommandId,
-    CurrentChanges,
-    CurrentQuery,
-    CurrentReading,
-    CurrentTransaction,
-    FreshQuery,
-    admin_of,
-    caller_of,
     command_id_of,
     depends_on,
     has_yield,
@@ -59,8 +54,6 @@ from chassis.http.dependencies import (
     is_generator,
     is_query,
     needs_caller,
-    needs_service_route,
-    provided,
     reading_of,
     shared_of,
     transaction_of,
@@ -70,33 +63,6 @@ from chassis.http.parameters import Parameters
 from chassis.http.replays import Replays
 from chassis.http.spool import Spool
 from chassis.http.streams import COMMITTED, Streams
-
-# These names are re-exported, because code written for earlier releases imports them from this module.
-__all__ = [
-    "ALONE",
-    "ANONYMOUS",
-    "KEYED",
-    "SERVED_BY_HEADER",
-    "Admin",
-    "AdminId",
-    "CallerId",
-    "CommandId",
-    "CurrentChanges",
-    "CurrentQuery",
-    "CurrentReading",
-    "CurrentTransaction",
-    "FreshQuery",
-    "ServiceRoute",
-    "admin_of",
-    "anonymous",
-    "caller_of",
-    "depends_on",
-    "idempotent",
-    "is_query",
-    "needs_service_route",
-    "provided",
-    "shared_of",
-]
 
 
 class ServiceRoute(APIRoute):
@@ -130,43 +96,17 @@ class ServiceRoute(APIRoute):
         endpoint, included = super().get_route_handler(), self._included()
         dependant: Dependant = included.dependant
         self._check(dependant)
-        keyed = getattr(self.endpoint, KEYED, False)
-        yields = has_yield(dependant)
-        endpoint = partial(record_transient, endpoint) if yields else endpoint
-        # A command with a `yield` dependency cannot share a transaction: shared commands run in another task, and such
-        # a dependency must end in the task that began it.
-        alone = getattr(self.endpoint, ALONE, False) or yields or depends_on(dependant, transaction_of, *READING)
-        shares = keyed and not alone
-        anonymous_ = getattr(self.endpoint, ANONYMOUS, False)
+        is_idempotent = getattr(self.endpoint, KEYED, False)
+        is_anonymous = getattr(self.endpoint, ANONYMOUS, False)
         authenticate = authentication_for(dependant)
         reads_only = is_query(self.methods, dependant)
         parameters = Parameters(dependant, self.response_model if reads_only else None)
-
-        async def command(request: JsonRequest) -> Response:
-            shared = shared_of(request)
-            request.state.command_id = id_ = uuid7()
-            cause = Cause.new(request.state.correlation_id)
-            query, caller = parameters.canonical(request), request.scope["state"].get("caller")
-            key = await Key.of(request, caller.principal, id_, query, caller.tenant) if keyed else None
-            database = shared.get(Database)
-            async for attempt in database.retrying(database.systemic_seconds):
-                with attempt:
-                    if attempt.retry_state.attempt_number > 1:
-                        metrics.TRANSACTION_RETRIES.labels("http").inc()
-                    if key is not None and shares:
-                        run = partial(run_command, request, endpoint)
-                        with suppress(NeedsOwnTransactionError):
-                            return await shared.get(Commands).answer(Command(key, cause, run))
-                    slots = shared.get(Admission).slots if keyed else nullcontext()
-                    async with own_dependencies(request) if yields else nullcontext(), slots:
-                        return await run_alone(request, endpoint, cause, key)
-            raise AssertionError("retrying() returns or raises")
-
-        attempts: Attempts = partial(run_query, endpoint, yields=yields) if reads_only else command
-        attempts = partial(translate_last_error, attempts) if yields else attempts
-        attempts = partial(_limit_streams, attempts) if is_generator(dependant) and not reads_only else attempts
+        run = self._with_retries(endpoint, dependant, parameters)
+        if is_generator(dependant) and not reads_only:
+            run = partial(_limit_streams, run)
         replays = Replays(included)
-        attempts = partial(replays.authorized, attempts) if keyed and replays.checks else attempts
+        if is_idempotent and replays.checks:  # a retry must pass these checks before it gets the stored response
+            run = partial(replays.authorized, run)
         # A subclass may read or decode the body of any request, so the body is then always received into memory.
         subclassed = type(self) is not ServiceRoute
 
@@ -174,21 +114,39 @@ class ServiceRoute(APIRoute):
             spool = Spool(received, None if subclassed else included.max_body_size)
             received.scope[OUTER_STACK].callback(spool.close)
             request = JsonRequest(received.scope, received.receive, spool)
-            if not anonymous_:
+            if not is_anonymous:
                 request.state.caller = caller = await authenticate(request)
-                await shared_of(request).get(Admission).admit(caller, begins_work=keyed)
+                await shared_of(request).get(Admission).admit(caller, begins_work=is_idempotent)
             if request.scope["query_string"]:
                 request.parameters = parameters.checked(request.query_params)
             if subclassed or request.method != "GET":
                 # Receive the whole body now, so that every attempt can read it, and no attempt holds a database
                 # connection while the body arrives.
                 await spool.fill()
-            response = await attempts(request)
+            response = await run(request)
             if isinstance(response, StreamingResponse):
                 _prepare_stream(request, response, committed=not reads_only)
             return response
 
         return handle
+
+    def _with_retries(self, endpoint: Endpoint, dependant: Dependant, parameters: Parameters) -> Attempts:
+        """Return the function that runs the endpoint as a query or as a command, and retries it."""
+        yields = has_yield(dependant)  # whether a FastAPI dependency uses `yield`, and so must end with each attempt
+        if yields:
+            endpoint = partial(record_transient, endpoint)
+        run: Attempts
+        if is_query(self.methods, dependant):
+            run = partial(run_query, endpoint, yields=yields)
+        else:
+            is_idempotent = getattr(self.endpoint, KEYED, False)
+            needs_connection = getattr(self.endpoint, ALONE, False) or depends_on(dependant, transaction_of, *READING)
+            # Shared commands run in another task, and a dependency with `yield` must end in the task that began it.
+            may_share = not (needs_connection or yields)
+            run = partial(
+                _run_command, endpoint, parameters, is_idempotent=is_idempotent, may_share=may_share, yields=yields
+            )
+        return partial(translate_last_error, run) if yields else run
 
     def _included(self) -> Any:
         """Return this route with the prefix and the dependencies that `include_router` adds."""
@@ -224,6 +182,36 @@ class ServiceRoute(APIRoute):
             )
 
 
+async def _run_command(
+    endpoint: Endpoint,
+    parameters: Parameters,
+    request: JsonRequest,
+    *,
+    is_idempotent: bool,
+    may_share: bool,
+    yields: bool,
+) -> Response:
+    """Run a command in a transaction, and return its response after the commit. Retries after a transient error."""
+    shared = shared_of(request)
+    request.state.command_id = id_ = uuid7()
+    cause = Cause.new(request.state.correlation_id)
+    query, caller = parameters.canonical(request), request.scope["state"].get("caller")
+    key = await Key.of(request, caller.principal, id_, query, caller.tenant) if is_idempotent else None
+    database = shared.get(Database)
+    async for attempt in database.retrying(database.systemic_seconds):
+        with attempt:
+            if attempt.retry_state.attempt_number > 1:
+                metrics.TRANSACTION_RETRIES.labels("http").inc()
+            if key is not None and may_share:
+                command = Command(key, cause, partial(run_command, request, endpoint))
+                with suppress(NeedsOwnTransactionError):  # the endpoint has turned out to need a connection
+                    return await shared.get(Commands).answer(command)
+            slots = shared.get(Admission).slots if is_idempotent else nullcontext()
+            async with own_dependencies(request) if yields else nullcontext(), slots:
+                return await run_alone(request, endpoint, cause, key)
+    raise AssertionError("retrying() returns or raises")
+
+
 async def _limit_streams(attempts: Attempts, request: JsonRequest) -> Response:
     """Check the stream limit before a streaming command runs, as the command cannot be rejected after its commit."""
     streams: Streams = request.app.state.streams
@@ -238,3 +226,49 @@ def _prepare_stream(request: Request, response: StreamingResponse, *, committed:
         request.scope[COMMITTED] = True
     if isinstance(response.body_iterator, AsyncGenerator):  # Starlette does not close an unfinished generator
         request.scope[REQUEST_STACK].push_async_callback(response.body_iterator.aclose)
+
+
+# Earlier releases had these names here, and programs may still import them from this module.
+from chassis.http.attempts import SERVED_BY_HEADER  # noqa: E402
+from chassis.http.decorators import anonymous, idempotent  # noqa: E402
+from chassis.http.dependencies import (  # noqa: E402
+    Admin,
+    AdminId,
+    CallerId,
+    CommandId,
+    CurrentChanges,
+    CurrentQuery,
+    CurrentReading,
+    CurrentTransaction,
+    FreshQuery,
+    admin_of,
+    caller_of,
+    needs_service_route,
+    provided,
+)
+
+__all__ = [
+    "ALONE",
+    "ANONYMOUS",
+    "KEYED",
+    "SERVED_BY_HEADER",
+    "Admin",
+    "AdminId",
+    "CallerId",
+    "CommandId",
+    "CurrentChanges",
+    "CurrentQuery",
+    "CurrentReading",
+    "CurrentTransaction",
+    "FreshQuery",
+    "ServiceRoute",
+    "admin_of",
+    "anonymous",
+    "caller_of",
+    "depends_on",
+    "idempotent",
+    "is_query",
+    "needs_service_route",
+    "provided",
+    "shared_of",
+]

@@ -2,6 +2,9 @@
 
 A failed event is *parked*: stored in Postgres, for a retry or an operator. Later events of the same *subject* (the
 aggregate's id) are parked behind it.
+
+A service registers its handlers with `Consumer.on`. `handle` drops a batch's duplicates, and calls the handlers for the
+rest. Its caller, in `processing.py`, commits.
 """
 
 import asyncio
@@ -97,7 +100,7 @@ class Consumer:
 
         def register(handler: Handler[EventT]) -> Handler[EventT]:
             for event_type in event_types:
-                if event_type.type not in self.contract.homes:
+                if event_type.type not in self.contract.homes:  # `homes` maps each consumed type to its vhost
                     raise ValueError(f"{event_type.type} is handled but not declared in the contract's 'consumes'")
                 self._handlers[event_type.type] = (event_type, handler)
                 self._skips_history[event_type.type] = skip_history
@@ -110,15 +113,16 @@ class Consumer:
         if unhandled := sorted(set(self.contract.homes) - set(self._handlers)):
             raise ValueError(f"declared as consumed, but without a handler: {', '.join(unhandled)}")
 
-    async def call(self, envelope: Envelope, session: Transaction) -> None:
+    async def call(self, envelope: Envelope, transaction: Transaction) -> None:
         """Call the event's handler. Raises `MalformedEventError`, or what the handler raises."""
         if envelope.type not in self._handlers:
             raise MalformedEventError(f"there is no handler for {envelope.type}")
-        if self._skips_history[envelope.type] and await session.state(FirstMigration).follows(envelope.id, session):
+        skips_history = self._skips_history[envelope.type]
+        if skips_history and await transaction.state(FirstMigration).follows(envelope.id, transaction):
             get_logger().info("skipped an event that is older than this service")
             return
         event_type, handler = self._handlers[envelope.type]
-        await handler(read(envelope, event_type), session)
+        await handler(read(envelope, event_type), transaction)
 
 
 async def handle(

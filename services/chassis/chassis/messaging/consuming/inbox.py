@@ -17,6 +17,9 @@ from chassis.data import Transaction
 from chassis.messaging.events import Envelope
 from chassis.messaging.partitions.ownership import Held, LostPartitionError
 
+# Inserts a batch's ids. `seen` counts an event's deliveries, so the event is new if all of them are in this batch. To
+# save round trips, the statement also returns whether the subject is quarantined, the database's time, and how many of
+# the batch's partitions this instance still holds.
 RECORD = text("""
     WITH recorded AS (
         INSERT INTO inbox (id, source, type, subject, sequence, seen)

@@ -1,7 +1,10 @@
 """The transactional outbox: events are written as rows in the same transaction as the change that they report.
 
-`emit` adds a row to the caller's transaction and never commits. The relay publishes committed rows. After Chris
-Richardson's *transactional outbox* pattern.
+`emit` notes an event in the caller's `Changes`, and never commits. Just before the commit, `_write` inserts all events
+of the transaction in one statement. The relay publishes the committed rows. After Chris Richardson's *transactional
+outbox* pattern.
+
+The outbox's column `shard` holds what is called the partition everywhere else: the number of the event's queue.
 """
 
 import time
@@ -101,7 +104,7 @@ class Emissions:
 
 
 def emit(session: Changes, aggregate: Aggregate, event: Event) -> None:
-    """Add an event to the outbox. It is published if and only if the transaction `session` commits.
+    """Add an event to the outbox. It is published if and only if `session`, the caller's `Changes`, is committed.
 
     This increases the aggregate's `version`. The aggregate should be locked or new. If the aggregate was only read, and
     another transaction changes the row first, the handler is retried. If the aggregate does not belong to the
@@ -126,7 +129,7 @@ def emit(session: Changes, aggregate: Aggregate, event: Event) -> None:
 
 
 def append(
-    session: Changes,
+    changes: Changes,
     aggregate: Aggregate,
     type_: str,
     subject: UUID,
@@ -141,12 +144,15 @@ def append(
     An event that reports no change repeats the aggregate's latest `sequence`. A gap would put the events of a subject's
     other aggregates out of order, because each counts from 1.
     """
-    emissions = session.state(Emissions)
+    emissions = changes.state(Emissions)
     versions = emissions.versions.setdefault(instance_state(aggregate), [])
-    partition, version = aggregate.partition, max([aggregate.version or 0, *versions[-1:]]) + is_change
+    # A reload may have reset the row's version, so the versions that this transaction has emitted count, too.
+    version = max(aggregate.version or 0, versions[-1] if versions else 0)
+    if is_change:
+        version += 1
 
     def validate() -> None:
-        if not session.has(aggregate):
+        if not changes.has(aggregate):
             raise LookupError(
                 f"{type(aggregate).__name__} {subject} has emitted an event, but this transaction does not write"
                 " the row: get it with `locked`, or add it with `create`"
@@ -154,19 +160,23 @@ def append(
         if not instance_state(aggregate).deleted and aggregate.version < version:  # a reload has reset the version
             aggregate.version = version
 
-    session.enqueue(_write, undo=lambda: (emissions.all.pop(), versions.pop()), validate=validate)
+    def undo() -> None:
+        emissions.all.pop()
+        versions.pop()
+
+    changes.enqueue(_write, undo=undo, validate=validate)
     aggregate.version = version
     versions.append(version)
     emissions.all.append(
         Emission(
             id=id_,
-            shard=partition,
+            shard=aggregate.partition,
             type=type_,
             subject=subject,
             sequence=max(version, 1),
             data=data,
-            correlation_id=session.cause.correlation_id,
-            causation_id=session.cause.event_id,
+            correlation_id=changes.cause.correlation_id,
+            causation_id=changes.cause.event_id,
             traceparent=tracing.current(),
             event=event,
         )
@@ -178,9 +188,9 @@ def emitted(session: Changes) -> list[Emission]:
     return session.state(Emissions).all
 
 
-def take_stored(session: Changes) -> list[Stored]:
+def take_stored(changes: Changes) -> list[Stored]:
     """Return the events that this transaction has written since the last call, in order."""
-    emissions = session.state(Emissions)
+    emissions = changes.state(Emissions)
     stored, emissions.stored = emissions.stored, []
     return stored
 
@@ -190,9 +200,11 @@ async def _write(changes: Changes) -> Write | None:
     if not (new := emissions.take_new()):  # an earlier call of this function has written them all
         return None
     certain = changes.is_ending
-    return Write(
-        "outbox", INSERT, columns(new), lambda rows: emissions.stored.extend(_stored(new, rows, certain=certain))
-    )
+
+    def keep_for_relay(rows: Rows) -> None:
+        emissions.stored.extend(_stored(new, rows, certain=certain))
+
+    return Write("outbox", INSERT, columns(new), keep_for_relay)
 
 
 def _stored(new: Sequence[Emission], rows: Rows, *, certain: bool) -> Iterator[Stored]:
@@ -210,6 +222,7 @@ def _stored(new: Sequence[Emission], rows: Rows, *, certain: bool) -> Iterator[S
         after = last.get(row["subject"], row["after"])
         last[row["subject"]] = row["id"]
         if each := mine.get(row["id"]):
+            predecessor = UUID(after) if after else None
             yield Stored(
                 id=each.id,
                 partition=each.partition,
@@ -221,7 +234,7 @@ def _stored(new: Sequence[Emission], rows: Rows, *, certain: bool) -> Iterator[S
                 causation_id=each.causation_id,
                 traceparent=each.traceparent,
                 created_at=created_at,
-                after=UNKNOWN if not certain else UUID(after) if after else None,
+                after=predecessor if certain else UNKNOWN,
                 begun_at=begun_at,
             )
 

@@ -15,6 +15,8 @@ that they do not hold up their partition.
 
 The relay does not use a cursor. Transactions commit out of order, so that `seq > last` would miss rows that commit
 late.
+
+`Relay._publish_due` is the main loop's step. The usual path is `publish_handed_over`, and `publish` makes a pass.
 """
 
 import asyncio
@@ -22,7 +24,7 @@ import math
 import random
 import time
 from collections.abc import Collection, Mapping, Sequence
-from typing import Any
+from typing import Any, NamedTuple
 from uuid import UUID
 
 from sqlalchemy import text
@@ -107,6 +109,13 @@ BLOCK = text("""
 """)
 
 
+class PassResult(NamedTuple):
+    """The partitions that a pass could lock, and how full its batch was. From 1 on, more events may be waiting."""
+
+    locked: set[int]
+    filled: float
+
+
 class Relay:
     """Publishes one service's outbox into its own vhost."""
 
@@ -153,7 +162,7 @@ class Relay:
         """Publish the remaining events for at most `seconds`. Events left over wait for the next start."""
         try:
             async with asyncio.timeout(seconds):
-                while (await self.publish(claimable_only=True))[1] >= 1:
+                while (await self.publish(claimable_only=True)).filled >= 1:
                     pass
                 while self.handover.ready or self.handover.waiting:  # another instance holds a lock or an earlier event
                     await asyncio.sleep(WAITING_SECONDS)
@@ -177,7 +186,7 @@ class Relay:
     async def _publish_due(self) -> float:
         """Publish what was handed over, and poll if that is due. Returns how full the batch was."""
         if await self._recovering():  # events that the broker has lost go first, and only a pass can find those
-            return (await self.publish())[1]
+            return (await self.publish()).filled
         if self.handover.has_expired():
             self._poll_at = 0.0
         # Overdue events go first. If every send failed, new events would otherwise keep them waiting for ever.
@@ -197,7 +206,7 @@ class Relay:
             self._waiting_seconds = 0.0
         if not partitions or time.monotonic() < self._waiting_at:
             return 0
-        _, filled = await self.publish(partitions, claimable_only=True, retries=False)
+        filled = (await self.publish(partitions, claimable_only=True, retries=False)).filled
         self._waiting_seconds = 0 if filled else min(self.flag_seconds, 2 * self._waiting_seconds or WAITING_SECONDS)
         self._waiting_at = time.monotonic() + self._waiting_seconds
         return filled
@@ -214,7 +223,7 @@ class Relay:
         found = () if is_drained else await self._database.poll(OVERDUE, {"age": self.handover.seconds}, ages=bool)
         retries, filled = self._poll_retries, 0.0
         if any(overdue for [overdue] in found):
-            _, filled = await self.publish(claimable_only=True, retries=retries)
+            filled = (await self.publish(claimable_only=True, retries=retries)).filled
         self._fault.end()
         # Rejected events are the oldest, and could fill every batch. So after a full batch, the next pass skips
         # rejected events.
@@ -253,11 +262,10 @@ class Relay:
 
     async def publish(
         self, partitions: Collection[int] = (), *, claimable_only: bool = False, retries: bool = True
-    ) -> tuple[set[int], float]:
+    ) -> PassResult:
         """Run one pass over these partitions, or over all. `claimable_only` skips events left to other processes.
 
-        Without `retries` it skips all blocked subjects, also those that are due.
-        Returns the partitions that it could lock, and how full the batch was. Raises connection errors.
+        Without `retries` it skips all blocked subjects, also those that are due. Raises connection errors.
 
         While the broker is unavailable, it locks nothing and takes no database connection.
         """
@@ -280,7 +288,8 @@ class Relay:
                 await recovery.defer(connection, done.rejected)
             if done.rejected:
                 await connection.execute(BLOCK, self._backoff(done.rejected))
-        return mine, max(self._filled(done, len(rows)), float(any(row.fills for row in rows)))
+        reached_size_limit = any(row.fills for row in rows)
+        return PassResult(mine, max(self._filled(done, len(rows)), float(reached_size_limit)))
 
     async def _send(self, rows: Sequence[OutboxRow], stale: Collection[UUID] = ()) -> Pass:
         if rows:
