@@ -115,17 +115,17 @@ def test_a_customers_text_is_escaped_in_the_html_part_only(custom):
         ("order_confirmd.txt", "Hello\n\nText", "would never be used: name it after one of"),
     ],
 )
-def test_a_mistake_is_named_with_its_file_and_line(custom, tmp_path, name, content, message):
+def test_template_error_names_its_file_and_line(custom, tmp_path, name, content, message):
     with pytest.raises(BrokenTemplateError, match=f"^the email template {tmp_path / name},? {message}"):
         custom({name: content})
 
 
-def test_a_missing_directory_is_named(tmp_path):
+def test_missing_template_directory_is_named_in_the_error(tmp_path):
     with pytest.raises(BrokenTemplateError, match=r"absent cannot be read .* correct QS_MAIL_TEMPLATES_DIR"):
         Templates(tmp_path / "absent")
 
 
-async def test_an_email_waits_for_the_correction_of_a_mistake_that_the_start_did_not_find(custom):
+async def test_email_is_retried_if_its_template_fails_after_startup(custom):
     templates = custom({HTML: "{% if amount_cents > 9000 %}{{ gift }}{% endif %}"})
     guard = effect_guard("smtp", EffectSettings())
     sender = MailSender(Mailer("127.0.0.1", 9, timeout_seconds=1), guard, templates)  # it fails before it connects

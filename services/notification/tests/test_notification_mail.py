@@ -1,4 +1,4 @@
-"""A mail server that says odd things: a refusal keeps its meaning, and a connection out of step is not used again."""
+"""The SMTP client against a scripted server: rejections, greetings, late and malformed replies, and connections."""
 
 import asyncio
 import math
@@ -158,19 +158,19 @@ def test_postmark_is_asked_to_keep_the_message_id() -> None:
     assert b"\r\nX-PM-KeepID: true\r\n" in write(uuid7(), MAIL.recipient, "hello", "hello")
 
 
-async def test_a_temporary_refusal_in_another_encoding_is_tried_later(to: Open) -> None:
+async def test_4xx_reply_in_another_encoding_is_retried(to: Open) -> None:
     mailer = await to(Scripted(b"450 Bo\xeete pleine"))
     with pytest.raises(RetryableError, match=r"replied 450 Bo\?te pleine"):
         await mailer.send(MAIL)
     assert await mailer.send(MAIL) is None
 
 
-async def test_a_permanent_refusal_in_another_encoding_is_a_refusal_that_can_be_kept(to: Open) -> None:
+async def test_5xx_reply_in_another_encoding_gives_a_storable_reason(to: Open) -> None:
     mailer = await to(Scripted(b"550 Bo\xeete ferm\xe9e"))
     assert await mailer.send(MAIL) == "550 Bo?te ferm?e"
 
 
-async def test_after_what_is_no_reply_the_next_mail_goes_over_another_connection(to: Open) -> None:
+async def test_connection_is_replaced_after_a_malformed_reply(to: Open) -> None:
     server = Scripted(b"hello")
     mailer = await to(server)
     with pytest.raises(RetryableError, match="does not speak SMTP"):
@@ -180,7 +180,7 @@ async def test_after_what_is_no_reply_the_next_mail_goes_over_another_connection
 
 
 @pytest.mark.parametrize("reply", [b"452 4.5.3 too many messages", b"554 5.7.0 too many messages"])
-async def test_a_connection_at_the_servers_limit_of_mails_is_replaced_and_fails_no_mail(to, reply):
+async def test_connection_at_the_servers_message_limit_is_replaced_without_a_failure(to, reply):
     server = Scripted()
     server.limit, server.over_limit = 2, reply
     mailer = await to(server)
@@ -322,7 +322,7 @@ async def test_a_send_that_fails_or_is_cancelled_frees_its_connection(to):
     assert await mailer.send(MAIL) is None
 
 
-async def test_when_one_connection_is_dead_the_next_mail_goes_over_a_new_one(to: Open) -> None:
+async def test_new_connection_is_opened_after_a_dead_one(to: Open) -> None:
     """As after the loss of the server's host: of several that were open none says a word, or that it is closed."""
     server = Scripted()
     mailer = await to(server, 1)
@@ -334,7 +334,7 @@ async def test_when_one_connection_is_dead_the_next_mail_goes_over_a_new_one(to:
     assert await mailer.send(MAIL) is None
 
 
-async def test_a_server_that_takes_its_time_over_a_mail_gets_it_once(to: Open) -> None:
+async def test_slow_server_gets_the_email_once(to: Open) -> None:
     server = Scripted()
     mailer = await to(server, 1)
     server.answering.clear()
@@ -347,7 +347,7 @@ async def test_a_server_that_takes_its_time_over_a_mail_gets_it_once(to: Open) -
     assert (server.taken, server.connections) == (2, 1)
 
 
-async def test_a_mail_whose_answer_is_lost_is_sent_again_much_later(to: Open) -> None:
+async def test_email_whose_reply_is_lost_is_retried_after_a_long_backoff(to: Open) -> None:
     server = Scripted()
     server.leaves = True
     with pytest.raises(RetryableError, match="did not say whether it took the mail") as raised:
@@ -355,7 +355,7 @@ async def test_a_mail_whose_answer_is_lost_is_sent_again_much_later(to: Open) ->
     assert raised.value.pause_seconds == 1800
 
 
-async def test_an_answer_is_waited_for_no_longer_than_its_own_limit(to: Open) -> None:
+async def test_wait_for_the_reply_ends_after_answer_seconds(to: Open) -> None:
     server = Scripted()
     mailer = await to(server, answer_seconds=0.1)
     server.answering.clear()
@@ -372,7 +372,7 @@ async def perform(mailer, *, age_seconds=0, tries=1, **fields):
     return await MailSender(mailer, effect_guard("smtp", EffectSettings())).perform(effect, attempt)
 
 
-async def test_the_rejected_sender_of_one_email_does_not_count_against_the_server_and_is_given_up(to):
+async def test_rejected_custom_sender_spares_the_breaker_and_is_given_up(to):
     server = Scripted()
     server.after_text = b"554 Message rejected: Email address is not verified"
     mailer = await to(server)
@@ -383,7 +383,7 @@ async def test_the_rejected_sender_of_one_email_does_not_count_against_the_serve
     assert isinstance(await perform(mailer, age_seconds=10**6, tries=300, mail_from=sender), MailRefused)
 
 
-async def test_a_problem_of_the_account_fails_no_email_with_its_own_sender(to):
+async def test_account_problem_fails_no_email_with_a_custom_sender(to):
     mailer = await to(Scripted(b"530 5.7.0 Authentication required"))
     with pytest.raises(RetryableError, match="Authentication required") as raised:
         await perform(mailer, age_seconds=10**6, tries=300, mail_from="gym@tenant.example")
@@ -406,20 +406,20 @@ async def test_a_late_rejection_of_the_recipient_is_waited_for(to):
 @pytest.mark.parametrize(
     ("age_seconds", "tries", "pause"), [(0, 1, None), (3600, 30, 360), (86_400, 300, 1800), (6 * 86_400, 1, 1800)]
 )
-async def test_a_deferred_recipient_is_retried_ever_less_often(to, age_seconds, tries, pause):
+async def test_backoff_for_a_deferred_recipient_grows(to, age_seconds, tries, pause):
     with pytest.raises(RetryableError) as raised:
         await perform(await to(Scripted(b"450 4.1.2 domain not found")), age_seconds=age_seconds, tries=tries)
     assert (raised.value.alive, raised.value.pause_seconds) == (True, pause and pytest.approx(pause, rel=0.1))
 
 
-async def test_after_days_a_deferred_recipient_is_given_up_but_not_a_server_that_is_down(to):
+async def test_deferred_recipient_is_given_up_after_days_but_an_outage_is_not(to):
     mailer = await to(Scripted(b"450 4.1.2 domain not found", b"421 going down"))
     assert "450 4.1.2 domain not found" in (await perform(mailer, age_seconds=6 * 86_400, tries=300)).reason
     with pytest.raises(RetryableError):
         await perform(mailer, age_seconds=6 * 86_400, tries=300)
 
 
-async def test_a_deferred_text_is_retried_ever_less_often_and_given_up_after_days(to):
+async def test_deferred_content_has_a_growing_backoff_and_is_given_up_after_days(to):
     server = Scripted()
     server.after_text = b"451 4.7.1 the content filter says: later"
     mailer = await to(server)
@@ -454,7 +454,7 @@ async def test_check_rejects_a_server_that_is_slower_than_the_services_timeout()
     assert "raise QS_EFFECT_TIMEOUT_SECONDS" in (await checked(Scripted(), 1e-9)).sentence
 
 
-async def test_a_send_that_is_cancelled_before_the_text_sends_none(to):
+async def test_send_cancelled_before_the_content_delivers_nothing(to):
     server = Scripted()
     mailer = await to(server, 600)
     server.deciding.clear()

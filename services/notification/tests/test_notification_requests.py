@@ -101,7 +101,7 @@ async def test_an_email_without_a_digest_matches_any_repeat(ask, transaction):
 
 
 @pytest.mark.parametrize("name", ["order_id", "email", "money", "subject", "self"])
-def test_a_variable_that_the_service_would_replace_is_dead_lettered(name):
+def test_reserved_variable_name_dead_letters_the_event(name):
     class WithVariables(MailRequested):
         variables: dict[str, object]
 
@@ -109,7 +109,7 @@ def test_a_variable_that_the_service_would_replace_is_dead_lettered(name):
         WithVariables(customer="ann", email="ann@example.com", **CONTENT | {"variables": {name: "mine"}})
 
 
-async def test_an_email_shows_its_own_sender_and_bounces_to_the_services(ask, sender, mailer):
+async def test_custom_sender_is_in_the_header_but_not_in_the_envelope(ask, sender, mailer):
     request = await ask(sender="Gym Köln <gym@tenant.example>", reply_to="desk@tenant.example")
 
     await sender.perform(sender.read(request.attempt), request.attempt)
@@ -129,7 +129,7 @@ async def test_a_wrong_recipient_fails_the_email_and_a_wrong_sender_is_dead_lett
     assert isinstance(await sender.perform(request.effect, request.attempt), MailRefused)
 
 
-def test_a_variable_that_the_service_would_replace_stops_the_start(monkeypatch):
+def test_reserved_variable_name_in_a_sample_stops_the_startup(monkeypatch):
     monkeypatch.setitem(SAMPLES, KIND, [{**SAMPLE, "subject": "French"}])
     with pytest.raises(BrokenTemplateError, match="sets the variable subject itself"):
         Templates()
@@ -182,7 +182,7 @@ async def forget_to_encode(_):
     ("attach", "reason"),
     [(stall, "raise QS_EFFECT_TIMEOUT"), (misname, "file name"), (mistype, "media type"), (forget_to_encode, "bytes")],
 )
-async def test_an_email_waits_for_its_attachments_for_some_days(ask, sender, mailer, monkeypatch, attach, reason):
+async def test_failing_attachments_are_retried_for_days(ask, sender, mailer, monkeypatch, attach, reason):
     request = await ask()
     monkeypatch.setitem(ATTACHMENTS, KIND, attach)
 

@@ -55,7 +55,7 @@ async def fail(database, *events):
     return requested
 
 
-async def test_two_commands_at_once_request_each_email_once(database):
+async def test_concurrent_resends_request_each_email_once(database):
     requested = await fail(database, *(confirmed() for _ in range(BATCH + 1)))
     one, other = await asyncio.gather(resend(database), resend(database))
     assert one[QUEUED] + other[QUEUED] == len(requested)
@@ -72,7 +72,7 @@ async def test_an_email_of_the_first_format_is_resent_as_often_as_it_fails(datab
         assert await fail(database) == requested
 
 
-async def test_only_what_matches_is_resent(database):
+async def test_resend_filters_by_order_time_and_reason(database):
     first, now, day = confirmed(), datetime.now(UTC), timedelta(days=1)
     requested = await fail(database, first, confirmed())
     assert await resend(database, dry_run=True) == {SELECTED: 2}

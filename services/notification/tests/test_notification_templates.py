@@ -32,7 +32,7 @@ def parsed(message: bytes) -> EmailMessage:
 )
 @example(subject="=?utf-8?q?a?=", body="")
 @example(subject="x" * 200, body=".\n")
-def test_any_subject_and_text_arrive_as_they_are(subject: str, body: str) -> None:
+def test_subject_and_text_survive_encoding(subject: str, body: str) -> None:
     id_ = uuid4()
     message = write(id_, EMAIL, subject, body)
     mail = parsed(message)
@@ -48,7 +48,7 @@ def test_any_subject_and_text_arrive_as_they_are(subject: str, body: str) -> Non
 @settings(deadline=None)
 @given(subject=st.text(st.characters(exclude_categories=["Cs"])))
 @example(subject="hello\r\nBcc: everybody@customers.example")
-def test_no_subject_adds_a_header(subject: str) -> None:
+def test_subject_cannot_inject_a_header(subject: str) -> None:
     names = ["From", "To", "Subject", "Date", "Message-ID", "X-PM-KeepID", "MIME-Version"]
     names += ["Content-Type", "Content-Transfer-Encoding"]
     assert message_from_bytes(write(uuid4(), EMAIL, subject, "")).keys() == names
@@ -58,7 +58,7 @@ def test_no_subject_adds_a_header(subject: str) -> None:
 @given(name=WORDS)
 @example(name="=?utf-8?b?aW52b2ljZS5leGU=?=")
 @example(name="a-" * 60 + "ü" * 30)
-def test_any_file_name_arrives_as_it_is(name):
+def test_attachment_name_survives_encoding(name):
     assume(name[0] not in '"<')  # Python's parser strips these
     message = write(uuid4(), EMAIL, "hello", "", attachments=[Attachment(name, b"x")])
     assert [part.get_filename() for part in parsed(message).iter_attachments()] == [name]
@@ -69,7 +69,7 @@ def test_attachments_of_7_mb_fit_the_servers_limits():
     assert len(write(uuid4(), EMAIL, "hello", "", attachments=[Attachment("a", bytes(7_300_000))])) < 10_000_000
 
 
-def test_a_name_in_quotation_marks_may_have_a_blank() -> None:
+def test_quoted_local_part_may_contain_a_space() -> None:
     assert parsed(write(uuid4(), '"a b..c"@d.example', "hello", ""))["To"] == '"a b..c"@d.example'
 
 
@@ -85,7 +85,7 @@ def test_a_name_in_quotation_marks_may_have_a_blank() -> None:
         "=?utf-8?q?security=40bank?=@b.example",
     ],
 )
-def test_what_is_no_address_is_refused(email: str) -> None:
+def test_invalid_recipient_is_rejected(email: str) -> None:
     with pytest.raises(ValueError, match="is no address"):
         write(uuid4(), email, "hello", "")
 
@@ -94,7 +94,7 @@ def test_what_is_no_address_is_refused(email: str) -> None:
 @given(body=st.text(st.characters(exclude_categories=["Cs"])), html=st.text(st.characters(exclude_categories=["Cs"])))
 @example(body="\r\n--=_part--\r\n", html="\r\n--=_part\r\nContent-Type: text/html\r\n\r\n")
 @example(body="", html="")
-def test_text_and_html_are_two_alternatives_whatever_they_contain(body, html):
+def test_text_and_html_stay_separate_parts_with_any_content(body, html):
     message = write(uuid4(), EMAIL, "hello", body, html)
     mail = parsed(message)
     assert mail.get_content_type() == "multipart/alternative"
@@ -132,6 +132,6 @@ def test_sender_and_reply_address_arrive_as_they_were_configured(setting, name):
         *("a@bühne.example", "=?utf-8?q?security=40bank?=@b.example", f"{'x' * 101} <a@b.example>"),
     ],
 )
-def test_what_is_not_one_mailbox_is_rejected(setting):
+def test_invalid_sender_is_rejected(setting):
     with pytest.raises(ValueError, match="write "):
         Mailbox.parse(setting)

@@ -114,7 +114,7 @@ def test_the_table_is_total() -> None:
     assert set(TRANSITIONS) == set(PAIRS)
 
 
-async def test_each_kind_of_event_is_a_mail_of_its_own(transaction: Transaction) -> None:
+async def test_each_event_type_gets_a_separate_email(transaction: Transaction) -> None:
     order_id = uuid7()
     events = [told(event, order_id) for event in (PaymentRefunded, OrderConfirmed, OrderCancelled)]
     assert await deliver(transaction, consumer, *events) == ["ok", "ok", "ok"]
@@ -123,7 +123,7 @@ async def test_each_kind_of_event_is_a_mail_of_its_own(transaction: Transaction)
 
 
 @pytest.mark.parametrize("reason", ["customer_request", "expired", "provider_unavailable", "payment_declined"])
-def test_a_mail_says_what_happened_and_is_the_same_each_time(reason: str) -> None:
+def test_email_describes_its_event_and_is_the_same_on_a_retry(reason: str) -> None:
     order_id = uuid7()
     effect = SendMail(
         template="order_cancelled",
@@ -141,7 +141,7 @@ def test_a_mail_says_what_happened_and_is_the_same_each_time(reason: str) -> Non
     assert [b"12.05 EUR" in part.get_payload(decode=True) for part in message.get_payload()] == [True, True]
 
 
-def test_a_mail_says_the_same_amount_again_whatever_release_sent_it_first() -> None:
+def test_retried_email_keeps_the_amount_format_of_an_earlier_release() -> None:
     order_id = uuid7()
     asked = SendMail(
         template="order_confirmed", order_id=order_id, email="c@shop.example", amount_cents=5000, currency="JPY"

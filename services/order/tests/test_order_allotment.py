@@ -1,4 +1,4 @@
-"""Orders that share a transaction get their stock as they arrived; whoever is short gets nothing, and nobody else's."""
+"""Orders that share a transaction get their stock in order of arrival. A rejected order does not affect the others."""
 
 import asyncio
 from collections.abc import AsyncIterator
@@ -31,7 +31,7 @@ async def shelf(database: Database) -> Database:
     return database
 
 
-async def order(database: Database, *wishes: dict[str, int]) -> list[list[str]]:
+async def shortages_of_orders(database: Database, *wishes: dict[str, int]) -> list[list[str]]:
     """Orders in one transaction. Returns the products that each is short of."""
     async with database.command() as transaction:
         transaction.now = datetime.now(UTC)
@@ -47,8 +47,8 @@ async def place(changes: Changes, wanted: dict[str, int]) -> None:
     await Order.place(changes, uuid7(), wanted, customer="c", email="c@shop.example", ttl_seconds=60, partition=0)
 
 
-async def shelves(database: Database) -> dict[str, tuple[int, int]]:
-    """What is available and reserved of each product."""
+async def checked_stock(database: Database) -> dict[str, tuple[int, int]]:
+    """Return each product's available and reserved units. Asserts that the orders hold the reserved ones."""
     async with database.query("primary") as query:
         rows = (await query.execute(text("SELECT sku, available, reserved FROM stock"))).all()
         orders = await query.execute(text("SELECT items FROM orders"))
@@ -58,21 +58,21 @@ async def shelves(database: Database) -> dict[str, tuple[int, int]]:
     return {row.sku: (row.available, row.reserved) for row in rows}
 
 
-async def test_the_first_to_arrive_get_what_there_is(shelf: Database) -> None:
-    assert await order(shelf, {"A": 2}, {"A": 1}, {"A": 1}, {"B": 1}) == [[], [], ["A"], []]
-    assert await shelves(shelf) == {"A": (0, 3), "B": (9, 1)}
+async def test_stock_is_granted_in_order_of_arrival(shelf: Database) -> None:
+    assert await shortages_of_orders(shelf, {"A": 2}, {"A": 1}, {"A": 1}, {"B": 1}) == [[], [], ["A"], []]
+    assert await checked_stock(shelf) == {"A": (0, 3), "B": (9, 1)}
 
 
-async def test_an_order_that_is_short_of_one_product_leaves_the_others_to_its_neighbours(shelf: Database) -> None:
-    assert await order(shelf, {"A": 4, "B": 10}, {"A": 3, "B": 10}, {"B": 1}) == [["A"], [], ["B"]]
-    assert await shelves(shelf) == {"A": (0, 3), "B": (0, 10)}
+async def test_order_short_of_one_product_reserves_nothing(shelf: Database) -> None:
+    assert await shortages_of_orders(shelf, {"A": 4, "B": 10}, {"A": 3, "B": 10}, {"B": 1}) == [["A"], [], ["B"]]
+    assert await checked_stock(shelf) == {"A": (0, 3), "B": (0, 10)}
 
 
-async def test_transactions_at_the_same_time_never_sell_more_than_there_is(shelf: Database) -> None:
-    short = await asyncio.gather(*(order(shelf, *[{"A": 1, "B": 1}] * 3) for _ in range(6)))
+async def test_concurrent_transactions_do_not_oversell(shelf: Database) -> None:
+    short = await asyncio.gather(*(shortages_of_orders(shelf, *[{"A": 1, "B": 1}] * 3) for _ in range(6)))
     assert [len(each) for each in short] == [3] * 6
     assert sum(not products for each in short for products in each) == 3
-    assert await shelves(shelf) == {"A": (0, 3), "B": (7, 3)}
+    assert await checked_stock(shelf) == {"A": (0, 3), "B": (7, 3)}
 
 
 @asynccontextmanager
@@ -99,9 +99,9 @@ async def statuses(database: Database, *wishes: dict[str, int]) -> list[int]:
 async def test_a_locked_row_fails_only_the_orders_of_its_product(shelf: Database) -> None:
     async with locked(shelf, "A"):
         assert await statuses(shelf, {"B": 1}, {"A": 1}, {"A": 1, "B": 1}, {"B": 1}) == [202, 503, 503, 202]
-        assert await order(shelf, {"B": 1}) == [[]]
-        assert await shelves(shelf) == {"A": (3, 0), "B": (7, 3)}
-    assert await order(shelf, {"A": 1}, {"B": 1}) == [[], []]
+        assert await shortages_of_orders(shelf, {"B": 1}) == [[]]
+        assert await checked_stock(shelf) == {"A": (3, 0), "B": (7, 3)}
+    assert await shortages_of_orders(shelf, {"A": 1}, {"B": 1}) == [[], []]
     assert not stock.ROWS.suspects_any(["A", "B"])
 
 
@@ -125,10 +125,10 @@ async def test_an_order_of_a_locked_product_is_retried_only_while_the_lock_is_ne
         monkeypatch.setattr(stock.ROWS, "retry_seconds", 0)
         with pytest.raises(DomainError, match=r"^stock of A is locked"):
             await waiting
-    assert await order(shelf, {"A": 3}) == [[]]
+    assert await shortages_of_orders(shelf, {"A": 3}) == [[]]
 
 
-async def test_a_row_that_is_only_busy_is_awaited_again(shelf: Database) -> None:
+async def test_stock_row_that_changes_between_locks_is_not_treated_as_stuck(shelf: Database) -> None:
     async with locked(shelf, "A"):
         assert await statuses(shelf, {"A": 1}) == [503]
     async with shelf.transaction("test") as transaction:
@@ -144,4 +144,4 @@ async def test_a_transaction_that_writes_twice_moves_its_stock_once(shelf: Datab
         await place(transaction, {"A": 2, "B": 1})
         await transaction.prepare()
         await place(transaction, {"A": 1})
-    assert await shelves(shelf) == {"A": (0, 3), "B": (9, 1)}
+    assert await checked_stock(shelf) == {"A": (0, 3), "B": (9, 1)}

@@ -25,7 +25,9 @@ def test_emit_rejects_an_undeclared_type_and_changes_nothing(transaction: Transa
     assert (row.version, emitted(transaction)) == (1, [])
 
 
-async def test_a_called_route_has_the_same_contract(transaction: Transaction, monkeypatch: pytest.MonkeyPatch) -> None:
+async def test_route_called_in_a_test_rejects_an_undeclared_event(
+    transaction: Transaction, monkeypatch: pytest.MonkeyPatch
+) -> None:
     await transaction.execute(text("INSERT INTO products VALUES ('t', 't', 500, 'EUR', 1)"))
     await transaction.execute(text("INSERT INTO stock VALUES ('t', 9, 9, 0, 0)"))
     body = {"items": [{"sku": "t", "quantity": 1}], "payment_token": "tok_ok", "email": "a@shop.example"}

@@ -21,7 +21,7 @@ from order.models import Order
     ],
     ids=["stock does not add up", "stock is locked", "orders are locked"],
 )
-async def test_a_full_batch_of_orders_that_cannot_expire_keeps_no_other_from_it(
+async def test_sweeper_expires_orders_behind_a_full_batch_of_failing_ones(
     database: Database, monkeypatch: pytest.MonkeyPatch, obstacle: str
 ) -> None:
     monkeypatch.setattr(stock, "ROWS", HotRows(stock.Stock))
@@ -52,7 +52,7 @@ async def test_a_full_batch_of_orders_that_cannot_expire_keeps_no_other_from_it(
         assert list(rows) == [("damaged", "pending")] * 2 + [("whole", "cancelled")] * 2
 
 
-async def test_an_order_whose_expiry_moves_after_the_sweeper_has_found_it_stays_pending(
+async def test_sweeper_skips_an_order_whose_expiry_was_just_extended(
     database: Database, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(stock, "ROWS", HotRows(stock.Stock))

@@ -1,4 +1,4 @@
-"""When orders are a standing queue: not one of the last that are old enough has an outcome; slow ones are no queue."""
+"""Load shedding sees a standing queue if none of the latest orders that are older than the target has an outcome."""
 
 import pytest
 from sqlalchemy import text
@@ -34,64 +34,64 @@ async def placed(
             await transaction.execute(ADD, {"id": uuid7(), "age": age, "status": status, "reason": reason})
 
 
-async def stands(database: Database) -> bool:
+async def has_standing_queue(database: Database) -> bool:
     queue = StandingQueue(UNFINISHED, TARGET_SECONDS)
     await queue.sample(database)
     return queue.stands
 
 
-async def test_an_empty_shop_has_no_queue(orders: Database) -> None:
-    assert not await stands(orders)
+async def test_no_standing_queue_without_orders(orders: Database) -> None:
+    assert not await has_standing_queue(orders)
 
 
-async def test_orders_that_are_all_older_than_the_target_and_pending_are_a_standing_queue(orders: Database) -> None:
+async def test_standing_queue_when_all_old_orders_are_pending(orders: Database) -> None:
     await placed(orders, LAST, 11)
-    assert await stands(orders)
+    assert await has_standing_queue(orders)
 
 
-async def test_what_is_younger_than_the_target_says_nothing(orders: Database) -> None:
+async def test_standing_queue_ignores_orders_younger_than_the_target(orders: Database) -> None:
     await placed(orders, LAST, 11)
     await placed(orders, 3, 9, "confirmed")
-    assert await stands(orders)
+    assert await has_standing_queue(orders)
     await placed(orders, 3 * LAST, 9)
-    assert await stands(orders)
+    assert await has_standing_queue(orders)
 
 
 @pytest.mark.parametrize(("status", "reason"), [("confirmed", None), ("cancelled", "payment_declined")])
-async def test_one_that_was_served_in_time_ends_it_however_many_slow_ones_there_are(
+async def test_no_standing_queue_if_one_recent_order_has_an_outcome(
     orders: Database, status: str, reason: str | None
 ) -> None:
     await placed(orders, 5 * LAST, 60)
     await placed(orders, LAST - 1, 11)
     await placed(orders, 1, 11, status, reason)
-    assert not await stands(orders)
+    assert not await has_standing_queue(orders)
 
 
-async def test_a_few_slow_or_parked_orders_close_nothing(orders: Database) -> None:
+async def test_no_standing_queue_with_only_a_few_pending_orders(orders: Database) -> None:
     await placed(orders, LAST - 1, 60)
-    assert not await stands(orders)
+    assert not await has_standing_queue(orders)
 
 
-async def test_what_customers_have_called_off_says_nothing(orders: Database) -> None:
+async def test_standing_queue_ignores_orders_that_customers_cancelled(orders: Database) -> None:
     await placed(orders, LAST, 12)
     await placed(orders, LAST, 11, "cancelled", "customer_request")
-    assert await stands(orders)
+    assert await has_standing_queue(orders)
 
 
-async def test_when_nobody_waits_any_more_there_is_no_queue(orders: Database) -> None:
+async def test_no_standing_queue_once_all_orders_have_ended(orders: Database) -> None:
     await placed(orders, 3 * LAST, 60, "cancelled", "provider_unavailable")
-    assert not await stands(orders)
+    assert not await has_standing_queue(orders)
 
 
-async def test_orders_that_wait_for_their_customers_are_no_queue(orders: Database) -> None:
+async def test_no_standing_queue_of_orders_that_wait_for_3d_secure(orders: Database) -> None:
     await placed(orders, LAST, 11)
     async with orders.transaction("maintenance") as transaction:
         await transaction.execute(text("UPDATE orders SET action = '{}'"))
-    assert not await stands(orders)
+    assert not await has_standing_queue(orders)
 
 
 @pytest.mark.parametrize(("customers", "others_are_shed"), [(1, False), (3, False), (4, True)])
-async def test_the_queue_of_a_few_customers_sheds_only_them(orders, customers, others_are_shed):
+async def test_standing_queue_of_a_few_customers_sheds_only_them(orders, customers, others_are_shed):
     for number in range(LAST):
         await placed(orders, 1, 11)
         await orders.fetch(text("UPDATE orders SET customer = :c WHERE customer = 'c'"), {"c": str(number % customers)})

@@ -45,7 +45,7 @@ async def together(database: Database, *orders: tuple) -> list[str]:
     return ["retry" if isinstance(each, ContentionError) else each.reason if each else "ok" for each in errors]
 
 
-async def test_orders_of_one_commit_count_against_each_other(database: Database) -> None:
+async def test_quota_counts_the_other_orders_of_the_same_commit(database: Database) -> None:
     orders = [("ann", {"0": 2, "1": 1}), ("ann", {"2": 2}), ("bob", {"0": 4}), ("ann", {"2": 1})]
     assert await together(database, *orders) == ["ok", "quota_exceeded", "ok", "ok"]
     assert await together(database, ("ann", {"3": 1})) == ["quota_exceeded"]
@@ -57,7 +57,7 @@ async def test_a_rejected_order_uses_up_neither_quota_nor_stock(database: Databa
 
 
 @pytest.mark.parametrize("end", ["status = 'confirmed'", "status = 'cancelled', reason = 'expired'"])
-async def test_an_order_that_has_ended_does_not_count(database: Database, end: str) -> None:
+async def test_quota_ignores_orders_that_have_ended(database: Database, end: str) -> None:
     await together(database, ("ann", {"0": LIMIT}))
     await execute(database, f"UPDATE orders SET {end}")  # noqa: S608  a constant
     assert await together(database, ("ann", {"0": LIMIT})) == ["ok"]
@@ -82,7 +82,7 @@ async def test_a_stalled_transaction_delays_only_its_customer_and_only_with_a_qu
         assert await together(database, ("ann", {"2": 9}, 0)) == ["ok"]
 
 
-async def test_an_order_that_was_flushed_or_written_counts_once(database: Database) -> None:
+async def test_quota_counts_a_flushed_order_once(database: Database) -> None:
     async with database.command() as transaction:
         await place(transaction, "ann", {"0": 3})
         await transaction.session.flush()

@@ -43,7 +43,7 @@ async def catalogue(admin):
 
 
 @pytest.mark.parametrize(("cents", "currency"), [(9000, "EUR"), (100, "EUR"), (4500, "USD")])
-async def test_another_total_is_rejected_but_a_retry_is_replayed(admin, place, cents, currency):
+async def test_wrong_expected_total_is_rejected_but_a_retry_is_replayed(admin, place, cents, currency):
     first = await place("first", expected=EXPECTED)
     await admin("PUT", "/products/t", json=PRODUCT | {"price_cents": cents, "currency": currency})
     retried = await place("first", expected=EXPECTED)
@@ -59,13 +59,13 @@ async def test_another_total_is_rejected_but_a_retry_is_replayed(admin, place, c
     assert corrected.status == 202
 
 
-async def test_a_key_without_a_precondition_has_the_hash_that_releases_have_stored(transaction, place):
+async def test_request_hash_without_an_expected_total_matches_earlier_releases(transaction, place):
     await place()
     stored = b"/orders\0" + json.dumps(ORDER, sort_keys=True, separators=(",", ":")).encode()
     assert await transaction.scalar(text("SELECT request_hash FROM idempotency")) == hashlib.sha256(stored).digest()
 
 
-async def test_the_quota_is_named_in_its_rejection(place):
+async def test_quota_rejection_names_the_limit(place):
     await place(quota=3)
     rejected = await place(quota=3)
     assert rejected.json.items() >= {"status": 409, "max_unpaid_units": 3, "unpaid_units": 2}.items()

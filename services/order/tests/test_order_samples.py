@@ -38,7 +38,7 @@ async def test_instances_that_start_together_add_each_product_once(database: Dat
     assert await asyncio.gather(*(offered_after_start(database) for _ in range(3))) == [AT_FIRST] * 3
 
 
-async def test_a_start_adds_what_is_missing_and_changes_no_price_and_no_stock(database: Database) -> None:
+async def test_startup_adds_missing_samples_and_keeps_prices_and_stock(database: Database) -> None:
     await execute(
         database,
         "INSERT INTO products VALUES ('concert-floor', 'Mine', 7, 'EUR', 4)",

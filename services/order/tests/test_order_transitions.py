@@ -139,7 +139,7 @@ async def test_each_pair_does_what_the_table_says(transaction: Transaction, stat
 
 
 @pytest.mark.parametrize("reason", ["provider_unavailable", "expired"])
-async def test_an_order_that_could_not_be_charged_says_why(transaction: Transaction, reason: str) -> None:
+async def test_declined_payment_sets_the_cancellation_reason(transaction: Transaction, reason: str) -> None:
     row = await given(transaction, "pending")
     assert row is not None
     await when(transaction, row, PaymentDeclined, reason=reason)
@@ -147,7 +147,7 @@ async def test_an_order_that_could_not_be_charged_says_why(transaction: Transact
 
 
 @pytest.mark.parametrize(("ttl_seconds", "extended"), [(600, True), (-600, False)])
-async def test_an_action_extends_the_reservation_and_never_shortens_it(transaction, ttl_seconds, extended):
+async def test_3d_secure_extends_the_expiry_and_never_shortens_it(transaction, ttl_seconds, extended):
     row = await given(transaction, "pending")
     before = row.expires_at
     await when(transaction, row, PaymentActionRequired, ttl_seconds=ttl_seconds)
@@ -156,7 +156,7 @@ async def test_an_action_extends_the_reservation_and_never_shortens_it(transacti
 
 
 @pytest.mark.parametrize("with_action", [True, False])
-async def test_the_outcome_ends_the_action_and_the_customers_time_is_no_saga_latency(transaction, with_action):
+async def test_outcome_after_3d_secure_clears_the_action_and_records_no_latency(transaction, with_action):
     def counts():
         names = ("sagas_completed_total", "saga_duration_seconds_count")
         return [REGISTRY.get_sample_value(name, {"outcome": "confirmed"}) for name in names]

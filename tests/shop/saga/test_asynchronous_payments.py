@@ -69,7 +69,7 @@ async def test_a_cancelled_order_cannot_be_paid_any_more(challenged, shop, provi
 
 
 @pytest.mark.slow
-async def test_a_lost_webhook_is_made_up_for_by_polling(challenged, shop, provider, meters, customer):
+async def test_polling_finds_the_outcome_of_a_lost_webhook(challenged, shop, provider, meters, customer):
     before = await updates(meters, "poll")
     async with provider.faults(webhook_loss_rate=1):
         order_id, order = await challenged()
@@ -79,9 +79,7 @@ async def test_a_lost_webhook_is_made_up_for_by_polling(challenged, shop, provid
 
 
 @pytest.mark.slow
-async def test_the_customer_hears_of_a_refund_that_fails_once_only_when_the_money_is_back(
-    shop, provider, mailbox, customer, sku
-):
+async def test_refund_email_waits_until_a_failed_refund_has_been_retried(shop, provider, mailbox, customer, sku):
     order_id = await shop.placed(customer, {sku: 1}, token="tok_refund_fails_once")
     await shop.ended(customer, order_id)
     await shop.cancelled(customer, order_id)
@@ -126,7 +124,7 @@ async def test_a_refund_waits_for_a_dispute_and_a_chargeback_cancels_the_order(s
     assert (await shop.stock(sku))["sold"] == 0
 
 
-async def test_a_rejected_request_is_no_declined_card(shop, books, customer, sku):
+async def test_invalid_charge_cancels_the_order_as_rejected_not_declined(shop, books, customer, sku):
     order_id = await shop.placed(customer, {sku: 1}, token="tok_rejected")
 
     assert (await shop.ended(customer, order_id))["reason"] == "payment_rejected"

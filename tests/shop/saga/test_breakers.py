@@ -1,4 +1,4 @@
-"""A provider that fails, and one that hangs: it is left alone within seconds, orders go on, and nothing is lost."""
+"""A provider that fails or hangs: the breaker and the bulkhead limit the calls to it, and no order is lost."""
 
 import asyncio
 from collections.abc import Awaitable
@@ -31,7 +31,7 @@ def is_open(meters: Meters) -> Awaitable[list[float]]:
     return meters.each("payment", "circuit_breaker_state", dependency="provider", state="open")
 
 
-async def test_calls_to_a_failing_provider_fall_to_the_probe_rate_and_its_orders_finish_when_it_heals(
+async def test_breaker_limits_calls_to_a_failing_provider_until_it_recovers(
     shop: Shop, customer: str, sku: str, provider: Provider, meters: Meters, stack: Stack
 ) -> None:
     half_open, failed = await changes(meters, "half_open"), await calls_made(meters)
@@ -49,17 +49,16 @@ async def test_calls_to_a_failing_provider_fall_to_the_probe_rate_and_its_orders
         assert made <= (rounds + 1) * POLICY.breaker.probes + others
     orders = [await shop.ended(customer, order_id) for order_id in placed]
     assert len(orders) == ORDERS
-    await ledger_agrees(orders, provider)
+    await assert_only_confirmed_orders_are_paid(orders, provider)
 
 
-async def ledger_agrees(orders: list[dict[str, object]], provider: Provider) -> None:
-    """What was confirmed is paid for, and nothing else."""
+async def assert_only_confirmed_orders_are_paid(orders: list[dict[str, object]], provider: Provider) -> None:
     for order in orders:
         kept = order["total_cents"] if order["status"] == "confirmed" else 0
         assert await provider.kept_cents(UUID(str(order["id"]))) == kept
 
 
-async def test_of_a_hanging_provider_no_more_calls_are_under_way_than_the_bulkhead_has_places(
+async def test_bulkhead_limits_the_calls_in_flight_to_a_hanging_provider(
     shop: Shop, customer: str, sku: str, provider: Provider, meters: Meters
 ) -> None:
     seen = [0.0]
@@ -73,7 +72,7 @@ async def test_of_a_hanging_provider_no_more_calls_are_under_way_than_the_bulkhe
     finally:
         watching.cancel()
     assert 0 < max(seen) <= POLICY.concurrency
-    await ledger_agrees(orders, provider)
+    await assert_only_confirmed_orders_are_paid(orders, provider)
 
 
 async def watch(meters: Meters, seen: list[float]) -> None:

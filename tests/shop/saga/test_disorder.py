@@ -12,7 +12,7 @@ from quicksand.runtimes.native import Stack
 FORGET_REVERSAL = "UPDATE inbox SET position = DEFAULT WHERE subject = '{}' AND type = 'order.cancelled.v1'"
 
 
-async def test_a_cancellation_that_overtakes_its_order_leaves_a_tombstone_and_nothing_is_charged(
+async def test_cancellation_that_overtakes_its_order_prevents_the_charge(
     *, shop: Shop, books: Books, bus: Bus, provider: Provider, mailbox: Mailbox, stack: Stack, customer: str, sku: str
 ) -> None:
     async with books.silence("orders"):
@@ -34,7 +34,7 @@ async def test_a_cancellation_that_overtakes_its_order_leaves_a_tombstone_and_no
     stack.sql(FORGET_REVERSAL.format(order_id), database="payments")
 
 
-async def test_a_refund_announced_before_its_cancellation_is_heard_of_still_leads_to_one_mail_each(
+async def test_refund_that_overtakes_its_cancellation_gives_one_email_each(
     *, shop: Shop, books: Books, bus: Bus, provider: Provider, mailbox: Mailbox, customer: str, sku: str
 ) -> None:
     confirmed, cancelled, refunded = "order_confirmed", "order_cancelled", "payment_refunded"

@@ -37,7 +37,7 @@ async def unpaid(stack: Stack, shop: Shop) -> Unpaid:
     return Unpaid(customer, sku, expired, cancelled)
 
 
-async def test_an_order_nobody_paid_in_time_gives_its_stock_back_and_says_so_by_mail(
+async def test_expired_order_releases_its_stock_and_sends_an_email(
     unpaid: Unpaid, shop: Shop, mailbox: Mailbox
 ) -> None:
     assert await shop.stock(unpaid.sku) == {"stocked": 10, "available": 10, "reserved": 0, "sold": 0}
@@ -46,7 +46,7 @@ async def test_an_order_nobody_paid_in_time_gives_its_stock_back_and_says_so_by_
     assert any("not paid in time" in mail.text for mail in await mailbox.mails(unpaid.customer))
 
 
-async def test_what_a_deadline_brings_about_goes_on_in_the_orders_own_trace(unpaid: Unpaid, books: Books) -> None:
+async def test_expiry_continues_the_orders_trace(unpaid: Unpaid, books: Books) -> None:
     events = await books.settled(unpaid.expired)
 
     assert len(events) > 3
@@ -54,7 +54,7 @@ async def test_what_a_deadline_brings_about_goes_on_in_the_orders_own_trace(unpa
     assert all(event.traceparent for event in events)
 
 
-async def test_a_payment_service_that_comes_back_too_late_charges_nothing(
+async def test_payment_service_charges_no_order_that_ended_during_its_outage(
     unpaid: Unpaid, shop: Shop, provider: Provider, books: Books
 ) -> None:
     for order_id in (unpaid.expired, unpaid.cancelled):

@@ -37,7 +37,7 @@ async def publish(stack: Stack, user: str, vhost: str, key: str, envelope: Envel
         await exchange.publish(aio_pika.Message(body, user_id=user), key, mandatory=True)
 
 
-async def test_a_service_cannot_confirm_an_order_by_a_payment_that_nobody_took(
+async def test_forged_payment_event_does_not_confirm_an_order(
     shop: Shop, stack: Stack, provider: Provider, books: Books
 ) -> None:
     customer, sku = fresh("customer"), await shop.stock_up(10)

@@ -12,7 +12,7 @@ from outside.shop import Shop
 SHELF = {"stocked": 1000, "reserved": 0}
 
 
-async def test_a_paid_order_is_confirmed_charged_once_and_announced_by_one_mail(
+async def test_paid_order_is_confirmed_with_one_charge_and_one_email(
     *, shop: Shop, provider: Provider, mailbox: Mailbox, books: Books, customer: str, sku: str
 ) -> None:
     answer = await shop.place(customer, {sku: 2})
@@ -46,7 +46,7 @@ async def test_a_paid_order_is_confirmed_charged_once_and_announced_by_one_mail(
         ("tok_nobody_knows", "invalid_token"),
     ],
 )
-async def test_an_order_that_cannot_be_paid_is_cancelled_and_its_stock_given_back(
+async def test_declined_order_is_cancelled_and_releases_its_stock(
     *, token: str, reason: str, shop: Shop, provider: Provider, mailbox: Mailbox, customer: str, sku: str
 ) -> None:
     order_id = await shop.placed(customer, {sku: 3}, token=token)
@@ -60,7 +60,7 @@ async def test_an_order_that_cannot_be_paid_is_cancelled_and_its_stock_given_bac
     await mailbox.got(customer, message_id(order_id, "order_cancelled"))
 
 
-async def test_a_confirmed_order_that_is_cancelled_is_refunded_and_both_are_announced(
+async def test_cancelling_a_confirmed_order_refunds_it_and_emails_both(
     *, shop: Shop, provider: Provider, mailbox: Mailbox, books: Books, customer: str, sku: str
 ) -> None:
     order_id = await shop.placed(customer, {sku: 1})
@@ -90,7 +90,7 @@ async def test_cancelling_twice_changes_nothing_the_second_time(
     assert await provider.kept_cents(order_id) == 0
 
 
-async def test_cancelling_an_order_that_was_declined_leaves_it_as_it_is(shop: Shop, customer: str, sku: str) -> None:
+async def test_cancelling_a_declined_order_changes_nothing(shop: Shop, customer: str, sku: str) -> None:
     order_id = await shop.placed(customer, {sku: 1}, token="tok_declined")
     order = await shop.ended(customer, order_id)
 

@@ -12,7 +12,7 @@ from outside.shop import Shop, fresh
 CALL_TIMEOUT_SECONDS = 0.5  # as the stack of the tests is told
 
 
-async def test_money_taken_whose_answer_was_lost_is_found_again_or_given_back(
+async def test_charge_with_a_lost_response_is_confirmed_or_refunded(
     shop: Shop, provider: Provider, mailbox: Mailbox, sku: str
 ) -> None:
     late, soon = fresh("customer"), fresh("customer")
@@ -33,7 +33,7 @@ async def test_money_taken_whose_answer_was_lost_is_found_again_or_given_back(
     await mailbox.got(late, message_id(given_up, "order_cancelled"))
 
 
-async def test_an_order_cancelled_while_its_charge_is_under_way_keeps_nothing_of_its_customers_money(
+async def test_cancelling_during_the_charge_voids_it(
     shop: Shop, provider: Provider, books: Books, customer: str, sku: str
 ) -> None:
     async with provider.faults(latency_ms=int(CALL_TIMEOUT_SECONDS * 3000)):
@@ -51,7 +51,7 @@ async def test_an_order_cancelled_while_its_charge_is_under_way_keeps_nothing_of
 
 
 @pytest.mark.parametrize("token", ["tok_slow", "tok_down_once"])
-async def test_a_charge_that_fails_at_first_is_tried_again_and_taken_once(
+async def test_failed_charge_is_retried_and_captured_once(
     token: str, shop: Shop, provider: Provider, customer: str, sku: str
 ) -> None:
     order_id: UUID = await shop.placed(customer, {sku: 1}, token=token)
@@ -61,7 +61,7 @@ async def test_a_charge_that_fails_at_first_is_tried_again_and_taken_once(
     assert await provider.ledger(order_id) == ["capture"]
 
 
-async def test_random_failures_of_the_provider_take_nobodys_money_twice(
+async def test_random_provider_failures_cause_no_double_charge(
     shop: Shop, provider: Provider, books: Books, customer: str, sku: str
 ) -> None:
     async with provider.faults(error_rate=0.3, lost_answer_rate=0.3, jitter_ms=100):

@@ -14,7 +14,7 @@ from quicksand.runtimes.native import Stack
 CONFIRMED = "order_confirmed"
 
 
-async def test_orders_go_on_without_the_mail_server_and_their_mails_arrive_once_when_it_is_back(
+async def test_mail_server_outage_delays_emails_but_not_orders(
     shop: Shop, mailbox: Mailbox, stack: Stack, sku: str
 ) -> None:
     customers = [fresh("customer") for _ in range(3)]
@@ -29,7 +29,7 @@ async def test_orders_go_on_without_the_mail_server_and_their_mails_arrive_once_
         await mailbox.got(customer, message_id(order_id, CONFIRMED))
 
 
-async def test_a_recipient_refused_for_good_fails_the_notification_until_it_is_resent(
+async def test_permanently_rejected_email_fails_until_it_is_resent(
     shop: Shop, mailbox: Mailbox, stack: Stack, customer: str, sku: str
 ) -> None:
     async with mailbox.refusing(550):
@@ -50,9 +50,7 @@ async def test_a_recipient_refused_for_good_fails_the_notification_until_it_is_r
     await mailbox.got(customer, message_id(order_id, CONFIRMED))
 
 
-async def test_a_recipient_refused_for_now_gets_the_mail_later(
-    shop: Shop, mailbox: Mailbox, customer: str, sku: str
-) -> None:
+async def test_temporarily_rejected_email_is_retried(shop: Shop, mailbox: Mailbox, customer: str, sku: str) -> None:
     async with mailbox.refusing(451):
         order_id = await shop.placed(customer, {sku: 1})
         await shop.ended(customer, order_id)

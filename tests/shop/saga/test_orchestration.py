@@ -48,7 +48,7 @@ ENDINGS = {
 
 
 @pytest.mark.parametrize("ending", ENDINGS)
-async def test_messages_of_a_saga(system, ending):
+async def test_page_has_the_message_counts_of_each_ending(system, ending):
     await prepare(system)
     await ENDINGS[ending](system)
     await system.settle()
@@ -59,7 +59,7 @@ async def test_messages_of_a_saga(system, ending):
 
 
 @pytest.mark.parametrize(("moment", "begin"), [("an order is placed", paid), ("a paid order is cancelled", returned)])
-async def test_what_goes_on_without_the_order_service(system, moment, begin):
+async def test_page_has_the_steps_that_continue_without_the_order_service(system, moment, begin):
     """An orchestrator would have sent only the commands that follow from its own last transaction."""
     await prepare(system)
     await begin(system)
@@ -85,7 +85,7 @@ def without_erasure(contract):
     return replace(contract, publishes=own(contract.publishes), consumes=consumes)
 
 
-def test_who_knows_what() -> None:
+def test_page_has_the_coupling_of_the_services() -> None:
     contracts = [without_erasure(each) for each in load()]
     heard = {
         (event.type, contract.service)

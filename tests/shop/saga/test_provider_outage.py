@@ -55,7 +55,7 @@ async def tried_in_vain(books: Books, bought: Bought) -> None:
     await eventually(lambda: books.value("payments", FAILED_CALLS, bought.order_id), lambda count: count > 0)
 
 
-async def test_an_order_that_could_not_be_charged_in_time_is_cancelled_and_no_money_is_taken(
+async def test_long_provider_outage_cancels_the_order_without_a_charge(
     outage: Outage, shop: Shop, provider: Provider, mailbox: Mailbox
 ) -> None:
     customer, sku, order_id = outage.given_up.customer, outage.given_up.sku, outage.given_up.order_id
@@ -86,7 +86,7 @@ async def test_an_order_cancelled_before_it_could_be_charged_is_never_captured(
     await mailbox.got(customer, message_id(order_id, "order_cancelled"))
 
 
-async def test_an_order_whose_provider_comes_back_in_time_is_confirmed(
+async def test_short_provider_outage_only_delays_the_order(
     outage: Outage, shop: Shop, provider: Provider, mailbox: Mailbox
 ) -> None:
     customer, sku, order_id = outage.patient.customer, outage.patient.sku, outage.patient.order_id

@@ -65,7 +65,7 @@ def killed(stack: Stack, session: aiohttp.ClientSession, books: Books, shop: Sho
     return place
 
 
-async def test_one_trace_shows_an_orders_whole_way_through_three_services(
+async def test_order_is_one_trace_across_three_services(
     shop: Shop, books: Books, customer: str, sku: str, collector: Collector
 ) -> None:
     order_id, trace_id = await placed(shop, customer, sku)
@@ -79,7 +79,7 @@ async def test_one_trace_shows_an_orders_whole_way_through_three_services(
     assert {event.traceparent for event in events} <= {f"00-{trace_id}-{span.id}-01" for span in spans}
 
 
-async def test_a_question_that_is_put_to_every_service_is_one_trace(
+async def test_timeline_request_is_one_trace(
     shop: Shop, books: Books, customer: str, sku: str, collector: Collector
 ) -> None:
     order_id, trace_id = await shop.placed(customer, {sku: 1}), uuid4().hex
@@ -102,9 +102,7 @@ async def test_a_question_that_is_put_to_every_service_is_one_trace(
 
 
 @pytest.mark.slow
-async def test_a_message_redelivered_after_a_crash_has_the_same_parent_and_the_trace_is_whole(
-    killed: Killed, books: Books, collector: Collector
-) -> None:
+async def test_redelivered_message_keeps_its_parent_span(killed: Killed, books: Books, collector: Collector) -> None:
     order_id, trace_id = await killed("consumer.before_commit")
     await books.settled(order_id)
 
@@ -114,7 +112,7 @@ async def test_a_message_redelivered_after_a_crash_has_the_same_parent_and_the_t
 
 
 @pytest.mark.slow
-async def test_what_was_committed_before_a_crash_goes_on_in_the_same_trace(
+async def test_work_committed_before_a_crash_continues_its_trace(
     killed: Killed, books: Books, collector: Collector
 ) -> None:
     """The span of the commit died with its process; whatever it has caused tells of it, and so does the duplicate."""
