@@ -4,7 +4,7 @@ import re
 from collections.abc import Collection
 from pathlib import Path
 
-HEADING = "\n## Handle one more event\n"
+HEADING = "# Handle one more event\n"  # of a page, or before 1.5 of a section
 BLOCK = re.compile(r"^```\w*\n(.*?)^```", re.MULTILINE | re.DOTALL)
 SERVICE = "services/notification/notification"
 TESTS = "services/notification/tests"

@@ -1,4 +1,4 @@
-"""Whoever does what the last section of docs/tutorials/first-service.md says has a service that works."""
+"""Whoever does what docs/tutorials/one-more-event.md says has a service that works."""
 
 import json
 from collections.abc import Iterator
@@ -16,7 +16,7 @@ CHECKS = "loadtest/shop/invariants"
 def copy(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Path]:
     """A copy of this checkout in which somebody has followed the page."""
     with copied(tmp_path_factory.mktemp("more")) as checkout:
-        follow(checkout, checkout / "docs" / "tutorials" / "first-service.md")
+        follow(checkout, checkout / "docs" / "tutorials" / "one-more-event.md")
         yield checkout
 
 

@@ -1,7 +1,6 @@
 """Runs the commands of docs/tutorials/first-service.md in a copy of the checkout, on a separate stack.
 
 The same stack shows what the page leaves out: `verify` misses what the new service should have had and has not.
-The page's last section is followed by test_one_more_event.py.
 """
 
 import asyncio
@@ -28,7 +27,7 @@ from quicksand.topology.management import Management
 
 pytestmark = pytest.mark.phase("no_stack")
 
-PAGE = (CHECKOUT / "docs" / "tutorials" / "first-service.md").read_text().partition("\n## Handle one more event\n")[0]
+PAGE = (CHECKOUT / "docs" / "tutorials" / "first-service.md").read_text()
 STEP = re.compile(r"^```sh\n(.*?)^```\n\n```\n(.*?)^```", re.MULTILINE | re.DOTALL)  # commands, and what they print
 STEPS = STEP.findall(PAGE)
 NAME = "tutorial"

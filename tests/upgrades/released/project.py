@@ -49,7 +49,8 @@ def make(clone: Path, commit: str) -> None:
         for example in examples.of_page(page):
             if example.is_new or example.is_diff:  # a quotation changes nothing, and one of 1.3.0 is inexact
                 example.follow(service)
-        one_more_event.follow(clone, _page(clone, "tutorials/first-service.md", "tutorial.md"))
+        pages = ("tutorials/one-more-event.md", "tutorials/first-service.md", "tutorial.md")
+        one_more_event.follow(clone, _page(clone, *pages))
     run(clone, "make", "generate")
     _commit(clone)
 
@@ -84,7 +85,7 @@ def upgrade(clone: Path) -> None:
     if own := [name for name in unmerged if name.startswith((one_more_event.SERVICE, one_more_event.TESTS))]:
         edited = [f"{one_more_event.SERVICE}/{name}.py" for name in ("events", "mapping")]
         run(clone, "git", "checkout", today, "--", *own, *edited)
-        one_more_event.follow(clone, clone / "docs" / "tutorials" / "first-service.md", only=edited)
+        one_more_event.follow(clone, clone / "docs" / "tutorials" / "one-more-event.md", only=edited)
     run(clone, "make", "generate")
     assert not re.findall(r"^UD .*\.py$", run(clone, "git", "status", "--porcelain"), re.MULTILINE), "edits left behind"
     _commit(clone)

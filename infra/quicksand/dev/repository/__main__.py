@@ -1,17 +1,16 @@
-"""Update the generated text that only Quicksand's repository has: lists of test suites, the API reference, tables."""
+"""Update the generated text that only Quicksand's repository has: test suites, the API reference, tables, excerpts."""
 
 from quicksand.base.checkout import CHECKOUT
 from quicksand.base.parser import Parser
-from quicksand.dev.repository import attributes, manifest, suites, tables
+from quicksand.dev.repository import attributes, excerpts, manifest, suites, tables
 from quicksand.dev.repository.api import contents
 from quicksand.dev.repository.api.markdown import FOLDER, Reference
 
 
 def files() -> dict[str, str]:
     """Return the text of each generated file, by its path in the repository."""
-    return (
-        suites.files(manifest.load()) | Reference(contents.load().pages).files() | tables.files() | attributes.files()
-    )
+    reference = Reference(contents.load().pages)
+    return suites.files(manifest.load()) | reference.files() | tables.files() | excerpts.files() | attributes.files()
 
 
 def main() -> None:

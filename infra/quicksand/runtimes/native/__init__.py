@@ -1,4 +1,4 @@
-"""The native runtime: the whole stack as processes on one host, under supervisord. See README.md beside this file."""
+"""The native runtime: the whole stack as processes on one host, under supervisord. See infra/native/README.md."""
 
 from quicksand.base.ports import Ports, free_base
 from quicksand.runtimes.native.stack import NativeStack

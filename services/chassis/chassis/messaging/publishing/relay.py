@@ -242,15 +242,19 @@ class Relay:
             return 0
         done = await self._send(events)
         if done.confirmed:
-            self._unflagged += done.confirmed
-            # Delay the flag only if this instance consumes the partitions. Otherwise another instance probably writes
-            # the subject's next event, and cannot send that event until this one is flagged.
-            held = self._database.shared.get(Held)
-            own = isinstance(held, Held) and all(event.partition in held for event in done.confirmed)
-            self._flag_at = min(self._flag_at, time.monotonic() + (self.flag_seconds if own else 0))
+            self._flag_soon(done.confirmed)
         if done.rejected:
             await self._database.fetch(BLOCK, self._backoff(done.rejected))
         return self._filled(done, len(events))
+
+    def _flag_soon(self, confirmed: Sequence[OutboxRow]) -> None:
+        """Have these events flagged as published, together with others that are confirmed meanwhile."""
+        self._unflagged += confirmed
+        # Delay the flag only if this instance consumes the partitions. Otherwise another instance probably writes the
+        # subject's next event, and cannot send that event until this one is flagged.
+        held = self._database.shared.get(Held)
+        is_consumer = isinstance(held, Held) and all(event.partition in held for event in confirmed)
+        self._flag_at = min(self._flag_at, time.monotonic() + (self.flag_seconds if is_consumer else 0))
 
     async def _flag(self) -> None:
         """Flag the events that were sent from memory. If that fails, a pass publishes them again."""
