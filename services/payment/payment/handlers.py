@@ -14,7 +14,7 @@ from payment.cards import SavedCard, may_charge
 from payment.events import CONTRACT
 from payment.inputs import CancelRequested, ChargeDeclined, ChargeRequested, DeadlinePassed, RefundRequested, Request
 from payment.mapping import EVENTS, SKIP_HISTORY, to_request
-from payment.models import NOT_CARD_OWNER, Payment, Refund
+from payment.models import NO_CURRENCY, NOT_CARD_OWNER, Payment, Refund  # noqa: F401  NO_CURRENCY was released here
 from payment.polling import Poll
 from payment.published import PaymentDeclined, PaymentPartiallyRefunded, PaymentRefundRejected
 from payment.repeats import handle_repeat

@@ -23,13 +23,18 @@ RowT = TypeVar("RowT")
 
 
 class FormerChanges:
-    """A base class of `Changes`, with its deprecated method and a hint for code that expects a session."""
+    """A base class of `Changes`, with its former methods and a hint for code that expects a session."""
 
     async def locked_or_new(self: Any, model: type[RowT], id_: UUID, **fields: Any) -> RowT:
         """Deprecated: use `locked_or_draft`."""
         deprecated("`locked_or_new`", "`locked_or_draft`")
         row: RowT = await self.locked_or_draft(model, id_, **fields)
         return row
+
+    def unconnected(self: Any, *, lasting: bool = False) -> Exception:
+        """The former name of `rerun_alone`."""
+        error: Exception = self.rerun_alone(always=lasting)
+        return error
 
     if not TYPE_CHECKING:
 

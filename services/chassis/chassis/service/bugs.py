@@ -92,19 +92,19 @@ class Bugs:
             return None
         return None if bug.first and self.victims and envelope.subject not in self.victims else bug
 
-    async def _call(self, envelope: Envelope, transaction: Transaction) -> None:
+    async def _call(self, envelope: Envelope, session: Transaction) -> None:
         if bug := self._hits(envelope):
             self.victims.add(envelope.subject)
-            await self._misbehave(bug, envelope, transaction)
-        await self._handler(envelope, transaction)
+            await self._misbehave(bug, envelope, session)
+        await self._handler(envelope, session)
 
-    async def _misbehave(self, bug: Bug, envelope: Envelope, transaction: Transaction) -> None:
+    async def _misbehave(self, bug: Bug, envelope: Envelope, session: Transaction) -> None:
         match bug.kind:
             case "error":
                 raise InjectedError("this bug was injected")
             case "sql":
                 # Bypass the ORM session: using it would turn off this handler's batching until the process restarts.
-                await transaction.access.fetch(text(WRONG_SQL), {})
+                await session.access.fetch(text(WRONG_SQL), {})
             case "hang":
                 while self._hits(envelope):  # noqa: ASYNC110  polls, so that it outlasts a renewal of the bug
                     await asyncio.sleep(POLL_SECONDS)
@@ -114,4 +114,4 @@ class Bugs:
                     pass
             case "oversize":
                 event = Oversized(subject=envelope.subject, padding="x" * outbox.MAX_EVENT_BYTES)
-                emit(transaction, self._consumer.aggregate(), event)
+                emit(session, self._consumer.aggregate(), event)

@@ -113,16 +113,16 @@ class Consumer:
         if unhandled := sorted(set(self.contract.homes) - set(self._handlers)):
             raise ValueError(f"declared as consumed, but without a handler: {', '.join(unhandled)}")
 
-    async def call(self, envelope: Envelope, transaction: Transaction) -> None:
+    async def call(self, envelope: Envelope, session: Transaction) -> None:
         """Call the event's handler. Raises `MalformedEventError`, or what the handler raises."""
         if envelope.type not in self._handlers:
             raise MalformedEventError(f"there is no handler for {envelope.type}")
         skips_history = self._skips_history[envelope.type]
-        if skips_history and await transaction.state(FirstMigration).follows(envelope.id, transaction):
+        if skips_history and await session.state(FirstMigration).follows(envelope.id, session):
             get_logger().info("skipped an event that is older than this service")
             return
         event_type, handler = self._handlers[envelope.type]
-        await handler(read(envelope, event_type), transaction)
+        await handler(read(envelope, event_type), session)
 
 
 async def handle(
