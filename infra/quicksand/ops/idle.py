@@ -21,6 +21,9 @@ from quicksand.stack import Stack
 
 ENGINE = ("dockerd", "containerd")
 LINE = "{:<28}{:>16}{:>18}"
+CHECKPOINTS = (
+    "For up to 10 minutes after any load, Postgres' writes are that load's checkpoints, and no cost of idling."
+)
 
 Usage = dict[str, tuple[float, float]]  # CPU seconds and bytes written, by component
 
@@ -84,7 +87,7 @@ def main() -> None:
         before, began = sample(stack), time.monotonic()
         time.sleep(arguments.seconds)
         found = rates(before, sample(stack), time.monotonic() - began)
-    print(json.dumps(found) if arguments.json else "\n".join(table(found)))
+    print(json.dumps(found) if arguments.json else "\n".join([*table(found), "", CHECKPOINTS]))
 
 
 if __name__ == "__main__":

@@ -1,6 +1,6 @@
 """`quicksand bench handlers`: the throughput of one event handler with a backlog, on a running native stack.
 
-Three styles of consumer (`shop.bench.wallet`) do the same work in turn, each with a new database and new queues.
+Four styles of consumer (`shop.bench.wallet`) do the same work in turn, each with a new database and new queues.
 """
 
 import asyncio
@@ -28,7 +28,12 @@ from shop.bench.report import median_and_range
 from shop.bench.wallet import plain, workspace
 from shop.bench.wallet.models import CONTRACT, DebitRequested
 
-STYLES = {"changes": "chassis, Changes only", "session": "chassis, SQLAlchemy session", "plain": "plain consumer"}
+STYLES = {
+    "changes": "chassis, Changes only",
+    "session": "chassis, SQLAlchemy session",
+    "concurrent": "chassis, session, 4 at a time",
+    "plain": "plain consumer",
+}
 WALLETS = [UUID(int=number) for number in range(1, 1001)]
 BALANCE_CENTS = 1_000_000
 # Measuring a rate takes several batches of events. The maximum exists because the backlog is built in memory.

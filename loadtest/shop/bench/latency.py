@@ -86,6 +86,25 @@ async def curve(
     return samples, placed
 
 
+async def cancellations(shop: Shop, watch: Watch, count: int) -> tuple[list[float], list[Order]]:
+    """Cancel paid orders one at a time. Returns the seconds from each request to its last email, and the orders."""
+    seconds, placed = [], []
+    for _ in range(count):
+        watch.mark()
+        [order] = await shop.place(1, 1)
+        placed.append(order)
+        if order.id is None:
+            raise StackError(f"the idle shop rejected an order ({order.status}): see quicksand logs order")
+        await watch.wait_for_outcome(order.id)
+        sent = await shop.cancel(order)
+        await watch.wait_for_refund_email(order.id)
+        await watch.wait_until_done(1)
+        async with session() as client:
+            page = await ask(client, "GET", f"{shop.mailsink}/api/v1/messages", limit=1)
+        seconds.append(datetime.fromisoformat(page["messages"][0]["Created"]).timestamp() - sent)
+    return seconds, placed
+
+
 async def _place_at(shop: Shop, due: Sequence[float]) -> list[Order]:
     """Place an order at each of these Unix times, without waiting for earlier responses."""
     idle = [shop.customer()]

@@ -34,6 +34,8 @@ def lines(results: Results, concurrency: int) -> Iterator[str]:
     yield _percentiles(f"placing an order (HTTP, {where})", [order.seconds for order in load.orders])
     yield _percentiles("completing it (placed to confirmed)", results.completions)
     yield _percentiles(f"when idle, POST to confirmed (of {len(results.idle_latencies)})", results.idle_latencies)
+    if cancellations := [*results.cancellations]:
+        yield _percentiles(f"when idle, cancellation to last email (of {len(cancellations)})", cancellations)
     if results.curves:
         yield ""
         yield from curves.table(results.curves)

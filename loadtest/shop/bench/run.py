@@ -94,6 +94,7 @@ class Results:
     rounds: list[Round]
     completions: list[float]
     edge: bool = True  # whether Quicksand's orders went through the edge
+    cancellations: Sequence[float] = ()  # on the idle stack, from the request to the last email
 
     @property
     def curves(self) -> dict[str, list[list[latency.Sample]]]:
@@ -125,6 +126,7 @@ async def run(
     async with Watch(stack) as watch, shop.slow_provider():
         placed = await place_and_wait(shop, watch, WARM_UP_ORDERS, concurrency)
         idle_latencies, idle_orders = await _measure_idle(shop, watch)
+        cancellations, cancelled = await latency.cancellations(shop, watch, IDLE_ORDERS)
 
         async def load() -> None:
             placed.extend(await place_and_wait(shop, watch, WARM_UP_ORDERS, concurrency))
@@ -161,8 +163,8 @@ async def run(
         counted = [order for each in quicksand_loads for order in each.orders]
         completions = await watch.completions(_accepted_ids(counted))
     turns = zip(quicksand_loads, dual_write, limits, curves, dual_write_curves, minimal, minimal_curves, strict=True)
-    results = Results(idle_latencies, [Round(*each) for each in turns], completions, edge)
-    return results, [*shop.history, *(order.line for order in [*placed, *idle_orders, *counted])]
+    results = Results(idle_latencies, [Round(*each) for each in turns], completions, edge, cancellations)
+    return results, [*shop.history, *(order.line for order in [*placed, *idle_orders, *cancelled, *counted])]
 
 
 def _without_edge(stack: Stack) -> dict[str, str]:

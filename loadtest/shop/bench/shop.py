@@ -90,7 +90,7 @@ class Shop:
         self.mailsink = addresses["MAILSINK_URL"]
         self._tokens = Tokens.load(stack.name)
         self._run, self._numbers = uuid4().hex[:12], count()
-        self.history: list[Line] = []  # the requests that `stock()` has made, as lines of the client history
+        self.history: list[Line] = []  # the requests of `stock` and `cancel`, as lines of the client history
 
     async def stock(self, units_by_sku: Mapping[str, int] = STOCK) -> None:
         """Set the stock, given as units by SKU. Raises `StackError` with the response if the shop rejects it."""
@@ -104,6 +104,19 @@ class Shop:
             line = Exchange("PUT", path, sent, time.time(), response.status, body=product).line
             self.history += [line] if line else []
         connection.close()
+
+    async def cancel(self, order: Order) -> float:
+        """Cancel an accepted order as its customer. Returns the request's Unix time. Raises `StackError`."""
+        assert order.customer is not None
+        connection, path = await connect(self._edge), f"/orders/{order.id}/cancel"
+        sent = time.time()
+        response = await connection.request(request("POST", path, {}, **self._tokens.header(order.customer)))
+        connection.close()
+        if response.status != 200:
+            raise StackError(f"POST {path} got status {response.status}: {response.body.decode()}")
+        line = Exchange("POST", path, sent, time.time(), response.status, response.json(), customer=order.customer).line
+        self.history += [line] if line else []
+        return sent
 
     def slow_provider(self) -> AbstractAsyncContextManager[None]:
         """Add 5 ms to each call to the provider, for the duration of the block."""

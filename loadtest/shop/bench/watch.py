@@ -45,6 +45,7 @@ COMPLETION = """
     FROM orders JOIN outbox AS done ON done.subject = orders.id
     WHERE orders.id = ANY($1) AND done.type IN ('order.confirmed.v1', 'order.cancelled.v1')
 """
+REFUND_MAILED = "SELECT status = 'sent' FROM notifications WHERE order_id = $1 AND kind = 'payment_refunded'"
 LAST_MAIL = "SELECT max(created_at) FROM outbox WHERE id > $1 AND type LIKE 'notification.%'"
 
 
@@ -92,6 +93,14 @@ class Watch(Reading):
             if await self._connections["orders"].fetchval(DECIDED, order_id):
                 return
             await asyncio.sleep(IDLE_POLL_SECONDS)
+
+    async def wait_for_refund_email(self, order_id: UUID) -> None:
+        """Raises `StackError` on a timeout."""
+        deadline = time.monotonic() + TIMEOUT_SECONDS
+        while not await self._connections["notifications"].fetchval(REFUND_MAILED, order_id):
+            if time.monotonic() > deadline:
+                raise StackError(f"order {order_id} got no email about its refund: see quicksand story {order_id}")
+            await asyncio.sleep(POLL_SECONDS)
 
     async def completions(self, order_ids: list[UUID]) -> list[float]:
         """Return the seconds from each order's creation to its confirmation or cancellation."""

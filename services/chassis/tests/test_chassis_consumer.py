@@ -17,6 +17,7 @@ from chassis.messaging.consuming.handling import Consumer, put_aside
 from chassis.messaging.consuming.processing import Processor
 from chassis.messaging.events import Event, MalformedEventError, read
 from chassis.messaging.parked.parking import BEHIND, Outcome
+from chassis.messaging.partitions.ownership import LostPartitionError
 from chassis.messaging.publishing.outbox import emit
 
 WAITING = "SELECT count(*) FROM pg_stat_activity WHERE datname = current_database() AND wait_event_type = 'Lock'"
@@ -34,6 +35,52 @@ async def test_fresh_events_are_handled_in_order_in_one_transaction(
     assert await noted(sql) == ["a", "b", "c"]
     assert await sql.fetchval("SELECT count(DISTINCT xmin::text) FROM notes") == 1
     assert await sql.fetchval("SELECT count(*) FROM inbox WHERE seen = 1") == 3
+
+
+@pytest.fixture
+def concurrent(database: Database, listening: Listening) -> Processor:
+    """Runs two partitions at once, as if the handler used the session."""
+    listening.consumer.concurrency = 2
+    processor = Processor(listening.consumer, database)
+    processor._batcher.separate(envelope(), lasting=True)
+    return processor
+
+
+async def test_concurrent_partitions_keep_their_order_and_do_not_wait_for_each_other(
+    sql: Sql, listening: Listening, concurrent: Processor
+) -> None:
+    slow = said("wait", "a", "b", subject=uuid7())
+    quick = [each.model_copy(update={"partition": 1}) for each in said("x", "raise", "y")]
+    processing = asyncio.create_task(concurrent.process([*slow, *quick]))
+
+    await eventually(lambda: sql.fetchval("SELECT count(*) = 2 FROM notes"))
+    listening.go_on.set()
+    await processing
+    assert await noted(sql) == ["x", "y", "wait", "a", "b"]
+    assert [id_ for id_, _ in await parked(sql)] == [quick[1].id]
+
+
+async def test_an_error_of_one_partition_is_raised_only_after_the_others_have_ended(
+    sql: Sql, listening: Listening, concurrent: Processor, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    record = inbox.record
+
+    async def without_partition_1(transaction: Transaction, envelopes: list[Any]) -> inbox.Inbox:
+        if envelopes[0].partition == 1:
+            listening.go_on.set()
+            raise LostPartitionError
+        return await record(transaction, envelopes)
+
+    monkeypatch.setattr(inbox, "record", without_partition_1)
+    with pytest.raises(LostPartitionError):
+        await concurrent.process([*said("wait", "a", "b"), envelope(word="x", partition=1)])
+    assert await noted(sql) == ["wait", "a", "b"]
+
+
+@pytest.mark.parametrize("concurrency", [0, 1.5, None])
+def test_an_invalid_concurrency_is_rejected(concurrency: Any) -> None:
+    with pytest.raises(ValueError, match="use a whole number"):
+        Consumer(contract_of("alone"), Thing, concurrency=concurrency)
 
 
 async def test_an_event_that_comes_again_is_counted_and_not_handled(

@@ -22,7 +22,7 @@ NEVER = 3600.0
 def relay_of(database: Database, publisher: Publisher, broker: Broker) -> Relay:
     """It consumes partition 0, and nothing becomes due by itself."""
     held = database.shared[Held] = Held("me")
-    held[0] = 1
+    held[0], held.is_alone = 1, True
     relay = Relay(contract_of(broker.name), database, publisher)
     relay.flag_seconds = relay.handover.seconds = relay.loop.interval_seconds = NEVER
     return relay
@@ -160,8 +160,10 @@ async def test_a_subject_with_a_long_history_is_published_in_order(database, rel
     assert await sequences(broker, queue) == [60, 61]
 
 
-async def test_an_event_of_a_foreign_partition_is_flagged_at_once(database, relay, queue, sql: Sql):
-    await emitting(database, 1, partition=1)
+@pytest.mark.parametrize("partition", [0, 1])
+async def test_beside_another_instance_an_event_is_flagged_at_once(database, relay, queue, sql: Sql, partition):
+    database.shared[Held].is_alone = False
+    await emitting(database, 1, partition=partition)
     await relay._step()
     assert await pending(sql) == 0
 

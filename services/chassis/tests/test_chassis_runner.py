@@ -6,7 +6,7 @@ from contextlib import AsyncExitStack
 
 import pytest
 from chassis_calls import Ask, Call, ask, leased, start
-from chassis_kit import Note, SettingsOf, Sql, eventually, make
+from chassis_kit import Note, SettingsOf, Sql, Thing, eventually, make
 from chassis_wire import Wire
 
 from chassis.data.database import Database
@@ -38,6 +38,41 @@ async def test_a_call_is_made_right_after_the_commit_without_a_poll(
         assert await settled(sql) == ["ok"]
     assert [attempt.number for attempt in call.performed] == [1]
     assert await sql.fetchval("SELECT outcome FROM effects") == "done"
+
+
+async def test_a_subjects_next_call_waits_neither_for_a_poll_nor_for_the_outcome_window(
+    database: Database, settings: SettingsOf, sql: Sql
+) -> None:
+    call = Call()
+    call.outcome_window_seconds = NEVER_SECONDS
+    async with start(database, call, settings(), poll_seconds=NEVER_SECONDS):
+        thing = await ask(database)
+        await eventually(lambda: asyncio.sleep(0, bool(call.performed)))
+        await ask(database, thing, count=3)
+        await eventually(lambda: asyncio.sleep(0, len(call.performed) == 4))
+
+
+async def test_the_next_call_that_another_instance_has_requested_needs_no_poll(
+    database: Database, settings: SettingsOf, sql: Sql
+) -> None:
+    call, other = Call(timeout_seconds=300), Database(settings().database)
+    call.answers = [go_on := asyncio.Event(), "ok"]
+    async with start(database, call, settings(), poll_seconds=NEVER_SECONDS):
+        await ask(database)
+        [running] = await sql.fetch("SELECT subject, partition FROM effects")
+        await ask(other, Thing(id=running["subject"], partition=running["partition"]))
+        await other.close()
+        go_on.set()
+        await settled(sql, 2)
+
+
+async def test_a_retry_needs_no_poll(database: Database, settings: SettingsOf, sql: Sql) -> None:
+    call = Call()
+    call.answers = [RetryableError("busy"), RetryableError("busy"), "ok"]
+    async with start(database, call, settings(), poll_seconds=NEVER_SECONDS) as runner:
+        runner.results.retry_base_seconds = 0.05
+        await ask(database)
+        assert await settled(sql) == ["ok"]
 
 
 async def test_what_another_process_left_behind_is_found(database: Database, settings: SettingsOf, sql: Sql) -> None:

@@ -83,6 +83,24 @@ async def clock(lone, lone_sql):
     await lone_sql.execute("DROP TABLE IF EXISTS timers")
 
 
+async def test_timers_fire_without_a_poll(clock):
+    loop = clock.timers.loops[0]
+    loop.interval_seconds = HOUR.total_seconds()
+    running = asyncio.create_task(loop.run())
+
+    async def has_rung(count):
+        return len(await clock.rung()) == count
+
+    await clock.set(Ring(word="never"), after=HOUR)
+    await clock.set(Ring(word="first"))
+    await eventually(lambda: has_rung(1))
+    await clock.set(Ring(word="second"), after=timedelta(seconds=0.2))
+    await clock.set(Ring(word="third"), after=timedelta(seconds=0.6))
+    await eventually(lambda: has_rung(3))
+    loop.stop()
+    await running
+
+
 async def test_a_timer_fires_once_and_only_when_it_is_due(clock):
     cause = Cause.new()
     await clock.set(Ring(word="later"), after=HOUR)

@@ -3,12 +3,14 @@
 import asyncio
 import signal
 import subprocess
-from collections.abc import Mapping
+from collections.abc import AsyncIterator, Mapping
+from contextlib import asynccontextmanager
 from pathlib import Path
 
 from outside.waiting import eventually
 from quicksand.base.checkout import PYTHON
 from quicksand.base.ports import split_instance
+from quicksand.base.services import SERVICES
 from quicksand.runtimes.native import Stack, jobs, processes
 
 STARTS_WITHIN_SECONDS = 60.0
@@ -112,3 +114,17 @@ class ByHand:
         if self._process is not None and self._process.poll() is None:
             processes.kill(self.pid)
             await asyncio.to_thread(self._process.wait)
+
+
+@asynccontextmanager
+async def all_by_hand(stack: Stack, mutant: str) -> AsyncIterator[dict[str, ByHand]]:
+    """Inside, every instance of every service runs as this mutant. Afterwards the supervised ones run again."""
+    names = [name for service in SERVICES for name in stack.plan.instances(service)]
+    instances = {name: ByHand(stack, name, mutant=mutant) for name in names}
+    await asyncio.gather(*(asyncio.to_thread(stack.lose, name) for name in names))
+    try:
+        await asyncio.gather(*(each.start() for each in instances.values()))
+        yield instances
+    finally:
+        await asyncio.gather(*(each.stop() for each in instances.values()))
+        await asyncio.gather(*(asyncio.to_thread(stack.start, name) for name in names))

@@ -5,8 +5,10 @@ from itertools import chain
 
 import pytest
 
+from faults.byhand import all_by_hand
 from faults.length import length
 from faults.system import System
+from outside.waiting import eventually
 
 pytestmark = pytest.mark.long
 
@@ -38,3 +40,16 @@ def services(system: System) -> list[tuple[str, ...]]:
 
 async def test_everything_but_the_primary_may_be_killed_while_orders_flow(system: System) -> None:
     await killed_one_after_the_other(system, [*services(system), ("rabbitmq",), ("postgres-replica",)], MANY)
+
+
+async def test_instances_with_concurrent_partitions_may_be_killed_while_orders_flow(system: System) -> None:
+    """Each kill also moves the instance's partitions to the other one, and back."""
+    async with all_by_hand(system.stack, "concurrent_partitions") as instances:
+        await system.shop.opened()
+        async with system.ordering(MANY) as load:
+            for instance in instances.values():
+                wanted = len(load.accepted) + MANY // 10
+                await eventually(lambda: asyncio.sleep(0, len(load.accepted)), wanted.__le__)
+                await instance.stop()
+                await instance.start()
+        await system.verified()

@@ -28,7 +28,7 @@ def main(style: str) -> None:
     if style == "plain":
         uvloop.run(plain.run(settings))
     else:
-        consumer = Consumer(CONTRACT, Wallet)
+        consumer = Consumer(CONTRACT, Wallet, concurrency=4 if style == "concurrent" else 1)
         consumer.on(DebitRequested)(debit_with_changes if style == "changes" else debit_with_session)
         Service(settings, CONTRACT, Consumers(consumer)).run()
 

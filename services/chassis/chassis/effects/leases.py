@@ -12,6 +12,7 @@ Effect ids cannot give that order, because they come from the clocks of differen
 blocks later effects of its subject until it is replayed, dropped or superseded.
 """
 
+import math
 import time
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
@@ -20,7 +21,7 @@ from functools import cache
 from typing import Any
 from uuid import UUID
 
-from sqlalchemy import TextClause, text
+from sqlalchemy import Row, TextClause, text
 
 from chassis.data import Database, Query, Transaction
 from chassis.data.driver.access import DriverAccess
@@ -54,6 +55,15 @@ class Waiting:
     background: frozenset[str] = frozenset()
     retries: frozenset[str] = frozenset()
     expired: frozenset[str] = frozenset()
+    next_retry_seconds: float = math.inf  # until the first backoff ends
+
+
+@dataclass
+class Sequels:
+    """What a transaction's results leave to do: the next effect of the same subject, or a retry."""
+
+    has_next: bool = False
+    has_retry: bool = False
 
 
 @dataclass(frozen=True)
@@ -133,17 +143,22 @@ LEASE = """
 WAITING = text(f"""
     SELECT kind, count(*) AS pending, bool_or(due AND attempt = untried AND NOT background) AS new,
            bool_or(due AND attempt = untried AND background) AS background,
-           bool_or(due AND attempt > untried) AS retries, bool_or(due AND give_up_at <= now()) AS expired
+           bool_or(due AND attempt > untried) AS retries, bool_or(due AND give_up_at <= now()) AS expired,
+           date_part('epoch', min(due_at) FILTER (WHERE due_at > now() AND leased_until IS NULL) - now()) AS seconds
     FROM (SELECT *, {DUE} AS due FROM effects WHERE open) AS pending GROUP BY kind
 """)  # noqa: S608  a constant of this module
 # Statements that join a list of effects also filter with `id = ANY(..)`. Without that filter the planner, which expects
 # few open effects, would scan all open effects for the join. `effects.attempt = row.attempt` checks the fencing token.
+# The subqueries hide the arrays' lengths from the planner, which would otherwise plan again for each short array.
 FINISH = text("""
     UPDATE effects SET done_at = now(), leased_until = NULL, outcome = row.outcome
-    FROM unnest(CAST(:id AS uuid[]), CAST(:attempt AS int[]), CAST(:outcome AS text[])) AS row (id, attempt, outcome)
-    WHERE effects.id = ANY(CAST(:id AS uuid[])) AND effects.id = row.id AND effects.attempt = row.attempt
-      AND done_at IS NULL
-    RETURNING effects.id, effects.attempt, now() AS now
+    FROM unnest((SELECT CAST(:id AS uuid[])), (SELECT CAST(:attempt AS int[])), (SELECT CAST(:outcome AS text[])))
+        AS row (id, attempt, outcome)
+    WHERE effects.id = ANY(CAST((SELECT CAST(:id AS uuid[])) AS uuid[])) AND effects.id = row.id
+      AND effects.attempt = row.attempt AND done_at IS NULL
+    RETURNING effects.id, effects.attempt, now() AS now, EXISTS (
+        SELECT FROM effects AS later WHERE later.subject = effects.subject AND later.id <> effects.id
+          AND later.done_at IS NULL OFFSET 0) AS has_next
 """)
 # An interrupted job is postponed by at most half of the time until its deadline, so that there is time to run it again.
 POSTPONE = text(f"""
@@ -200,6 +215,7 @@ async def waiting(database: Database) -> Waiting:
         background=frozenset(row.kind for row in rows if row.background),
         retries=frozenset(row.kind for row in rows if row.retries),
         expired=frozenset(row.kind for row in rows if row.expired),
+        next_retry_seconds=min((row.seconds for row in rows if row.seconds is not None), default=math.inf),
     )
 
 
@@ -248,7 +264,9 @@ def _lease_statement(lane: Lane | None, *, newest_first: bool) -> TextClause:
 
 async def finish(transaction: Transaction, outcomes: Sequence[tuple[Attempt, str]]) -> set[Token]:
     """Mark effects as done. Returns the tokens of the attempts that were still current; ignore all other results."""
-    return await _fenced(transaction, FINISH, outcomes)
+    rows = await _fenced(transaction, FINISH, outcomes)
+    transaction.state(Sequels).has_next |= any(row.has_next for row in rows)
+    return {(row.id, row.attempt) for row in rows}
 
 
 async def postpone(
@@ -261,19 +279,21 @@ async def postpone(
 
     Each deadline becomes at most `retry_for` seconds from now.
     """
-    return await _fenced(transaction, POSTPONE, reasons, seconds=seconds, retry_for=retry_for)
+    rows = await _fenced(transaction, POSTPONE, reasons, seconds=seconds, retry_for=retry_for)
+    transaction.state(Sequels).has_retry |= bool(rows)
+    return {(row.id, row.attempt) for row in rows}
 
 
 async def _fenced(
     transaction: Transaction, statement: TextClause, outcomes: Sequence[tuple[Attempt, str]], **columns: object
-) -> set[Token]:
+) -> Sequence[Row[Any]]:
     if not outcomes:
-        return set()
+        return ()
     tokens = _tokens([attempt for attempt, _ in outcomes])
     rows = await transaction.access.fetch(statement, {**tokens, "outcome": [text for _, text in outcomes], **columns})
     if rows:
         transaction.now = rows[0].now
-    return {(row.id, row.attempt) for row in rows}
+    return rows
 
 
 async def release(transaction: Transaction, attempts: Sequence[Attempt], *, untried: bool) -> None:

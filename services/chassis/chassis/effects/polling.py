@@ -15,13 +15,14 @@ from chassis.data.driver.access import DriverAccess
 from chassis.effects.calls import Calls
 from chassis.effects.dependency import Dependency
 from chassis.effects.effect import Attempt
-from chassis.effects.leases import Lane, Selection, Waiting, lease, make_due, waiting
+from chassis.effects.leases import Lane, Selection, Sequels, Waiting, lease, make_due, waiting
 from chassis.effects.results import RETRY_CAP_SECONDS, Results
 from chassis.resilience import State
 from chassis.runtime import Loop
 
 POLL_SECONDS = 0.5
 PACED_POLL_SECONDS = 0.1  # the shorter poll interval while effects wait for a rate limit
+FEW_PENDING = 8  # up to this many pending effects, each retry gets its own poll; beyond, retries share the regular one
 GIVEN_UP_PER_POLL = 50
 LIMITED_TENANTS_PER_POLL = 8  # bounded, because each rate-limited tenant costs one statement
 ROWS_READ_PER_SECOND = 50_000  # the budget for scans of pending effects, so that a large backlog is scanned less often
@@ -58,7 +59,6 @@ class Polling:
         self._starting = True
         self._recovered: set[Dependency] = set()
         self._limited_first = dict.fromkeys(dependencies, False)
-        self._more = False
         # For each lane that had more effects than free slots: lease more when its calls in flight drop to this number.
         self._backlogs: dict[tuple[Dependency, Lane], int] = {}
         self._waiting = Waiting()
@@ -73,8 +73,14 @@ class Polling:
         results.listeners.append(self._after_results)
 
     def expect_more(self) -> None:
-        """Poll again after the next results are written, because some effects could not be started yet."""
-        self._more = True
+        """Write the next results at once, and then poll again, because some effects could not be started yet."""
+        self._results.is_awaited = True
+        self._results.loop.wake(urgent=True)
+
+    def follow(self, sequels: Sequels) -> None:
+        """Poll for what a commit's results have left to do. Another instance may have requested the next effect."""
+        if sequels.has_next or (sequels.has_retry and self._waiting.pending <= FEW_PENDING):
+            self.loop.wake()
 
     def has_backlog(self, dependency: Dependency) -> bool:
         """Whether healthy effects wait in the table for their first attempt."""
@@ -122,6 +128,8 @@ class Polling:
             self._read_at = time.monotonic()
             self._waiting = await waiting(self._database)
             self._exhausted.clear()
+            if self._waiting.pending <= FEW_PENDING:
+                self.loop.wake_within(self._waiting.next_retry_seconds)
         else:
             self.loop.wake_within(due_at - time.monotonic())
 
@@ -219,8 +227,8 @@ class Polling:
 
     def _after_results(self) -> None:
         """Poll again if needed after results were written, because later effects may be due now."""
-        if self._more:
-            self._more = False
+        if self._results.is_awaited:
+            self._results.is_awaited = False
             self.loop.wake()
         self._refill()
 

@@ -83,6 +83,7 @@ class Results:
         self._performers = performers
         self._aggregate = aggregate
         self.listeners: list[Callable[[], None]] = []
+        self.is_awaited = False  # whether effects wait for the next results, which then skip the window
         self._waiting: list[Result] = []
         self._held: dict[Token, Result] = {}
         self._failures: Counter[str] = Counter()  # for each kind, the results held since one was last written
@@ -109,7 +110,7 @@ class Results:
 
     def add(self, result: Result) -> None:
         self._waiting.append(result)
-        self.loop.wake()
+        self.loop.wake(urgent=self.is_awaited)
 
     def release(self, attempt: Attempt) -> None:
         """Release the lease of an attempt that made no call. The release is not retried: the lease expires anyway."""

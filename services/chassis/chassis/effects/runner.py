@@ -14,6 +14,7 @@ from chassis.data.aggregate import Aggregate
 from chassis.effects.calls import Calls
 from chassis.effects.dependency import dependencies
 from chassis.effects.effect import Attempt
+from chassis.effects.leases import Sequels
 from chassis.effects.performer import EffectSettings, Performers
 from chassis.effects.polling import Polling
 from chassis.effects.renewals import Renewals
@@ -80,6 +81,8 @@ class Runner:
             self.handed_over.start(attempt)
         if len(leased) < len(requests.all):
             self.polling.expect_more()
+            self.polling.loop.wake()  # the result that they waited for may have been written during this commit
+        self.polling.follow(changes.state(Sequels))
 
     async def stop(self, seconds: float) -> None:
         """Stop starting calls, wait up to `seconds` for running ones, write results, and release the other leases.

@@ -66,24 +66,32 @@ class Loop:
         self._window_seconds = window_seconds
         self._pacing = pacing
         self._wake_at = math.inf
+        self._timer: asyncio.TimerHandle | None = None  # set while the loop rests
         self._woken = asyncio.Event()
+        self._urgent = asyncio.Event()
         self._stopping = asyncio.Event()
         self._failures = 0
         self.ended = asyncio.Event()
         self.ended.set()
 
-    def wake(self) -> None:
-        """Run the next step without waiting for the interval."""
+    def wake(self, *, urgent: bool = False) -> None:
+        """Run the next step without waiting for the interval. If `urgent`, do not wait for the window either."""
         self._woken.set()
+        if urgent:
+            self._urgent.set()
 
     def wake_within(self, seconds: float) -> None:
-        """Run the next step within `seconds`. Only the running step may call this."""
-        self._wake_at = min(self._wake_at, time.monotonic() + seconds)
+        """Run the next step within `seconds`. If a step begins earlier for another reason, this is forgotten."""
+        if (at := time.monotonic() + seconds) < self._wake_at:
+            self._wake_at = at
+            if self._timer:
+                self._timer.cancel()
+                self._timer = asyncio.get_running_loop().call_later(seconds, self._woken.set)
 
     def stop(self) -> None:
         """Ask the loop to end after the running step, without waiting for that."""
         self._stopping.set()
-        self._woken.set()
+        self.wake(urgent=True)
 
     async def end(self) -> None:
         """Stop the loop, and wait until the running step has ended."""
@@ -97,6 +105,7 @@ class Loop:
             if self._pacing:
                 await self._pacing.wait()
             self._woken.clear()
+            self._urgent.clear()
             self._wake_at = math.inf
             filled = await self._once()
             if self._pacing:
@@ -120,13 +129,14 @@ class Loop:
         return filled or 0
 
     async def _rest(self) -> None:
-        due = min(self._wake_at, ticks.due(self.interval_seconds, time.monotonic()))
+        self._wake_at = min(self._wake_at, ticks.due(self.interval_seconds, time.monotonic()))
         if self._window_seconds:
             with contextlib.suppress(TimeoutError):
                 async with asyncio.timeout(self._window_seconds):
-                    await self._stopping.wait()
-        timer = asyncio.get_running_loop().call_later(max(0, due - time.monotonic()), self._woken.set)
+                    await self._urgent.wait()
+        self._timer = asyncio.get_running_loop().call_later(max(0, self._wake_at - time.monotonic()), self._woken.set)
         try:
             await self._woken.wait()
         finally:
-            timer.cancel()
+            self._timer.cancel()
+            self._timer = None

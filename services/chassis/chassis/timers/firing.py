@@ -41,6 +41,14 @@ HIDDEN = (
 )
 
 ANY = text("SELECT true FROM timers LIMIT 1")
+# Whether a timer is due, and the seconds until the next one that is not. Each is one index lookup for each kind.
+NEXT = text("""
+    SELECT bool_or((SELECT min(next_attempt_at) FROM timers WHERE kind = wanted) <= now()) AS is_due,
+           date_part('epoch', min(
+               (SELECT min(next_attempt_at) FROM timers WHERE kind = wanted AND next_attempt_at > now())
+           ) - now()) AS seconds
+    FROM unnest(CAST(:kinds AS text[])) AS wanted
+""")
 SELECT = """
     SELECT due.aggregate_id, wanted.kind, error IS NOT NULL AS failed
     FROM unnest(CAST(:kinds AS text[])) AS wanted (kind), LATERAL (
@@ -112,9 +120,18 @@ class Firing:
         self._failing = True
         self.timeout_seconds = timeout_seconds
 
-    async def step(self, database: Database) -> bool:
-        """Fire a batch. Returns whether there may be more. Raises if the table `timers` cannot be used."""
+    async def step(self, database: Database, on_next: Callable[[float], None] = lambda _: None) -> bool:
+        """Fire a batch. Returns whether there may be more. Raises if the table `timers` cannot be used.
+
+        `on_next` is called with the seconds until the next timer is due, if there is one.
+        """
         if not await database.upkeep.poll(ANY):
+            return False
+        [upcoming] = await database.upkeep.fetch(NEXT, {"kinds": [*self._handlers]}, reset=False)
+        if upcoming.seconds is not None:
+            on_next(upcoming.seconds)
+        if not upcoming.is_due:
+            self._failing = False
             return False
         due = await self._select(database, DUE)
         retries = self._failing and any(timer.failed for timer in due)

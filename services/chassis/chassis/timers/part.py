@@ -1,20 +1,20 @@
 """`Timers`, the component (`Part`) of a service that registers timer handlers and calls them."""
 
 from collections.abc import Awaitable, Callable, Collection
-from functools import partial
 from typing import Any, Generic, TypeVar
 
 from sqlalchemy import text
 
-from chassis.data import Database, Transaction
+from chassis.data import Changes, Database, Transaction
 from chassis.data.changes import AggregateT
 from chassis.runtime import Loop, Looping, Shared, Stage
 from chassis.timers import metrics
 from chassis.timers.firing import Firing, Setup
-from chassis.timers.scheduling import Timer
+from chassis.timers.scheduling import Schedule, Timer
 from chassis.timers.table import StoredTimer
 
-POLL_SECONDS = 1.0
+POLL_SECONDS = 1.0  # finds the timers that other processes have scheduled
+WINDOW_SECONDS = 0.1  # timers that become due within this time after a batch share the next transaction
 SAMPLE_SECONDS = 2.0
 
 EXISTS = text("SELECT to_regclass(CAST(:table AS text)) IS NOT NULL")
@@ -57,7 +57,9 @@ class TimerPart(Looping):
 
 
 class Timers(TimerPart, Generic[AggregateT]):
-    """The part that runs the timer handlers of one model. A timer fires within about a second after it is due.
+    """The part that runs the timer handlers of one model. A timer fires as soon as it is due.
+
+    It may be a second late if the process that has scheduled it does not run the service, or has stopped.
 
     A handler that raises, or exceeds `timeout_seconds`, is retried until it succeeds or its timer is cancelled. While a
     handler runs, the model's other timers wait. The service does not start without the table `timers`.
@@ -99,5 +101,17 @@ class Timers(TimerPart, Generic[AggregateT]):
         return register
 
     def join(self, shared: Shared) -> None:
-        step = partial(self.firing.step, shared.get(Database))
-        self._join(shared, self._handlers.keys(), Loop("timers", step, POLL_SECONDS))
+        database = shared.get(Database)
+
+        async def step() -> bool:
+            return await self.firing.step(database, self._loop.wake_within)
+
+        self._loop: Loop = Loop("timers", step, POLL_SECONDS, window_seconds=WINDOW_SECONDS)
+        self._join(shared, self._handlers.keys(), self._loop)
+        database.listeners.append(self._wake_when_due)
+
+    def _wake_when_due(self, changes: Changes) -> None:
+        """After a commit, wake the loop for the timers that the transaction has scheduled."""
+        for scheduled in changes.state(Schedule).all.values():
+            if scheduled and scheduled.timer.kind in self._handlers:
+                self._loop.wake_within(scheduled.after.total_seconds())

@@ -8,17 +8,23 @@ from typing import Any
 from sqlalchemy import text
 
 from chassis.data import ParkError, SystemicError
+from chassis.data.isolation import Batcher
 from chassis.data.transaction import Transaction
-from chassis.effects import Attempt
+from chassis.effects import Attempt, polling, results
 from chassis.messaging.consuming import handling, inbox
+from chassis.messaging.consuming.acknowledging import Acknowledgements
 from chassis.messaging.consuming.delivery import Delivery
 from chassis.messaging.consuming.handling import Consumer
 from chassis.messaging.consuming.processing import Processor
 from chassis.messaging.consuming.subscription import Subscription
 from chassis.messaging.consuming.worker import Batch, Worker
 from chassis.messaging.events import Envelope
+from chassis.messaging.parked import retries
 from chassis.messaging.publishing import relay
+from chassis.messaging.publishing.handover import Handover
 from chassis.messaging.publishing.relay import Relay
+from chassis.timers import part as timers
+from notification.effects import MailSender
 from order.models import Order
 from payment.effects import VoidCharge, Voider
 from payment.events import ChargeVoided, OrderPlaced
@@ -28,6 +34,7 @@ FLAGGED = text("UPDATE outbox SET published_at = now() WHERE id = ANY(CAST(:ids 
 NOW = text("SELECT now()")
 FAILS_EVERY = 10
 POISON = "poison"
+MINUTES = 600.0
 
 
 def ack_before_commit() -> None:
@@ -132,6 +139,26 @@ def relay_without_poll() -> None:
     relay.POLL_SECONDS = 3600.0
 
 
+def without_polls() -> None:
+    """Every window and poll that a saga's next step could wait for takes minutes."""
+    relay.POLL_SECONDS = Relay.flag_seconds = Handover.seconds = MINUTES
+    polling.POLL_SECONDS = polling.PACED_POLL_SECONDS = results.IDLE_SECONDS = MINUTES
+    timers.POLL_SECONDS = retries.IDLE_SECONDS = MINUTES
+    MailSender.outcome_window_seconds = Acknowledgements.window_seconds = MINUTES
+
+
+def concurrent_partitions() -> None:
+    """Each event has a transaction of its own, as if its handler used the session, and four partitions run at once."""
+    shares, join = Batcher.shares, Worker.__init__
+
+    def with_concurrency(self: Worker, consumer: Consumer, *more: Any) -> None:
+        consumer.concurrency = 4
+        join(self, consumer, *more)
+
+    Batcher.shares = lambda self, item: not isinstance(item, Envelope) and shares(self, item)  # type: ignore[method-assign]
+    Worker.__init__ = with_concurrency  # type: ignore[method-assign]
+
+
 def _when_poisoned(act: Callable[[], None]) -> None:
     event_type, handler = consumer._handlers[OrderPlaced.type]
 
@@ -156,5 +183,7 @@ MUTANTS: dict[str, Callable[[], None]] = {
         poison_kills,
         orders_refused,
         relay_without_poll,
+        without_polls,
+        concurrent_partitions,
     )
 }

@@ -130,6 +130,11 @@ class Pool(sqlalchemy.AsyncAdaptedQueuePool):
 
     def release(self, record: ConnectionPoolEntry) -> None:
         super()._do_return_conn(record)
+        # The pool is a stack. Keep it in one order, so that after each burst of polls the work returns to the same
+        # connection, whose server process has warm caches.
+        queue: Any = self._pool
+        if queue.use_lifo:
+            queue._queue._queue.sort(key=id)
 
     def _do_get(self) -> ConnectionPoolEntry:
         return self.acquire()

@@ -58,6 +58,10 @@ class Consumer:
 
     A handler that exceeds `timeout_seconds` is cancelled, and its event is retried later. While a handler runs, all
     other events of this instance wait, so choose a timeout just above what the slowest handler needs.
+
+    Handlers that use the session need a transaction for each event. `concurrency` of those run at a time, for different
+    partitions, as they would on several instances. Each takes a connection of the pool. That is slower than one at a
+    time if the handlers change the same rows.
     """
 
     def __init__(
@@ -67,7 +71,11 @@ class Consumer:
         key: Callable[[Envelope], UUID] = attrgetter("subject"),
         *,
         timeout_seconds: float = 30.0,
+        concurrency: int = 1,
     ):
+        if not (isinstance(concurrency, int) and concurrency >= 1):
+            raise ValueError(f"the Consumer's concurrency is {concurrency!r}: use a whole number of at least 1")
+        self.concurrency = concurrency
         self.timeout_seconds = timeout_seconds
         self.contract = contract
         self.aggregate = aggregate

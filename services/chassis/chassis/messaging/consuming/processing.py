@@ -5,6 +5,8 @@ An event that fails is set aside at once, whatever the error is, and the other e
 calling worker then pauses.
 """
 
+import asyncio
+from collections import defaultdict
 from collections.abc import Callable, Sequence
 
 from chassis.data import Database
@@ -37,12 +39,24 @@ class Processor:
         self.listeners: list[Callable[[], None]] = []
 
     async def process(self, envelopes: Sequence[Envelope]) -> None:
-        """Handle these events in order. On return, the outcome of each event is committed.
+        """Handle each partition's events in order. On return, the outcome of each event is committed.
 
         Raises only if the database is unavailable for `patience_seconds`, if the chassis' own tables cannot be
         written, or if another instance has taken over a partition. After such an error, it is safe to pass all the
         events again.
         """
+        if self._consumer.concurrency == 1 or all(map(self._batcher.shares, envelopes)):
+            await self._process(envelopes)
+            return
+        lanes: defaultdict[int, list[Envelope]] = defaultdict(list)
+        for envelope in envelopes:
+            lanes[envelope.partition % self._consumer.concurrency].append(envelope)
+        # Let all lanes end before raising, so that none is still running when the events are passed again.
+        for error in await asyncio.gather(*map(self._process, lanes.values()), return_exceptions=True):
+            if error is not None:
+                raise error
+
+    async def _process(self, envelopes: Sequence[Envelope]) -> None:
         await isolating(
             envelopes,
             self._commit,

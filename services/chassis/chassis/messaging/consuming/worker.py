@@ -10,10 +10,10 @@ cannot be written, all messages wait there.
 
 import asyncio
 import random
-from collections import deque
+from collections import defaultdict, deque
 from collections.abc import Collection
 from contextlib import suppress
-from itertools import takewhile
+from itertools import count, takewhile
 
 from aio_pika.abc import AbstractIncomingMessage
 
@@ -42,6 +42,7 @@ class Worker:
 
     def __init__(self, consumer: Consumer, database: Database) -> None:
         self._contract = consumer.contract
+        self._is_concurrent = consumer.concurrency > 1
         self._processor = Processor(consumer, database)
         self._database = database
         self._fault = database.faults["consumer"]
@@ -121,12 +122,19 @@ class Worker:
         await self._pacing.wait(full=self.behind)
         if self._stopping.is_set():
             return []
+        if self._is_concurrent and self.behind:
+            self._interleave()
         batch: Batch = []
         while self._queue and len(batch) < BATCH:
             subscription, message = self._queue.popleft()
             events = Delivery.all_in(message, self._contract, subscription.vhost)
             batch += [(subscription, event) for event in events]
         return batch
+
+    def _interleave(self) -> None:
+        """Let the queues take turns, each in its order. A backlog arrives queue by queue, and would fill one lane."""
+        places: defaultdict[Subscription, count[int]] = defaultdict(count)
+        self._queue = deque(sorted(self._queue, key=lambda each: next(places[each[0]])))
 
     async def _handle(self, batch: Batch) -> None:
         """Handle all events in order. After each commit, acknowledge its events and remove them from the batch."""

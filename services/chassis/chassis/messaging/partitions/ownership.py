@@ -59,6 +59,7 @@ class Held(dict[int, int]):
     def __init__(self, holder: str = "") -> None:
         super().__init__()
         self.holder = holder
+        self.is_alone = False  # whether the service has no other instance
 
 
 class LostPartitionError(Exception):

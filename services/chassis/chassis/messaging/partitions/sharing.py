@@ -122,6 +122,7 @@ class Rebalancer:
             metrics.PARTITION_HELD.labels(partition).set_function(partial(self._held.__contains__, partition))
         await self._drop({p for p, held in self._held.items() if view.leases.get(p) != Lease(self._name, held)})
         was_alone, self._alone = self._alone, view.live <= {self._name} and view.leases.keys() <= self._held.keys()
+        self._held.is_alone = self._alone
         if self._alone:
             self._beat_at = began
         elif was_alone:

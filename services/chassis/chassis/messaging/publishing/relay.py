@@ -49,7 +49,8 @@ from chassis.telemetry import get_logger
 
 HUNG_SECONDS = 60.0  # the relay counts as hung if a step takes longer; a step normally ends within 30 s
 POLL_SECONDS = 1.0  # the interval between checks for overdue events
-WAITING_SECONDS = 0.02  # the first backoff between passes for an event whose predecessor another process is publishing
+# The first and the longest backoff between passes for an event whose predecessor another process is publishing.
+WAITING_SECONDS, MAX_WAITING_SECONDS = 0.02, 0.2
 FROZEN_SECONDS = 10.0  # flags that are this late are not written, because the broker may have lost its data meanwhile
 BLOCK_CAP_SECONDS = 60.0
 
@@ -82,13 +83,14 @@ FLAG = text("""
 # `published_at` is set to `created_at`, because this statement may run long after the confirm, and `Recovery` needs a
 # time that is not later than the publish. The subject is unblocked too, because another relay may have sent a copy of
 # the event meanwhile, and blocked the subject when the broker rejected that copy.
+# The subqueries hide the arrays' lengths from the planner, which would otherwise plan again for each short array.
 FLAG_HANDED_OVER = text("""
     WITH flagged AS (
         UPDATE outbox SET published_at = coalesce(published_at, created_at)
         FROM set_config('synchronous_commit', 'off', true)
-        WHERE id = ANY(CAST(:ids AS uuid[]))
+        WHERE id = ANY(CAST((SELECT CAST(:ids AS uuid[])) AS uuid[]))
     )
-    DELETE FROM outbox_blocked WHERE subject = ANY(CAST(:subjects AS uuid[]))
+    DELETE FROM outbox_blocked WHERE subject = ANY(CAST((SELECT CAST(:subjects AS uuid[])) AS uuid[]))
 """)
 # Whether any event is overdue. Returns no row if all events are published.
 OVERDUE = text("""
@@ -124,7 +126,9 @@ class Relay:
     # (idle_in_transaction_session_timeout), and the confirmed events would not be flagged.
     confirm_seconds = 5.0
     barrier_seconds = BARRIER_SECONDS
-    flag_seconds = 0.2  # how long confirmed events wait to be flagged together; a crash republishes them
+    # How long confirmed events may wait to be flagged together; a crash republishes them. Keep it at most half of
+    # `Handover.seconds`, after which any relay publishes them again.
+    flag_seconds = 0.4
     block_seconds = 1.0  # a rejected subject's first backoff; it doubles up to `BLOCK_CAP_SECONDS`
 
     def __init__(
@@ -207,7 +211,7 @@ class Relay:
         if not partitions or time.monotonic() < self._waiting_at:
             return 0
         filled = (await self.publish(partitions, claimable_only=True, retries=False)).filled
-        self._waiting_seconds = 0 if filled else min(self.flag_seconds, 2 * self._waiting_seconds or WAITING_SECONDS)
+        self._waiting_seconds = 0 if filled else min(MAX_WAITING_SECONDS, 2 * self._waiting_seconds or WAITING_SECONDS)
         self._waiting_at = time.monotonic() + self._waiting_seconds
         return filled
 
@@ -248,13 +252,17 @@ class Relay:
         return self._filled(done, len(events))
 
     def _flag_soon(self, confirmed: Sequence[OutboxRow]) -> None:
-        """Have these events flagged as published, together with others that are confirmed meanwhile."""
+        """Have these events flagged as published, together with others that are confirmed meanwhile.
+
+        Another instance cannot send a subject's next event until this one is flagged. So flags wait only if there is no
+        other instance, or if more events are ready and this instance consumes the partitions.
+        """
         self._unflagged += confirmed
-        # Delay the flag only if this instance consumes the partitions. Otherwise another instance probably writes the
-        # subject's next event, and cannot send that event until this one is flagged.
         held = self._database.shared.get(Held)
-        is_consumer = isinstance(held, Held) and all(event.partition in held for event in confirmed)
-        self._flag_at = min(self._flag_at, time.monotonic() + (self.flag_seconds if is_consumer else 0))
+        may_wait = isinstance(held, Held) and (
+            held.is_alone or (all(event.partition in held for event in confirmed) and bool(self.handover.ready))
+        )
+        self._flag_at = min(self._flag_at, time.monotonic() + (self.flag_seconds if may_wait else 0))
 
     async def _flag(self) -> None:
         """Flag the events that were sent from memory. If that fails, a pass publishes them again."""
