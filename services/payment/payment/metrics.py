@@ -19,7 +19,11 @@ from payment.published import (
 )
 
 INTERVAL_SECONDS = 10.0
-COUNT_DISPUTED = text("""SELECT count(*) FROM payments WHERE disputes @> '[{"status": "open"}]'""")
+# A disputed payment is polled, so it has a timer or a check. Starting from those spares an index on all payments.
+COUNT_DISPUTED = text("""
+    SELECT count(*) FROM payments WHERE disputes @> '[{"status": "open"}]' AND id = ANY(ARRAY(
+        SELECT aggregate_id FROM timers UNION SELECT aggregate_id FROM effects WHERE open AND kind = 'check'))
+""")
 
 UPDATES_TOTAL = Counter(
     "payment_updates_total",

@@ -7,6 +7,7 @@ from prometheus_client import REGISTRY
 
 from gateways.subject import PRICE
 from payment.handlers import check_charge
+from payment.metrics import update_disputed
 from payment.stripe_gateway import StripeSender
 
 
@@ -115,3 +116,10 @@ async def test_a_dispute_that_only_a_poll_finds_counts_as_a_missing_webhook(subj
 
     assert len(subject.published("dispute_opened")) == 1
     assert counted("disputes_unknown", missing="webhook") - before == (not has_webhook)
+
+
+async def test_the_gauge_counts_a_payment_while_its_dispute_is_open(subject, dispute):
+    for status, count in (("needs_response", 1), ("won", 0)):
+        await dispute(status)
+        await update_disputed(subject.instance.database)
+        assert REGISTRY.get_sample_value("payment_disputed") == count

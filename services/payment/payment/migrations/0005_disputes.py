@@ -1,4 +1,4 @@
-"""Disputes, what they have taken, and the indexes that find a webhook's payment and the open disputes."""
+"""Disputes, what they have taken, and the index by which a dispute's webhook finds its payment."""
 
 import sqlalchemy as sa
 from alembic import op
@@ -15,5 +15,3 @@ def upgrade() -> None:
         op.add_column("payments", sa.Column(name, sa.BigInteger, nullable=False, server_default="0"))
     where = sa.text("provider_id IS NOT NULL")
     op.create_index("payments_provider_id", "payments", ["provider_id"], postgresql_where=where, if_not_exists=True)
-    where = sa.text("""disputes @> '[{"status": "open"}]'""")
-    op.create_index("payments_disputed", "payments", ["id"], postgresql_where=where, if_not_exists=True)
