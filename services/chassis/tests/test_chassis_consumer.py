@@ -12,6 +12,7 @@ from chassis.data.connect import NoNodeError
 from chassis.data.database import Database, Transaction
 from chassis.data.ids import uuid7
 from chassis.data.isolation import ATTEMPTS
+from chassis.messaging import Consumers
 from chassis.messaging.consuming import inbox
 from chassis.messaging.consuming.handling import Consumer, put_aside
 from chassis.messaging.consuming.processing import Processor
@@ -19,6 +20,7 @@ from chassis.messaging.events import Event, MalformedEventError, read
 from chassis.messaging.parked.parking import BEHIND, Outcome
 from chassis.messaging.partitions.ownership import LostPartitionError
 from chassis.messaging.publishing.outbox import emit
+from chassis.runtime import Shared
 
 WAITING = "SELECT count(*) FROM pg_stat_activity WHERE datname = current_database() AND wait_event_type = 'Lock'"
 
@@ -81,6 +83,14 @@ async def test_an_error_of_one_partition_is_raised_only_after_the_others_have_en
 def test_an_invalid_concurrency_is_rejected(concurrency: Any) -> None:
     with pytest.raises(ValueError, match="use a whole number"):
         Consumer(contract_of("alone"), Thing, concurrency=concurrency)
+
+
+def test_a_concurrency_that_would_exhaust_the_pool_is_rejected(settings: SettingsOf, listening: Listening) -> None:
+    shared = Shared()
+    shared.put(database := settings().database)
+    listening.consumer.concurrency = database.pool_size
+    with pytest.raises(SystemExit, match="set QS_DATABASE_POOL_SIZE above that"):
+        Consumers(listening.consumer).join(shared)
 
 
 async def test_an_event_that_comes_again_is_counted_and_not_handled(

@@ -13,7 +13,7 @@ from chassis.data.ids import uuid7
 from chassis.messaging import emit
 from chassis.runtime import Shared
 from chassis.timers import Timer, Timers, cancel, metrics, schedule
-from chassis.timers.firing import BATCH, DUE, MAX_FAILURES
+from chassis.timers.firing import BATCH, DUE, MAX_FAILURES, NEXT
 from chassis.timers.table import StoredTimer
 
 NOW, HOUR = timedelta(0), timedelta(hours=1)
@@ -268,9 +268,10 @@ async def test_the_timer_of_a_deleted_row_ends_and_one_of_an_unknown_kind_stays(
     assert (clock.calls, await clock.sql.fetchval("SELECT string_agg(kind, '') FROM timers")) == ({}, "newer")
 
 
-async def test_a_poll_reads_no_timer_that_is_not_due(clock):
+@pytest.mark.parametrize("statement", [NEXT, DUE], ids=["next", "due"])
+async def test_a_poll_does_not_read_the_timers_that_are_not_due(clock, statement):
     await clock.set(*[Ring()] * 5000, after=HOUR)
-    explain = sa.text(f"EXPLAIN (ANALYZE, BUFFERS, FORMAT JSON) {DUE}")
+    explain = sa.text(f"EXPLAIN (ANALYZE, BUFFERS, FORMAT JSON) {statement}")
     [[[plan]]] = await clock.database.fetch(explain, {"kinds": ["ring"], "batch": BATCH})
     assert plan["Plan"]["Shared Hit Blocks"] + plan["Plan"]["Shared Read Blocks"] < 20
 

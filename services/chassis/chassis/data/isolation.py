@@ -45,11 +45,12 @@ class Batcher(Generic[T]):
 
     def first(self, items: Sequence[T]) -> Sequence[T]:
         """Return the first item, and the following ones that may share its transaction."""
-        return [*takewhile(self.shares, items)] or items[:1]
+        now = time.monotonic()
+        return [*takewhile(lambda item: self._alone_until.get(self._kind_of(item), 0) < now, items)] or items[:1]
 
-    def shares(self, item: T) -> bool:
-        """Whether this item may share a transaction."""
-        return self._alone_until.get(self._kind_of(item), 0) < time.monotonic()
+    def is_always_alone(self, item: T) -> bool:
+        """Whether items of this kind need their own transaction for good, as those whose handler uses the session."""
+        return self._alone_until.get(self._kind_of(item)) == math.inf
 
     def separate(self, item: T, *, lasting: bool) -> None:
         """Give each item of this kind its own transaction."""

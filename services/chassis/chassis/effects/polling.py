@@ -77,6 +77,12 @@ class Polling:
         self._results.is_awaited = True
         self._results.loop.wake(urgent=True)
 
+    def find_requested(self) -> None:
+        """Look for effects that a commit could not hand over. In a backlog, `_refill` decides when to poll."""
+        self.expect_more()
+        if not self._backlogs:
+            self.loop.wake()  # the result that they waited for may have been written during that commit
+
     def follow(self, sequels: Sequels) -> None:
         """Poll for what a commit's results have left to do. Another instance may have requested the next effect."""
         if sequels.has_next or (sequels.has_retry and self._waiting.pending <= FEW_PENDING):
@@ -227,8 +233,7 @@ class Polling:
 
     def _after_results(self) -> None:
         """Poll again if needed after results were written, because later effects may be due now."""
-        if self._results.is_awaited:
-            self._results.is_awaited = False
+        if self._results.was_awaited:
             self.loop.wake()
         self._refill()
 

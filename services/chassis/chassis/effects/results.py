@@ -83,7 +83,8 @@ class Results:
         self._performers = performers
         self._aggregate = aggregate
         self.listeners: list[Callable[[], None]] = []
-        self.is_awaited = False  # whether effects wait for the next results, which then skip the window
+        # Whether effects wait for the next batch, which then skips the window; and whether they did for the last one.
+        self.is_awaited = self.was_awaited = False
         self._waiting: list[Result] = []
         self._held: dict[Token, Result] = {}
         self._failures: Counter[str] = Counter()  # for each kind, the results held since one was last written
@@ -135,6 +136,8 @@ class Results:
         """Write a batch, and retry some held results. Returns how full the batch was, from 0 to 1."""
         to_release, self._to_release = self._to_release, []
         batch = self._waiting[: self.results_per_transaction]
+        if batch:
+            self.was_awaited, self.is_awaited = self.is_awaited, False
         try:
             await self._release(to_release, untried=True)
             await self.write_all(batch)

@@ -80,8 +80,7 @@ class Runner:
         for attempt in leased:
             self.handed_over.start(attempt)
         if len(leased) < len(requests.all):
-            self.polling.expect_more()
-            self.polling.loop.wake()  # the result that they waited for may have been written during this commit
+            self.polling.find_requested()
         self.polling.follow(changes.state(Sequels))
 
     async def stop(self, seconds: float) -> None:

@@ -3,7 +3,7 @@
 import asyncio
 import socket
 
-from chassis.data import Database
+from chassis.data import Database, DatabaseSettings
 from chassis.messaging import metrics, repeats, saga
 from chassis.messaging.broker import Publisher, starting
 from chassis.messaging.consuming.handling import Consumer
@@ -88,6 +88,8 @@ class Consumers(Part):
         self._opened = 0  # how many receivers are open, so that a retry of `open` continues with the next one
 
     def join(self, shared: Shared) -> None:
+        if (concurrency := self._consumer.concurrency) > 1 and concurrency >= shared.get(DatabaseSettings).pool_size:
+            raise SystemExit(f"the Consumer's concurrency is {concurrency}: set QS_DATABASE_POOL_SIZE above that")
         shared.put(self._consumer)
         self._database, self._settings = shared.get(Database), shared.get(BrokerSettings)
         self._worker = Worker(self._consumer, self._database)

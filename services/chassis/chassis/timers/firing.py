@@ -29,6 +29,7 @@ from chassis.telemetry.masking import mask_rows
 from chassis.timers.scheduling import Schedule, Timer
 
 BATCH = 100
+PAUSE_SECONDS = 0.1  # timers that become due within this time after a batch share the next transaction
 MAX_FAILURES = 2  # a batch ends after this many failures
 
 Key = tuple[UUID, str]  # identifies a timer: its row's id, and its kind
@@ -41,13 +42,12 @@ HIDDEN = (
 )
 
 ANY = text("SELECT true FROM timers LIMIT 1")
-# Whether a timer is due, and the seconds until the next one that is not. Each is one index lookup for each kind.
+# Whether a timer is due, or else the seconds until the first one is. It is one index lookup for each kind.
 NEXT = text("""
-    SELECT bool_or((SELECT min(next_attempt_at) FROM timers WHERE kind = wanted) <= now()) AS is_due,
-           date_part('epoch', min(
-               (SELECT min(next_attempt_at) FROM timers WHERE kind = wanted AND next_attempt_at > now())
-           ) - now()) AS seconds
-    FROM unnest(CAST(:kinds AS text[])) AS wanted
+    SELECT bool_or(first <= now()) AS is_due, date_part('epoch', min(first) - now()) AS seconds
+    FROM unnest(CAST(:kinds AS text[])) AS wanted (kind), LATERAL (
+        SELECT next_attempt_at AS first FROM timers WHERE timers.kind = wanted.kind
+        ORDER BY next_attempt_at LIMIT 1) AS timer
 """)
 SELECT = """
     SELECT due.aggregate_id, wanted.kind, error IS NOT NULL AS failed
@@ -123,13 +123,14 @@ class Firing:
     async def step(self, database: Database, on_next: Callable[[float], None] = lambda _: None) -> bool:
         """Fire a batch. Returns whether there may be more. Raises if the table `timers` cannot be used.
 
-        `on_next` is called with the seconds until the next timer is due, if there is one.
+        `on_next` is called with the seconds until the next step is needed, if there is any timer.
         """
         if not await database.upkeep.poll(ANY):
             return False
         [upcoming] = await database.upkeep.fetch(NEXT, {"kinds": [*self._handlers]}, reset=False)
         if upcoming.seconds is not None:
-            on_next(upcoming.seconds)
+            # Look again after a batch: a timer may have been postponed, or left to an instance that has missed it.
+            on_next(PAUSE_SECONDS if upcoming.is_due else upcoming.seconds)
         if not upcoming.is_due:
             self._failing = False
             return False

@@ -14,7 +14,6 @@ from chassis.timers.scheduling import Schedule, Timer
 from chassis.timers.table import StoredTimer
 
 POLL_SECONDS = 1.0  # finds the timers that other processes have scheduled
-WINDOW_SECONDS = 0.1  # timers that become due within this time after a batch share the next transaction
 SAMPLE_SECONDS = 2.0
 
 EXISTS = text("SELECT to_regclass(CAST(:table AS text)) IS NOT NULL")
@@ -106,7 +105,7 @@ class Timers(TimerPart, Generic[AggregateT]):
         async def step() -> bool:
             return await self.firing.step(database, self._loop.wake_within)
 
-        self._loop: Loop = Loop("timers", step, POLL_SECONDS, window_seconds=WINDOW_SECONDS)
+        self._loop: Loop = Loop("timers", step, POLL_SECONDS)
         self._join(shared, self._handlers.keys(), self._loop)
         database.listeners.append(self._wake_when_due)
 

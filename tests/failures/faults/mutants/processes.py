@@ -8,7 +8,6 @@ from typing import Any
 from sqlalchemy import text
 
 from chassis.data import ParkError, SystemicError
-from chassis.data.isolation import Batcher
 from chassis.data.transaction import Transaction
 from chassis.effects import Attempt, polling, results
 from chassis.messaging.consuming import handling, inbox
@@ -149,13 +148,18 @@ def without_polls() -> None:
 
 def concurrent_partitions() -> None:
     """Each event has a transaction of its own, as if its handler used the session, and four partitions run at once."""
-    shares, join = Batcher.shares, Worker.__init__
+    process, create = Processor.process, Worker.__init__
+
+    async def separately(self: Processor, envelopes: Sequence[Envelope]) -> None:
+        for envelope in envelopes:
+            self._batcher.separate(envelope, lasting=True)
+        await process(self, envelopes)
 
     def with_concurrency(self: Worker, consumer: Consumer, *more: Any) -> None:
         consumer.concurrency = 4
-        join(self, consumer, *more)
+        create(self, consumer, *more)
 
-    Batcher.shares = lambda self, item: not isinstance(item, Envelope) and shares(self, item)  # type: ignore[method-assign]
+    Processor.process = separately  # type: ignore[method-assign]
     Worker.__init__ = with_concurrency  # type: ignore[method-assign]
 
 

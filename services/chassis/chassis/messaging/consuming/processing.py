@@ -45,12 +45,13 @@ class Processor:
         written, or if another instance has taken over a partition. After such an error, it is safe to pass all the
         events again.
         """
-        if self._consumer.concurrency == 1 or all(map(self._batcher.shares, envelopes)):
+        if self._consumer.concurrency == 1 or not any(map(self._batcher.is_always_alone, envelopes)):
             await self._process(envelopes)
             return
+        partitions = sorted({envelope.partition for envelope in envelopes})
         lanes: defaultdict[int, list[Envelope]] = defaultdict(list)
         for envelope in envelopes:
-            lanes[envelope.partition % self._consumer.concurrency].append(envelope)
+            lanes[partitions.index(envelope.partition) % self._consumer.concurrency].append(envelope)
         # Let all lanes end before raising, so that none is still running when the events are passed again.
         for error in await asyncio.gather(*map(self._process, lanes.values()), return_exceptions=True):
             if error is not None:

@@ -126,8 +126,8 @@ class Relay:
     # (idle_in_transaction_session_timeout), and the confirmed events would not be flagged.
     confirm_seconds = 5.0
     barrier_seconds = BARRIER_SECONDS
-    # How long confirmed events may wait to be flagged together; a crash republishes them. Keep it at most half of
-    # `Handover.seconds`, after which any relay publishes them again.
+    # How long confirmed events may wait to be flagged together; a crash republishes them. Beside other instances it is
+    # half as long, because their relays republish an event that is not flagged within `Handover.seconds`.
     flag_seconds = 0.4
     block_seconds = 1.0  # a rejected subject's first backoff; it doubles up to `BLOCK_CAP_SECONDS`
 
@@ -259,10 +259,13 @@ class Relay:
         """
         self._unflagged += confirmed
         held = self._database.shared.get(Held)
-        may_wait = isinstance(held, Held) and (
-            held.is_alone or (all(event.partition in held for event in confirmed) and bool(self.handover.ready))
-        )
-        self._flag_at = min(self._flag_at, time.monotonic() + (self.flag_seconds if may_wait else 0))
+        if isinstance(held, Held) and held.is_alone:
+            seconds = self.flag_seconds
+        elif isinstance(held, Held) and all(event.partition in held for event in confirmed) and self.handover.ready:
+            seconds = self.flag_seconds / 2
+        else:
+            seconds = 0
+        self._flag_at = min(self._flag_at, time.monotonic() + seconds)
 
     async def _flag(self) -> None:
         """Flag the events that were sent from memory. If that fails, a pass publishes them again."""
