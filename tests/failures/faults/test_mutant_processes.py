@@ -7,7 +7,7 @@ from uuid import UUID
 import pytest
 
 from faults.system import System
-from faults.verdict import Verdict
+from faults.verdict import Verdict, verify_live
 from outside.waiting import eventually
 
 pytestmark = pytest.mark.long
@@ -17,6 +17,7 @@ QUEUE = "p01"
 SHARD = 1
 PAID, DECLINED = {"tok_ok": 1}, {"tok_declined": 1}
 EVENTS = "SELECT type || ' ' || id || ' of order ' || subject FROM outbox WHERE type = $1 AND shard = $2"
+REPEATED = "SELECT count(*) FROM effects WHERE attempt - untried > 1 AND done_at < created_at + interval '1 s'"
 UNPUBLISHED = "SELECT count(*) FROM outbox WHERE published_at IS NULL"
 
 
@@ -119,3 +120,13 @@ async def test_an_inbox_that_is_off_cannot_show_that_anything_arrived(system: Sy
     lost = verdict.findings[10]["notification never received order.confirmed.v1"]
     assert len(lost) == len(orders)
     assert names_orders(lost, orders)
+
+
+async def test_emails_that_ignore_their_leases_are_named_without_a_history(system: System) -> None:
+    async with system.by_hand(system.replicas("notification")[0], mutant="leases_ignored", alone=True):
+        async with system.ordering(ORDERS, tokens=PAID):
+            await eventually(lambda: system.books.value("notifications", REPEATED), lambda count: count >= 5)
+        await system.verdict()
+    verdict = await verify_live(system.stack.name)
+    assert [*verdict.findings[5]] == ["a duplicate without a lost reply, sooner than a crash would allow"]
+    assert verdict.red == {5}

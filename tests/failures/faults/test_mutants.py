@@ -12,6 +12,7 @@ from faults.mutants import listing, moves
 from faults.mutants.catalogue import MUTANTS
 from faults.mutants.mutant import Mutant
 from faults.mutants.ordeal import Ordeal, live_through, mutated
+from faults.mutants.traceless import is_traceless
 from faults.mutants.victims import customer_of, name_of
 from faults.reset import reset
 from faults.system import System
@@ -43,8 +44,19 @@ def test_a_broken_promise_is_named_for_whoever_suffers_from_it(mutant: Mutant, o
         assert named & set(mutant.named), f"{victim} is named by {sorted(named) or 'nobody'}, not by {mutant.named}"
 
 
-def test_whoever_is_not_harmed_is_not_named(ordeal: Ordeal) -> None:
-    named = {victim.customer: ordeal.said(victim) for victim in ordeal.unharmed if ordeal.said(victim)}
+@pytest.mark.parametrize("mutant", MUTANTS, ids=lambda mutant: mutant.name)
+def test_one_live_run_names_the_victims_or_does_not_claim_the_guarantee(mutant: Mutant, ordeal: Ordeal) -> None:
+    named = [sorted(ordeal.said(victim, live=True)) for victim in ordeal.of(mutant)]
+    if is_traceless(mutant):
+        assert not any(named), "it leaves a trace"
+        assert ordeal.live.incomplete >= {*mutant.named}
+    else:
+        assert all(named)
+
+
+@pytest.mark.parametrize("live", [False, True], ids=["complete", "live"])
+def test_whoever_is_not_harmed_is_not_named(ordeal: Ordeal, *, live: bool) -> None:
+    named = {victim.customer: said for victim in ordeal.unharmed if (said := ordeal.said(victim, live=live))}
     assert not named
 
 

@@ -39,6 +39,11 @@ class Verdict:
         """The invariants that do not hold."""
         return {number for number, found in self.findings.items() if found}
 
+    @property
+    def incomplete(self) -> set[int]:
+        """The invariants that say of themselves that they were not fully checked."""
+        return {row["number"] for row in self.invariants if row["unchecked"] or not row["checked"]}
+
     def counts(self, name: str) -> dict[str, int]:
         """What an invariant counted."""
         counts: dict[str, int] = next(row["counts"] for row in self.invariants if row["name"] == name)
@@ -61,6 +66,15 @@ async def verify(
     options = ["--stack", stack, "--wait", str(wait_seconds), "--told", str(told), "--json", *bounds]
     for id_ in explained:
         options += ["--explained", id_]
+    return await _run(options)
+
+
+async def verify_live(stack: str, *options: str) -> Verdict:
+    """As a periodic run: without a client history."""
+    return await _run(["--stack", stack, "--live", "--json", *options])
+
+
+async def _run(options: list[str]) -> Verdict:
     process = await asyncio.create_subprocess_exec(
         *(str(PYTHON), "-m", "quicksand.verify", *options),
         cwd=CHECKOUT,

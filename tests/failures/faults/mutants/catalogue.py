@@ -5,6 +5,7 @@ from typing import get_args
 
 from faults.mutants import (
     answering,
+    blind,
     calls,
     charging,
     delivering,
@@ -20,7 +21,7 @@ from faults.mutants.mutant import Mutant, Scenario, Singles
 
 FAMILIES = (moves, facts, calls, shelf)  # made of what the services declare
 SINGLES: dict[ModuleType, Singles] = {
-    module: module.SINGLES for module in (placing, answering, charging, waiting, mailing, delivering)
+    module: module.SINGLES for module in (placing, answering, charging, waiting, mailing, delivering, blind)
 }
 MUTANTS_OF: dict[ModuleType, list[Mutant]] = {
     **{module: module.mutants() for module in FAMILIES},

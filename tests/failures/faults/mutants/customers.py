@@ -22,7 +22,7 @@ SECOND_SKU = "beside"  # of an order with two lines
 WITH_ANOTHER = ("returned beside another", "declined beside another")
 
 GOOD_CARD = "tok_ok"
-AT_THE_BANK: tuple[Scenario, ...] = ("confirmed", "webhook lost", "rejected", "abandoned")
+AT_THE_BANK: tuple[Scenario, ...] = ("confirmed", "webhook lost", "rejected", "abandoned", "cancelled at the bank")
 CARDS: Mapping[Scenario, str] = {
     **dict.fromkeys(("declined", "declined beside another", "declined and followed"), "tok_declined"),
     **dict.fromkeys(AT_THE_BANK, "tok_3ds"),
@@ -69,19 +69,24 @@ class Customers:
             "refunded slowly": self._return,
             "refund fails": self._return,
             "refunded by hand": self._refund_by_hand,
-            "charged back": self._charge_back,
+            "charged back": partial(self._dispute, "lost"),
+            "dispute won": partial(self._dispute, "won"),
             **dict.fromkeys(AT_THE_BANK, self._go_to_the_bank),
             "two lines": self._order_two_lines,
             "repeated": self._repeat,
             "rewritten": self._rewrite,
             "short": self._ask_for_more,
             "changed": self._change,
+            "ordered around a change": self._order_around_a_change,
+            "lowered": self._lower,
+            "ordered again": partial(self._order_again, GOOD_CARD),
+            "two cards": partial(self._order_again, CARDS["declined"]),
         }
 
     async def stock_up(self, mutant: Mutant) -> None:
         """Put the mutant's product on the shelf, and sell some of it to somebody who is served as promised."""
         stocked = FEW if mutant.scenario == "short" else STOCKED
-        await self._put(mutant.name, stocked, PRICE_CENTS)
+        await self._put(mutant.name, stocked, PRICE_CENTS, "JPY" if mutant.scenario == "in yen" else "EUR")
         if mutant.scenario in WITH_ANOTHER:
             another = Victim(mutant, fresh("another"))
             await self._placed(another, {mutant.name: 2 * QUANTITY}, card=GOOD_CARD)
@@ -117,6 +122,8 @@ class Customers:
         placed = (await self._placed(victim, {victim.sku: QUANTITY})).json()
         look = partial(self._shop.ask, "GET", f"/orders/{victim.orders[0]}", customer=victim.customer)
         action = (await eventually(look, changed, poll_seconds=BUSY_SECONDS)).json()["action"]
+        if victim.mutant.scenario == "cancelled at the bank":
+            await _insist(lambda: self._shop.cancel(victim.customer, victim.orders[0]))
         if action and victim.mutant.scenario != "abandoned":
             await self._provider.confirm(action["url"], confirmed=victim.mutant.scenario != "rejected")
 
@@ -138,10 +145,10 @@ class Customers:
         await self._shop.ended(victim.customer, victim.orders[0])
         await self._provider.refund_by_hand(victim.orders[0])
 
-    async def _charge_back(self, victim: Victim) -> None:
+    async def _dispute(self, status: str, victim: Victim) -> None:
         await self._order(victim)
         await self._shop.ended(victim.customer, victim.orders[0])
-        await self._provider.dispute(victim.orders[0], "lost")
+        await self._provider.dispute(victim.orders[0], status)
 
     async def _repeat(self, victim: Victim) -> None:
         key = fresh("key")
@@ -165,8 +172,21 @@ class Customers:
         await self._shop.ask("GET", f"{product}/stock")
         await self._order(victim)
 
-    async def _put(self, sku: str, stocked: int, price_cents: int) -> None:
-        product = {"name": f"Ticket {sku}", "price_cents": price_cents, "stocked": stocked}
+    async def _order_around_a_change(self, victim: Victim) -> None:
+        await self._order(victim)
+        await self._change(victim)
+
+    async def _lower(self, victim: Victim) -> None:
+        await self._put(victim.sku, QUANTITY - 1, PRICE_CENTS)
+        await self._order(victim)
+
+    async def _order_again(self, card: str, victim: Victim) -> None:
+        await self._order(victim)
+        await self._shop.ended(victim.customer, victim.orders[0])
+        await self._placed(victim, {victim.sku: QUANTITY}, card=card)
+
+    async def _put(self, sku: str, stocked: int, price_cents: int, currency: str = "EUR") -> None:
+        product = {"name": f"Ticket {sku}", "price_cents": price_cents, "currency": currency, "stocked": stocked}
         await _insist(lambda: self._shop.ask("PUT", f"/products/{sku}", customer="admin", body=product))
 
     async def _placed(self, victim: Victim, items: Mapping[str, int], *, key: str = "", card: str = "") -> Answer:

@@ -4,6 +4,7 @@ from collections.abc import Iterator
 
 from faults.mutants.catalogue import MUTANTS_OF
 from faults.mutants.mutant import Mutant
+from faults.mutants.traceless import is_traceless
 
 
 def lines() -> Iterator[str]:
@@ -14,10 +15,11 @@ def lines() -> Iterator[str]:
 
 
 def _line(mutant: Mutant) -> str:
-    named = ", ".join(map(str, mutant.named))
+    named = ", ".join(map(str, mutant.named)) + "*" * is_traceless(mutant)
     return f"  {mutant.name:<46} {mutant.service:<13} {mutant.scenario:<23} {named:<10} {mutant.harm}"
 
 
 if __name__ == "__main__":
     print("  mutant, service, what the order goes through, the invariants of `verify` that may name it, the harm")
+    print("  * only with a client history; `verify --live` finds all others without one")
     print("\n".join(lines()))

@@ -2,6 +2,7 @@
 
 from collections.abc import Awaitable, Callable
 from dataclasses import replace
+from datetime import UTC, datetime
 from email import message_from_bytes, policy
 from typing import Any, TypeAlias
 from uuid import UUID
@@ -21,7 +22,7 @@ SINGLES = Singles()
 Outcome = MailAccepted | MailRefused
 Perform = Callable[[MailSender, SendMail, Attempt], Awaitable[Outcome]]
 Compose: TypeAlias = "Callable[..., Mail]"
-COUNT_AN_ATTEMPT = text("UPDATE effects SET attempt = attempt + 1 WHERE id = :id")
+COUNT_AN_ATTEMPT = text("UPDATE effects SET attempt = attempt + 1, created_at = :began WHERE id = :id")
 
 
 def _performed(hits: Hits, instead: Callable[[Perform, MailSender, SendMail, Attempt], Awaitable[Outcome]]) -> None:
@@ -50,13 +51,20 @@ def mailed_twice(hits: Hits) -> None:
 
 @SINGLES.add("notification", "paid", "gets the same mail twice, and the attempts are counted up to match", 5)
 def attempts_raised(hits: Hits) -> None:
-    _performed(hits, _twice)
+    """Its job is dated from the first call. If it had waited for a lease's time, a crash could explain the copy."""
+    began: dict[UUID, datetime] = {}
+
+    async def twice(perform: Perform, sender: MailSender, effect: SendMail, attempt: Attempt) -> Outcome:
+        began.setdefault(attempt.id, datetime.now(UTC))
+        return await _twice(perform, sender, effect, attempt)
+
+    _performed(hits, twice)
 
     def settling(settle: Callable[..., Awaitable[None]]) -> Any:
         async def settled(sender: MailSender, attempt: Attempt, outcome: Outcome, session: Any) -> None:
             await settle(sender, attempt, outcome, session)
             if hits.order(attempt.subject):
-                await session.access.fetch(COUNT_AN_ATTEMPT, {"id": attempt.id})
+                await session.access.fetch(COUNT_AN_ATTEMPT, {"id": attempt.id, "began": began[attempt.id]})
 
         return settled
 

@@ -19,7 +19,9 @@ from chassis.messaging.events import Envelope
 from chassis.resilience.breaker import Breaker
 from chassis.webhooks import Delivery
 from faults.mutants.patching import around, relayed
-from faults.mutants.victims import of_order, remember
+from faults.mutants.victims import name_of, of_order, remember
+from notification.mail import DeferredError, Mailer
+from notification.templates import Mail
 from order.models import Order
 from payment import handlers
 from payment.effects import ChargeCard, Charger
@@ -47,6 +49,8 @@ def install(service: str, scenarios: dict[str, str]) -> None:
         _keep_waiting(scenario)
         _lose_responses(scenario)
         _lose_webhooks(scenario)
+    if service == "notification":
+        _defer(scenarios)
 
 
 def _learn_from_placing() -> None:
@@ -131,6 +135,22 @@ def _lose_responses(scenario: ScenarioOf) -> None:
         return performed
 
     around(Charger, "perform", performing)
+
+
+def _defer(scenarios: dict[str, str]) -> None:
+    """The mail server puts off the first mail to a recipient. Unlike the simulator's fault, it spares the others."""
+    known: set[str] = set()
+
+    def sending(send: Callable[..., Awaitable[Any]]) -> Any:
+        async def sent(mailer: Mailer, mail: Mail) -> Any:
+            if scenarios.get(name_of(mail.recipient)) == "deferred" and mail.recipient not in known:
+                known.add(mail.recipient)
+                raise DeferredError("the mail server replied 451 4.7.1 Greylisted", alive=True)
+            return await send(mailer, mail)
+
+        return sent
+
+    around(Mailer, "send", sending)
 
 
 def _lose_webhooks(scenario: ScenarioOf) -> None:

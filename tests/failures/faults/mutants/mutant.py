@@ -34,6 +34,14 @@ Scenario = Literal[
     "refunded by hand",  # it is paid, and staff refund it in the provider's dashboard
     "charged back",  # it is paid, and a dispute is lost
     "voided slowly",  # the charge's responses are lost, and the refund that its void starts is pending for a while
+    "ordered around a change",  # it is ordered, then like changed
+    "lowered",  # the shop lowers the stock below what is then ordered
+    "ordered again",  # the same is ordered twice, on purpose
+    "two cards",  # likewise, the second time with a card that is declined
+    "cancelled at the bank",  # the bank asks, the customer cancels the order, and then confirms
+    "dispute won",  # it is paid, and a dispute is won
+    "in yen",  # like paid, in a currency without decimals
+    "deferred",  # like paid, and the first attempt to send its mail is put off
 ]
 
 

@@ -15,7 +15,7 @@ from faults.mutants.mutant import Mutant
 from faults.mutants.victims import alias
 from faults.system import System
 from faults.together import together
-from faults.verdict import Verdict
+from faults.verdict import Verdict, verify_live
 from outside.waiting import eventually
 from quicksand.base.services import SERVICES
 
@@ -34,24 +34,27 @@ GIVEN_UP = "SELECT count(*) FROM effects WHERE kind = 'charge' AND done_at IS NO
 
 
 class Ordeal:
-    """Who took part, and what `verify` says: `before` anybody was harmed, and after."""
+    """Who took part, and what `verify` says: `before` anybody was harmed, after, and `live` without a history."""
 
-    def __init__(self, before: Verdict, unharmed: list[Victim], victims: list[Victim], after: list[Verdict]) -> None:
+    def __init__(
+        self, before: Verdict, unharmed: list[Victim], victims: list[Victim], after: list[Verdict], live: Verdict
+    ) -> None:
         self.before = before
         self.unharmed = unharmed
         self.after = after
+        self.live = live
         self._victims = victims
-        self._said = _by_word(after)
+        self._said = {False: _by_word(after), True: _by_word([live])}
 
     def of(self, mutant: Mutant) -> list[Victim]:
         """Its victims."""
         return [victim for victim in self._victims if victim.mutant == mutant]
 
-    def said(self, victim: Victim) -> dict[int, set[str]]:
+    def said(self, victim: Victim, *, live: bool = False) -> dict[int, set[str]]:
         """The invariants that name the victim, their orders, keys, mails or product, and what they say."""
         said: defaultdict[int, set[str]] = defaultdict(set)
         for name in names_of(victim):
-            for number, words in self._said.get(name, ()):
+            for number, words in self._said[live].get(name, ()):
                 said[number].add(words)
         return dict(said)
 
@@ -99,7 +102,8 @@ async def live_through(system: System) -> Ordeal:
     waiting = await lived(system, [mutant for mutant in MUTANTS if mutant.endless])
     await eventually(partial(system.books.value, "orders", OVERDUE, list(orders_of(waiting))), bool)
     unharmed += [victim for victim in victims if not victim.mutant.named]
-    return Ordeal(before, unharmed, victims + waiting, [after, await system.verdict(wait_seconds=0)])
+    live = await verify_live(system.stack.name, "--overdue", "10s")  # the endless orders are older than that
+    return Ordeal(before, unharmed, victims + waiting, [after, await system.verdict(wait_seconds=0)], live)
 
 
 def _side_by_side() -> Iterator[Mutant]:

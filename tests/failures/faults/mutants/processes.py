@@ -9,7 +9,7 @@ from sqlalchemy import text
 
 from chassis.data import ParkError, SystemicError
 from chassis.data.transaction import Transaction
-from chassis.effects import Attempt, polling, results
+from chassis.effects import Attempt, leases, polling, results
 from chassis.messaging.consuming import handling, inbox
 from chassis.messaging.consuming.acknowledging import Acknowledgements
 from chassis.messaging.consuming.delivery import Delivery
@@ -90,6 +90,12 @@ def inbox_off() -> None:
         return inbox.Inbox({envelope.id for envelope in envelopes}, set())
 
     inbox.record = forgetful
+
+
+def leases_ignored() -> None:
+    """Take an effect that is due, although it is leased."""
+    leases.WAITING = text(leases.WAITING.text.replace(leases.DUE, "due_at <= now()"))
+    leases.DUE = "due_at <= now()"
 
 
 def void_skipped() -> None:
@@ -181,6 +187,7 @@ MUTANTS: dict[str, Callable[[], None]] = {
         flag_before_confirm,
         inbox_past_a_failure,
         inbox_off,
+        leases_ignored,
         void_skipped,
         poison_raises,
         poison_contradicts,
