@@ -78,6 +78,7 @@ def _order_violations(facts: Facts, requested: set[tuple[UUID, str]], order: Ord
     explained = facts.excused(order.id) or facts.record.disturbed(expiry.timestamp())
     if order.reason == "expired" and placed and not explained:
         yield from _ignored_results(facts, order, expiry)
+    yield from _dropped_results(facts, order)
     yield from _payment_reason_violations(facts, order)
     declined = any(row.declined for row in requests) or any(
         entry.kind == "decline" for entry in facts.entries(order.id)
@@ -111,6 +112,19 @@ def _ignored_results(facts: Facts, order: Order, expiry: datetime) -> Iterator[s
         row.command == "charge" and not row.failed and row.at < expiry - MARGIN for row in facts.requests(order.id)
     ):
         yield "expired, although the provider had responded to the charge in time"
+
+
+def _dropped_results(facts: Facts, order: Order) -> Iterator[str]:
+    """Yield a violation if payment had a result in time, and did not publish it. No outage explains that."""
+    calls = facts.calls.get(order.id)
+    if calls is None or order.id < facts.whole.since or order.id in facts.decided or facts.excused(order.id):
+        return
+    outcomes = {row.outcome for row in facts.requests(order.id) if row.command == "charge" and not row.failed}
+    if calls.has_charged and outcomes == {"requires_action"} and order.id not in facts.challenges:
+        yield "expired, and its customer was never asked to confirm, although the bank had asked"
+    decided_at = facts.decided_at(order.id)
+    if decided_at and calls.checked_at and decided_at + CLOCK_SKEW < calls.checked_at:
+        yield "expired, although a poll had ended in time, after the decision at the bank"
 
 
 def _cancel_violations(facts: Facts, line: Cancelled) -> Iterator[str]:

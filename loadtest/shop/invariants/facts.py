@@ -78,6 +78,13 @@ CHALLENGES = """
     SELECT subject, data ->> 'url', data ->> 'client_secret' IS NOT NULL, CAST(data ->> 'ttl_seconds' AS float8)
     FROM outbox WHERE subject BETWEEN $1 AND $2 AND type = 'payment.action_required.v1'
 """
+# The margin allows for a handler that waited for the payment's lock.
+CALLS_BEFORE_CANCEL = """
+    SELECT subject, bool_or(kind = 'charge'), max(created_at) FILTER (WHERE kind = 'check') FROM effects
+    WHERE subject = ANY($1) AND outcome = 'done' AND done_at + interval '5 seconds' < (
+        SELECT min(handled_at) FROM inbox WHERE subject = effects.subject AND type = 'order.cancelled.v1')
+    GROUP BY subject
+"""
 REFUNDS = """
     SELECT subject, max(created_at) FROM outbox
     WHERE subject BETWEEN $1 AND $2 AND type = 'payment.refunded.v1' GROUP BY subject
@@ -191,6 +198,8 @@ async def read_facts(
     wanted = subjects if snapshot.subjects is None else snapshot.subjects
     record, attempts = on_disk.read(snapshot.history.spool, wanted, whole.record)
     challenged = [row["id"] for row in orders if row["action_required_at"]]
+    expired = [row["id"] for row in orders if row["reason"] == "expired"]
+    calls = await payment.connection.fetch(CALLS_BEFORE_CANCEL, expired) if expired else []
     stored = {row[0]: rows.Payment(*row) for row in payments}
     ledger = outside.ledger_of(external.entries)
     by_others = [id_ for id_ in stored if any(entry.kind in BY_OTHERS for entry in ledger.get(str(id_), ()))]
@@ -209,6 +218,7 @@ async def read_facts(
         challenges={id_: rows.Challenge(*rest) for id_, *rest in await payment.fetch(CHALLENGES, *subjects)},
         first_expiries={row[0]: row[1] for row in await order.fetch(FIRST_EXPIRIES, challenged)},
         refunds={row[0]: row[1] for row in await payment.fetch(REFUNDS, *subjects)},
+        calls={id_: rows.Calls(*rest) for id_, *rest in calls},
         charges=charges.parse(external.charges),
         ledger=_with_repayments(ledger, stored.values()),
         provider_requests=outside.requests_of(external.requests),

@@ -136,6 +136,13 @@ class Challenge(NamedTuple):
     ttl_seconds: float
 
 
+class Calls(NamedTuple):
+    """A payment's finished calls, before it learnt of its order's expiry. The last poll began at `checked_at`."""
+
+    has_charged: bool = False
+    checked_at: datetime | None = None
+
+
 class Charge(NamedTuple):
     """A charge as the provider lists it. `decided_at` is the time of its capture or decline."""
 
@@ -275,6 +282,7 @@ class Facts:
     challenges: dict[UUID, Challenge]
     first_expiries: dict[UUID, datetime]  # from order.placed.v1, for the orders that needed confirmation
     refunds: dict[UUID, datetime]  # when payment.refunded.v1 was last published
+    calls: dict[UUID, Calls]  # only for expired orders
     ledger: dict[str, list[Entry]]  # by key, which is the order's id
     charges: dict[str, Charge]  # by key
     provider_requests: dict[str, list[ProviderRequest]]  # the provider's request log, by key
@@ -321,6 +329,12 @@ class Facts:
     def captured(self) -> set[UUID]:
         """The orders for which payment.captured.v1 was published."""
         return {event.subject for event in self.published["payment"] if event.type == "payment.captured.v1"}
+
+    @cached_property
+    def decided(self) -> set[UUID]:
+        """The orders for which a capture or a decline was published."""
+        declined = (event for event in self.published["payment"] if event.type == "payment.declined.v1")
+        return self.captured | {event.subject for event in declined}
 
     def kept(self, order_id: UUID) -> bool:
         """Whether the provider holds an order's money, and no refund is pending."""

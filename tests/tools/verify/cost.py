@@ -97,6 +97,8 @@ class Copies:
             for database, tables in TABLES.items():
                 inserts = "".join(self._insert(database, *table, numbers, past=True) for table in tables.items())
                 self.stack.sql(f"SET synchronous_commit = off; {inserts}", database)
+            sold = f"stocked = stocked + {len(numbers)}, sold = sold + {len(numbers)}"
+            self.stack.sql(f"UPDATE stock SET {sold} WHERE stocked >= {MOST}", "orders")
             self._copy_past_outside(numbers)
             self.past = numbers.stop
 

@@ -145,7 +145,7 @@ async def test_thirty_live_runs_find_each_planted_fault_at_once_and_nothing_else
         assert all(culprits <= final.get(number, set()) for number, culprits in found.items()), (found, final)
 
 
-def live_cost(copies: Copies, since: float) -> tuple[float, ...]:
+def live_cost(copies: Copies, since: float, *, is_exact: bool = True) -> tuple[float, ...]:
     """The least of three runs: MB, and seconds of the tool's CPU, of the servers' CPU, and on the clock."""
 
     def servers() -> float:
@@ -157,6 +157,7 @@ def live_cost(copies: Copies, since: float) -> tuple[float, ...]:
         before, started = servers(), time.monotonic()
         cost = copies.cost("verify", "--live", "--since", f"{time.time() - since + 60:.0f}s")  # it starts later
         assert f"{copies.count:,} orders checked" in cost.said
+        assert ("the units sold, until" not in cost.said) == is_exact
         costs.append((cost.megabytes, cost.cpu_seconds, servers() - before, time.monotonic() - started))
     least = tuple(map(min, zip(*costs, strict=True)))
     print("{:,} past orders: {:.0f} MB, CPU {:.1f} s + servers {:.1f} s, {:.1f} s in all".format(copies.past, *least))
@@ -175,5 +176,6 @@ async def test_a_million_orders_in_the_past_do_not_double_the_cost_of_a_window(t
         copies.grow_past(10_000)
         few = live_cost(copies, since)
         copies.grow_past(1_000_000)
+        summing = [live_cost(copies, since, is_exact=False) for _ in range(3)]  # the manual: exact from the tenth run
         many = live_cost(copies, since)
-    assert all(large <= 2 * small for small, large in zip(few, many, strict=True))
+    assert all(large <= 2 * small for costs in (*summing, many) for small, large in zip(few, costs, strict=True))
