@@ -84,14 +84,15 @@ Performance:
   Live verification:
     - command: .venv/bin/pytest -s tests/tools/verify/test_under_load.py -k million
       hardware: two cores of a 2.0 GHz Intel Xeon
-      commit: "f91e262"
+      commit: "8a89d64"
       results: |
         `verify --live` on a window of 2,000 orders, on a busy host. The lowest of three runs:
 
         | earlier orders | memory | CPU time of `verify` | CPU time of the servers | duration |
         |---:|---:|---:|---:|---:|
-        | 10,000 | 77 MB | 3.5 s | 3.9 s | 9.3 s |
-        | 1,000,000 | 77 MB | 3.0 s | 3.0 s | 9.6 s |
+        | 10,000 | 77 MB | 1.5 s | 1.6 s | 3.3 s |
+        | 1,000,000, in the first runs, which also sum the units sold | 78 MB | 1.4 s | 1.8 s | 4.2 s |
+        | 1,000,000, from the tenth run on | 78 MB | 1.5 s | 1.6 s | 6.5 s |
   Sidecar:
     - command: infra/offline/compose .venv/bin/pytest -s tests/projects/sidecar/test_benchmark.py
       hardware: two cores of a 2.0 GHz Intel Xeon
