@@ -66,6 +66,7 @@ ELSEWHERE = (
     *("services/shipping", "shipping/", "tests/test_shipping", "test_notification_placed.py", "services/carrier"),
     *("services/library/", "loans/", "services/pager"),
     *("services/billing", "services/mail/", "services/club", "tests/test_subscription.py"),
+    *("services/rental", "tests/test_rental.py"),
 )
 MOVED = {page for page in PAGES if "\n\nThis page is now [" in page.read_text()}  # they keep old links working
 TUTORIAL = {"shipping"}  # the service that its reader makes

@@ -14,7 +14,9 @@ from payment.models import Payment, WaitingFor
 router = APIRouter(prefix="/payments", route_class=ServiceRoute)
 
 # The API shows only these statuses. `SHOWN` maps two internal ones onto them, and `waiting_for` tells those apart.
-Status = Literal["pending", "captured", "declined", "voiding", "voided", "refunding", "refunded"]
+Status = Literal[
+    "pending", "captured", "declined", "voiding", "voided", "refunding", "refunded", "authorized", "expired", "saved"
+]
 SHOWN = {"requires_action": "pending", "refund_pending": "refunding"}
 
 

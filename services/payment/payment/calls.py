@@ -5,6 +5,7 @@ from uuid import UUID
 
 from chassis.effects import Effect
 from payment.gateway import Charge, Part
+from payment.inputs import Kind
 from payment.models import MAX_FAILED_REFUNDS, Payment, Refund
 
 
@@ -94,3 +95,22 @@ class CheckCharge(Effect, kind="check"):
     def of(cls, payment: Payment, trigger: Literal["webhook", "poll"] = "poll", polls: int = 0) -> Self:
         is_unpaid = payment.waiting_for == "customer"
         return cls(provider_id=payment.provider_id, trigger=trigger, polls=polls, is_unpaid=is_unpaid)
+
+
+# These have their own kinds, so that an instance of an earlier release never takes one for a charge.
+class HoldAmount(ChargeCard, kind="hold"):
+    """Reserve an amount on a card."""
+
+
+class SaveCard(ChargeCard, kind="save_card"):
+    """Save a card without a charge."""
+
+
+class CaptureHold(Effect, kind="capture"):
+    """Capture a hold, and release its rest."""
+
+    provider_id: str | None
+    amount_cents: int
+
+
+FIRST_CALLS: dict[Kind, type[ChargeCard]] = {"charge": ChargeCard, "hold": HoldAmount, "save_card": SaveCard}

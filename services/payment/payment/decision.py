@@ -1,7 +1,8 @@
 """The payment's controller: one pure function compares what is wanted with what the provider has.
 
 `decide` reads as three tables, in each of which the first row that matches applies: the move of the state machine in
-`models.py`, the events, and the next step. `balance.py` has the sums that they use.
+`models.py`, the events, and the next step. `balance.py` has the sums that they use, and `holds.py` the rows that a
+plain charge never needs.
 """
 
 from collections.abc import Iterator, Sequence
@@ -12,8 +13,9 @@ from uuid import uuid5
 from chassis.data import Verdict
 from chassis.messaging import Event
 from chassis.values import amount
+from payment import holds
 from payment.balance import Balance, PartState, compare, known_disputes, limit
-from payment.calls import ChargeCard, CheckCharge, RefundCharge, RefundPart, VoidCharge
+from payment.calls import FIRST_CALLS, CaptureHold, ChargeCard, CheckCharge, RefundCharge, RefundPart, VoidCharge
 from payment.gateway import GIVEN_BACK, Action, Charge
 from payment.inputs import (
     ActionRequired,
@@ -59,6 +61,7 @@ Move = (
     | RefundPending
     | RefundFailed
     | CallRejected
+    | holds.Move
 )
 # The whole charge; or a move, for a call that has ended without one; or `None` if the charge is unreadable.
 Outcome = Charge | Move | None
@@ -76,7 +79,7 @@ class AskOperator:
     reason: str
 
 
-Step = ChargeCard | VoidCharge | RefundCharge | RefundPart | Wait | AskOperator
+Step = ChargeCard | VoidCharge | RefundCharge | RefundPart | CaptureHold | CheckCharge | Wait | AskOperator
 
 
 @dataclass(frozen=True)
@@ -93,11 +96,12 @@ def decide(
     payment: Payment, refunds: Sequence[Refund], outcome: Outcome, waiting: Waiting, check: CheckCharge | None = None
 ) -> Decision:
     """Decide what follows from a call's outcome. `check` is that call, if it is a check. Nothing is changed."""
+    is_plain = payment.kind == "charge"
     if isinstance(outcome, Charge):
-        balance = compare(payment, refunds, outcome)
-        move = _move(payment, outcome, balance)
+        charge, balance = outcome, compare(payment, refunds, outcome)
+        move = (None if is_plain else holds.move(payment, charge)) or _move(payment, charge, balance)
     else:
-        balance, move = None, outcome
+        charge, balance, move = None, None, outcome
     if move is None and check and waiting.has_expired(payment, check.polls):
         move = ChargeGivenUp(unconfirmed=True)
     if move is None and outcome is None:
@@ -106,10 +110,14 @@ def decide(
     if isinstance(status, Verdict):  # the state machine ignores or dead-letters this move
         return Decision(move, None, (), None)
     events = [*_status_events(payment, status, move, balance, waiting)] if move else []
-    if isinstance(outcome, Charge) and balance:
+    if charge and balance:
         events = [*_dispute_events(payment, balance), *_refund_events(payment, refunds, balance), *events]
-        events += _debt_events(payment, outcome, balance)
-    return Decision(move, balance, events, _next(payment, status, move, balance))
+        events += _debt_events(payment, charge, balance)
+    step = _next(payment, status, move, balance)
+    if not is_plain:
+        events += holds.events(payment, status, move)
+        step = holds.next_call(payment, status, move, balance) or step
+    return Decision(move, balance, events, step)
 
 
 def _move(payment: Payment, charge: Charge, balance: Balance) -> Move | None:  # noqa: C901, PLR0911, PLR0912  a table
@@ -209,7 +217,7 @@ def _next(payment: Payment, status: str, move: Move | None, balance: Balance | N
     id_ = getattr(move, "provider_id", None) or payment.provider_id
     match status, balance:
         case "pending", _ if isinstance(move, ChargeCreated):
-            card = ChargeCard.of(payment, move.payment_token, save_card=move.save_card)
+            card = FIRST_CALLS[payment.kind].of(payment, move.payment_token, save_card=move.save_card)
             return card.model_copy(update={"provider_id": id_})
         case "voiding", _:
             return VoidCharge(provider_id=id_)
@@ -223,7 +231,7 @@ def _next(payment: Payment, status: str, move: Move | None, balance: Balance | N
             return _refund_part(payment, sums, sums.next_part or _rest(payment, sums), id_)
         case _, Balance(unresolved_cents=cents) if cents:
             return AskOperator(f"{amount(cents, payment.currency)} cannot be refunded: {resolutions(payment, cents)}")
-        case ("requires_action" | "refund_pending", _) | (_, Balance(is_awaited=True)):
+        case ("requires_action" | "authorized" | "refund_pending", _) | (_, Balance(is_awaited=True)):
             return Wait()
     return None
 

@@ -14,15 +14,25 @@ from chassis.effects import Attempt, Effect, Performer, RetryableError, request
 from chassis.messaging import emit
 from chassis.resilience import Guard
 from chassis.telemetry import get_logger
+from chassis.timers import cancel
 from payment import former, metrics
 from payment.balance import Balance
-from payment.calls import ChargeCard, CheckCharge, RefundCharge, RefundPart, VoidCharge
+from payment.calls import (
+    CaptureHold,
+    ChargeCard,
+    CheckCharge,
+    HoldAmount,
+    RefundCharge,
+    RefundPart,
+    SaveCard,
+    VoidCharge,
+)
 from payment.cards import record_owner
 from payment.decision import AskOperator, Decision, Outcome, Wait, decide, resolutions
 from payment.gateway import PAID, Charge, ConflictError, Gateway, RejectedError
-from payment.inputs import CallRejected, ChargeCreated, ChargeDeclined, ChargeGivenUp
+from payment.inputs import CallRejected, CaptureFailed, ChargeCreated, ChargeDeclined, ChargeGivenUp
 from payment.models import REJECTED, Payment, Refund
-from payment.polling import Waiting
+from payment.polling import Poll, Waiting
 from payment.published import PaymentCardSaved
 
 UNREADABLE = "the provider does not show the charge: check QS_PROVIDER, the API key and its account, then replay"
@@ -73,6 +83,8 @@ class ProviderCall(Performer[EffectT, OutcomeT]):
         refunds = []
         if isinstance(outcome, Charge) and (payment.has_parts or outcome.parts):
             refunds = [*await changes.scalars(select(Refund).filter_by(payment_id=payment.id).order_by(Refund.key))]
+        if isinstance(outcome, Charge) and payment.kind == "hold":
+            payment.observe_hold(outcome)
         decision = decide(payment, refunds, outcome, self._waiting, check)
         if decision.move and not payment.apply(decision.move, changes):
             return
@@ -104,12 +116,14 @@ class ProviderCall(Performer[EffectT, OutcomeT]):
         rejection: str,
     ) -> None:
         """Request the next step. `check` is the call that has just ended, if it is a check that moved nothing."""
+        if decision.move and payment.kind == "hold":  # the poll for its expiry would delay an erasure for days
+            cancel(changes, payment, Poll)
         match decision.next:
             case ChargeCard() as call:
                 # Failures are tracked per `tenant`. Give this second call a separate one, because the first call
                 # succeeds with any card, and would hide that the customer's confirmations keep failing.
                 request(changes, payment, call, tenant=f"{payment.customer}/confirmation")
-            case VoidCharge() | RefundCharge() as call:
+            case VoidCharge() | RefundCharge() | CaptureHold() | CheckCharge() as call:
                 request(changes, payment, call, supersedes=CheckCharge)
             case RefundPart() as call:
                 request(changes, payment, call, supersedes=RefundPart)
@@ -171,7 +185,7 @@ class Charger(ProviderCall[ChargeCard]):
         if (effect.save_card or effect.off_session) and not self._provider.saves_cards:
             return CallRejected("the gateway saves no cards: implement that and set its saves_cards, then replay")
         try:
-            charge = await self._provider.charge(attempt.subject, effect.body(), effect.provider_id)
+            charge = await self._call_provider(effect, attempt)
         except ConflictError as error:
             return CallRejected(str(error))
         except RejectedError as error:
@@ -182,6 +196,9 @@ class Charger(ProviderCall[ChargeCard]):
         if charge.status == "created" and charge.id and not effect.provider_id:
             return ChargeCreated(charge.id, effect.payment_token, effect.save_card)
         return _unless(charge, "created", "processing")
+
+    async def _call_provider(self, effect: ChargeCard, attempt: Attempt) -> Charge:
+        return await self._provider.charge(attempt.subject, effect.body(), effect.provider_id)
 
     async def give_up(self, attempt: Attempt, changes: Transaction) -> None:
         """The provider may have taken the money, so the charge is voided."""
@@ -198,7 +215,7 @@ class Voider(ProviderCall[VoidCharge]):
             charge = await self._provider.void(attempt.subject, effect.provider_id)
         except RejectedError as error:
             return await self._after_rejection(attempt, effect.provider_id, error)
-        return _unless(charge, "created", "processing", "requires_action", "captured")
+        return _unless(charge, "created", "processing", "requires_action", "authorized", "captured")
 
 
 class Refunder(ProviderCall[RefundCharge]):
@@ -271,6 +288,43 @@ class Checker(ProviderCall[CheckCharge]):
 
     async def apply_outcome(self, attempt: Attempt, outcome: Outcome, changes: Transaction) -> None:
         await self._follow(attempt, outcome, changes, self.read(attempt))
+
+
+class Holder(Charger):
+    """Reserves an amount, with the deadline and the outcomes of a charge."""
+
+    effect = HoldAmount
+
+    async def _call_provider(self, effect: ChargeCard, attempt: Attempt) -> Charge:
+        return await self._provider.hold(attempt.subject, effect.body(), effect.provider_id)
+
+
+class CardSaver(Charger):
+    """Saves a card without a charge, with the deadline and the outcomes of one."""
+
+    effect = SaveCard
+
+    async def _call_provider(self, effect: ChargeCard, attempt: Attempt) -> Charge:
+        return await self._provider.save_card(attempt.subject, effect.body(), effect.provider_id)
+
+
+class Capturer(ProviderCall[CaptureHold]):
+    """Captures a hold. It is retried until the hold has ended in some way."""
+
+    effect = CaptureHold
+
+    async def perform(self, effect: CaptureHold, attempt: Attempt) -> Outcome:
+        try:
+            charge = await self._provider.capture(attempt.subject, effect.provider_id, effect.amount_cents)
+        except RejectedError as error:
+            after = await self._read(attempt, effect.provider_id)
+            if not isinstance(after, Charge):
+                return after
+            if after.status == "authorized":
+                get_logger().warning("the provider rejected a capture", reason=str(error))
+                return CaptureFailed()
+            charge = after
+        return _unless(charge, "authorized", "processing")
 
 
 def _store(balance: Balance, payment: Payment, refunds: list[Refund], changes: Transaction) -> bool:

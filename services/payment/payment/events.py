@@ -8,10 +8,13 @@ from payment.inputs import *  # noqa: F403  released under this module's name
 from payment.published import *  # noqa: F403  likewise
 from payment.published import (
     PUBLISHED,
+    PaymentAuthorized,
+    PaymentCaptureRejected,
     PaymentCardSaved,
     PaymentDisputeClosed,
     PaymentDisputeOpened,
     PaymentExternallyRefunded,
+    PaymentHoldExpired,
     PaymentPartiallyRefunded,
     PaymentRefundRejected,
     RepeatRejected,
@@ -44,6 +47,9 @@ CONTRACT = Contract(
         PaymentPartiallyRefunded,
         PaymentRefundRejected,
         PaymentExternallyRefunded,
+        PaymentAuthorized,
+        PaymentHoldExpired,
+        PaymentCaptureRejected,
         RepeatRejected,
     ),
     consumes={"orders": (OrderPlaced, OrderCancelled, ErasureRequested)},

@@ -1,26 +1,35 @@
 """An in-memory payment provider, for `quicksand explore` and for the pytest fixture `system`."""
 
 from collections.abc import AsyncIterator
-from datetime import UTC, date, datetime
+from datetime import UTC, date, datetime, timedelta
 from typing import Any, Literal
 from uuid import UUID
 
 from payment.gateway import Action, Charge, Dispute, LedgerEntry, OtherRefunds, Part, RejectedError, same_charge
 from payment.provider import Provider
 
-PAYING = ("tok_ok", "tok_declined_later", "tok_3ds_later")
-ONCE_SAVED = {"tok_declined_later": "tok_insufficient_funds", "tok_3ds_later": "tok_3ds"}
+PAYING = ("tok_ok", "tok_declined_later", "tok_3ds_later", "tok_hold_expires")
+ONCE_SAVED = {
+    "tok_declined_later": "tok_insufficient_funds",
+    "tok_3ds_later": "tok_3ds",
+    "tok_hold_expires": "tok_hold_expires",
+}
+HOLD, SHORT_HOLD = timedelta(days=7), timedelta(seconds=2)
 REJECTED_TOKEN = "tok_rejected"  # noqa: S105  a test token
 DECLINES = {"tok_insufficient_funds": "insufficient_funds", "tok_expired_card": "expired_card"}
 
 
 class FakeProvider(Provider):
-    """Accepts test tokens: those in `PAYING` pay, `tok_3ds` waits for `confirm()`, and any other is declined."""
+    """Accepts test tokens: those in `PAYING` pay, `tok_3ds` waits for `confirm()`, and any other is declined.
+
+    A hold expires after seven days, or with `tok_hold_expires` after two seconds.
+    """
 
     def __init__(self) -> None:
         self.charges: dict[UUID, Charge] = {}
         self.ledger: list[LedgerEntry] = []
         self._cards_to_save: dict[UUID, str] = {}
+        self._short_holds: set[UUID] = set()
 
     async def charge(self, key: UUID, body: dict[str, Any], id_: str | None = None) -> Charge:
         if body["payment_token"] == REJECTED_TOKEN:
@@ -28,7 +37,10 @@ class FakeProvider(Provider):
         if key not in self.charges:
             card = body["payment_token"].partition(".")[2] if body.get("off_session") else body["payment_token"]
             charge = Charge(status="requires_action", amount_cents=body["amount_cents"], currency=body["currency"])
+            charge.held_cents = charge.amount_cents if body.get("hold") else 0
             self.charges[key] = charge
+            if card == "tok_hold_expires":
+                self._short_holds.add(key)
             if body.get("save_card"):
                 self._cards_to_save[key] = f"card_{key.hex}.{ONCE_SAVED.get(card, 'tok_ok')}"
             if card in PAYING:
@@ -42,9 +54,28 @@ class FakeProvider(Provider):
     def confirm(self, key: UUID) -> None:
         """Simulate that the customer confirms the charge at the bank. A voided charge does not change."""
         charge = self.charges[key]
-        if charge.status == "requires_action":
-            charge.status, charge.action, charge.saved_card = "captured", None, self._cards_to_save.get(key)
+        if charge.status != "requires_action":
+            return
+        charge.action, charge.saved_card = None, self._cards_to_save.get(key)
+        if charge.held_cents:
+            charge.status = "authorized"
+            charge.held_until = datetime.now(UTC) + (SHORT_HOLD if key in self._short_holds else HOLD)
+            self._book(key, "hold", charge.held_cents)
+        elif charge.amount_cents:
+            charge.status = "captured"
             self._book(key, "capture", charge.amount_cents)
+        else:
+            charge.status = "saved"
+
+    async def capture(self, key: UUID, id_: str | None, amount_cents: int) -> Charge:
+        if key not in self.charges:
+            raise RejectedError("no charge has this key")
+        if self._snapshot(key).status == "authorized":
+            if amount_cents > self.charges[key].held_cents:
+                raise RejectedError("less than that is held")
+            self.charges[key].status, self.charges[key].amount_cents = "captured", amount_cents
+            self._book(key, "capture", amount_cents)
+        return self._snapshot(key)
 
     def reject(self, key: UUID) -> None:
         """Simulate that the customer rejects the charge at the bank."""
@@ -56,7 +87,9 @@ class FakeProvider(Provider):
         charge = self.charges.setdefault(key, Charge(status="voided"))
         if charge.is_kept:
             self._book(key, "refund", self._left_cents(key))
-        if charge.is_kept or charge.status == "requires_action":
+        if self._snapshot(key).status == "authorized":
+            self._book(key, "void", 0)
+        if charge.is_kept or charge.status in ("requires_action", "authorized"):
             charge.status = "voided"
         return self._snapshot(key)
 
@@ -107,8 +140,13 @@ class FakeProvider(Provider):
         yield [entry for entry in self.ledger if entry.at.date() == day]
 
     def _snapshot(self, key: UUID) -> Charge:
+        """Return a copy of the charge, after letting it expire if that is due."""
+        charge = self.charges[key]
+        if charge.status == "authorized" and charge.held_until and charge.held_until <= datetime.now(UTC):
+            charge.status = "expired"
+            self._book(key, "expiry", charge.held_cents)
         others = OtherRefunds(succeeded_cents=sum(each.amount_cents for each in self._refunds(key) if not each.part))
-        return self.charges[key].model_copy(update={"other_refunds": others}, deep=True)
+        return charge.model_copy(update={"other_refunds": others}, deep=True)
 
     def _refunds(self, key: UUID) -> list[LedgerEntry]:
         return [entry for entry in self.ledger if (entry.key, entry.kind) == (str(key), "refund")]

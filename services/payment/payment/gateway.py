@@ -11,7 +11,7 @@ from datetime import date, datetime
 from typing import Any, Literal, Self
 from uuid import UUID
 
-from pydantic import BaseModel, Field
+from pydantic import AwareDatetime, BaseModel, Field
 
 from chassis.values import amount
 from chassis.webhooks import Sender
@@ -26,6 +26,9 @@ ChargeStatus = Literal[
     "refund_pending",
     "refund_failed",  # the latest refund has failed, so the provider has the money
     "refunded",
+    "authorized",  # a hold that lasts
+    "expired",  # final: a hold that nobody has captured
+    "saved",  # final: a card that was saved without a charge
 ]
 GIVEN_BACK = ("refunded", "voided")
 PAID = ("captured", "refund_pending", "refund_failed", *GIVEN_BACK)  # money may have been taken at some time
@@ -76,11 +79,14 @@ class Charge(BaseModel):
     currency: str | None = None
     action: Action | None = None
     failed_refunds: int = 0  # counts only full refunds
-    # The token for later charges without the customer present; set once the charge is captured.
+    # The token for later charges without the customer present; set once the card has been accepted.
     saved_card: str | None = Field(default=None, repr=False)
     parts: dict[UUID, Part] = Field(default_factory=dict)  # the partial refunds, keyed by their ids
     other_refunds: OtherRefunds | None = None  # `None` means unknown: then only `status` tells of a full refund
     disputes: list[Dispute] | None = None  # `None` means unknown: see `Gateway.disputes`
+    # A hold has `held_cents`, and `held_until` once it is authorized. A smaller capture lowers `amount_cents`.
+    held_cents: int = 0
+    held_until: AwareDatetime | None = None
 
     @property
     def is_kept(self) -> bool:
@@ -129,12 +135,13 @@ class RejectedError(Exception):
 
 
 class ConflictError(RejectedError):
-    """An earlier request with this key may have moved money, so the call is dead-lettered instead of declined."""
+    """The call is dead-lettered instead of declined, as when an earlier request with its key may have moved money."""
 
 
 def same_charge(earlier: Charge, body: dict[str, Any]) -> Charge:
     """Return the key's earlier charge, which may have used another card. Raises `ConflictError` for another amount."""
-    if (earlier.amount_cents, earlier.currency) != (body["amount_cents"], body["currency"]):
+    requested = (earlier.held_cents or earlier.amount_cents, earlier.currency, bool(earlier.held_cents))
+    if requested != (body["amount_cents"], body["currency"], body.get("hold", False)):
         charged = amount(earlier.amount_cents, earlier.currency or "")
         raise ConflictError(f"the subject has the earlier charge {earlier.id} of {charged}: cancel the subject")
     return earlier
@@ -170,7 +177,7 @@ class Gateway(ABC):
 
     @abstractmethod
     async def void(self, key: UUID, id_: str | None = None) -> Charge:
-        """Make sure that no money is kept, now or later: cancel the charge, or refund it if it was captured."""
+        """Make sure that no money is kept, now or later: cancel the charge or hold, or refund it if it was captured."""
 
     @abstractmethod
     async def refund(self, key: UUID, id_: str | None = None) -> Charge:
@@ -193,6 +200,18 @@ class Gateway(ABC):
         It is called after `look_up` has returned a paid charge without `disputes`.
         """
         return None
+
+    async def hold(self, key: UUID, body: dict[str, Any], id_: str | None = None) -> Charge:
+        """Like `charge`, but only reserve the amount: a success is `authorized`. A gateway may omit this."""
+        raise ConflictError(f"{type(self).__name__} makes no holds: implement hold and capture, then replay")
+
+    async def capture(self, key: UUID, id_: str | None, amount_cents: int) -> Charge:
+        """Take this much of a hold and release the rest, if it is still `authorized`. Otherwise only return it."""
+        raise RejectedError(f"{type(self).__name__} captures no holds: implement capture")
+
+    async def save_card(self, key: UUID, body: dict[str, Any], id_: str | None = None) -> Charge:
+        """Like `charge` with `save_card`, but for the amount 0: a success is `saved`. A gateway may omit this."""
+        raise ConflictError(f"{type(self).__name__} saves no card without a charge: implement save_card, then replay")
 
     @abstractmethod
     def pages(self, day: date) -> AsyncIterator[list[LedgerEntry]]:

@@ -3,21 +3,29 @@
 from sqlalchemy import func, select
 
 from chassis.data import Changes, ParkError, Transaction
-from chassis.effects import request
+from chassis.effects import Effect, request
 from chassis.messaging import Consumer, Event, emit
 from chassis.personal import ErasureParticipant, ErasureRequested
 from chassis.timers import Timers
 from chassis.webhooks import Delivery
 from payment import metrics
-from payment.calls import ChargeCard, CheckCharge, RefundCharge, RefundPart, VoidCharge
+from payment.calls import FIRST_CALLS, CaptureHold, ChargeCard, CheckCharge, RefundCharge, RefundPart, VoidCharge
 from payment.cards import SavedCard, may_charge
 from payment.events import CONTRACT
-from payment.inputs import CancelRequested, ChargeDeclined, ChargeRequested, DeadlinePassed, RefundRequested, Request
+from payment.inputs import (
+    CancelRequested,
+    CaptureRequested,
+    ChargeDeclined,
+    ChargeRequested,
+    DeadlinePassed,
+    RefundRequested,
+    Request,
+)
 from payment.mapping import EVENTS, SKIP_HISTORY, to_request
-from payment.models import NO_CURRENCY, NOT_CARD_OWNER, Payment, Refund  # noqa: F401  NO_CURRENCY was released here
+from payment.models import NO_CURRENCY, NOT_CARD_OWNER, Payment, Refund
 from payment.polling import Poll
-from payment.published import PaymentDeclined, PaymentPartiallyRefunded, PaymentRefundRejected
-from payment.repeats import handle_repeat
+from payment.published import PaymentCaptureRejected, PaymentDeclined, PaymentPartiallyRefunded, PaymentRefundRejected
+from payment.repeats import handle_repeat, handle_repeated_capture
 
 consumer = Consumer(CONTRACT, Payment, timeout_seconds=1)
 timers = Timers(Payment)
@@ -40,6 +48,8 @@ async def handle_request(wanted: Request | None, transaction: Transaction) -> No
             await refund_part(wanted, transaction)
         case CancelRequested():
             await cancel_payment(wanted, transaction)
+        case CaptureRequested():
+            await capture_hold(wanted, transaction)
 
 
 async def charge_card(wanted: ChargeRequested, changes: Transaction) -> None:
@@ -61,7 +71,7 @@ async def charge_card(wanted: ChargeRequested, changes: Transaction) -> None:
     elif wanted.off_session and not await may_charge(wanted.customer, wanted.payment_token, changes):
         _decline(payment, ChargeDeclined(NOT_CARD_OWNER), changes)
     else:
-        charge = ChargeCard.of(payment, wanted.payment_token, save_card=wanted.save_card)
+        charge: ChargeCard = FIRST_CALLS[wanted.kind].of(payment, wanted.payment_token, save_card=wanted.save_card)
         request(changes, payment, charge, tenant=payment.customer)
 
 
@@ -102,8 +112,9 @@ async def _why_not_refundable(payment: Payment, refund: Refund, transaction: Tra
 
 async def cancel_payment(wanted: CancelRequested, changes: Changes) -> None:
     """Void or refund the payment. The new call supersedes any unfinished call, which might keep failing."""
-    payment = await changes.locked_or_draft(Payment, wanted.subject)
-    unfinished = ChargeCard if payment.status == "pending" else CheckCharge
+    # A later event of this batch may read the tombstone, before its columns have got their defaults.
+    payment = await changes.locked_or_draft(Payment, wanted.subject, kind="charge", currency=NO_CURRENCY, reference="")
+    unfinished = _unfinished_call(payment)
     if not payment.apply(wanted, changes):
         return
     match payment.status:
@@ -116,6 +127,12 @@ async def cancel_payment(wanted: CancelRequested, changes: Changes) -> None:
             request(changes, payment, CheckCharge(provider_id=payment.provider_id), supersedes=CheckCharge)
         case "refunding":
             request(changes, payment, RefundCharge(provider_id=payment.provider_id), supersedes=unfinished)
+
+
+def _unfinished_call(payment: Payment) -> type[Effect]:
+    if payment.status == "pending":
+        return FIRST_CALLS[payment.kind]
+    return CaptureHold if payment.status == "authorized" and payment.capture_cents else CheckCharge
 
 
 async def check_charge(delivery: Delivery, changes: Transaction) -> None:
@@ -139,3 +156,22 @@ async def check_charge(delivery: Delivery, changes: Transaction) -> None:
 async def poll_charge(poll: Poll, payment: Payment, changes: Changes) -> None:
     if payment.is_polled:
         request(changes, payment, CheckCharge.of(payment, polls=poll.number), background=True)
+
+
+async def capture_hold(wanted: CaptureRequested, changes: Changes) -> None:
+    """Store the capture as wanted, and start it if the hold is authorized. Or reject it with an event."""
+    payment, cents = await changes.locked(Payment, wanted.subject), wanted.amount_cents
+    if payment is None:
+        advice = "let mapping.py give the hold's subject and replay, or drop this if nothing was held here"
+        raise ParkError(f"{wanted.subject} has no hold to capture: {advice}")
+    if payment.capture_cents:
+        handle_repeated_capture(wanted, payment, changes)
+    elif (payment.kind, payment.status, payment.amount_cents) == ("hold", "captured", cents):
+        payment.capture_cents = cents  # it was captured before a restore, or by a person, and is published
+    elif reason := payment.why_not_capturable(cents):
+        emit(changes, payment, PaymentCaptureRejected.of(payment, amount_cents=cents, reason=reason))
+    else:
+        payment.capture_cents = cents
+        if payment.status == "authorized":
+            capture = CaptureHold(provider_id=payment.provider_id, amount_cents=cents)
+            request(changes, payment, capture, supersedes=CheckCharge)

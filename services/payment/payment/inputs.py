@@ -7,16 +7,20 @@
 import re
 from dataclasses import dataclass, field
 from datetime import datetime
+from typing import ClassVar, Literal
 from uuid import UUID, uuid5
 
 from chassis.data import ParkError
 
 CURRENCY = re.compile("[A-Z]{3}")
+Kind = Literal["charge", "hold", "save_card"]
 
 
 @dataclass(frozen=True, kw_only=True)
 class ChargeRequested:
     """Charge a card. A subject is charged once, even after a decline: see `repeats.py` for any further request."""
+
+    kind: ClassVar[Kind] = "charge"
 
     subject: UUID
     customer: str  # the caller who may read the payment
@@ -31,7 +35,7 @@ class ChargeRequested:
 
     def __post_init__(self) -> None:
         """Raise `ParkError` for a mistake in `mapping.py`, instead of charging a wrong amount or declining the card."""
-        if not (_is_amount(self.amount_cents) and CURRENCY.fullmatch(self.currency)):
+        if self.kind != "save_card" and not (_is_amount(self.amount_cents) and CURRENCY.fullmatch(self.currency)):
             advice = "let mapping.py give a positive integer and a currency in capitals, or no request; then replay"
             raise ParkError(f"{self.amount_cents!r} {self.currency} cannot be charged: {advice}")
         if self.save_card and self.off_session:
@@ -63,12 +67,44 @@ class RefundRequested:
 
 @dataclass(frozen=True, kw_only=True)
 class CancelRequested:
-    """Void the subject's charge, or refund what is left of it. A later request for a charge is ignored."""
+    """Void the subject's charge or hold, or refund what is left of it. A later request for a charge is ignored."""
 
     subject: UUID
 
 
-Request = ChargeRequested | RefundRequested | CancelRequested
+@dataclass(frozen=True, kw_only=True)
+class HoldRequested(ChargeRequested):
+    """Reserve the amount on the card, until a capture, a cancellation or the hold's expiry."""
+
+    kind: ClassVar[Kind] = "hold"
+
+
+@dataclass(frozen=True, kw_only=True)
+class CaptureRequested:
+    """Take this much of the subject's hold, once, and release the rest. It may come before `authorized`."""
+
+    subject: UUID
+    amount_cents: int
+
+    def __post_init__(self) -> None:
+        """Raises `ParkError` for a mistake in the mapping."""
+        if not _is_amount(self.amount_cents):
+            advice = "let mapping.py give a positive integer, or a CancelRequested to take nothing; then replay"
+            raise ParkError(f"{self.amount_cents!r} cannot be captured: {advice}")
+
+
+@dataclass(frozen=True, kw_only=True)
+class SaveCardRequested(ChargeRequested):
+    """Save a card for off-session charges and holds of other subjects. No money moves."""
+
+    kind: ClassVar[Kind] = "save_card"
+
+    amount_cents: int = field(default=0, init=False)
+    currency: str = field(default="XXX", init=False)  # ISO 4217: no currency is involved
+    save_card: bool = field(default=True, init=False)
+
+
+Request = ChargeRequested | RefundRequested | CancelRequested | CaptureRequested
 
 
 def _is_amount(cents: object) -> bool:
@@ -145,3 +181,27 @@ class CallRejected:
     """The provider has rejected a call for good. No status accepts this input, so the call is dead-lettered."""
 
     reason: str
+
+
+@dataclass(frozen=True)
+class HoldAuthorized:
+    """The provider has reserved the amount, and has saved the card if that was requested."""
+
+    provider_id: str | None = None
+    saved_card: str | None = field(default=None, repr=False)
+
+
+class HoldExpired:
+    """The provider has released a hold that nobody has captured."""
+
+
+class CaptureFailed:
+    """The provider has rejected a capture, and still holds the amount."""
+
+
+@dataclass(frozen=True)
+class CardSaved:
+    """The provider has saved the card, without a charge."""
+
+    provider_id: str | None = None
+    saved_card: str | None = field(default=None, repr=False)

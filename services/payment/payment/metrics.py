@@ -10,6 +10,7 @@ from chassis.messaging import Event, emitted, saga
 from chassis.telemetry import get_logger, metrics
 from payment.models import GIVEN_UP, REJECTED
 from payment.published import (
+    PaymentCaptureRejected,
     PaymentDeclined,
     PaymentDisputeClosed,
     PaymentDisputeOpened,
@@ -32,7 +33,7 @@ UPDATES_TOTAL = Counter(
 )
 DUPLICATES_TOTAL = Counter(
     "payment_duplicates_total",
-    "Requests that were ignored, because the subject has a charge already, or a partial refund with that key.",
+    "Requests that were ignored, because the subject already has that charge, capture or partial refund.",
     ("request",),
 )
 REJECTIONS_TOTAL = Counter(
@@ -51,7 +52,7 @@ metrics.preset(DISPUTES_UNKNOWN_TOTAL, ("access", "webhook"))
 metrics.preset(DISPUTES_TOTAL, ("opened", "won", "lost"))
 metrics.preset(saga.COMPENSATIONS_TOTAL, ("void_charge", "refund_payment"))
 metrics.preset(UPDATES_TOTAL, ("webhook", "poll"))
-metrics.preset(DUPLICATES_TOTAL, ("charge", "refund"))
+metrics.preset(DUPLICATES_TOTAL, ("charge", "refund", "capture"))
 
 
 class Updates(list[str]):
@@ -59,7 +60,7 @@ class Updates(list[str]):
 
 
 class Duplicates(list[tuple[str, UUID, str | None]]):
-    """The duplicate requests that a transaction has ignored, as (`charge` or `refund`, payment id, refund key)."""
+    """The duplicate requests that a transaction has ignored, as (kind of request, payment id, refund key)."""
 
 
 class Excesses(list[tuple[UUID, int]]):
@@ -107,5 +108,7 @@ def _count_event(event: Event | None) -> None:
             REJECTIONS_TOTAL.inc()
         case PaymentRefunded():
             saga.COMPENSATIONS_TOTAL.labels("refund_payment").inc()
+        case PaymentCaptureRejected(subject=subject, reason=reason):
+            get_logger().warning("rejected a capture", subject=subject, reason=reason)
         case PaymentRefundRejected(subject=subject, key=key, reason=reason):
             get_logger().warning("rejected a partial refund", subject=subject, key=key, reason=reason)

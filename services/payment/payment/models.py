@@ -12,10 +12,13 @@ from sqlalchemy.dialects.postgresql import JSONB
 from sqlalchemy.orm import Mapped, mapped_column
 
 from chassis.data import Base, Changes, StateMachine, Verdict, table
+from payment.gateway import Charge
 from payment.inputs import (
     ActionRequired,
     CallRejected,
     CancelRequested,
+    CaptureFailed,
+    CardSaved,
     ChargeCaptured,
     ChargeCreated,
     ChargeDeclined,
@@ -24,18 +27,35 @@ from payment.inputs import (
     ChargeRequested,
     ChargeVoided,
     DeadlinePassed,
+    HoldAuthorized,
+    HoldExpired,
+    HoldRequested,
+    Kind,
     RefundedInParts,
     RefundFailed,
     RefundPending,
     RefundRequested,
+    SaveCardRequested,
 )
 
 Status = Literal[
-    "pending", "requires_action", "captured", "declined", "voiding", "voided", "refunding", "refund_pending", "refunded"
+    "pending",
+    "requires_action",
+    "captured",
+    "declined",
+    "voiding",
+    "voided",
+    "refunding",
+    "refund_pending",
+    "refunded",
+    "authorized",  # a hold that lasts
+    "expired",  # a hold that nobody has captured
+    "saved",  # a card that was saved without a charge
 ]
 WaitingFor = Literal["customer", "refund"]
 WAITING: dict[str, WaitingFor] = {"requires_action": "customer", "refund_pending": "refund"}
 CANCELLED = ("voiding", "voided", "refunding", "refund_pending", "refunded")  # all money is to go back
+UNCAPTURED = ("pending", "requires_action", "authorized", "voiding")  # a hold has no known result yet
 # What an operator has said about a refund that failed for good, or `needed` until then. See `resolve.py`.
 Resolution = Literal["needed", "refunded", "repaid"]
 
@@ -48,6 +68,7 @@ PROVIDER_UNAVAILABLE = "provider_unavailable"
 NOT_CONFIRMED = "not_confirmed"
 REJECTED = "rejected"  # the provider has rejected our request, and has tried no card
 NOT_CARD_OWNER = "not_card_owner"
+HOLD_EXPIRED = "hold_expired"
 GIVEN_UP = (PROVIDER_UNAVAILABLE, NOT_CONFIRMED)
 
 IGNORED = dict.fromkeys(get_args(Status), IGNORE)
@@ -64,21 +85,29 @@ TRANSITIONS = table(
             None: "voided",
             "pending": "voiding",
             "requires_action": "voiding",
+            "authorized": "voiding",
             "captured": "refunding",
         },
         DeadlinePassed: {"pending": "declined"},
         ChargeCreated: {"pending": "pending", **SUPERSEDED},
         ActionRequired: {"pending": "requires_action", **SUPERSEDED},
-        ChargeCaptured: {"pending": "captured", "requires_action": "captured", **SUPERSEDED},
+        ChargeCaptured: {"pending": "captured", "requires_action": "captured", "authorized": "captured", **SUPERSEDED},
         ChargeDeclined: {"pending": "declined", "requires_action": "declined", **SUPERSEDED},
         ChargeGivenUp: {"pending": "voiding", "requires_action": "voiding", **SUPERSEDED},
-        ChargeVoided: {"voiding": "voided"},
+        ChargeVoided: {"voiding": "voided", "authorized": "voided"},
         # A void refunds a charge that was captured before it arrived.
         RefundPending: dict.fromkeys(("voiding", "voided", "refunding", "refunded"), "refund_pending"),
         ChargeRefunded: {"refunding": "refunded", "refund_pending": "refunded"},
         RefundedInParts: {"captured": "refunded"},
         RefundFailed: dict.fromkeys(CANCELLED, "refunding"),
         CallRejected: {},
+        # Holds, and cards that are saved without a charge: see `holds.py`.
+        HoldRequested: {**IGNORED, None: "pending"},
+        HoldAuthorized: {"pending": "authorized", "requires_action": "authorized", **SUPERSEDED},
+        HoldExpired: {"authorized": "expired"},
+        CaptureFailed: {"authorized": "authorized", **SUPERSEDED},
+        SaveCardRequested: {**IGNORED, None: "pending"},
+        CardSaved: {"pending": "saved", "requires_action": "saved", **SUPERSEDED},
     },
 )
 
@@ -116,9 +145,14 @@ class Payment(StateMachine):
     disputes: Mapped[list[dict[str, Any]] | None] = mapped_column(JSONB(none_as_null=True))
     charged_back_cents: Mapped[int] = mapped_column(BigInteger, default=0)
     excess_cents: Mapped[int] = mapped_column(BigInteger, default=0)  # what has gone back beyond the charge's amount
+    kind: Mapped[Kind] = mapped_column(Text, default="charge")
+    # A hold's amount and end, and the capture that is wanted. Its `amount_cents` falls to what the provider captures.
+    held_cents: Mapped[int] = mapped_column(BigInteger, default=0)
+    held_until: Mapped[datetime | None]
+    capture_cents: Mapped[int] = mapped_column(BigInteger, default=0)
 
     def apply(self, event: object, changes: Changes) -> bool:
-        """Make the transition, and store the input's reason and provider id."""
+        """Make the transition, and store what the input says, such as a reason or the provider's id."""
         if not super().apply(event, changes):
             return False
         if provider_id := getattr(event, "provider_id", None):
@@ -130,7 +164,23 @@ class Payment(StateMachine):
                 self.reason = reason
             case ChargeGivenUp(unconfirmed=unconfirmed):
                 self.reason = NOT_CONFIRMED if unconfirmed else PROVIDER_UNAVAILABLE
+            case ChargeRequested(kind=kind, amount_cents=cents):
+                self.kind, self.held_cents = kind, cents if kind == "hold" else 0
+            case CaptureFailed():
+                self.capture_cents = 0
         return True
+
+    def observe_hold(self, charge: Charge) -> None:
+        """Store what only the provider knows of a hold: how long it lasts, and how much of it was captured."""
+        if self.status in ("pending", "requires_action"):
+            self.held_until = charge.held_until
+        self.amount_cents = charge.amount_cents or self.amount_cents
+
+    def why_not_capturable(self, cents: int) -> str | None:
+        """The reason to reject a capture, if any."""
+        if self.kind != "hold" or self.status not in ("pending", "requires_action", "authorized"):
+            return "not_held"
+        return "exceeds_hold" if cents > self.held_cents else None
 
     def why_not_refundable(self, cents: int, by_hand_cents: int = 0) -> str | None:
         """The reason to reject a partial refund, if any. `by_hand_cents` is the sum of the parts that a person made."""
@@ -138,6 +188,11 @@ class Payment(StateMachine):
             return "not_captured"
         used_cents = self.refunded_cents + self.refunding_cents + max(0, self.external_cents - by_hand_cents)
         return "exceeds_charge" if used_cents + self.charged_back_cents + cents > self.amount_cents else None
+
+    @property
+    def is_tombstone(self) -> bool:
+        """Whether the row only records a cancellation that came before any request."""
+        return self.kind == "charge" and self.currency == NO_CURRENCY
 
     @property
     def has_parts(self) -> bool:
@@ -156,7 +211,12 @@ class Payment(StateMachine):
 
     @property
     def is_polled(self) -> bool:
-        return bool(self.waiting_for or self.external_pending_cents) or self.is_disputed or self.disputes == []
+        return (
+            self.status == "authorized"
+            or bool(self.waiting_for or self.external_pending_cents)
+            or self.is_disputed
+            or self.disputes == []
+        )
 
     @property
     def given_up(self) -> bool:

@@ -1,4 +1,4 @@
-"""Polls the provider while a payment waits for its customer or a refund, because webhooks can be lost."""
+"""Polls the provider while a payment waits for its customer, a refund or an expiry, because webhooks can be lost."""
 
 from dataclasses import dataclass
 from datetime import timedelta
@@ -46,6 +46,10 @@ class Waiting:
         Raises `ParkError` once the polls have lasted for `MAX_WAIT`. That dead-letters the work, so that an alert
         fires.
         """
+        if payment.status == "authorized" and payment.held_until and changes.now < payment.held_until:
+            rest = payment.held_until - changes.now + timedelta(seconds=self.poll_seconds)
+            schedule(changes, payment, Poll(number=1), after=rest)
+            return
         waited, interval = self._backoff(payment, polls)
         if waited >= MAX_WAIT and not payment.is_disputed:  # a dispute takes months
             advice = "resolve it at the provider, then replay"

@@ -76,8 +76,9 @@ class Provider(Gateway):
 
     async def charge(self, key: UUID, body: dict[str, Any], id_: str | None = None) -> Charge:
         _reject_foreign(id_)
+        path = "/v1/charges" if body["amount_cents"] or not body.get("save_card") else "/v1/cards"
         try:
-            return await self._request(Charge, "POST", "/v1/charges", body, {"Idempotency-Key": str(key)})
+            return await self._request(Charge, "POST", path, body, {"Idempotency-Key": str(key)})
         except RejectedError as error:
             # 422 means that the key was used with another request: after a database restore, the card may differ.
             if error.status == 422 and (earlier := await self.look_up(key)):
@@ -112,6 +113,16 @@ class Provider(Gateway):
             page = await self._read(LedgerPage, f"/v1/ledger?day={day}&after={after}&limit={PAGE}")
             yield [each.model_copy(update={"part": None}) if _is_by_hand(each) else each for each in page.entries]
             after = page.next
+
+    async def hold(self, key: UUID, body: dict[str, Any], id_: str | None = None) -> Charge:
+        return await self.charge(key, body | {"hold": True}, id_)
+
+    async def capture(self, key: UUID, id_: str | None, amount_cents: int) -> Charge:
+        _reject_foreign(id_)
+        return await self._request(Charge, "POST", f"/v1/charges/{key}/capture", {"amount_cents": amount_cents})
+
+    async def save_card(self, key: UUID, body: dict[str, Any], id_: str | None = None) -> Charge:
+        return await self.charge(key, body, id_)
 
     async def _read(self, model: type[ResponseT], path: str) -> ResponseT:
         try:

@@ -1,5 +1,6 @@
 """The events that the payment service publishes. Their `subject` is the id of what is paid for, such as a purchase."""
 
+from datetime import datetime
 from typing import Literal
 
 from pydantic import BaseModel
@@ -22,14 +23,14 @@ class PaymentActionRequired(Event, Referenced, type="payment.action_required.v1"
 
 
 class PaymentCardSaved(Event, Referenced, type="payment.card_saved.v1"):
-    """The card of a captured charge was saved. An off-session charge takes this `payment_token`."""
+    """The card was saved. An off-session charge or hold of this customer takes this `payment_token`."""
 
     customer: str
     payment_token: str
 
 
 class PaymentCaptured(Event, Referenced, type="payment.captured.v1"):
-    """The customer was charged."""
+    """The customer was charged. For a hold, the amount is what was captured, and the rest is released."""
 
     amount_cents: int
     currency: str
@@ -46,7 +47,7 @@ class PaymentDeclined(Event, Referenced, type="payment.declined.v1"):
 
 
 class PaymentVoided(Event, Referenced, type="payment.voided.v1"):
-    """The charge was cancelled before its outcome was known. The provider keeps no money."""
+    """The charge was cancelled before its outcome was known, or the hold was released. The provider keeps no money."""
 
 
 class PaymentRefunded(Event, Referenced, type="payment.refunded.v1"):
@@ -137,6 +138,29 @@ class PaymentChargedBack(Event, Referenced, type="payment.charged_back.v1"):
     email: str
 
 
+class PaymentAuthorized(Event, Referenced, type="payment.authorized.v1"):
+    """The amount is held on the customer's card. It can be captured until `held_until`."""
+
+    amount_cents: int
+    currency: str
+    held_until: datetime
+
+
+class PaymentHoldExpired(Event, Referenced, type="payment.hold_expired.v1"):
+    """Nobody has captured the hold in time, and the provider has released it."""
+
+
+class PaymentCaptureRejected(Event, Referenced, type="payment.capture_rejected.v1"):
+    """This amount was not captured.
+
+    `reason` is `not_held` if the subject has no hold, or its hold has ended in another way. After `exceeds_hold`, and
+    after `rejected` by the provider, the hold lasts, and another capture may be requested.
+    """
+
+    amount_cents: int
+    reason: str
+
+
 class RepeatRejected(Event, Referenced, type="payment.repeat_rejected.v1"):
     """A further request for this subject asked for something else, and had no effect. `reference` is that request's."""
 
@@ -158,5 +182,8 @@ PUBLISHED = (
     PaymentDisputeOpened,
     PaymentDisputeClosed,
     PaymentChargedBack,
+    PaymentAuthorized,
+    PaymentHoldExpired,
+    PaymentCaptureRejected,
     RepeatRejected,
 )

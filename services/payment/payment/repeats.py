@@ -5,25 +5,36 @@ from chassis.messaging import reject_repeat
 from chassis.personal import ERASED
 from chassis.values import amount
 from payment import metrics
-from payment.inputs import ChargeRequested
-from payment.models import NO_CURRENCY, Payment
+from payment.inputs import CaptureRequested, ChargeRequested
+from payment.models import Payment
 from payment.published import RepeatRejected
 
 
 def handle_repeat(wanted: ChargeRequested, payment: Payment, changes: Changes) -> None:
     """Count the request as a duplicate, or reject it with an event."""
-    if payment.currency == NO_CURRENCY:  # the row only records a cancellation that came before this request
+    if payment.is_tombstone:
         return
     if difference := _difference(wanted, payment):
-        reason = f"{difference}: a subject is charged once, so give each charge its own"
+        reason = f"{difference}: a subject has one payment, so give each its own"
         reject_repeat(changes, payment, RepeatRejected.of(payment, reason=reason, reference=wanted.reference))
     else:
         changes.state(metrics.Duplicates).append(("charge", payment.id, None))
 
 
+def handle_repeated_capture(wanted: CaptureRequested, payment: Payment, changes: Changes) -> None:
+    if wanted.amount_cents == payment.capture_cents:
+        changes.state(metrics.Duplicates).append(("capture", payment.id, None))
+    else:
+        first, second = (amount(cents, payment.currency) for cents in (payment.capture_cents, wanted.amount_cents))
+        reason = f"a capture of {second} was requested after one of {first}: a hold is captured once"
+        reject_repeat(changes, payment, RepeatRejected.of(payment, reason=reason))
+
+
 def _difference(wanted: ChargeRequested, payment: Payment) -> str | None:
-    first, second = amount(payment.amount_cents, payment.currency), amount(wanted.amount_cents, wanted.currency)
-    if first != second:
+    if wanted.kind != payment.kind:
+        return f"a {wanted.kind} was requested after a {payment.kind}"
+    first = amount(payment.held_cents or payment.amount_cents, payment.currency)
+    if (second := amount(wanted.amount_cents, wanted.currency)) != first:
         return f"{second} was requested after {first}"
     if payment.reference and wanted.reference not in ("", payment.reference):
         return "the earlier request had another reference"

@@ -9,6 +9,11 @@ retry, and to run twice at the same time:
 3. Stripe lets an intent succeed once, and refunds no more than it has taken. A partial refund is found by its metadata.
 4. After a restore, the subject's idempotency key finds its intent again. Keys expire after 24 hours, so an old subject
    is searched for first. The search alone is not enough, because it lags.
+
+A hold is an intent that is captured manually: https://docs.stripe.com/payments/place-a-hold-on-a-payment-method
+Its partial capture, cancellation or expiry makes no Refund, in API versions from 2025-03-31 on:
+https://docs.stripe.com/changelog/basil/2025-03-31/remove-refund-from-partial-capture-and-payment-cancellation-flow
+A card is saved without a charge by a SetupIntent: https://docs.stripe.com/api/setup_intents
 """
 
 import logging
@@ -17,7 +22,7 @@ import ssl
 from collections import Counter
 from collections.abc import AsyncIterator, Awaitable, Callable, Iterator, Mapping
 from contextlib import contextmanager, suppress
-from datetime import UTC, date, datetime, time
+from datetime import UTC, date, datetime, time, timedelta
 from fractions import Fraction
 from functools import partial
 from typing import Any, Self, TypeVar
@@ -26,8 +31,14 @@ from uuid import NAMESPACE_URL, UUID, uuid5
 import aiohttp
 import stripe
 from pydantic import AliasPath, BaseModel, Field
-from stripe import PaymentIntent, Refund, RequestOptions
-from stripe.params import PaymentIntentConfirmParams, PaymentIntentCreateParams, RefundCreateParams
+from stripe import PaymentIntent, Refund, RequestOptions, SetupIntent
+from stripe.params import (
+    PaymentIntentConfirmParams,
+    PaymentIntentCreateParams,
+    RefundCreateParams,
+    SetupIntentConfirmParams,
+    SetupIntentCreateParams,
+)
 
 from chassis.effects import RateLimitedError, RetryableError
 from chassis.telemetry import get_logger
@@ -65,6 +76,7 @@ NEW_SECONDS = 600  # a subject this young is voided without a search, and so eve
 # Stripe has no error code for an account without search, as in India: https://docs.stripe.com/search
 NO_SEARCH = re.compile(r"search feature .*unavailable (in your region|for merchant)")
 ENDED = ("succeeded", "canceled")
+HOLD = timedelta(days=7)  # the default, if a charge does not say: https://docs.stripe.com/api/payment_intents/capture
 FAILED = ("failed", "canceled")  # the statuses of a refund that has returned no money
 # These reasons are shown as a generic decline, so that fraudsters cannot learn which cards are flagged:
 # https://docs.stripe.com/declines/codes
@@ -111,13 +123,13 @@ class StripeSender(Sender):
             data = {"provider_id": event.intent_id}
             return Delivery(event.id, event.created, event.type, uuid5(NAMESPACE_URL, event.intent_id), data)
         subject = _subject(event.metadata)
-        if subject is None or not event.type.startswith(("payment_intent.", "charge.", "refund.")):
+        if subject is None or not event.type.startswith(("payment_intent.", "setup_intent.", "charge.", "refund.")):
             return None
         return Delivery(event.id, event.created, event.type, subject, {})
 
 
 class StripeGateway(Gateway):
-    """The Stripe client. A charge's id is the id of its PaymentIntent.
+    """The Stripe client. A charge's id is the id of its PaymentIntent or SetupIntent.
 
     A payment token is the id of a PaymentMethod. A saved card's token also names the Customer: `cus_../pm_..`.
     """
@@ -175,6 +187,8 @@ class StripeGateway(Gateway):
             if _is_younger(key, NEW_SECONDS) or not (earlier := await self._earlier(key)):
                 return Charge(status="voided")
             id_ = earlier.id
+        if id_.startswith("seti_"):
+            return _saved(await self._end_setup(await self._setup(id_)), "voided")
         intent = await self._cancel(await self._retrieve(id_))
         return _charge(intent, "voided") if intent.status == "canceled" else await self._refund(key, intent)
 
@@ -198,7 +212,7 @@ class StripeGateway(Gateway):
             if part and part.status != "failed":
                 return charge
             started = sum(each.amount for each in refunds if each.status not in FAILED)
-            if not charge.is_kept or started + params["amount"] > intent.amount:
+            if not charge.is_kept or started + params["amount"] > _taken(intent):
                 raise RejectedError(f"less than the refund's amount is left of {id_}")
             attempt = f"{refund_id}/{part.failures if part else 0}/{spent_keys}"
             if (refund := await _post_once(attempt, create, may_run_twice=False)) is not None:
@@ -207,6 +221,8 @@ class StripeGateway(Gateway):
 
     async def look_up(self, key: UUID, id_: str | None = None) -> Charge | None:
         try:
+            if id_ and id_.startswith("seti_"):
+                return await self._setup_outcome(await self._setup(id_))
             intent = await self._retrieve(id_)
         except RejectedError:
             return None
@@ -235,6 +251,84 @@ class StripeGateway(Gateway):
             ]
             yield sorted(filter(None, found), key=lambda entry: entry.at)
 
+    async def hold(self, key: UUID, body: dict[str, Any], id_: str | None = None) -> Charge:
+        return await self.charge(key, body | {"hold": True}, id_)
+
+    async def capture(self, key: UUID, id_: str | None, amount_cents: int) -> Charge:
+        """Stripe captures an intent once, and releases the rest: https://docs.stripe.com/api/payment_intents/capture."""
+        intent = await self._retrieve(id_)
+        if intent.status == "requires_capture":
+            amount_to_capture = _stripe_amount(amount_cents, intent.currency.upper())
+            api = self._client.v1.payment_intents
+            capture = partial(api.capture_async, intent.id, {"amount_to_capture": amount_to_capture})
+            try:
+                intent = await _post(f"{id_}/capture/{amount_to_capture}", capture)
+            except RejectedError:  # another call may have captured or cancelled it
+                if (intent := await self._retrieve(id_)).status == "requires_capture":
+                    raise
+        return await self._outcome(intent)
+
+    async def save_card(self, key: UUID, body: dict[str, Any], id_: str | None = None) -> Charge:
+        api = self._client.v1.setup_intents
+        if id_ is None:
+            new: SetupIntentCreateParams = {
+                "customer": await self._customer(key),
+                "usage": "off_session",
+                "metadata": {SUBJECT: str(key)},
+                "automatic_payment_methods": self._methods,
+            }
+            return Charge(status="created", id=(await _post(f"{key}/setup", partial(api.create_async, new))).id)
+        if _is_unconfirmed(setup := await self._setup(id_)):
+            params: SetupIntentConfirmParams = {"payment_method": body["payment_token"]}
+            if self._settings.return_url:
+                params["return_url"] = self._settings.return_url.replace("{order_id}", str(key))
+            try:
+                setup = await _post(f"{id_}/confirm", partial(api.confirm_async, id_, params))
+            except RejectedError:  # a decline, or another call has confirmed or cancelled it
+                if _is_unconfirmed(setup := await self._setup(id_)):
+                    raise
+        return await self._setup_outcome(setup)
+
+    async def _setup(self, id_: str) -> SetupIntent:
+        with _translated():
+            return await self._client.v1.setup_intents.retrieve_async(id_)
+
+    async def _setup_outcome(self, setup: SetupIntent) -> Charge:
+        """Convert a SetupIntent to a `Charge`. Cancel a failed one first, so that the decline is final."""
+        error = getattr(setup, "last_setup_error", None)
+        if setup.status == "requires_action":
+            return Charge(status="requires_action", id=setup.id, action=_action(setup))
+        if setup.status == "processing" or _is_unconfirmed(setup):
+            return Charge(status="processing" if setup.status == "processing" else "created", id=setup.id)
+        return _saved(await self._end_setup(setup), "declined", decline_reason=_decline_reason(error))
+
+    async def _end_setup(self, setup: SetupIntent) -> SetupIntent:
+        """As `_cancel`: https://docs.stripe.com/api/setup_intents/cancel."""
+        if setup.status in ENDED:
+            return setup
+        with suppress(RejectedError), _translated():
+            return await self._client.v1.setup_intents.cancel_async(setup.id)
+        if (setup := await self._setup(setup.id)).status not in ENDED:
+            raise RetryableError(f"{setup.id} cannot be cancelled while it is {setup.status}", alive=True)
+        return setup
+
+    async def _held_until(self, intent: PaymentIntent) -> datetime:
+        """Read `capture_before`, as the time differs by card brand: https://docs.stripe.com/api/charges/object."""
+        with _translated():
+            expanded = await self._client.v1.payment_intents.retrieve_async(intent.id, {"expand": ["latest_charge"]})
+        details = getattr(expanded.latest_charge, "payment_method_details", None)
+        seconds = getattr(getattr(details, "card", None), "capture_before", None)
+        return datetime.fromtimestamp(seconds, UTC) if seconds else datetime.fromtimestamp(intent.created, UTC) + HOLD
+
+    async def _customer(self, key: UUID) -> str:
+        create = partial(self._client.v1.customers.create_async, {"metadata": {SUBJECT: str(key)}})
+        return (await _post(f"{key}/customer", create)).id
+
+    @property
+    def _methods(self) -> Any:
+        """While redirects are allowed, Stripe confirms nothing without a return URL."""
+        return {"enabled": True, "allow_redirects": "always" if self._settings.return_url else "never"}
+
     async def _disputes(self, params: Any) -> list[stripe.Dispute] | None:
         """List disputes. Returns `None` if the API key may not read them, or a stand-in has none."""
         with suppress(RejectedError), _translated():
@@ -253,15 +347,12 @@ class StripeGateway(Gateway):
             "currency": body["currency"].lower(),
             "payment_method": body["payment_token"],
             "metadata": {SUBJECT: str(key)},
-            # While redirects are allowed, Stripe confirms nothing without a return URL.
-            "automatic_payment_methods": {
-                "enabled": True,
-                "allow_redirects": "always" if self._settings.return_url else "never",
-            },
+            "automatic_payment_methods": self._methods,
         }
+        if body.get("hold"):
+            params["capture_method"] = "manual"
         if body.get("save_card"):
-            create_customer = partial(self._client.v1.customers.create_async, {"metadata": {SUBJECT: str(key)}})
-            params["customer"] = (await _post(f"{key}/customer", create_customer)).id
+            params["customer"] = await self._customer(key)
             params["setup_future_usage"] = "off_session"
         elif body.get("off_session"):
             if not (saved := SAVED_CARD.fullmatch(body["payment_token"])):
@@ -319,7 +410,7 @@ class StripeGateway(Gateway):
         with _translated():
             return await self._client.v1.payment_intents.retrieve_async(id_)
 
-    async def _outcome(self, intent: PaymentIntent) -> Charge:
+    async def _outcome(self, intent: PaymentIntent) -> Charge:  # noqa: PLR0911  a case for each status
         """Convert an intent to a `Charge`. Cancel a failed intent first, or its client secret could still pay it."""
         error = intent.last_payment_error  # read the error first, because cancelling may clear it
         if intent.status == "requires_payment_method":
@@ -331,16 +422,15 @@ class StripeGateway(Gateway):
         match intent.status:
             case "succeeded":
                 return _paid(intent, await self._refunds(intent))
+            case "requires_capture":
+                return _charge(intent, "authorized", held_until=await self._held_until(intent))
+            case "canceled" if _is_hold(intent) and getattr(intent, "cancellation_reason", None) == "expired":
+                return _charge(intent, "expired")
             case "canceled":
-                reason = next(filter(None, _codes(error)), "canceled")
-                shown = "generic_decline" if reason in CONCEALED_DECLINES else reason
-                return _charge(intent, "declined", decline_reason=shown)
+                return _charge(intent, "declined", decline_reason=_decline_reason(error))
             case "requires_action":
-                url = getattr(getattr(intent.next_action, "redirect_to_url", None), "url", None)
-                return _charge(intent, "requires_action", action=Action(url=url, client_secret=intent.client_secret))
-            case "requires_confirmation":
-                return _charge(intent, "created")
-        return _charge(intent, "processing")
+                return _charge(intent, "requires_action", action=_action(intent))
+        return _charge(intent, "created" if intent.status == "requires_confirmation" else "processing")
 
     async def _cancel(self, intent: PaymentIntent) -> PaymentIntent:
         """Cancel the intent, and return it: cancelled, or succeeded if a confirmation was faster."""
@@ -422,6 +512,25 @@ def _is_off_session(intent: PaymentIntent) -> bool:
     return bool(getattr(intent, "customer", None)) and not getattr(intent, "setup_future_usage", None)
 
 
+def _is_hold(intent: PaymentIntent) -> bool:
+    return getattr(intent, "capture_method", None) == "manual"
+
+
+def _is_unconfirmed(setup: SetupIntent) -> bool:
+    """A failed SetupIntent returns to its first status, but has an error."""
+    return setup.status == "requires_payment_method" and not getattr(setup, "last_setup_error", None)
+
+
+def _action(intent: PaymentIntent | SetupIntent) -> Action:
+    url = getattr(getattr(intent.next_action, "redirect_to_url", None), "url", None)
+    return Action(url=url, client_secret=intent.client_secret)
+
+
+def _decline_reason(error: object) -> str:
+    reason = next(filter(None, _codes(error)), "canceled")
+    return "generic_decline" if reason in CONCEALED_DECLINES else reason
+
+
 def _codes(error: object) -> list[str | None]:
     """Return the codes of a card error, the more specific one first."""
     return [getattr(error, name, None) for name in ("decline_code", "code")]
@@ -455,9 +564,9 @@ def _paid(intent: PaymentIntent, refunds: list[Refund]) -> Charge:
     for refund in refunds:
         sums[refund.status] += refund.amount
     status: ChargeStatus = "refund_failed" if failed else "captured"
-    if sums["succeeded"] >= intent.amount or _metadata(intent).get(PAID_BACK):
+    if sums["succeeded"] >= _taken(intent) or _metadata(intent).get(PAID_BACK):
         status = "refunded"
-    elif sums["succeeded"] + sums["pending"] + sums["requires_action"] >= intent.amount:
+    elif sums["succeeded"] + sums["pending"] + sums["requires_action"] >= _taken(intent):
         status = "refund_pending"
     others = [refund for refund in refunds if refund.status not in FAILED and not _part_id(refund)]
     other_refunds = OtherRefunds(
@@ -482,9 +591,19 @@ def _parts(refunds: list[Refund]) -> dict[UUID, Part]:
 
 def _charge(intent: PaymentIntent, status: ChargeStatus, **more: Any) -> Charge:
     currency = intent.currency.upper()
-    if intent.status == "succeeded" and getattr(intent, "setup_future_usage", None):
+    if _is_hold(intent):
+        more["held_cents"] = int(intent.amount / _scale(currency))
+        more.setdefault("held_until", datetime.fromtimestamp(intent.created, UTC) + HOLD)
+    if intent.status in ("succeeded", "requires_capture") and getattr(intent, "setup_future_usage", None):
         more["saved_card"] = f"{intent.customer}/{intent.payment_method}"
     return Charge(status=status, id=intent.id, amount_cents=_our_amount(intent), currency=currency, **more)
+
+
+def _saved(setup: SetupIntent, otherwise: ChargeStatus, **more: Any) -> Charge:
+    """Convert a SetupIntent that has ended."""
+    if setup.status == "succeeded":
+        return Charge(status="saved", id=setup.id, saved_card=f"{setup.customer}/{setup.payment_method}")
+    return Charge(status=otherwise, id=setup.id, **more)
 
 
 def _dispute(dispute: stripe.Dispute) -> Dispute:
@@ -544,5 +663,12 @@ def _stripe_amount(units: int, currency: str) -> int:
     return int(converted)
 
 
+def _taken(move: Move) -> int:
+    """The amount in Stripe's units. A hold that was captured in part keeps its full `amount`."""
+    if isinstance(move, PaymentIntent) and _is_hold(move) and move.status == "succeeded":
+        return move.amount_received
+    return move.amount
+
+
 def _our_amount(move: Move) -> int:
-    return int(move.amount / _scale(move.currency.upper()))
+    return int(_taken(move) / _scale(move.currency.upper()))

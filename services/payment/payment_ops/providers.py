@@ -30,7 +30,7 @@ class Providers:
         self._client = client
         self._url = simulator_url
         self._stripe = stripe
-        # Maps each subject to the ids of its paid PaymentIntents at Stripe.
+        # Maps each subject to the ids of its paid or held PaymentIntents at Stripe.
         self._intents: defaultdict[str, list[str]] = defaultdict(list)
 
     async def ledger_pages(self, since: datetime | None = None) -> AsyncIterator[list[Document]]:
@@ -43,7 +43,7 @@ class Providers:
         if self._stripe:
             async for page in self._stripe.ledger_pages(self._client, since):
                 for entry in page:
-                    if entry["kind"] == "capture":
+                    if entry["kind"] in ("capture", "hold"):
                         self._intents[entry["key"]].append(entry["id"])
                 yield page
 
@@ -71,3 +71,11 @@ class Providers:
                 await self._stripe.refund(self._client, intent)
         else:
             await ask(self._client, "POST", f"{self._url}/v1/charges/{subject}/refund")
+
+    async def release(self, subject: UUID) -> None:
+        """Release the subject's hold."""
+        if self._stripe and (intents := self._intents.get(str(subject))):
+            for intent in intents:
+                await self._stripe.release(self._client, intent)
+        else:
+            await ask(self._client, "POST", f"{self._url}/v1/charges/{subject}/void")

@@ -1,7 +1,7 @@
 """After a restore, list the payments on which the provider and the database disagree.
 
-With --apply, money that the provider keeps without a payment, or for one that has ended unpaid, is refunded. That is
-idempotent. Exit status 1 while a difference is left, 2 if the stack cannot be queried.
+With --apply, money that the provider keeps without a payment, or for one that has ended unpaid, is refunded, and such a
+hold is released. That is idempotent. Exit status 1 while a difference is left, 2 if the stack cannot be queried.
 """
 
 import asyncio
@@ -22,7 +22,7 @@ from quicksand.clients.retries import RetryShed
 
 REQUESTED = "SELECT EXISTS (SELECT FROM outbox WHERE subject = $1 AND type = ANY($2))"
 STORED = "SELECT EXISTS (SELECT FROM payments WHERE id = $1)"
-REFUNDED = "refunded now"
+REFUNDED, RELEASED = "refunded now", "released now"
 
 
 async def reconcile(stack: str | None, *, apply: bool) -> int:
@@ -41,7 +41,7 @@ async def reconcile(stack: str | None, *, apply: bool) -> int:
         for difference in differences:
             outcome = await _repair(difference, databases, providers, apply=apply)
             print(f"{difference}; {outcome}")
-            left += outcome != REFUNDED
+            left += outcome not in (REFUNDED, RELEASED)
     print(f"differences: {len(differences):,} found, {left:,} left", file=sys.stderr)
     return left
 
@@ -56,16 +56,18 @@ async def _repair(difference: Difference, databases: Node, providers: Providers,
     if difference.status == MISSING and await _is_requested(key, databases):
         return "the charge was requested, so it is not refunded: see quicksand story"
     if not apply:
-        return "--apply refunds it"
+        return "--apply releases it" if difference.held_cents else "--apply refunds it"
     try:
-        await providers.refund(key)
+        await (providers.release if difference.held_cents else providers.refund)(key)
     except StackError as error:
         return f"the refund has failed: {error}"
-    return REFUNDED
+    return RELEASED if difference.held_cents else REFUNDED
 
 
 def _advice(difference: Difference) -> str:
     """Return the remedy for a payment that the database shows as paid. A restore may have lost its refund."""
+    if difference.status in ("authorized", "expiring"):
+        return "request its capture again" if difference.kept_cents else "if it was released, cancel its subject again"
     if difference.kept_cents > difference.due_cents:
         return "correct it at the provider"
     if difference.kept_cents:

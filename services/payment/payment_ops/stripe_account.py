@@ -91,6 +91,11 @@ class StripeAccount:
         if await self.keeps(client, intent_id):
             await self._request(client, "POST", "refunds", data={"payment_intent": intent_id})
 
+    async def release(self, client: aiohttp.ClientSession, intent_id: str) -> None:
+        """Cancel the intent, if it is a hold that lasts."""
+        if (await self._intent(client, intent_id))["status"] == "requires_capture":
+            await self._request(client, "POST", f"payment_intents/{intent_id}/cancel")
+
     async def _intent(self, client: aiohttp.ClientSession, intent_id: str) -> Document:
         query = {"expand[]": "latest_charge.refunds"}
         intent: Document = await self._request(client, "GET", f"payment_intents/{intent_id}", params=query)
@@ -159,7 +164,8 @@ def _entries(intent: Document) -> Iterator[Document]:
     cents = _our_amount(intent)
     entry = {"key": subject, "id": intent["id"], "amount_cents": cents, "currency": currency}
     # A cancelled intent counts as a `decline`, never as a `void`, because Stripe does not say why it was cancelled.
-    yield entry | {"kind": {"succeeded": "capture", "canceled": "decline"}.get(intent["status"], "open")}
+    kinds = {"succeeded": "capture", "canceled": "decline", "requires_capture": "hold"}
+    yield entry | {"kind": kinds.get(intent["status"], "open")}
     if intent["status"] != "succeeded":
         return
     for dispute in intent.get("disputes", ()):
@@ -179,8 +185,14 @@ def _entries(intent: Document) -> Iterator[Document]:
         yield entry | {"kind": "other_refund", "amount_cents": other_cents}
 
 
+def _taken(move: Document) -> int:
+    """A hold that was captured in part keeps its full `amount`."""
+    is_captured_hold = move.get("capture_method") == "manual" and move["status"] == "succeeded"
+    return int(move["amount_received" if is_captured_hold else "amount"])
+
+
 def _our_amount(move: Document) -> int:
-    return int(move["amount"]) * PER_HUNDRED.get(move["currency"].upper(), 100) // 100
+    return _taken(move) * PER_HUNDRED.get(move["currency"].upper(), 100) // 100
 
 
 def _refund_status(intent: Document) -> str:
@@ -190,4 +202,4 @@ def _refund_status(intent: Document) -> str:
     refunds = intent["latest_charge"]["refunds"]["data"]
     done = sum(refund["amount"] for refund in refunds if refund["status"] == "succeeded")
     started = sum(refund["amount"] for refund in refunds if refund["status"] not in ("failed", "canceled"))
-    return "done" if done >= intent["amount"] else "pending" if started >= intent["amount"] else ""
+    return "done" if done >= _taken(intent) else "pending" if started >= _taken(intent) else ""

@@ -87,6 +87,19 @@ def total(settlement: Settlement, book: str, kind: str) -> tuple[int, int]:
     return 0, 0
 
 
+async def test_a_hold_counts_only_with_what_was_captured(database: Database, provider: Provider, today: date) -> None:
+    captured = await book(database, "authorized", "captured", cents=900)
+    held, by_hand = await book(database, "authorized"), await book(database, "authorized")
+    for id_ in (captured, held, by_hand):
+        await provider.hold(id_, {"amount_cents": CENTS, "currency": "EUR", "payment_token": "tok_ok"})
+    await provider.capture(captured, None, 900)
+    await provider.capture(by_hand, None, CENTS)
+
+    differences = found(await settle(database, provider, today), captured, held, by_hand)
+
+    assert differences == {captured: set(), held: set(), by_hand: {("capture", "missing here")}}
+
+
 async def test_books_that_agree_have_no_difference(database: Database, provider: Provider, today: date) -> None:
     before = await settle(database, provider, today)
     captured = await book(database, "captured")

@@ -36,7 +36,9 @@ from payment.models import PROVIDER_UNAVAILABLE, TRANSITIONS, Payment, Status
 from payment.provider import Provider
 
 DECLARED = [each for each in vars(inputs).values() if isinstance(each, type) and each.__module__ == inputs.__name__]
-PAIRS = [*product((None, *get_args(Status)), [each for each in DECLARED if each is not inputs.RefundRequested])]
+# test_payment_requests.py and test_payment_holds.py have the others.
+OTHERS = ("RefundRequested", "Hold", "Capture", "SaveCard", "CardSaved")
+PAIRS = [*product((None, *get_args(Status)), [each for each in DECLARED if not each.__name__.startswith(OTHERS)])]
 STAY, PARK = "stay", "park"
 GIVING_BACK = ("voiding", "voided", "refunding", "refund_pending", "refunded")
 NOBODY = Provider("http://127.0.0.1:9", connections=1)  # never called: settling talks to nobody
@@ -79,6 +81,9 @@ MOVES: dict[tuple[str | None, type], tuple[str, Effect | None, str | None]] = {
     ("requires_action", ChargeDeclined): ("declined", None, "payment.declined.v1"),
     ("requires_action", ChargeGivenUp): ("voiding", VoidCharge(), None),
     ("requires_action", CancelRequested): ("voiding", VoidCharge(), None),
+    ("authorized", CancelRequested): ("voiding", VoidCharge(), None),
+    ("authorized", ChargeCaptured): ("captured", None, "payment.captured.v1"),
+    ("authorized", ChargeVoided): ("voided", None, "payment.voided.v1"),
     ("voiding", RefundPending): ("refund_pending", None, None),
     **{(state, RefundPending): ("refund_pending", None, None) for state in ("refunding", "refunded", "voided")},
     ("refund_pending", ChargeRefunded): ("refunded", None, "payment.refunded.v1"),
@@ -87,7 +92,7 @@ MOVES: dict[tuple[str | None, type], tuple[str, Effect | None, str | None]] = {
 RECORDED = set(
     product(("voiding", "voided"), (ChargeCreated, ActionRequired, ChargeCaptured, ChargeDeclined, ChargeGivenUp))
 )
-IGNORED = {(state, CancelRequested) for state in ("declined", *GIVING_BACK)} | {
+IGNORED = {(state, CancelRequested) for state in ("declined", "expired", "saved", *GIVING_BACK)} | {
     (state, ChargeRequested) for state in get_args(Status)
 }
 
@@ -269,7 +274,7 @@ async def test_cancelling_ends_the_charge_under_way(transaction: Transaction) ->
 
 
 def test_the_table_is_total() -> None:
-    assert set(TRANSITIONS) == set(PAIRS)
+    assert {pair for pair in TRANSITIONS if not pair[1].__name__.startswith(OTHERS)} == set(PAIRS)
 
 
 async def test_the_trigger_that_stamps_a_payment_costs_its_batch_no_round_trips(transaction: Transaction) -> None:

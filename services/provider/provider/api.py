@@ -24,6 +24,7 @@ from provider.ledger import Ledger, LoggedRequest
 from provider.problems import Problem, handle_defect, handle_problem, handle_routing
 from provider.processor import Processor
 from provider.requests import (
+    CardRequest,
     ChargeRequest,
     ChargesQuery,
     DisputeRequest,
@@ -42,7 +43,7 @@ LOCALHOST_ORIGIN = r"http://(localhost|127\.0\.0\.1)(:\d+)?"
 
 
 class Api:
-    """The endpoints. Faults affect only `/v1/charges`, so that operators can always reach the ledger and `/faults`."""
+    """The endpoints. Faults affect only the merchant's calls, so that operators can always reach the ledger."""
 
     def __init__(self, ledger: Ledger, injector: FaultInjector, processor: Processor, public_url: str) -> None:
         self._ledger = ledger
@@ -54,10 +55,13 @@ class Api:
     def routes(self) -> list[Route]:
         return [
             Route("/v1/charges", self.charge, methods=["POST"]),
+            Route("/v1/cards", self.save_card, methods=["POST"]),
             Route("/v1/charges/{key}", self.look_up, methods=["GET"]),
             Route("/v1/charges/{key}/void", self.void, methods=["POST"]),
+            Route("/v1/charges/{key}/capture", self.capture, methods=["POST"]),
             Route("/v1/charges/{key}/refund", self.refund, methods=["POST"]),
             Route("/v1/dashboard/charges/{key}/refund", self.refund_by_hand, methods=["POST"]),
+            Route("/v1/dashboard/charges/{key}/capture", self.capture_by_hand, methods=["POST"]),
             Route("/v1/dashboard/charges/{key}/dispute", self.dispute, methods=["POST"]),
             Route("/v1/ledger", self.read_ledger, methods=["GET"]),
             Route("/v1/ledger/charges", self.read_charges, methods=["GET"]),
@@ -69,11 +73,11 @@ class Api:
             Route("/healthz", self.health, methods=["GET"]),
         ]
 
-    async def charge(self, request: Request) -> Response:
+    async def charge(self, request: Request, model: type[ChargeRequest] = ChargeRequest) -> Response:
         """Create a charge: 201 for a new one (even if declined), 200 with the current state for a replay."""
         key = validate_key(request.headers.get("idempotency-key"), "Idempotency-Key")
         try:
-            body = await read_json(request, ChargeRequest)  # read first, so that a disconnect cannot abort the charge
+            body = await read_json(request, model)  # read first, so that a disconnect cannot abort the charge
         except Problem as problem:
             await self._ledger.log_rejection(LoggedRequest(key, "charge"), problem)
             raise
@@ -84,24 +88,38 @@ class Api:
             logged, wanted = replace(logged, fault="decline_rate"), replace(wanted, decline_reason="card_declined")
         return await self._record(request, logged, charges.charge(wanted))
 
+    async def save_card(self, request: Request) -> Response:
+        return await self.charge(request, CardRequest)
+
+    async def capture(self, request: Request) -> Response:
+        """Capture a hold, once. The response shows whether that has worked, and with which amount."""
+        cents = (await read_json(request, RefundRequest, optional=True)).amount_cents
+        return await self._change(request, "capture", partial(charges.capture, amount_cents=cents), cents or 0)
+
     async def void(self, request: Request) -> Response:
         """Void a charge. After the 200 the charge keeps no money and never will, though a refund may be pending."""
-        return await self._void_or_refund(request, "void", partial(charges.void, slow=self._injector.slow_refund()))
+        return await self._change(request, "void", partial(charges.void, slow=self._injector.slow_refund()))
 
     async def refund(self, request: Request) -> Response:
         """Refund a charge, partially if the body has an amount. After the 200 the refund is done or pending."""
         cents = (await read_json(request, RefundRequest, optional=True)).amount_cents
         slow = self._injector.slow_refund()
         if cents is None:
-            return await self._void_or_refund(request, "refund", partial(charges.refund, slow=slow))
+            return await self._change(request, "refund", partial(charges.refund, slow=slow))
         key = validate_key(request.headers.get("idempotency-key", request.path_params["key"]), "Idempotency-Key")
         step = partial(charges.refund_part, key=key, amount_cents=cents, slow=slow)
-        return await self._void_or_refund(request, "refund", step, cents)
+        return await self._change(request, "refund", step, cents)
 
     async def refund_by_hand(self, request: Request) -> Response:
         """Refund as a person does. The merchant learns of it only by a webhook."""
         cents = (await read_json(request, RefundRequest, optional=True)).amount_cents
         key, step = validate_key(request.path_params["key"], "key"), partial(charges.refund_by_hand, amount_cents=cents)
+        return self._show((await self._processor.record_and_notify(key, step)).charge)
+
+    async def capture_by_hand(self, request: Request) -> Response:
+        """Capture a hold as a person does. The merchant learns of it only by a webhook."""
+        cents = (await read_json(request, RefundRequest, optional=True)).amount_cents
+        key, step = validate_key(request.path_params["key"], "key"), partial(charges.capture, amount_cents=cents)
         return self._show((await self._processor.record_and_notify(key, step)).charge)
 
     async def dispute(self, request: Request) -> Response:
@@ -162,8 +180,8 @@ class Api:
         """Respond with 200, even while the fault `down` is active."""
         return JSONResponse({"status": "ok"})
 
-    async def _void_or_refund(
-        self, request: Request, command: Literal["void", "refund"], step: Step, cents: int = 0
+    async def _change(
+        self, request: Request, command: Literal["capture", "void", "refund"], step: Step, cents: int = 0
     ) -> Response:
         logged = LoggedRequest(validate_key(request.path_params["key"], "key"), command, cents)
         await self._inject_faults(logged)

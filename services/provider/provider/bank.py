@@ -42,7 +42,12 @@ TEXTS: Mapping[Status, tuple[str, str]] = {
     Status.REFUND_PENDING: ("Refund pending", "The shop is refunding your payment of {amount}."),
     Status.REFUND_FAILED: ("Refund failed", "The refund of {amount} failed. The shop has to request it again."),
     Status.REFUNDED: ("Payment refunded", "The shop refunded your payment of {amount}."),
+    Status.AUTHORIZED: ("Amount reserved", "The shop has reserved {amount} on your card."),
+    Status.EXPIRED: ("Reservation expired", "The reservation of {amount} has expired. It costs you nothing."),
+    Status.SAVED: ("Card saved", "The shop has saved your card for later payments."),
 }
+TO_HOLD = ("Confirm your payment", "The shop wants to reserve {amount} on your card.")
+TO_SAVE = ("Confirm your card", "The shop wants to save your card for later payments.")
 
 
 class Bank:
@@ -82,6 +87,8 @@ class Bank:
         if charge is None:
             return _html(404, "Payment not found", "This link belongs to no payment.", RETURN)
         title, text = TEXTS[charge.status]
+        if charge.status is Status.REQUIRES_ACTION and (charge.held_cents or not charge.amount_cents):
+            title, text = TO_HOLD if charge.held_cents else TO_SAVE
         rest = FORM if charge.status is Status.REQUIRES_ACTION else RETURN
         if problem:
             rest = f'<p class="bad" role="alert">Your decision was not recorded: {escape(problem.detail)}.</p>\n{rest}'

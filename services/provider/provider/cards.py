@@ -15,9 +15,11 @@ TOK_REFUND_FAILS_ONCE = "tok_refund_fails_once"
 TOK_REFUND_FAILS_THRICE = "tok_refund_fails_thrice"
 TOK_DECLINED_LATER = "tok_declined_later"
 TOK_3DS_LATER = "tok_3ds_later"
+TOK_HOLD_EXPIRES = "tok_hold_expires"
 SLOW_SECONDS = 3.0  # longer than the payment service's timeout of 2 s
 HANG_SECONDS = 10.0
 REFUND_SECONDS = 2.0
+HOLD_SECONDS, SHORT_HOLD_SECONDS = 7 * 24 * 3600.0, 2.0
 
 DECLINE_REASONS: Mapping[str, str | None] = {
     "tok_ok": None,
@@ -33,9 +35,10 @@ DECLINE_REASONS: Mapping[str, str | None] = {
     TOK_REFUND_FAILS_THRICE: None,
     TOK_DECLINED_LATER: None,
     TOK_3DS_LATER: None,
+    TOK_HOLD_EXPIRES: None,
 }
 # Maps a test token to the token whose behaviour its card has once saved. Other saved cards can be charged.
-ONCE_SAVED = {TOK_DECLINED_LATER: "tok_insufficient_funds", TOK_3DS_LATER: TOK_3DS}
+ONCE_SAVED = {TOK_DECLINED_LATER: "tok_insufficient_funds", TOK_3DS_LATER: TOK_3DS, TOK_HOLD_EXPIRES: TOK_HOLD_EXPIRES}
 SAVED_CARD = re.compile(r"card_\w+\.(tok_\w+)")
 
 
@@ -58,12 +61,16 @@ SLOW_REFUNDS: Mapping[str, SlowRefund] = {
     TOK_REFUND_FAILS_THRICE: SlowRefund(fails=True, times=3),
 }
 # A charge stores these tokens, because they affect its later steps.
-STORED_WITH_CHARGE = frozenset({TOK_3DS, *SLOW_REFUNDS})
+STORED_WITH_CHARGE = frozenset({TOK_3DS, TOK_HOLD_EXPIRES, *SLOW_REFUNDS})
 
 
 def decline_reason(payment_token: str) -> str | None:
     """Return why the card is declined, or None if it is accepted."""
     return DECLINE_REASONS.get(payment_token, "invalid_token")
+
+
+def hold_seconds(payment_token: str | None) -> float:
+    return SHORT_HOLD_SECONDS if payment_token == TOK_HOLD_EXPIRES else HOLD_SECONDS
 
 
 def save(payment_token: str, charge_id: str) -> str:

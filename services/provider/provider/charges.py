@@ -3,15 +3,17 @@
 A charge is identified by the merchant's idempotency key. It is captured at most once, and refunds never exceed the
 capture. A void is final: it refunds the rest of a captured charge, and a charge or confirmation that arrives later
 takes no money. A command that changes nothing returns the charge as it is, so every command can be retried. Partial
-refunds change the status only once they add up to the charge.
+refunds change the status only once they add up to the charge. A hold is a charge that waits in `authorized` for its
+capture. A charge of 0 only saves its card.
 """
 
 import time
 from collections.abc import Callable, Iterator, Mapping
 from dataclasses import dataclass, replace
 from enum import StrEnum
+from itertools import product
 
-from provider.cards import SLOW_REFUNDS, TOK_3DS, SlowRefund
+from provider.cards import SLOW_REFUNDS, TOK_3DS, SlowRefund, hold_seconds
 from provider.problems import Problem
 
 
@@ -26,10 +28,13 @@ class Status(StrEnum):
     REFUND_PENDING = "refund_pending"
     REFUND_FAILED = "refund_failed"
     REFUNDED = "refunded"
+    AUTHORIZED = "authorized"
+    EXPIRED = "expired"
+    SAVED = "saved"
 
 
 class Command(StrEnum):
-    """An input of the state machine. A request to charge is one of the first three, depending on the card."""
+    """An input of the state machine. The card and the request decide which of them a request to charge is."""
 
     CAPTURE = "charge with a card that pays"
     DECLINE = "charge with a card that does not"
@@ -41,6 +46,10 @@ class Command(StrEnum):
     START_REFUND = "a void or refund whose money goes back later"
     COMPLETE_REFUND = "the pending refund succeeds"
     FAIL_REFUND = "the pending refund fails"
+    HOLD = "hold an amount, at once or on confirmation"
+    TAKE = "capture a hold"
+    EXPIRE = "the hold's time is over"
+    SAVE = "save a card without a charge, at once or on confirmation"
 
 
 class Entry(StrEnum):
@@ -52,6 +61,8 @@ class Entry(StrEnum):
     VOID = "void"
     DISPUTE = "dispute"
     CHARGEBACK = "chargeback"
+    HOLD = "hold"
+    EXPIRY = "expiry"
 
 
 @dataclass(frozen=True, slots=True)
@@ -79,9 +90,11 @@ NEXT_DISPUTE = {None: ("inquiry", "open", "won", "lost"), "inquiry": ("open", "w
 STAY = None  # the command is accepted, and changes nothing
 UNKNOWN = Rejection(404, "no charge has this key")
 ALREADY_CONFIRMED = Rejection(409, "the charge was already confirmed")
+UNCAPTURED = (Status.AUTHORIZED, Status.EXPIRED, Status.SAVED)
 ALREADY_VOIDED = Rejection(409, "the charge was voided: the merchant no longer wants this payment")
 
 TRANSITIONS: Mapping[tuple[Status, Command], Change | Rejection | None] = {
+    **dict.fromkeys(product(Status, Command), STAY),
     (Status.UNSEEN, Command.CAPTURE): Change(Status.CAPTURED, (Entry.CAPTURE,)),
     (Status.UNSEEN, Command.DECLINE): Change(Status.DECLINED, (Entry.DECLINE,)),
     (Status.UNSEEN, Command.CHALLENGE): Change(Status.REQUIRES_ACTION),
@@ -89,79 +102,40 @@ TRANSITIONS: Mapping[tuple[Status, Command], Change | Rejection | None] = {
     (Status.UNSEEN, Command.REFUND): UNKNOWN,
     (Status.UNSEEN, Command.CONFIRM): UNKNOWN,
     (Status.UNSEEN, Command.REJECT): UNKNOWN,
-    (Status.UNSEEN, Command.START_REFUND): STAY,
-    (Status.UNSEEN, Command.COMPLETE_REFUND): STAY,
-    (Status.UNSEEN, Command.FAIL_REFUND): STAY,
-    (Status.REQUIRES_ACTION, Command.CAPTURE): STAY,
-    (Status.REQUIRES_ACTION, Command.DECLINE): STAY,
-    (Status.REQUIRES_ACTION, Command.CHALLENGE): STAY,
     (Status.REQUIRES_ACTION, Command.VOID): Change(Status.VOIDED, (Entry.VOID,)),
     (Status.REQUIRES_ACTION, Command.REFUND): Rejection(409, "the charge is not confirmed: void it instead"),
     (Status.REQUIRES_ACTION, Command.CONFIRM): Change(Status.CAPTURED, (Entry.CAPTURE,)),
     (Status.REQUIRES_ACTION, Command.REJECT): Change(Status.DECLINED, (Entry.DECLINE,)),
-    (Status.REQUIRES_ACTION, Command.START_REFUND): STAY,
-    (Status.REQUIRES_ACTION, Command.COMPLETE_REFUND): STAY,
-    (Status.REQUIRES_ACTION, Command.FAIL_REFUND): STAY,
-    (Status.CAPTURED, Command.CAPTURE): STAY,
-    (Status.CAPTURED, Command.DECLINE): STAY,
-    (Status.CAPTURED, Command.CHALLENGE): STAY,
     (Status.CAPTURED, Command.VOID): Change(Status.VOIDED, (Entry.REFUND, Entry.VOID)),
     (Status.CAPTURED, Command.REFUND): Change(Status.REFUNDED, (Entry.REFUND,)),
-    (Status.CAPTURED, Command.CONFIRM): STAY,
     (Status.CAPTURED, Command.REJECT): ALREADY_CONFIRMED,
     (Status.CAPTURED, Command.START_REFUND): Change(Status.REFUND_PENDING),
-    (Status.CAPTURED, Command.COMPLETE_REFUND): STAY,
-    (Status.CAPTURED, Command.FAIL_REFUND): STAY,
-    (Status.DECLINED, Command.CAPTURE): STAY,
-    (Status.DECLINED, Command.DECLINE): STAY,
-    (Status.DECLINED, Command.CHALLENGE): STAY,
-    (Status.DECLINED, Command.VOID): STAY,
     (Status.DECLINED, Command.REFUND): Rejection(409, "the charge was declined: there is nothing to refund"),
     (Status.DECLINED, Command.CONFIRM): Rejection(409, "the charge was already declined"),
-    (Status.DECLINED, Command.REJECT): STAY,
-    (Status.DECLINED, Command.START_REFUND): STAY,
-    (Status.DECLINED, Command.COMPLETE_REFUND): STAY,
-    (Status.DECLINED, Command.FAIL_REFUND): STAY,
-    (Status.VOIDED, Command.CAPTURE): STAY,
-    (Status.VOIDED, Command.DECLINE): STAY,
-    (Status.VOIDED, Command.CHALLENGE): STAY,
-    (Status.VOIDED, Command.VOID): STAY,
     (Status.VOIDED, Command.REFUND): Rejection(409, "the charge was voided: there is nothing to refund"),
     (Status.VOIDED, Command.CONFIRM): ALREADY_VOIDED,
     (Status.VOIDED, Command.REJECT): ALREADY_VOIDED,
-    (Status.VOIDED, Command.START_REFUND): STAY,
-    (Status.VOIDED, Command.COMPLETE_REFUND): STAY,
-    (Status.VOIDED, Command.FAIL_REFUND): STAY,
-    (Status.REFUND_PENDING, Command.CAPTURE): STAY,
-    (Status.REFUND_PENDING, Command.DECLINE): STAY,
-    (Status.REFUND_PENDING, Command.CHALLENGE): STAY,
-    (Status.REFUND_PENDING, Command.VOID): STAY,
-    (Status.REFUND_PENDING, Command.REFUND): STAY,
-    (Status.REFUND_PENDING, Command.CONFIRM): STAY,
     (Status.REFUND_PENDING, Command.REJECT): ALREADY_CONFIRMED,
-    (Status.REFUND_PENDING, Command.START_REFUND): STAY,
     (Status.REFUND_PENDING, Command.COMPLETE_REFUND): Change(Status.REFUNDED, (Entry.REFUND,)),
     (Status.REFUND_PENDING, Command.FAIL_REFUND): Change(Status.REFUND_FAILED),
-    (Status.REFUND_FAILED, Command.CAPTURE): STAY,
-    (Status.REFUND_FAILED, Command.DECLINE): STAY,
-    (Status.REFUND_FAILED, Command.CHALLENGE): STAY,
     (Status.REFUND_FAILED, Command.VOID): Change(Status.VOIDED, (Entry.REFUND, Entry.VOID)),
     (Status.REFUND_FAILED, Command.REFUND): Change(Status.REFUNDED, (Entry.REFUND,)),
-    (Status.REFUND_FAILED, Command.CONFIRM): STAY,
     (Status.REFUND_FAILED, Command.REJECT): ALREADY_CONFIRMED,
     (Status.REFUND_FAILED, Command.START_REFUND): Change(Status.REFUND_PENDING),
-    (Status.REFUND_FAILED, Command.COMPLETE_REFUND): STAY,
-    (Status.REFUND_FAILED, Command.FAIL_REFUND): STAY,
-    (Status.REFUNDED, Command.CAPTURE): STAY,
-    (Status.REFUNDED, Command.DECLINE): STAY,
-    (Status.REFUNDED, Command.CHALLENGE): STAY,
-    (Status.REFUNDED, Command.VOID): STAY,
-    (Status.REFUNDED, Command.REFUND): STAY,
-    (Status.REFUNDED, Command.CONFIRM): STAY,
     (Status.REFUNDED, Command.REJECT): ALREADY_CONFIRMED,
-    (Status.REFUNDED, Command.START_REFUND): STAY,
-    (Status.REFUNDED, Command.COMPLETE_REFUND): STAY,
-    (Status.REFUNDED, Command.FAIL_REFUND): STAY,
+    # Holds, and cards that are saved without a charge.
+    (Status.UNSEEN, Command.HOLD): Change(Status.AUTHORIZED, (Entry.HOLD,)),
+    (Status.UNSEEN, Command.SAVE): Change(Status.SAVED),
+    (Status.UNSEEN, Command.TAKE): UNKNOWN,
+    (Status.REQUIRES_ACTION, Command.HOLD): Change(Status.AUTHORIZED, (Entry.HOLD,)),
+    (Status.REQUIRES_ACTION, Command.SAVE): Change(Status.SAVED),
+    (Status.AUTHORIZED, Command.TAKE): Change(Status.CAPTURED, (Entry.CAPTURE,)),
+    (Status.AUTHORIZED, Command.VOID): Change(Status.VOIDED, (Entry.VOID,)),
+    (Status.AUTHORIZED, Command.EXPIRE): Change(Status.EXPIRED, (Entry.EXPIRY,)),
+    **dict.fromkeys(
+        product(UNCAPTURED, [Command.REFUND]), Rejection(409, "nothing was captured that could be refunded")
+    ),
+    **dict.fromkeys(product(UNCAPTURED, [Command.REJECT]), ALREADY_CONFIRMED),
 }
 
 
@@ -195,6 +169,8 @@ class Charge:
     card_to_save: str | None = None  # the saved card's token, for off-session charges
     parts: tuple[Part, ...] = ()
     dispute: str | None = None  # of the whole amount: `inquiry`, `open`, `won` or `lost`
+    held_cents: int | None = None  # of a hold, whose capture then lowers `amount_cents`
+    held_until: float | None = None  # the Unix time at which the hold expires
 
     def parts_cents(self, *statuses: str) -> int:
         """The sum of the partial refunds with these statuses."""
@@ -205,6 +181,8 @@ class Charge:
         shown: dict[str, object] = {name: getattr(self, name) for name in API_FIELDS}
         if self.card_to_save and self.status not in (Status.REQUIRES_ACTION, Status.DECLINED, Status.VOIDED):
             shown["saved_card"] = self.card_to_save
+        if self.held_cents:
+            shown |= {"held_cents": self.held_cents, "held_until": self.held_until}
         own = (
             replace(self, parts=tuple(part for part in self.parts if not part.key.startswith(BY_HAND)))
             if self.parts
@@ -264,22 +242,41 @@ Step = Callable[[Charge], Outcome]
 
 def charge(request: Charge) -> Step:
     """Return the step that creates this charge. The step rejects a key that was used with a different request."""
-    if request.decline_reason:
-        command = Command.DECLINE
-    else:
-        command = Command.CHALLENGE if request.card == TOK_3DS else Command.CAPTURE
 
     def step(before: Charge) -> Outcome:
         if before.fingerprint not in (None, request.fingerprint):
             raise Problem(422, "this key was used with another request: use a new one", "Idempotency-Key")
-        return _transition(before, command, request)
+        if request.decline_reason or request.card == TOK_3DS:
+            return _transition(before, Command.DECLINE if request.decline_reason else Command.CHALLENGE, request)
+        return _approve(before, Command.CAPTURE, request)
 
     return step
 
 
 def confirm(before: Charge) -> Outcome:
-    """Capture the money, because the customer has confirmed at the bank."""
+    """Carry out the request, because the customer has confirmed at the bank."""
+    if before.status is Status.REQUIRES_ACTION:
+        return _approve(before, Command.CONFIRM, before)
     return _transition(before, Command.CONFIRM)
+
+
+def _approve(before: Charge, command: Command, after: Charge) -> Outcome:
+    """Apply the command, or its counterpart for a hold or for a charge of 0."""
+    if after.held_cents:
+        return _transition(before, Command.HOLD, replace(after, held_until=time.time() + hold_seconds(after.card)))
+    return _transition(before, command if after.amount_cents else Command.SAVE, after)
+
+
+def capture(before: Charge, amount_cents: int | None = None) -> Outcome:
+    """Capture this much of a hold, or all of it, and release the rest. A charge in another status does not change."""
+    if before.status is Status.AUTHORIZED and (amount_cents or 0) > before.amount_cents:
+        raise Problem(409, f"only {before.amount_cents} are held", "amount_cents")
+    return _transition(before, Command.TAKE, replace(before, amount_cents=amount_cents or before.amount_cents))
+
+
+def expire(before: Charge) -> Outcome:
+    """Release a hold that nobody has captured."""
+    return _transition(before, Command.EXPIRE)
 
 
 def reject(before: Charge) -> Outcome:
@@ -329,7 +326,7 @@ def dispute(before: Charge, status: str) -> Outcome:
     """Open the charge's one dispute, or advance it. A charge can be disputed even after its refund."""
     if status == before.dispute:
         return Outcome(before, (), before.status)
-    if before.status in (Status.UNSEEN, Status.REQUIRES_ACTION, Status.DECLINED, Status.VOIDED):
+    if before.status in (Status.UNSEEN, Status.REQUIRES_ACTION, Status.DECLINED, Status.VOIDED, *UNCAPTURED):
         raise Problem(409, f"the charge is {before.status}, so it cannot be disputed")
     if status not in NEXT_DISPUTE.get(before.dispute, ()):
         raise Problem(409, f"the dispute is {before.dispute} already", "status")

@@ -1,6 +1,6 @@
 """The provider's SQLite store. A change is atomic, and survives a kill -9 once `record` has returned.
 
-Besides the ledger, the store logs each charge, void and refund request with its response. From that log, `quicksand
+Besides the ledger, the store logs each of the merchant's requests with its response. From that log, `quicksand
 verify` can tell whether the provider failed, declined, or never got the request. A webhook is stored in the same
 transaction as the change that it reports, and is kept until it is delivered.
 """
@@ -24,11 +24,12 @@ CREATE TABLE IF NOT EXISTS charges (
     key TEXT PRIMARY KEY, status TEXT NOT NULL, amount_cents INTEGER NOT NULL,
     currency TEXT, decline_reason TEXT, fingerprint TEXT,
     id TEXT, card TEXT, failed_refunds INTEGER, refund_due REAL, refund_fails INTEGER, changed_at TEXT,
-    card_to_save TEXT, parts TEXT, dispute TEXT
+    card_to_save TEXT, parts TEXT, dispute TEXT, held_cents INTEGER, held_until REAL
 ) STRICT, WITHOUT ROWID;
 CREATE UNIQUE INDEX IF NOT EXISTS challenged ON charges (id) WHERE card = 'tok_3ds';
 CREATE INDEX IF NOT EXISTS pending_refunds ON charges (refund_due) WHERE refund_due IS NOT NULL;
 CREATE INDEX IF NOT EXISTS with_parts ON charges (key) WHERE parts IS NOT NULL;
+CREATE INDEX IF NOT EXISTS holds ON charges (key) WHERE status = 'authorized';
 CREATE TABLE IF NOT EXISTS webhooks (
     n INTEGER PRIMARY KEY, id TEXT NOT NULL, body BLOB NOT NULL, due REAL NOT NULL
 ) STRICT;
@@ -73,7 +74,7 @@ class LoggedRequest:
     """A merchant's request, for the log. `fault` names the injected fault or test token that affected the request."""
 
     key: str
-    command: Literal["charge", "void", "refund"]
+    command: Literal["charge", "capture", "void", "refund"]
     amount_cents: int = 0
     currency: str | None = None
     payment_token: str | None = None
@@ -148,6 +149,9 @@ class Ledger(Store):
     def pending_refunds(self) -> list[Charge]:
         """Return the charges that may have a pending refund, full or partial."""
         return [_charge(row) for row in self.reader.execute(PENDING_REFUNDS)]
+
+    def holds(self) -> list[Charge]:
+        return [_charge(row) for row in self.reader.execute("SELECT * FROM charges WHERE status = 'authorized'")]
 
     def webhooks(self) -> list[Webhook]:
         """The deliveries that have not succeeded yet."""

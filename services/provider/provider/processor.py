@@ -1,4 +1,4 @@
-"""Applies steps (state transitions) to charges, and runs the delayed work: pending refunds and webhook deliveries.
+"""Applies steps (state transitions) to charges, and runs the delayed work: pending refunds, expiries and webhooks.
 
 The ledger stores the delayed work, so a restart resumes it. Each item is one sleeping task, so nothing polls.
 """
@@ -10,7 +10,7 @@ from functools import partial
 from typing import Self
 
 from provider import charges
-from provider.charges import Charge, Outcome, Part, Step
+from provider.charges import Charge, Outcome, Part, Status, Step
 from provider.faults import FaultInjector
 from provider.ledger import Ledger, LoggedRequest, Webhook
 from provider.problems import Problem
@@ -33,6 +33,8 @@ class Processor:
         for charge in self._ledger.pending_refunds():
             self._end_refund_later(charge)
             self._end_parts_later(charge.key, charge.parts)
+        for charge in self._ledger.holds():
+            self._expire_later(charge)
         self._deliver_later(self._ledger.webhooks())
         return self
 
@@ -46,6 +48,7 @@ class Processor:
         outcome = await self._ledger.record(logged.key, step, logged)
         if outcome.charge.status is not outcome.previous_status:
             self._end_refund_later(outcome.charge)
+            self._expire_later(outcome.charge)
         self._end_parts_later(logged.key, outcome.parts)
         return outcome
 
@@ -54,7 +57,13 @@ class Processor:
         delays = self._injector.webhook_delays() if self._endpoint else []
         outcome, webhooks = await self._ledger.record_and_notify(key, step, delays)
         self._deliver_later(webhooks)
+        if outcome.changed:
+            self._expire_later(outcome.charge)
         return outcome
+
+    def _expire_later(self, charge: Charge) -> None:
+        if charge.status is Status.AUTHORIZED and charge.held_until:
+            self._schedule(charge.held_until, partial(self.record_and_notify, charge.key, charges.expire))
 
     def _end_refund_later(self, charge: Charge) -> None:
         if charge.refund_due is not None:

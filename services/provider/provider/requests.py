@@ -31,11 +31,12 @@ class ChargeRequest(BaseModel):
     payment_token: Annotated[str, Field(min_length=1, max_length=255)]
     save_card: bool = False
     off_session: bool = False
+    hold: bool = False
 
     def of(self, key: str) -> Charge:
         """Build the requested charge. Its fingerprint tells a retry from a different request with the same key."""
         content = f"{self.amount_cents} {self.currency} {self.payment_token}"
-        content += " save_card" * self.save_card + " off_session" * self.off_session
+        content += " save_card" * self.save_card + " off_session" * self.off_session + " hold" * self.hold
         id_ = f"ch_{token_hex(12)}"
         card = cards.token_of_saved_card(self.payment_token) if self.off_session else self.payment_token
         return Charge(
@@ -47,11 +48,22 @@ class ChargeRequest(BaseModel):
             id=id_,
             card=card if card in cards.STORED_WITH_CHARGE else None,
             card_to_save=cards.save(card, id_) if self.save_card else None,
+            held_cents=self.amount_cents if self.hold else None,
         )
 
 
+class CardRequest(ChargeRequest):
+    """Saves a card with a charge of 0."""
+
+    amount_cents: Literal[0] = 0
+    currency: Literal["XXX"] = "XXX"
+    save_card: Literal[True] = True
+    off_session: Literal[False] = False
+    hold: Literal[False] = False
+
+
 class RefundRequest(BaseModel):
-    """The body of a refund. Without an amount, all that is left of the charge is refunded."""
+    """The body of a refund or a capture. No amount means all that is left of the charge, or all that is held."""
 
     model_config = ConfigDict(frozen=True, extra="forbid", strict=True)
 

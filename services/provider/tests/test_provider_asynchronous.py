@@ -50,8 +50,8 @@ class Merchant:
         async with self.client.request(method, path, **options) as response:
             return response.status, await (response.json() if "json" in response.content_type else response.text())
 
-    async def charge(self, token: str, key: str | None = None) -> dict[str, Any]:
-        body = {"amount_cents": 1250, "currency": "EUR", "payment_token": token}
+    async def charge(self, token: str, key: str | None = None, **options: bool) -> dict[str, Any]:
+        body = {"amount_cents": 1250, "currency": "EUR", "payment_token": token, **options}
         status, charge = await self.call("POST", "/v1/charges", json=body, headers={"Idempotency-Key": key or new()})
         assert status == (200 if key else 201)
         return dict(charge)
@@ -337,6 +337,29 @@ async def test_confirmations_refunds_and_webhooks_survive_a_kill(tmp_path: Path)
             await merchant.faults(refund_delay_ms=60_000)
             assert await merchant.request("refund", waiting) == "refund_pending"
             assert await asyncio.to_thread(provider.stop) == 0, "a pending refund does not hold up SIGTERM"
+
+
+async def test_a_holds_expiry_survives_a_kill_and_a_persons_capture_is_reported(tmp_path: Path) -> None:
+    port = free_port()
+    with sending_to(port, tmp_path) as provider:
+        async with aiohttp.ClientSession(provider.url) as client:
+            expiring, lasting = [
+                await Merchant(client).charge(card, hold=True) for card in ("tok_hold_expires", "tok_3ds")
+            ]
+            provider.kill()
+        provider.start()
+
+        async with aiohttp.ClientSession(provider.url) as client, listening(merchant := Merchant(client), port):
+            assert "wants to reserve 12.50 EUR" in (await merchant.call("GET", f"/bank/{lasting['id']}"))[1]
+            assert await merchant.decide(lasting) == 200
+            await merchant.call("POST", f"/v1/dashboard/charges/{lasting['key']}/capture", json={"amount_cents": 900})
+
+            assert await merchant.webhooks(expiring, 1) == ["expired"]
+            assert sorted(await merchant.webhooks(lasting, 2)) == ["authorized", "captured"]
+            assert [await merchant.ledger(each) for each in (expiring, lasting)] == [
+                ["hold", "expiry"],
+                ["hold", "capture"],
+            ]
 
 
 @pytest.mark.parametrize("dump", RELEASED, ids=lambda dump: dump.parent.name)

@@ -23,6 +23,8 @@ STATUS_AFTER = {
     Entry.DECLINE: Status.DECLINED,
     Entry.REFUND: Status.REFUNDED,
     Entry.VOID: Status.VOIDED,
+    Entry.HOLD: Status.AUTHORIZED,
+    Entry.EXPIRY: Status.EXPIRED,
 }
 HOLDING = {Status.CAPTURED, Status.REFUND_PENDING, Status.REFUND_FAILED}
 STEPS = [charges.void, charges.refund, charges.confirm, charges.reject, charges.end_refund]

@@ -2,6 +2,7 @@
 
 import os
 import re
+from contextlib import contextmanager
 from dataclasses import replace
 
 import pytest
@@ -14,6 +15,8 @@ from quicksand.base.checkout import CHECKOUT
 NAME = f"{os.environ.get('TEST_STACK', 'tests')}-copies"
 PAGE = (CHECKOUT / "docs" / "how-to" / "templates.md").read_text()
 CORRECTIONS = "\n## Taking corrections\n"
+STARTER = PAGE[PAGE.index("\n## Adding both to the starter\n") : PAGE.index("\n## A rental with a deposit\n")]
+RENTAL = PAGE[PAGE.index("\n## A rental with a deposit\n") : PAGE.index("\n## Production\n")]
 BLOCK = re.compile(r"^```(\w*)\n(.*?)^```", re.MULTILINE | re.DOTALL)
 AUTHOR = {f"GIT_{who}_{what}": "test" for who in ("AUTHOR", "COMMITTER") for what in ("NAME", "EMAIL")}
 
@@ -38,6 +41,18 @@ def follow(reader, page):
             assert block in printed
 
 
+@contextmanager
+def changed(file, old, new):
+    """Inside, the file has the new text in place of the old one."""
+    before = file.read_text()
+    assert old in before
+    file.write_text(before.replace(old, new))
+    try:
+        yield
+    finally:
+        file.write_text(before)
+
+
 def project(installed, name, page, *options):
     """Types `quicksand ..` in a new project, which has followed the page."""
     installed.types("init", name, "--name", f"{NAME}-{name}", *options)
@@ -55,4 +70,4 @@ def installed(user, wheel, tmp_path_factory):  # noqa: F811  fixtures
 @pytest.fixture(scope="session")
 def reader(installed):
     """The starter with both copies."""
-    return project(installed, "hotel", PAGE.partition(CORRECTIONS)[0])
+    return project(installed, "hotel", STARTER)

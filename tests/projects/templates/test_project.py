@@ -1,31 +1,18 @@
 """The project with both copies, without a stack."""
 
 import re
-from contextlib import contextmanager
 
 import pytest
 
-from templates.conftest import PAGE, shell
+from templates.conftest import STARTER, changed, shell
 
 pytestmark = [pytest.mark.long, pytest.mark.timeout(3600)]
 
 EXPLORE = ("explore", "--further", "0")
 
 
-@contextmanager
-def changed(file, old, new):
-    """Inside, the file has the new text in place of the old one."""
-    before = file.read_text()
-    assert old in before
-    file.write_text(before.replace(old, new))
-    try:
-        yield
-    finally:
-        file.write_text(before)
-
-
 def test_it_takes_at_most_40_lines():
-    assert len(re.findall(r"^\+.+", PAGE, re.MULTILINE)) <= 40
+    assert len(re.findall(r"^\+.+", STARTER, re.MULTILINE)) <= 40
 
 
 @pytest.mark.parametrize("command", ["ruff check", "ruff format --check", "mypy", "quicksand generate --check"])

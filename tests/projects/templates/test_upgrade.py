@@ -1,4 +1,4 @@
-"""A project with copies of 1.3.0 keeps its data in the upgrade, is told what they lack, and can take corrections."""
+"""A project with copies of a release keeps its data in an upgrade, is told what they lack, and can take corrections."""
 
 import re
 import subprocess
@@ -16,7 +16,7 @@ from templates.conftest import BLOCK, CORRECTIONS, PAGE, project, shell
 
 pytestmark = [pytest.mark.long, pytest.mark.timeout(3600)]
 
-RELEASE = "9fb675e074c1dbfefd34a94d0c2aeb88e9f76fc9"
+RELEASES = {"1.3.0": "9fb675e074c1dbfefd34a94d0c2aeb88e9f76fc9", "1.4.0": "0273350ec8be67ee9acad88f895d8cc959c4ddba"}
 HOLDS = "every invariant holds"
 USERS_FILES = ("services/*/*", "tests", "loadtest/scenarios", "conftest.py", "quicksand.toml", ":!*requirements.txt")
 TABLES = {"bookings": "bookings", "billing": "payments", "mail": "notifications", "approvals": "approvals"}
@@ -25,23 +25,33 @@ BOOK = """curl --fail "localhost:$BASE_PORT/bookings" -H "Authorization: Bearer 
     -H 'Idempotency-Key: in-flight' -H 'Content-Type: application/json' -d '{"slot": "in-flight"}'"""
 
 
+@pytest.fixture(scope="module", params=RELEASES)
+def version(request):
+    return request.param
+
+
 @pytest.fixture(scope="module")
-def released(user, tmp_path_factory):
+def released(version, user, tmp_path_factory):
     """Types that release's `quicksand ..`."""
     source = tmp_path_factory.mktemp("release")
-    run(CHECKOUT, "sh", "-c", 'git archive "$1" | tar -x -C "$2"', "-", RELEASE, str(source))
+    run(CHECKOUT, "sh", "-c", 'git archive "$1" | tar -x -C "$2"', "-", RELEASES[version], str(source))
     subprocess.run([*UV, "build", "--wheel"], cwd=source, check=True)
     return with_pip(user, next(source.glob("dist/*.whl")), source / "environment")
 
 
-def released_page(path):
-    return run(CHECKOUT, "git", "show", f"{RELEASE}:docs/{path}")
+def released_page(version, path):
+    return run(CHECKOUT, "git", "show", f"{RELEASES[version]}:docs/{path}")
+
+
+def released_project(released, version, name):
+    page = released_page(version, "how-to/templates.md").partition(CORRECTIONS)[0]
+    return project(released, f"{name}{version.replace('.', '')}", page).directory
 
 
 @pytest.fixture(scope="module")
-def old(released, installed):
+def old(version, released, installed):
     """Types today's `quicksand ..` in a project that has followed that release's page."""
-    return replace(installed, directory=project(released, "inn", released_page("how-to/templates.md")).directory)
+    return replace(installed, directory=released_project(released, version, "inn"))
 
 
 @pytest.fixture(scope="module")
@@ -53,10 +63,11 @@ def said(old):
     return printed
 
 
-def test_upgrade_names_the_corrections_of_both_copies(said):
-    assert "services/billing is a copy of payment 1.3.0" in said
-    assert "services/mail is a copy of notification 1.3.0" in said
-    assert "Stripe charged a subject again" in said
+def test_upgrade_names_the_corrections_of_both_copies(version, said):
+    assert f"services/billing is a copy of payment {version}" in said
+    assert f"services/mail is a copy of notification {version}" in said
+    assert ("Stripe charged a subject again" in said) == (version == "1.3.0")
+    assert "1.5.0: A second charge of a subject" in said
     assert "1.5.0: A further email of one kind and key" in said
 
 
@@ -70,22 +81,27 @@ def test_it_passes_its_tests_and_its_demo(old):
         operator.types("down", "--volumes")
 
 
+def complete_contract(contract):
+    """The user's contract names events that have moved to another file, and lacks the new ones."""
+    listed = "PaymentActionRequired, PaymentCaptured, PaymentVoided, PaymentRefunded"
+    needed = f"{listed}, PaymentCardSaved, PaymentPartiallyRefunded, PaymentRefundRejected"
+    needed += ", PaymentRefundOwed, PaymentRefundSettled, PaymentExternallyRefunded"
+    needed += ", PaymentDisputeOpened, PaymentDisputeClosed, PaymentChargedBack, RepeatRejected"
+    needed += ", PaymentAuthorized, PaymentHoldExpired, PaymentCaptureRejected"
+    assert f"without_subscribers=({listed})" in contract.read_text()
+    text = contract.read_text().replace(listed, needed)
+    contract.write_text(text.replace("import PUBLISHED", f"import PUBLISHED, {needed}"))
+
+
 @pytest.mark.usefixtures("said")
-def test_the_corrections_are_taken_as_the_page_says(old):
+def test_the_corrections_are_taken_as_the_page_says(version, old):
     [(_, steps)] = BLOCK.findall(PAGE.partition(CORRECTIONS)[2])
     copy = old.directory / "services" / "billing"
 
     shell(old).types(steps)
 
-    # The user's contract names events that have moved to another file, and lacks the new ones.
-    contract = copy / "billing" / "events.py"
-    listed = "PaymentActionRequired, PaymentCaptured, PaymentVoided, PaymentRefunded"
-    needed = f"{listed}, PaymentCardSaved, PaymentPartiallyRefunded, PaymentRefundRejected"
-    needed += ", PaymentRefundOwed, PaymentRefundSettled, PaymentExternallyRefunded"
-    needed += ", PaymentDisputeOpened, PaymentDisputeClosed, PaymentChargedBack, RepeatRejected"
-    assert f"without_subscribers=({listed})" in contract.read_text()
-    text = contract.read_text().replace(listed, needed)
-    contract.write_text(text.replace("import PUBLISHED", f"import PUBLISHED, {needed}"))
+    if version == "1.3.0":
+        complete_contract(copy / "billing" / "events.py")
     assert "round(event.hours * 4000)" in (copy / "billing" / "mapping.py").read_text()
     upgraded = old.types("upgrade")
     assert "services/billing is a copy" not in upgraded
@@ -93,9 +109,14 @@ def test_the_corrections_are_taken_as_the_page_says(old):
     old.types("test", "services/billing/tests/test_billing_mapping.py", "tests/test_system.py")
 
 
-def test_a_running_stack_with_a_sidecar_and_both_copies_upgrades_without_an_edit(released, installed, tmp_path):
-    directory = project(released, "lodge", released_page("how-to/templates.md")).directory
-    today, tutorial = replace(installed, directory=directory), released_page("tutorials/existing-application.md")
+def test_a_running_stack_with_a_sidecar_and_both_copies_upgrades_without_an_edit(
+    version, released, installed, tmp_path
+):
+    directory = released_project(released, version, "lodge")
+    today, tutorial = (
+        replace(installed, directory=directory),
+        released_page(version, "tutorials/existing-application.md"),
+    )
 
     def rows():
         select = "quicksand admin primary -d {} -Atc 'SELECT id, status, version FROM {}'"
@@ -106,7 +127,7 @@ def test_a_running_stack_with_a_sidecar_and_both_copies_upgrades_without_an_edit
         joining(tmp_path, "native", server, project=directory, tutorial=tutorial) as joined,
     ):
         shell(today).types("git add --all && git commit --message Sidecar")
-        assert "1.3.0" in joined.shell("quicksand --version")
+        assert version in joined.shell("quicksand --version")
         assert HOLDS in joined.shell("quicksand demo")
         finished = rows()
         assert all(finished.values())
@@ -115,7 +136,7 @@ def test_a_running_stack_with_a_sidecar_and_both_copies_upgrades_without_an_edit
         today.types("upgrade")
         joined.shell(f"{BORROW}; quicksand up; {BORROW}")
 
-        assert "1.3.0" not in joined.shell("quicksand --version")
+        assert version not in joined.shell("quicksand --version")
         assert today.having("git").types("status", "--porcelain", "--", *USERS_FILES) == ""
         assert HOLDS in joined.shell("quicksand verify --wait 120")
         upgraded = rows()

@@ -7,8 +7,12 @@ It assumes what Stripe documents:
 - A dispute has its own amount, and says whether refunds remain possible: https://docs.stripe.com/api/disputes/object
 - A charge in EUR is at least 0.50: https://docs.stripe.com/currencies#minimum-and-maximum-charge-amounts
 - An idempotency key replays its first response: https://docs.stripe.com/api/idempotent_requests
+- A hold is captured once, up to its amount, and is cancelled at `capture_before`:
+  https://docs.stripe.com/payments/place-a-hold-on-a-payment-method
+- A SetupIntent saves a card for its Customer: https://docs.stripe.com/api/setup_intents
 """
 
+import time
 from collections import Counter
 from copy import deepcopy
 from types import SimpleNamespace
@@ -17,6 +21,8 @@ import stripe
 
 PART = "quicksand_refund_id"
 MINIMUM = 50
+HOLD_SECONDS = 120
+OPEN = ("requires_confirmation", "requires_action", "requires_capture")
 
 
 class Page:
@@ -33,27 +39,35 @@ class Account:
 
     def __init__(self):
         self.intents, self.refunds, self.statuses = {}, [], []
+        self.setups, self.wants_confirmation = {}, False
         self.is_readable, self.responses_to_lose = True, 0
         self.disputes, self.may_read_disputes = [], True
         self.repaid = 0  # what an operator has paid by bank transfer
         self.excesses = []  # the refunds through the API that have exceeded what the customer lacked
         self.requests = Counter()
+        self.held_until = None
         self._responses = {}
         intents = {"create": self._create, "retrieve": self._retrieve, "confirm": self._confirm}
+        intents |= {"capture": self._capture}
+        setups = {"create": self._create_setup, "retrieve": self._retrieve_setup, "confirm": self._confirm_setup}
         self.v1 = SimpleNamespace(
             payment_intents=self._service("payment_intents", **intents, search=self._search, cancel=self._cancel),
             refunds=self._service("refunds", create=self._refund, list=self._list, update=self._update),
+            setup_intents=self._service("setup_intents", **setups),
+            customers=self._service("customers", create=self._create_customer),
             disputes=self._service("disputes", list=self._list_disputes),
         )
 
     @property
     def intent(self):
         [intent] = self.intents.values()
+        if intent["status"] == "requires_capture" and time.time() >= self.held_until:
+            intent |= {"status": "canceled", "cancellation_reason": "expired"}
         return intent
 
     @property
     def left(self):
-        return self.intent["amount"] - self.total("pending", "succeeded")
+        return self.intent["amount_received"] - self.total("pending", "succeeded")
 
     @property
     def charged_back(self):
@@ -65,9 +79,29 @@ class Account:
 
     def dispute(self, status, amount=None):
         """What the customer's bank does: it opens the charge's one dispute, or advances it."""
-        amount = self.disputes[0]["amount"] if self.disputes else amount or self.intent["amount"]
+        amount = self.disputes[0]["amount"] if self.disputes else amount or self.intent["amount_received"]
         dispute = {"id": "dp_0", "amount": amount, "currency": "eur", "status": status, "balance_transactions": []}
         self.disputes = [dispute | {"is_charge_refundable": status not in ("needs_response", "lost")}]
+
+    def approve(self):
+        """What the bank does, at once or after the customer's confirmation."""
+        if self.intent.get("capture_method") == "manual":
+            self.intent["status"], self.held_until = "requires_capture", int(time.time()) + HOLD_SECONDS
+        else:
+            self.intent.update(status="succeeded", amount_received=self.intent["amount"])
+
+    def capture(self, amount):
+        """What a person does in the Dashboard, and the API does. So is `cancel`."""
+        self._require("requires_capture")
+        if not MINIMUM <= amount <= self.intent["amount"]:
+            raise stripe.InvalidRequestError("the amount cannot be captured", "amount_to_capture", http_status=400)
+        self.intent.update(status="succeeded", amount_received=amount)
+        return self.intent
+
+    def cancel(self):
+        self._require(*OPEN)
+        self.intent["status"] = "canceled"
+        return self.intent
 
     def total(self, *statuses):
         return sum(each["amount"] for each in self.refunds if each["status"] in statuses)
@@ -115,29 +149,64 @@ class Account:
                 raise stripe.InvalidRequestError("the amount is too small", "amount", http_status=400)
             id_ = f"pi_{len(self.intents)}"
             self.intents[id_] = dict(params, id=id_, status="requires_confirmation", last_payment_error=None)
+            self.intents[id_] |= {"created": int(time.time()), "amount_received": 0}
+            self.intents[id_] |= {"next_action": None, "client_secret": "secret"}
             return self.intents[id_]
 
         return self._once(options, stripe.PaymentIntent, create)
 
-    def _retrieve(self, id_):
+    def _retrieve(self, id_, params=None):
         if not self.is_readable:
             raise stripe.InvalidRequestError("No such payment_intent", "id", http_status=404)
-        return stripe.PaymentIntent.construct_from(self.intents[id_], "key")
+        assert id_ == self.intent["id"]
+        expanded = params and {
+            "latest_charge": {"payment_method_details": {"card": {"capture_before": self.held_until}}}
+        }
+        return stripe.PaymentIntent.construct_from(self.intent | (expanded or {}), "key")
 
     def _search(self, params):
         return Page([stripe.PaymentIntent.construct_from(each, "key") for each in self.intents.values()])
 
     def _confirm(self, id_, params, options):
-        return self._once(options, stripe.PaymentIntent, lambda: self._end(id_, "succeeded"))
+        def confirm():
+            self._require("requires_confirmation")
+            if self.wants_confirmation:
+                self.intent["status"] = "requires_action"
+            else:
+                self.approve()
+            return self.intent
+
+        return self._once(options, stripe.PaymentIntent, confirm)
+
+    def _capture(self, id_, params, options):
+        return self._once(options, stripe.PaymentIntent, lambda: self.capture(params["amount_to_capture"]))
 
     def _cancel(self, id_):
-        return stripe.PaymentIntent.construct_from(self._end(id_, "canceled"), "key")
+        return self._once({}, stripe.PaymentIntent, self.cancel)
 
-    def _end(self, id_, status):
-        if self.intents[id_]["status"] != "requires_confirmation":
+    def _require(self, *statuses):
+        if self.intent["status"] not in statuses:
             raise stripe.InvalidRequestError("unexpected state", None, http_status=400)
-        self.intents[id_]["status"] = status
-        return self.intents[id_]
+
+    def _create_customer(self, params, options):
+        return self._once(options, stripe.Customer, lambda: {"id": f"cus_{len(self._responses)}"})
+
+    def _create_setup(self, params, options):
+        def create():
+            id_ = f"seti_{len(self.setups)}"
+            return self.setups.setdefault(id_, dict(params, id=id_, status="requires_payment_method"))
+
+        return self._once(options, stripe.SetupIntent, create)
+
+    def _retrieve_setup(self, id_):
+        return stripe.SetupIntent.construct_from(self.setups[id_], "key")
+
+    def _confirm_setup(self, id_, params, options):
+        def confirm():
+            self.setups[id_].update(params, status="succeeded")
+            return self.setups[id_]
+
+        return self._once(options, stripe.SetupIntent, confirm)
 
     def _refund(self, params, options):
         def refund():

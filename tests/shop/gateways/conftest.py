@@ -61,9 +61,9 @@ async def gateway(party, proxy):
 def order_with(party, gateway):
     """Makes an order that is paid with one of the party's cards."""
 
-    async def make(card, amount_cents=4500, currency="EUR", **options):
+    async def make(card, amount_cents=4500, currency="EUR", call="charge", **options):
         body = {"amount_cents": amount_cents, "currency": currency, "payment_token": await party.token(card)}
-        return Order(gateway, party, body | options)
+        return Order(gateway, party, body | options, call=call)
 
     return make
 

@@ -18,16 +18,20 @@ class Order:
     body: dict[str, Any]
     key: UUID = field(default_factory=uuid7)
     id: str | None = None
+    call: str = "charge"  # or `hold`, or `save_card`
 
     async def step(self) -> Charge:
         """One attempt of the effect `charge`."""
-        charge = await self.gateway.charge(self.key, self.body, self.id)
+        charge = await getattr(self.gateway, self.call)(self.key, self.body, self.id)
         self.id = self.id or charge.id
         return charge
 
     async def charge(self) -> Charge:
         charge = await self.step()
         return await self.step() if charge.status == "created" else charge
+
+    async def capture(self, cents: int) -> Charge:
+        return await self.gateway.capture(self.key, self.id, cents)
 
     async def void(self) -> Charge:
         return await self.gateway.void(self.key, self.id)

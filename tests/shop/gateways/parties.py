@@ -43,6 +43,7 @@ CAPABILITIES = {
     "authentication": "lets a test answer 3-D Secure for the customer",
     "slow_refund": "has a card whose refund is pending",
     "disputes": "lets a test open and lose a dispute",
+    "expiry": "has a card whose hold soon expires",
     "editing": "lets a test set the status of a charge or a refund",
     "webhooks": "sends Stripe's signed webhooks to the loopback",
     "any_currency": "accepts every currency, whatever the account's country",
@@ -57,8 +58,8 @@ class Moves(NamedTuple):
 
 
 class Party(ABC):
-    """`cards` maps `pays`, `declined`, `challenged` (3-D Secure), `slow_refund` and `challenged_later` (once it is
-    saved) to the provider's names for them.
+    """`cards` maps `pays`, `declined`, `challenged` (3-D Secure), `slow_refund`, `challenged_later` (once it is
+    saved), `expiring` (its hold) and `unsavable` to the provider's names for them.
     """
 
     can: ClassVar[frozenset[str]]
@@ -103,7 +104,9 @@ class Party(ABC):
 
 
 class Simulator(Party):
-    can = frozenset({"http", "idempotency", "search", "authentication", "slow_refund", "any_currency", "disputes"})
+    can = frozenset(
+        {"http", "idempotency", "search", "authentication", "slow_refund", "any_currency", "disputes", "expiry"}
+    )
     taking = "/charges"
     cards: ClassVar = {
         "pays": "tok_ok",
@@ -111,6 +114,8 @@ class Simulator(Party):
         "challenged": "tok_3ds",
         "slow_refund": "tok_slow_refund",
         "challenged_later": "tok_3ds_later",
+        "expiring": "tok_hold_expires",
+        "unsavable": "tok_declined",
     }
 
     @classmethod
@@ -143,7 +148,7 @@ class Simulator(Party):
 class Fake(Party):
     """The fake that a copy of the service has for its tests and for `explore`."""
 
-    can = frozenset({"idempotency", "search", "authentication", "any_currency", "disputes"})
+    can = frozenset({"idempotency", "search", "authentication", "any_currency", "disputes", "expiry"})
     cards = Simulator.cards
 
     @classmethod
@@ -181,6 +186,7 @@ class Stripe(Party):
         "declined": "tok_visa_chargeDeclined",
         "challenged": "tok_threeDSecure2Required",
         "slow_refund": "tok_pendingRefund",
+        "unsavable": "tok_visa_chargeDeclined",
     }
 
     @classmethod
@@ -245,6 +251,7 @@ class Localstripe(StandIn):
         "declined": "4000000000000341",
         "challenged": "4000000000003220",
         "challenged_later": "4000002760003184",
+        "unsavable": "4000000000000002",
     }
 
     def script(self) -> StripeScript:

@@ -82,7 +82,7 @@ class StripeScript:
     async def _left(self, intent_id: str) -> int:
         refunds = (await self._api(f"refunds?payment_intent={intent_id}&limit=100"))["data"]
         started = sum(each["amount"] for each in refunds if each["status"] != "failed")
-        return (await self._api(f"payment_intents/{intent_id}"))["amount"] - started
+        return (await self._api(f"payment_intents/{intent_id}"))["amount_received"] - started
 
 
 def search_result(intents: list[dict[str, Any]]) -> web.Response:

@@ -1,6 +1,7 @@
 """`python serve_localstripe.py PORT`: localstripe on the loopback. Its own command listens on every interface.
 
-It rejects three parameters that Stripe documents. Two are dropped here, and the filter `created` is added.
+It rejects three parameters that Stripe documents. Two are dropped here, and the filter `created` is added. It also
+lacks `amount_received`, and books the rest of a partial capture as a refund, as Stripe did until 2025-03-31.
 """
 
 import sys
@@ -28,6 +29,18 @@ def by_creation(list_all):
     return filtered
 
 
+def capture_without_refund(charge, amount, on_success=None, capture=resources.Charge._capture):
+    if not charge.captured and 0 < int(amount or 0) < charge.amount:
+        charge.amount = int(amount)
+    capture(charge, amount, on_success)
+
+
+def amount_received(intent):
+    return intent.latest_charge.amount if intent.status == "succeeded" else 0
+
+
+resources.Charge._capture = capture_without_refund
+resources.PaymentIntent.amount_received = property(amount_received)
 server.get_post_data = without_unknown
 for kind in (resources.PaymentIntent, resources.Refund):
     kind._api_list_all = by_creation(kind._api_list_all)

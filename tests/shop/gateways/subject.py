@@ -2,6 +2,7 @@
 
 import re
 import runpy
+from dataclasses import asdict
 from datetime import timedelta
 
 from chassis.messaging import Consumer
@@ -10,7 +11,7 @@ from chassis.testing import uuid7
 from gateways.account import Account
 from payment import handlers
 from payment.events import OrderCancelled, OrderPlaced
-from payment.inputs import RefundRequested
+from payment.inputs import CaptureRequested, HoldRequested, RefundRequested, SaveCardRequested
 from payment.provider import Provider
 from payment.resolve import resolve
 from payment.settings import StripeSettings
@@ -19,7 +20,7 @@ from payment_ops import stripe_account
 from payment_ops.ledger import Ledger
 from quicksand.base.checkout import CHECKOUT
 
-PRICE = 2900
+PRICE, DEPOSIT = 2900, 4000
 COMMAND = re.compile(r"`quicksand resolve-refund (\S+) (\d+) HOW`")
 RESTORED = ("payments", "partial_refunds", "saved_cards", "effects", "timers", "parked", "quarantine")
 COLUMNS = """
@@ -34,12 +35,12 @@ class AtStripe(Provider):
 
     def __init__(self, account):
         gateway = type("Gateway", (StripeGateway,), {"_client": account})(StripeSettings(api_key="sk_test_none"))
-        for name in ("charge", "void", "refund", "refund_part", "look_up", "disputes"):
+        for name in ("charge", "void", "refund", "refund_part", "look_up", "disputes", "hold", "capture", "save_card"):
             setattr(self, name, getattr(gateway, name))
 
 
 class Subject:
-    """As in a copy's mapping.py, an event refunds a part: here, one with the token `refund/KEY`."""
+    """As in a copy's mapping.py, events make other requests, too: here, those with a token such as `refund/KEY`."""
 
     def __init__(self, system, monkeypatch):
         self.system, self.stripe, self.id = system, Account(), uuid7()
@@ -47,19 +48,38 @@ class Subject:
         system.use(AtStripe(self.stripe))
         to_request = handlers.to_request
 
-        def with_parts(event):
-            if getattr(event, "payment_token", "").startswith("refund/"):
-                return RefundRequested(
-                    subject=event.subject, key=event.payment_token[7:], amount_cents=event.total_cents
-                )
+        def with_all_requests(event):
+            match getattr(event, "payment_token", "").split("/", 1):
+                case "refund", key:
+                    return RefundRequested(subject=event.subject, key=key, amount_cents=event.total_cents)
+                case "capture", _:
+                    return CaptureRequested(subject=event.subject, amount_cents=event.total_cents)
+                case "save", card:
+                    return SaveCardRequested(subject=event.subject, customer="ann", payment_token=card)
+                case "hold", card:
+                    charge = asdict(to_request(event))
+                    return HoldRequested(**charge | {"payment_token": card, "off_session": card.startswith("cus_")})
             return to_request(event)
 
-        monkeypatch.setattr(handlers, "to_request", with_parts)
+        monkeypatch.setattr(handlers, "to_request", with_all_requests)
 
-    def charge(self, card="pm_card", cents=PRICE):
+    async def save_card(self):
+        """Save a card under another subject, and return its token."""
+        self.charge("save/pm_card", subject=uuid7())
+        await self.system.advance(seconds=8)
+        [saved] = self.published("card_saved")
+        return saved["payment_token"]
+
+    def hold(self, card="pm_card"):
+        self.charge(f"hold/{card}", DEPOSIT)
+
+    def capture(self, cents=PRICE):
+        self.charge("capture/", cents)
+
+    def charge(self, card="pm_card", cents=PRICE, subject=None):
         buyer = {"customer": "ann", "email": "ann@shop.example", "expires_at": self.system.now + timedelta(days=1)}
         self.system.publish(
-            OrderPlaced(subject=self.id, total_cents=cents, currency="EUR", payment_token=card, **buyer)
+            OrderPlaced(subject=subject or self.id, total_cents=cents, currency="EUR", payment_token=card, **buyer)
         )
 
     def credit(self, key, cents):
@@ -79,7 +99,7 @@ class Subject:
         await self.system.settle()
 
     async def payment(self):
-        [row] = await self.rows("payments")
+        [row] = [each for each in await self.rows("payments") if each["id"] == self.id]
         return row
 
     async def rows(self, table):

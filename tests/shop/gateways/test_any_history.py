@@ -1,10 +1,11 @@
 """A stateful property test: whatever customers, banks, staff and operators do, the payment ends equal to the account.
 
-Each seed is one history. `HISTORIES=500` runs more of them.
+Each seed is one history. `HISTORIES=500` runs more of them. test_any_hold.py has what can happen before a capture.
 """
 
 import os
 import random
+from functools import partial
 from operator import attrgetter
 from uuid import uuid5
 
@@ -38,15 +39,20 @@ class History:
         self.is_about_dispute = False
         self.backup = None
         self.retries = 0
+        self.is_hold = seed % 3 == 2
         self.done = []
 
     def __repr__(self):
         return f"{self.done}, refunds: {self.stripe.refunds}"
 
     async def play(self):
-        self.request(self.subject.charge)
+        if self.is_hold:  # of a saved card. Its capture in part must then behave as a charge
+            self.request(partial(self.subject.hold, await self.subject.save_card()))
+            self.request(self.subject.capture)
+        else:
+            self.request(self.subject.charge)
         self.stripe.responses_to_lose = self.chance.choice([0, 0, 1, 2])
-        await self.system.advance(seconds=3)
+        await self.system.advance(seconds=6 if self.is_hold else 3)
         await self.save()
         weights = {
             self.credit: 4,

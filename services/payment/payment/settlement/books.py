@@ -62,9 +62,10 @@ KNOWN = text(f"""
 ID = re.compile(r"[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}")
 
 # The provider must have refunded whatever it has captured for a payment in one of these statuses.
-CLEARED = ("voiding", "voided", "declined")
-UNDECIDED = ("pending", "requires_action")
-CHECKED = ("captured", *GIVEN_BACK)  # a payment in any other status has a call or a poll, or has taken no money
+CLEARED = ("voiding", "voided", "declined", "expired")
+UNDECIDED = ("pending", "requires_action", "authorized")
+# A payment in any other status has a call or frequent polls, or has taken no money.
+CHECKED = ("authorized", "captured", *GIVEN_BACK)
 CHECKS_PER_TRANSACTION = 100
 TAKEN = PAID  # its name in 1.4.0
 

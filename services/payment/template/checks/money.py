@@ -14,11 +14,11 @@ from quicksand.clients.database import Node
 from quicksand.clients.http import session
 
 PROVIDER_IDS = "SELECT id, provider_id FROM payments WHERE id = ANY($1)"
-AMOUNTS = "SELECT id::text, amount_cents FROM payments WHERE id = ANY($1)"
-# A poll helps only a payment that waits for the provider, the customer or a dispute.
+AMOUNTS = "SELECT id::text, greatest(amount_cents, held_cents) FROM payments WHERE id = ANY($1)"
+# A poll helps only a payment that waits for the provider, the customer, a dispute or its hold's expiry.
 STUCK = """
     SELECT id, status FROM payments, LATERAL (
-        SELECT status IN ('requires_action', 'refund_pending') OR refunding_cents > 0
+        SELECT status IN ('requires_action', 'authorized', 'refund_pending') OR refunding_cents > 0
             OR coalesce(disputes @> '[{"status": "open"}]', false) AS waits) AS polls
     WHERE ($1::uuid[] IS NULL OR id = ANY($1)) AND (waits OR status IN ('pending', 'voiding', 'refunding'))
     AND NOT (waits AND EXISTS (SELECT FROM timers WHERE aggregate_id = payments.id))
@@ -44,17 +44,17 @@ async def check_ledger(databases: Node, addresses: Addresses, subjects: list[UUI
 
 
 async def check_recent_charges(databases: Node, addresses: Addresses, since: datetime | None) -> list[str]:
-    """The provider keeps money without a payment, or more than the payment's amount."""
+    """The provider keeps or holds money without a payment, or more than the payment's amount."""
     if since is None:  # `check_ledger` reads everything then
         return []
     async with session() as client:
         ledger = await Ledger.read(Providers(client, addresses.simulators["provider"], StripeAccount.load()), since)
     ids = []
-    for key, _ in ledger.kept:
+    for key, _ in (*ledger.kept, *ledger.held):
         with suppress(ValueError):
             ids.append(UUID(key))
     amounts = {row[0]: row[1] for row in await databases["payment"].fetch(AMOUNTS, ids)}
-    return [key for (key, _), cents in ledger.kept.items() if cents > amounts.get(key, 0)]
+    return [key for (key, _), cents in (*ledger.kept.items(), *ledger.held.items()) if cents > amounts.get(key, 0)]
 
 
 async def check_fake_ledger(databases: Node, fake: Callable[[type], Any]) -> list[Difference]:

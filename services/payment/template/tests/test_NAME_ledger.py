@@ -51,3 +51,22 @@ async def test_a_partial_refund_counts_once_it_is_done(refunded, refunding, thei
     found = await ledger.differences(Payments([("a", "EUR", "captured", 500 - refunded, refunding)]))
 
     assert [each.kept_cents for each in found] == wrongly_kept
+
+
+@pytest.mark.parametrize(
+    ("status", "kinds", "wrongly_held"),
+    [
+        ("authorized", ["hold"], []),
+        ("authorized", ["hold", "void"], [0]),
+        ("expiring", ["hold", "expiry"], []),
+        ("voided", ["hold", "void"], []),
+        ("voided", ["hold"], [500]),
+        (None, ["hold"], [500]),
+    ],
+)
+async def test_the_provider_holds_money_only_for_an_open_hold(status, kinds, wrongly_held):
+    ledger = Ledger({"key": "a", "kind": kind, "amount_cents": 500, "currency": "EUR"} for kind in kinds)
+
+    found = await ledger.differences(Payments([("a", "EUR", status, 0, 0)] if status else []))
+
+    assert [each.held_cents for each in found] == wrongly_held

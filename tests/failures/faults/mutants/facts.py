@@ -35,6 +35,9 @@ SCENARIOS: Mapping[str, Scenario] = {
 UNUSED = (  # by the shop
     "notification.repeat_rejected.v1",
     "payment.repeat_rejected.v1",
+    "payment.authorized.v1",
+    "payment.hold_expired.v1",
+    "payment.capture_rejected.v1",
     "payment.card_saved.v1",
     "payment.partially_refunded.v1",
     "payment.refund_rejected.v1",

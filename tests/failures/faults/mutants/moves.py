@@ -79,6 +79,10 @@ UNREACHABLE = {
     ("payment", "requires_action", payment.ChargeGivenUp),
     *(("payment", state, payment.RefundFailed) for state in ("voiding", "voided", "refunding", "refunded")),
     *(("payment", state, payment.RefundPending) for state in ("voided", "refunded")),
+    # The shop makes no holds, and saves no cards.
+    *(("payment", None, each) for each in (payment.HoldRequested, payment.SaveCardRequested)),
+    *(("payment", state, each) for state, each in PAYMENT if each in (payment.HoldAuthorized, payment.CardSaved)),
+    *(("payment", state, each) for state, each in PAYMENT if state == "authorized"),
 }
 
 
