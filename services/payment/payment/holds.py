@@ -29,7 +29,7 @@ def move(payment: Payment, charge: Charge) -> Move | None:  # noqa: PLR0911  a t
     match payment.status, charge.status:
         case "pending" | "requires_action", "saved":
             return CardSaved(charge.id, charge.saved_card)
-        # After a restore, the provider may be a step ahead. Subscribers then get the events in their usual order.
+        # After a restore, the provider may be a step ahead. Subscribers then get the events in their usual sequence.
         case "pending" | "requires_action", theirs if theirs == "authorized" or was_captured:
             return HoldAuthorized(charge.id, charge.saved_card)
         case "pending" | "requires_action", "expired":

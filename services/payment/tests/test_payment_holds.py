@@ -165,7 +165,7 @@ async def test_a_persons_capture_is_followed(held, cents, events):
     assert [*await held.capture(cents)] == events
 
 
-async def test_after_a_restore_the_events_come_in_their_usual_order(rental):
+async def test_after_a_restore_the_events_come_in_their_usual_sequence(rental):
     await rental.provider.hold(rental.subject, BODY)
     await rental.provider.capture(rental.subject, None, 1600)
     await rental.provider.refund(rental.subject)
@@ -208,7 +208,7 @@ async def test_a_mistake_in_a_captures_mapping_is_parked(rental):
 
 
 @pytest.mark.parametrize(
-    ("order", "events"),
+    ("batch", "events"),
     [
         ("hold capture", ["authorized", "captured"]),
         ("hold cancel", ["voided"]),
@@ -217,7 +217,7 @@ async def test_a_mistake_in_a_captures_mapping_is_parked(rental):
         ("charge cancel", ["voided"]),
     ],
 )
-async def test_requests_of_one_batch_see_each_other(rental, order, events):
+async def test_requests_of_one_batch_see_each_other(rental, batch, events):
     wanted = {
         "charge": ChargeRequested(subject=rental.subject, customer="ann", **BODY),
         "hold": HoldRequested(subject=rental.subject, customer="ann", **BODY),
@@ -225,4 +225,4 @@ async def test_requests_of_one_batch_see_each_other(rental, order, events):
         "cancel": CancelRequested(subject=rental.subject),
     }
 
-    assert [*await rental.handle(*(wanted[name] for name in order.split()))] == events
+    assert [*await rental.handle(*(wanted[name] for name in batch.split()))] == events
