@@ -33,9 +33,21 @@ async def test_it_serves_from_here_and_gives_its_place_back(stack: Stack, tokens
     try:
         await eventually(said, lambda text: text.count(STARTED) == 1)
         assert not any(one.pid for one in stack.components() if one.name in stack.instances(NAME))
-        (CHECKOUT / "services" / NAME / NAME / "handlers.py").touch()
-        await eventually(said, lambda text: text.count(STARTED) == 2)
-        async with aiohttp.ClientSession() as session:
+        async with aiohttp.ClientSession(connector=aiohttp.TCPConnector(force_close=True)) as session:
+
+            async def status() -> int:
+                async with session.get(f"{stack.url('edge')}/notifications") as response:
+                    return response.status
+
+            await eventually(status, lambda status: status == 401)  # from the service: the request has no token
+            (CHECKOUT / "services" / NAME / NAME / "handlers.py").touch()
+
+            async def said_after_a_request() -> str:
+                assert await status() == 401
+                return await said()
+
+            await eventually(said_after_a_request, lambda text: text.count(STARTED) == 2)
+            assert await status() == 401
             shop = Shop(session, stack.url("edge"), tokens)
             order_id = await shop.placed(customer, {await shop.stock_up(): 1})
             await eventually(lambda: shop.notifications(customer, order_id), bool)

@@ -1,10 +1,12 @@
 """Runs one service as a child process for debugging, replacing its instances in a running stack.
 
-A debugger that follows child processes stops in the service's code. The service restarts when a file is saved.
+A debugger that follows child processes stops in the service's code. The service restarts when a file is saved,
+and requests wait for it.
 """
 
 import os
 import signal
+import socket
 import subprocess
 import sys
 import time
@@ -19,10 +21,15 @@ from quicksand.base.passwords import of_service
 from quicksand.base.ports import HOST, Ports
 from quicksand.base.services import SERVICES, Address
 from quicksand.base.simulators import SIMULATORS
+from quicksand.base.waiting import until
+from quicksand.dev.scaffold.proxy import forwarding
 from quicksand.runtimes.docker import containers
-from quicksand.stack import Stack, StackError
+from quicksand.stack import Stack, StackError, probes
 
 POLL_SECONDS = 0.3  # between checks for changed files
+START_SECONDS = 60.0  # the longest that requests are held for a starting process
+HEALTH = "QS_INTERNAL_PORT"
+PORTS = ("QS_HTTP_PORT", HEALTH)
 STOP_SECONDS = 10.0  # the wait before SIGKILL, because a service that is stopped at a breakpoint does not exit
 # A process at a breakpoint sends no heartbeat. Lengthen the interval, or the broker would redeliver events.
 FOR_BREAKPOINTS = {"QS_BREAKPOINTS": "true", "QS_BROKER_HEARTBEAT_SECONDS": "3600"}
@@ -41,11 +48,20 @@ def debug(stack: Stack, name: str) -> None:
             stack.stop(instance)
             cleanup.callback(stack.start, instance)
         cleanup.callback(_print, f"starting the stack's own {name} again")
+        serving: dict[str, int] = {}  # the process' own ports; empty while it restarts
+        for port in PORTS:
+            cleanup.enter_context(
+                forwarding(int(variables[port]), partial(serving.get, port), is_health=port == HEALTH)
+            )
         _print(f"{name} runs here, at http://{HOST}:{variables['QS_HTTP_PORT']}, until Ctrl-C")
         while True:
-            mtimes = _modification_times(name)
-            with _serving(name, variables) as process:
+            mtimes, ports = _modification_times(name), _free_ports()
+            with _serving(name, variables | {key: str(port) for key, port in ports.items()}) as process:
+                until(partial(_has_settled, name, mtimes, process, ports[HEALTH]), START_SECONDS)
+                if _modification_times(name) == mtimes:
+                    serving.update(ports)
                 _wait_for_change(name, mtimes, process)
+                serving.clear()
                 _print(f"a file was saved: starting {name} again")
 
 
@@ -90,6 +106,16 @@ def _serving(name: str, variables: Mapping[str, str]) -> Iterator["subprocess.Po
                     process.wait(STOP_SECONDS)
             finally:
                 process.kill()
+
+
+def _free_ports() -> dict[str, int]:
+    with socket.create_server((HOST, 0)) as first, socket.create_server((HOST, 0)) as second:
+        return dict(zip(PORTS, (first.getsockname()[1], second.getsockname()[1]), strict=True))
+
+
+def _has_settled(name: str, mtimes: Mapping[Path, int], process: "subprocess.Popen[bytes]", health_port: int) -> bool:
+    """Whether the process is ready, has ended, or is outdated already."""
+    return process.poll() is not None or probes.http_ok(health_port, "/readyz") or _modification_times(name) != mtimes
 
 
 def _wait_for_change(name: str, mtimes: Mapping[Path, int], process: "subprocess.Popen[bytes]") -> None:
