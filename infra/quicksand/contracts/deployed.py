@@ -21,6 +21,8 @@ from quicksand.topology.files import Row
 from quicksand.topology.management import Management, ManagementError
 
 COMMAND = "quicksand up"
+# Imports create little garbage, so without the collector they take a fifth less time.
+DESCRIBE = "import gc, runpy; gc.disable(); runpy.run_module('quicksand.contracts.describing', run_name='__main__')"
 
 
 @contextmanager
@@ -111,7 +113,7 @@ def _instances(stack: Stack) -> set[tuple[str, float]]:
 
 def _describe_code(report: Report) -> Snapshot | None:
     """Describe the code's schemas. Use a subprocess, because importing the services may fail on this host."""
-    command = [sys.executable, "-P", "-m", "quicksand.contracts.describing"]
+    command = [sys.executable, "-P", "-c", DESCRIBE]
     done = subprocess.run(command, capture_output=True, text=True, errors="replace", check=False)  # noqa: S603  our own module
     if (code := Snapshot.parse(done.stdout)) is None:
         reason = done.stderr.strip().rpartition("\n")[2]

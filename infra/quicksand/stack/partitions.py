@@ -7,6 +7,7 @@ ADD = """
     INSERT INTO partitions (number, active) SELECT number, false FROM generate_series(0, {last}) AS number
     ON CONFLICT DO NOTHING
 """
+COUNT = '\\connect "{}"\nSELECT count(*) FROM partitions;\n'
 USE = "UPDATE partitions SET active = number <= {last}"
 
 
@@ -24,6 +25,7 @@ def use(stack: Stack, count: int) -> None:
 
 def equalize(stack: Stack) -> None:
     """Raise each service's partition count to the highest, which a new service may lack. Raises `StackError`."""
-    counts = {int(stack.sql("SELECT count(*) FROM partitions", service.database)) for service in HOSTED.values()}
+    script = "".join(COUNT.format(service.database) for service in HOSTED.values())
+    counts = {*map(int, stack.execute("psql", "-XAtq", "-v", "ON_ERROR_STOP=1", "-f", "-", stdin=script).split())}
     if len(counts) > 1:
         add(stack, max(counts))

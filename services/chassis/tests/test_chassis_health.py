@@ -98,3 +98,17 @@ async def test_a_request_under_way_is_answered_when_the_server_stops() -> None:
         go_on.set()
         assert await (await asking).json() == "done"
     await serving
+
+
+@pytest.mark.parametrize(
+    ("state", "ready", "is_down"),
+    [("UP", False, False), ("UP 1/2", True, False), ("UP 1/2", False, True), ("DOWN", False, True)],
+)
+async def test_it_knows_when_the_edge_has_marked_it_down(state, ready, is_down, monkeypatch):
+    monkeypatch.setattr("chassis.runtime.health.IN_FLIGHT_SECONDS", 0)
+    health = Health("127.0.0.1", 0)
+    health.needs("running", lambda: ready)
+    header = (b"x-haproxy-server-state", f"{state}; address=127.0.0.1; weight=1/2".encode())
+    await health._ready(Request({"type": "http", "headers": [header]}))
+    await asyncio.sleep(0.01)  # timers run in order
+    assert health.marked_down.is_set() == is_down

@@ -17,6 +17,7 @@ from quicksand.base.services import ROOM, SERVICES
 from quicksand.runtimes import docker
 from quicksand.runtimes.compose import pitfalls
 from quicksand.runtimes.compose.extra import Extra
+from quicksand.runtimes.compose.last_up import LastUp
 from quicksand.runtimes.compose.mounted import Mounted
 from quicksand.runtimes.compose.reconfigure import configured
 from quicksand.runtimes.compose.update import WAIT_OPTIONS, Change, UpFailedError, reload_edge
@@ -79,12 +80,14 @@ class ComposeStack(container_stack.ContainerStack):
         if production:
             self._remove_fault_injection()
         scale = [arg for service in SERVICES if replicas for arg in ("--scale", f"{service}={replicas}")]
+        last = LastUp(change.project, replicas)
         try:
-            if self.has_data:
+            # Removed services run until the last step, which also tells Prometheus that they are not missing.
+            if not self.has_data:
+                change.up(*WAIT_OPTIONS, "--remove-orphans", "--build", *scale)
+            elif not change.replace_code(last):
                 change.prepare()
-                change.up(*WAIT_OPTIONS, *scale)
-            else:
-                change.up(*WAIT_OPTIONS, "--build", *scale)
+                change.up(*WAIT_OPTIONS, "--remove-orphans", *scale)
         except UpFailedError:
             known = self._refusal() or self._alarm()
             message = known or f"'{self.name}' did not come up: {containers.describe_failure(self.name)}"
@@ -93,6 +96,7 @@ class ComposeStack(container_stack.ContainerStack):
         change.restart_outdated(mounted.outdated(self.containers))
         self.add_localhost()
         mounted.record(self.containers)
+        last.record()
         for warning in pitfalls.warnings(project, variables):
             self._report(f"warning: {warning}")
         self._report(f"{self.name} is up after {time.monotonic() - started:.1f} s")

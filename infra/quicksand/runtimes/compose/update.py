@@ -8,18 +8,19 @@ the requested services. And `--no-deps` changes a container's configuration hash
 """
 
 import json
-from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
 from contextlib import contextmanager
 from dataclasses import dataclass
-from functools import partial
+from functools import cached_property, partial
 
 from quicksand.base import extras
 from quicksand.base.services import HOSTED, SERVICES, SIDECARS
 from quicksand.base.waiting import until
 from quicksand.runtimes import docker
+from quicksand.runtimes.compose.last_up import LastUp
 from quicksand.runtimes.docker import container_stack, containers, images
-from quicksand.runtimes.docker.containers import Container
-from quicksand.stack import JOB_SECONDS, READY_SECONDS, StackError
+from quicksand.runtimes.docker.containers import JOBS, Container
+from quicksand.stack import JOB_SECONDS, READY_SECONDS, StackError, migrated
 
 SERVERS = ("postgres-1", "postgres-2", "rabbitmq", "redis")
 WAIT_OPTIONS = ("--wait", "--wait-timeout", f"{READY_SECONDS:.0f}")
@@ -30,6 +31,7 @@ CHECKS = {
     "alertmanager": ("amtool", "check-config", "/etc/alertmanager/alertmanager.yml"),
     "prometheus": ("promtool", "check", "config", "--lint=none", "/etc/prometheus/prometheus.yml"),
 }
+BUNDLED = "postgres-1:5432,postgres-2:5432"
 WORKERS = ("cat", "/proc/1/task/1/children")  # lists the PIDs of HAProxy's workers
 
 
@@ -48,20 +50,53 @@ class Change:
 
     def up(self, *args: str) -> None:
         """Run `docker compose up`, with its output on this terminal."""
-        command = ("compose", *self.options, "up", "--detach", "--remove-orphans", *args)
+        command = ("compose", *self.options, "up", "--detach", *args)
         if docker.show(*command, environment=self.environment):
             raise UpFailedError("docker compose up has failed")
 
+    @cached_property
+    def project(self) -> containers.Row:
+        """The `docker compose config` document of the active profiles."""
+        document: containers.Row = json.loads(self._compose("config", "--format", "json"))
+        return document
+
+    def replace_code(self, last: LastUp) -> bool:
+        """If only services' code has changed since the `last` complete `up`, replace their instances, and return true.
+
+        The broker and the databases are compared with the checkout, because they can change under running containers.
+        """
+        found, declared = containers.with_jobs(self.stack.name), self.project["services"]
+        if (edited := last.edited(found)) is None or not all(one.ready for one in found if one.service not in JOBS):
+            return False
+        edited |= _with_newer_image(found)  # a failed `up` may have built code that was taken back since
+        self._build(skipped=() if "" in edited else {*images.BUILT} - edited)
+        outdated = _with_newer_image(found)
+        hosts = {
+            name: declared.get(f"migrate-{name}", {}).get("environment", {}).get("QS_DATABASE_HOSTS")
+            for name in SERVICES
+        }
+        current = migrated.services(self.stack.execute, (name for name in SERVICES if hosts[name] == BUNDLED))
+        if not outdated <= current | {f"migrate-{name}" for name in current & outdated}:
+            return False
+        try:
+            for job in ("topology", *(f"migrate-{name}" for name in SERVICES if name not in current)):
+                containers.run_again(self.stack.name, job)
+        except StackError:  # a complete `up` repairs or explains it
+            return False
+        for one in found:
+            if one.service in outdated & {*JOBS}:
+                one.run_docker("rm")  # Compose creates it again with the service, from the new image
+        for service in sorted(outdated & current):
+            self._roll(service, [one for one in self.stack.containers.values() if one.service == service])
+        return True
+
     def prepare(self) -> None:
         """Build the images, then update the servers and every running instance to match the Compose files."""
-        build = partial(docker.show, "compose", *self.options, "build", environment=self.environment)
-        # Rebuild `tools` explicitly: no active profile builds that image, and `parked replay` runs handlers from it.
-        if build() or (images.is_built(self.stack.name, "tools") and build("tools")):
-            raise StackError("the images could not be built: see above; running instances continue")
+        self._build()
         if "monitoring" not in extras.chosen():  # then the monitoring files are built into the images
             self._check_configuration(self.stack.containers.values())
         # Naming a bundled server would start it, even if a profile disables it in favour of an external one.
-        servers = {*SERVERS} & {*self._compose("config", "--services").split()}
+        servers = {*SERVERS} & {*self.project["services"]}
         if not servers & {*self.stack.postgres}:
             return
         containers.remove_idle(self.stack.name)  # else replacing an old job would also replace its dependents
@@ -109,6 +144,17 @@ class Change:
                 f"a new instance of {service} would have another image or other settings: first, quicksand up"
             )
         _start(new)
+
+    def _build(self, skipped: Collection[str] = ()) -> None:
+        """Build all images, except those that `skipped` names as `images.BUILT` does."""
+        known = {f"{self.stack.name}-{name}" for name in skipped}
+        names = [
+            name for name, one in self.project["services"].items() if "build" in one and one.get("image") not in known
+        ]
+        build = partial(docker.show, "compose", *self.options, "build", environment=self.environment)
+        # Rebuild `tools` explicitly: no active profile builds that image, and `parked replay` runs handlers from it.
+        if (names and build(*names)) or (images.is_built(self.stack.name, "tools") and build("tools")):
+            raise StackError("the images could not be built: see above; running instances continue")
 
     def _check_configuration(self, servers: Iterable[Container]) -> None:
         for service in sorted({one.service for one in servers} & CHECKS.keys()):
@@ -169,14 +215,17 @@ class Change:
             for one in old:
                 one.run_docker("stop")
             return
+        self._roll(service, old, first)
+
+    def _roll(self, service: str, old: Sequence[Container], first: Container | None = None) -> None:
         for one in old:
             self.report(f"{one.name} is replaced: the new instance starts beside it")
-            _start(first if one is old[0] else self._create(service)[service])
+            _start(first if first and one is old[0] else self._create(service)[service])
             one.remove()
 
     def _run_online_job(self, job: str) -> str:
         """Run the steps of a job that are safe for the running instances, and return its output."""
-        declared = json.loads(self._compose("config", "--format", "json"))["services"][job]
+        declared = self.project["services"][job]
         command = (*declared["command"], "--while-serving")
         try:
             return self._compose("run", "--rm", "--no-deps", "--no-TTY", job, *command, seconds=JOB_SECONDS).strip()
@@ -206,6 +255,14 @@ def reload_edge(edge: Container) -> None:
     edge.execute("bash", "-c", "kill -USR2 1")
     if not until(lambda: bool({*edge.execute(*WORKERS).split()} - before), READY_SECONDS):
         raise StackError("the edge has not reloaded its configuration: quicksand logs edge")
+
+
+def _with_newer_image(found: Sequence[Container]) -> set[str]:
+    """Return the services and jobs with a container whose image's name now stands for another image, or for none."""
+    names = sorted({one.image for one in found})
+    ids = docker.combined_output("image", "inspect", "--format", "{{.Id}}", *names).splitlines()
+    current = dict(zip(names, ids, strict=False))  # a missing image shifts the later ones, which then count as newer
+    return {one.service for one in found if one.version[0] != current.get(one.image)}
 
 
 def _start(new: Container) -> None:

@@ -132,7 +132,9 @@ def of(project: str) -> dict[str, Container]:
 
     A service's instances are renumbered from 1, the oldest first: Compose's own numbers grow with each replacement.
     """
-    found = sorted((one for one in _all(project) if one.service not in JOBS), key=lambda one: (one.service, one.number))
+    found = sorted(
+        (one for one in with_jobs(project) if one.service not in JOBS), key=lambda one: (one.service, one.number)
+    )
     services = (same for _, same in groupby(found, key=lambda one: one.service))
     counted = (replace(one, number=number) for same in services for number, one in enumerate(same, 1))
     return {one.name: one for one in counted}
@@ -142,7 +144,7 @@ def remove_idle(project: str) -> None:
     """Remove the jobs that do not run, and the services' containers that were never started."""
     idle = [
         one.id
-        for one in _all(project)
+        for one in with_jobs(project)
         if (one.service in JOBS and not one.runs) or (one.service in SERVICES and one.state == "created")
     ]
     if idle:
@@ -151,7 +153,7 @@ def remove_idle(project: str) -> None:
 
 def run_again(project: str, job: str) -> None:
     """Run a job's container once more, with the image and secrets that it had. Raises `StackError` if it fails."""
-    if not (found := [one for one in _all(project) if one.service == job]):
+    if not (found := [one for one in with_jobs(project) if one.service == job]):
         raise StackError(f"the container of {job} was removed: quicksand up creates it")
     docker.run("start", "--attach", found[0].id, timeout_seconds=JOB_SECONDS)
 
@@ -243,7 +245,8 @@ def _rows(project: str) -> list[Row]:
     return inspect_all(f"{LABEL}.project={project}")
 
 
-def _all(project: str) -> list[Container]:
+def with_jobs(project: str) -> list[Container]:
+    """Return the project's containers and jobs, without one-off containers."""
     return [_container(row) for row in _rows(project) if row["Config"]["Labels"].get(f"{LABEL}.oneoff") != "True"]
 
 

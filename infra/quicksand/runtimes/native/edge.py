@@ -6,7 +6,7 @@ import signal
 
 from quicksand.base.checkout import INFRA
 from quicksand.base.frontends import FRONTENDS
-from quicksand.base.ports import HOST
+from quicksand.base.ports import HOST, split_instance
 from quicksand.base.services import ROOM, SERVICES
 from quicksand.base.simulators import SIMULATORS
 from quicksand.base.waiting import until
@@ -79,6 +79,14 @@ def routes(plan: Plan) -> bool:
     _, metrics = probes.http_get(plan.ports["edge-metrics"], "/metrics?scope=backend") or (None, b"")
     routed = ROUTED.findall(metrics.decode())
     return all(name in routed for name, service in SERVICES.items() if service.paths)
+
+
+def has_instance(plan: Plan, name: str) -> bool:
+    """Whether the edge's health checks have found this instance ready."""
+    _, metrics = probes.http_get(plan.ports["edge-metrics"], "/metrics?scope=server") or (None, b"")
+    return (
+        f'haproxy_server_status{{proxy="{split_instance(name)[0]}",server="{name}",state="UP"}} 1' in metrics.decode()
+    )
 
 
 def configure(layout: Layout, plan: Plan) -> None:

@@ -1,15 +1,20 @@
 """Starts one component, and replaces a service's instance without downtime."""
 
+import signal
 import threading
 import time
+from collections.abc import Callable
 
+from quicksand.base.waiting import until
 from quicksand.runtimes.native.jobs import tail
 from quicksand.runtimes.native.layout import Layout
 from quicksand.runtimes.native.program import Program
+from quicksand.runtimes.native.reaper import send
 from quicksand.runtimes.native.supervisor import Supervisor
 from quicksand.stack import READY_SECONDS, WAITING_SECONDS, StackError
 
 POLL_SECONDS = 0.1
+ROUTED_SECONDS = 1.0  # the edge checks an instance that is down twice a second
 DIAGNOSE_AFTER_SECONDS = 10.0  # how long to wait before checking for a problem that waiting cannot fix
 
 
@@ -65,11 +70,18 @@ def _fingerprint_file(program: Program) -> str:
     return f"read/{program.name}"
 
 
-def replace(layout: Layout, program: Program, stand_in: Program | None, failed: threading.Event) -> None:
+def replace(
+    layout: Layout,
+    program: Program,
+    stand_in: Program | None,
+    failed: threading.Event,
+    is_routed: Callable[[str], bool] | None = None,
+) -> None:
     """Stop a program gracefully, and start it with its new configuration.
 
     `stand_in` is a temporary second instance. The old process serves until the stand-in is ready, and the stand-in
-    stops only once the new process is ready. So a failed start causes no downtime.
+    stops only once the new process is ready. So a failed start causes no downtime. `is_routed` tells whether the edge
+    uses an instance.
     """
     supervisor = Supervisor(layout)
     if stand_in:
@@ -80,6 +92,14 @@ def replace(layout: Layout, program: Program, stand_in: Program | None, failed: 
             supervisor.stop([stand_in.name])  # otherwise the stand-in could become ready later, beside the old process
             raise
     if not failed.is_set():
+        if (
+            stand_in
+            and is_routed
+            and until(lambda: is_routed(stand_in.name), ROUTED_SECONDS, poll_seconds=POLL_SECONDS)
+        ):
+            pid = supervisor.process(program.name)["pid"]
+            supervisor.request("stopProcess", program.name)
+            send([pid] if pid else [], signal.SIGINT)  # the service need not wait for the edge to find a successor
         supervisor.renew([program.name])
         start(layout, program, failed)
     if stand_in and program.ready():

@@ -8,13 +8,14 @@ import time
 from collections.abc import Iterator, Mapping
 from contextlib import contextmanager
 from dataclasses import replace
+from functools import partial
 
 from quicksand.base.checkout import INFRA
 from quicksand.base.files import write_atomically
 from quicksand.base.ports import require_free, split_instance
 from quicksand.base.services import ROOM, ROOM_NAMES, SERVICES
 from quicksand.base.waiting import until
-from quicksand.runtimes.native import components, launching, processes, rabbitmq, services
+from quicksand.runtimes.native import components, launching, postgres, processes, rabbitmq, services
 from quicksand.runtimes.native import plan as plans
 from quicksand.runtimes.native.layout import Layout
 from quicksand.runtimes.native.plan import Plan
@@ -24,9 +25,10 @@ from quicksand.runtimes.native.reaper import send
 from quicksand.runtimes.native.starting import Start
 from quicksand.runtimes.native.steps import run_all
 from quicksand.runtimes.native.supervisor import Changes, Supervisor, render
-from quicksand.stack import READY_SECONDS, Report, StackError
+from quicksand.stack import READY_SECONDS, Report, StackError, migrated
 
 EXIT_SECONDS = 10.0
+EVIDENCE_SECONDS = 10.0  # if Postgres takes longer to list the applied migrations, their jobs run
 # The steps of `up` apply these files to running servers, without a restart.
 APPLIED_BY_STEPS = (
     INFRA / "postgres" / "pg_hba.conf",
@@ -77,7 +79,7 @@ def up(layout: Layout, plan: Plan, report: Report) -> bool:
     plan.check_conflict(layout.root.name, previous)
     components.configure(layout, plan, supervised)
     write_atomically(supervisor.config, render(layout, supervised.values()))
-    changes, outdated = Changes(), frozenset[str]()
+    changes, outdated, done = Changes(), frozenset[str](), frozenset[str]()
     applied, wanted = layout.config / "applied", fingerprint(APPLIED_BY_STEPS)
     if pid and previous:
         processes.resume(pid)
@@ -88,6 +90,7 @@ def up(layout: Layout, plan: Plan, report: Report) -> bool:
         if complete and not any(changes) and all(settled) and not rabbitmq.is_empty(layout, plan):
             return False
         outdated = frozenset(name for name in changes.changed & running if split_instance(name)[0] in SERVICES)
+        done = _needless_jobs(layout, plan, running, changes.changed)
         # The control room takes another name while a service is called `room`.
         if ROOM in changes.added:  # the control room's old process holds its port
             outdated -= ROOM_NAMES
@@ -97,7 +100,7 @@ def up(layout: Layout, plan: Plan, report: Report) -> bool:
         _end_leftovers(layout)
         require_free((program.name, port) for program in supervised.values() for port in program.ports.values())
         supervisor.start_daemon()
-    start = Start(layout, plan, programs, outdated, was_up=plans.is_complete(layout), running=bool(pid))
+    start = Start(layout, plan, programs, outdated, was_up=plans.is_complete(layout), running=bool(pid), done=done)
     plan.write(layout, complete=False)
     run_all(start.steps(), report)
     supervisor.remove(changes.removed)
@@ -107,6 +110,26 @@ def up(layout: Layout, plan: Plan, report: Report) -> bool:
     plan.write(layout, complete=True)
     report("\n".join([*start.warnings, f"{layout.root.name} is up after {time.monotonic() - started:.1f} s"]))
     return True
+
+
+def _needless_jobs(layout: Layout, plan: Plan, running: frozenset[str], changed: frozenset[str]) -> frozenset[str]:
+    """Return the jobs whose results the running servers have already.
+
+    A migration job also compares the models with the database. New code can do without that only if a substitute
+    tries it first, which makes the same comparison while the old instance serves.
+    """
+    candidates = [
+        service
+        for service in SERVICES
+        if running.issuperset(names := plan.instances(service))
+        and (plan.stand_in(service) or changed.isdisjoint(names))
+    ]
+    execute = partial(postgres.execute, layout, plan, timeout_seconds=EVIDENCE_SECONDS)
+    stays = (running - changed).issuperset(postgres.nodes(plan))  # else the jobs make the services wait for Postgres
+    jobs = {f"migrate-{service}" for service in migrated.services(execute, candidates if stays else ())}
+    if "rabbitmq" in running - changed and rabbitmq.has_topology(layout, plan):
+        jobs |= {"topology", "bindings"}
+    return frozenset(jobs)
 
 
 def supervise(layout: Layout, plan: Plan) -> None:

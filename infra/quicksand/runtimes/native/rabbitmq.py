@@ -16,7 +16,11 @@ from quicksand.runtimes.native.plan import Plan
 from quicksand.runtimes.native.program import Program, installed
 from quicksand.stack import JOB_SECONDS, probes
 from quicksand.stack.alarms import REFUSAL, alarm
+from quicksand.topology.drift import differences
+from quicksand.topology.files import read_definitions
+from quicksand.topology.leftovers import removed_services
 from quicksand.topology.management import Management, ManagementError
+from quicksand.topology.partitions import with_live_partitions
 
 BINARIES = Path(os.environ.get("QUICKSAND_RABBITMQ_BIN") or "/usr/lib/rabbitmq/bin")
 SERVER = str((BINARIES / "rabbitmq-server").resolve())  # the link's target names the version, so `up` notices a new one
@@ -137,11 +141,25 @@ def apply_topology(layout: Layout, plan: Plan, *, while_serving: bool = False) -
 
 def is_empty(layout: Layout, plan: Plan) -> bool:
     """Whether the broker responds but has no queues, which means that it is new or has lost its data."""
-    url = f"http://{HOST}:{plan.ports['rabbitmq-management']}"
     try:
-        return not Management(url, "topology", passwords.password(layout, "topology")).get("definitions")["queues"]
+        return not _management(layout, plan).get("definitions")["queues"]
     except ManagementError:
         return False
+
+
+def has_topology(layout: Layout, plan: Plan) -> bool:
+    """Whether the broker responds, and the topology job would neither change nor report anything."""
+    broker = _management(layout, plan)
+    try:
+        wanted = with_live_partitions(read_definitions(), broker)
+        return not (differences(wanted, broker) or removed_services(wanted, broker.get("definitions")))
+    except ManagementError:  # the job reports it
+        return False
+
+
+def _management(layout: Layout, plan: Plan) -> Management:
+    url = f"http://{HOST}:{plan.ports['rabbitmq-management']}"
+    return Management(url, "topology", passwords.password(layout, "topology"))
 
 
 def topology_environment(layout: Layout, plan: Plan) -> dict[str, str]:

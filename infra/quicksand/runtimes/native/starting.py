@@ -36,9 +36,15 @@ class Start:
     warnings: set[str] = field(default_factory=set)
     was_up: bool = False  # whether the previous `up` succeeded
     running: bool = False  # whether the stack already runs, so that services may publish events during this `up`
+    done: frozenset[str] = frozenset()  # the jobs whose results the servers have already
 
     def steps(self) -> Iterator[Step]:
         """Yield the steps: servers first, each job after its server, services after their jobs, and the edge last."""
+        for step in self._all_steps():
+            if step.name not in self.done:
+                yield replace(step, after=tuple(name for name in step.after if name not in self.done))
+
+    def _all_steps(self) -> Iterator[Step]:
         layout, plan = self.layout, self.plan
         yield from (_under_patroni if plan.patroni else _pair)(layout, plan, self.one)
         yield Step("rabbitmq-users", "are rendered", lambda _: rabbitmq.render_users(layout))
@@ -84,8 +90,9 @@ class Start:
         for name in ready:
             yield self.one(name, migration, *jobs)
         stand_in = services.stand_in(self.layout, self.plan, service)
+        routed = partial(edge.has_instance, self.plan)
         for name in (name for name in names if name in self.outdated):
-            run = partial(launching.replace, self.layout, self.programs[name], stand_in)
+            run = partial(launching.replace, self.layout, self.programs[name], stand_in, is_routed=routed)
             yield Step(name, "is replaced", run, (migration, *jobs, *ready))
             ready.append(name)
 

@@ -10,6 +10,7 @@ The body of `/readyz` has these fields:
 - `waiting`: what a starting service waits for. The check fails until the service has started.
 """
 
+import asyncio
 import time
 from collections.abc import Awaitable, Callable, Mapping
 
@@ -29,6 +30,8 @@ from chassis.telemetry.exposition import OPENMETRICS, Exposition
 Check = Callable[[], bool]
 # The only metrics exported during startup. The other gauges are still 0, and would raise misleading alerts.
 WHILE_STARTING = ("startup_waiting", "build_info", "log_problems_total")
+LAST_CHECK = ("UP 1/", "DOWN")  # HAProxy's states of an instance that is down after one more failed check
+IN_FLIGHT_SECONDS = 0.2  # for the edge to read that response, and for the requests that it has sent until then
 
 
 class Startup:
@@ -76,6 +79,7 @@ class Health(Part):
         self._exposition = Exposition()
         self._with_exemplars = Exposition(exemplars=True)
         self.startup = Startup()
+        self.marked_down = asyncio.Event()  # set once an edge has stopped sending requests to this unready instance
         self.host = host
         routes = [Route("/healthz", _alive), Route("/readyz", self._ready), Route("/metrics", self._metrics)]
         self._app = Starlette(routes=routes)
@@ -114,6 +118,8 @@ class Health(Part):
         faults = {name: message for name, fault in self._faults.items() if (message := fault())}
         if self._ejection.ejects(request.headers.get(ejection.HEADER, ""), faulty=bool(self._ejecting & faults.keys())):
             missing += sorted(self._ejecting & faults.keys())
+        if missing and request.headers.get(ejection.HEADER, "").startswith(LAST_CHECK):
+            asyncio.get_running_loop().call_later(IN_FLIGHT_SECONDS, self.marked_down.set)
         body = {
             "status": "unready" if missing else "ready",
             "missing": missing,

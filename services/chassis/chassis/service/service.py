@@ -13,7 +13,7 @@ import platform
 import signal
 import socket
 from collections.abc import Iterator, Sequence
-from contextlib import AbstractAsyncContextManager, AsyncExitStack
+from contextlib import AbstractAsyncContextManager, AsyncExitStack, suppress
 from contextvars import Context, copy_context
 from itertools import count, groupby
 from typing import Any
@@ -96,6 +96,7 @@ class Service:
         self._settings = settings
         self._name = contract.service
         self._stopping = asyncio.Event()
+        self._hurried = asyncio.Event()
         self._opening: asyncio.Timeout | None = None
         self._leaving = False
         self.shared = self._core(settings, contract)
@@ -151,7 +152,7 @@ class Service:
         loop = asyncio.get_running_loop()
         loop.set_exception_handler(report_error)
         for number in (signal.SIGTERM, signal.SIGINT):
-            loop.add_signal_handler(number, self._on_signal)
+            loop.add_signal_handler(number, self._on_signal, number)
         health = self.shared.get(Health)
         health.startup.pending = True
         async with AsyncExitStack() as stack, asyncio.TaskGroup() as group:
@@ -174,7 +175,9 @@ class Service:
             await self._stop(running)
             measuring.cancel()
 
-    def _on_signal(self) -> None:
+    def _on_signal(self, number: int = signal.SIGTERM) -> None:
+        if number == signal.SIGINT:
+            self._hurried.set()
         if self._opening is not None and not self._stopping.is_set():
             self._opening.reschedule(0)
         self._stopping.set()
@@ -216,15 +219,26 @@ class Service:
             await asyncio.sleep(jittered(attempt, 0.1, MAX_BACKOFF_SECONDS))
 
     async def _stop(self, running: "dict[Part, asyncio.Task[None]]") -> None:
-        """Stay ready for a moment, then become unready until the edge has noticed, then stop the parts by stage."""
+        """Stay ready for a moment, then become unready until the edge has noticed, then stop the parts by stage.
+
+        SIGINT says that the edge has no successor to find, and that one edge is all there is. Under a debugger the
+        edge does not check this process.
+        """
         get_logger().info("stopping")
         for part in self.parts:
             part.leave()
-        await asyncio.sleep(EDGE_FINDS_SECONDS)
-        self._leaving = True
-        await asyncio.sleep(EDGE_NOTICES_SECONDS)
+        if not self._settings.breakpoints:
+            await _at_most(EDGE_FINDS_SECONDS, self._hurried)
+            self._leaving = True
+            (marked_down := self.shared.get(Health).marked_down).clear()
+            await _at_most(EDGE_NOTICES_SECONDS, marked_down if self._hurried.is_set() else asyncio.Event())
         for _, parts in groupby(self.parts, key=lambda part: part.stage):
             await asyncio.gather(*(_end(part, running[part]) for part in parts))
+
+
+async def _at_most(seconds: float, event: asyncio.Event) -> None:
+    with suppress(TimeoutError):
+        await asyncio.wait_for(event.wait(), seconds)
 
 
 def _numeric_settings(settings: BaseModel, prefix: str) -> Iterator[tuple[str, float]]:
