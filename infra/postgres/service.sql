@@ -7,6 +7,17 @@
 \set owner_password `head -n 1 "$SECRETS"/:'owner' | tr -d '\r\n'`
 \set app_password `head -n 1 "$SECRETS"/:'app' | tr -d '\r\n'`
 
+-- A renamed service takes over the roles that have its database, once their service is retired. Else two would use it.
+SELECT CASE WHEN rolcanlogin
+    THEN format('DO $$ BEGIN RAISE %L; END $$', format(
+        'the database %s of %s belongs to the service %s: see "Renaming a service" in docs/how-to/services.md',
+        datname, :'service', left(rolname, -6)))
+    ELSE format('ALTER ROLE %1$I RENAME TO %2$I; ALTER ROLE %2$I PASSWORD NULL; '
+                'ALTER ROLE %3$I RENAME TO %4$I; ALTER ROLE %4$I PASSWORD NULL',
+                rolname, :'owner', left(rolname, -6) || '_app', :'app') END
+FROM pg_database JOIN pg_roles ON pg_roles.oid = datdba
+WHERE datname = :'database' AND rolname ~ '_owner$' AND to_regrole(quote_ident(:'owner')) IS NULL \gexec
+
 SELECT format('CREATE ROLE %I LOGIN', role) FROM (VALUES (:'owner'), (:'app')) wanted (role)
 WHERE NOT EXISTS (SELECT FROM pg_roles WHERE rolname = role) \gexec
 SELECT format('CREATE DATABASE %I OWNER %I', :'database', :'owner')

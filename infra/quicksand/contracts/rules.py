@@ -54,6 +54,7 @@ class Rule(Enum):
     )
     DELAYED = ("the previous version of {reader} retries it until the new version runs it", "")
     SUPERSEDED = ("{reader} gets nothing once {writer} emits only the newer version", "")
+    RENAMED_WRITER = ("{reader} now accepts it only from {writer}", "")
     UNWRITTEN = ("{reader} always uses a default", "")
 
 
@@ -100,7 +101,15 @@ def findings(old: Snapshot, new: Snapshot) -> list[Finding]:
         for reader in payload.readers:
             for rule, problem, harmless in _problems(old.payloads.get(name), payload, reader):
                 found.add(Finding(name, payload.kind, payload.writer, reader, rule, problem, harmless))
-    found |= {each for each in removals(old) - removals(new) if each.reader in new.services}
+    kept = {each.key: each.writer for each in removals(new)}
+    for each in (each for each in removals(old) - removals(new) if each.reader in new.services):
+        if each.key in kept and each.writer not in new.services:
+            problem = f"one that {each.writer} has queued would be dead-lettered"
+            found.add(
+                Finding(each.name, each.kind, kept[each.key], each.reader, Rule.RENAMED_WRITER, problem, harmless=True)
+            )
+        else:
+            found.add(each)
     return sorted(found, key=lambda each: each.key)
 
 

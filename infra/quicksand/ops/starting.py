@@ -14,7 +14,7 @@ from quicksand.ops import faults
 from quicksand.ops.upgrade import Upgrades
 from quicksand.runtimes.kubernetes import target
 from quicksand.runtimes.select import PLACES, ForeignError, for_up, implementation, is_on_cluster, running
-from quicksand.stack import Report, Settings, Stack, StackError, partitions, remembered, simulated
+from quicksand.stack import Report, Settings, Stack, StackError, partitions, remembered, simulated, successors
 
 NO_UPGRADES = Upgrades()
 
@@ -72,7 +72,8 @@ def _start(
         base_port = remembered.base_port(name)
     stack = implementation(runtime)(name, base_port=base_port, report=report)
     stack.prepare()
-    was_running = _is_running(stack)
+    if was_running := _is_running(stack):
+        successors.check(stack)
     with upgrades.around_up(stack, report), deployed.checked(stack, accept, report):
         try:
             if not upgrades.up(stack, partial(stack.up, replicas=replicas, settings=settings), report):

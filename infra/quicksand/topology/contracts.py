@@ -12,6 +12,7 @@ from pydantic import create_model
 
 from chassis.messaging.events import Contract, Event
 from chassis.messaging.payloads import read_keys, written_keys
+from quicksand.base.checkout import CHECKOUT
 from quicksand.base.services import DECLARED, Service
 
 NOT_IMPORTED = {"app", "__main__", "migrations"}  # `app` and `__main__` read the environment when imported
@@ -46,8 +47,15 @@ def _import_contract(name: str, service: Service) -> Contract:
     try:
         contract: Contract = importlib.import_module(f"{name}.events").CONTRACT
     except ImportError as error:
-        raise ContractError(f"cannot import {name}.events: {error}; is services/{name} on the Python path?") from None
-    if (contract.service, contract.vhost) != (name, service.vhost):
+        advice = ""
+        if error.name == name:
+            package = f"services/{name}/{name}"
+            exists = (CHECKOUT / package).is_dir()
+            advice = f"; is services/{name} on the Python path?" if exists else f"; its package must be {package}"
+        raise ContractError(f"cannot import {name}.events: {error}{advice}") from None
+    if contract.service != name:
+        raise ContractError(f'{name}.events has the contract of {contract.service}: write service="{name}"')
+    if contract.vhost != service.vhost:
         raise ContractError(
             f"{name}.events has the contract of {contract.service}, who publishes in vhost {contract.vhost}; its"
             f" service.toml says {service.vhost}"
@@ -108,7 +116,7 @@ def _contradictions(contracts: Sequence[Contract]) -> Iterator[str]:
             if (named := contract.owner(vhost)) != owners[vhost]:
                 yield (
                     f"{contract.service} names {named} as the owner of vhost {vhost}, which is {owners[vhost]}: it"
-                    " would believe nothing that is published there"
+                    " would dead-letter all that is published there, so correct `owners` in its contract"
                 )
     consumed = {event.type for contract in contracts for events in contract.consumes.values() for event in events}
     for contract in contracts:

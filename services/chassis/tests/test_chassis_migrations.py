@@ -249,3 +249,9 @@ async def test_a_database_that_does_not_come_is_named_with_what_to_check(setting
     with pytest.raises(NoDatabaseError, match=r"/nowhere:1 .*Check QS_DATABASE_HOSTS and the password"):
         await check_migrated(database, "maker")
     await database.close()
+
+
+def test_a_missing_privilege_is_not_blamed_on_the_password() -> None:
+    error = NoDatabaseError(OSError('permission denied for database "makers"'), "owner_password")
+    assert "the role lacks CONNECT" in str(error)
+    assert "owner_password" not in str(error)

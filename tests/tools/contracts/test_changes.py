@@ -451,3 +451,11 @@ def test_up_finds_the_services_events_effects_and_timers():
     code = deployed._describe_code(pytest.fail)
     assert code.payloads.keys() == committed.generated().payloads.keys()
     assert {each.kind for each in code.payloads.values()} == {"event", "effect", "timer"}
+
+
+def test_a_renamed_publisher_is_a_warning_and_no_removal(repository):
+    repository.commit(TIP)
+    renamed = replace(TIP, services=["trip", "wallet"], payloads={TYPE: replace(TIP.payloads[TYPE], writer="trip")})
+    assert repository.commit(renamed) == [
+        f"warning: {TYPE}: wallet now accepts it only from trip: one that ride has queued would be dead-lettered"
+    ]

@@ -144,8 +144,17 @@ def test_a_copy_cannot_require_a_field_that_the_publisher_does_not_send() -> Non
 
 
 def test_a_service_that_cannot_be_imported_is_named() -> None:
-    with pytest.raises(ContractError, match=r"cannot import not_on_the_path\.events: .* on the Python path\?"):
+    with pytest.raises(
+        ContractError,
+        match=r"cannot import not_on_the_path\.events: .* package must be services/not_on_the_path/not_on",
+    ):
         load({"not_on_the_path": SERVICES["order"]})
+
+
+def test_a_contract_with_the_services_former_name_is_refused(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr("order.events.CONTRACT", replace(load({"order": SERVICES["order"]})[0], service="sale"))
+    with pytest.raises(ContractError, match=r'has the contract of sale: write service="order"$'):
+        load({"order": SERVICES["order"]})
 
 
 def test_a_contract_for_another_vhost_than_declared_is_refused() -> None:

@@ -95,7 +95,10 @@ class NoDatabaseError(NotYetError):
     dependency = "database"
 
     def __init__(self, error: Exception, secret: str, advice: str = "") -> None:
-        super().__init__(f"{error}. Check QS_DATABASE_HOSTS and the password in '{secret}'{advice}")
+        check = f"Check QS_DATABASE_HOSTS and the password in '{secret}'"
+        if "permission denied for database" in str(error):  # Postgres checks that after the password
+            check = "The password is right, but the role lacks CONNECT on this database. Check who owns the database"
+        super().__init__(f"{error}. {check}{advice}")
 
 
 class NoExtensionError(NotYetError):
