@@ -57,7 +57,7 @@ ELSEWHERE = (
     *("grafana/preview", "loadtest/runs"),
     # in a project that `quicksand init` has made
     *(".quicksand/", "config/", "infra/generated.txt", "infra/packages", "loadtest/scenarios", "origin.toml"),
-    ".github/dependabot.yml",
+    *(".github/dependabot.yml", "services/slot", "services/spot"),
     # written by the reader
     *("docker-compose.override.yml", "edge.cfg", "loadtest/drills/email-outage", "pip.conf"),
     # placeholders
