@@ -4,8 +4,6 @@ from datetime import datetime
 
 from chassis.messaging import Contract, Event
 from chassis.personal import ErasureRequested, erasure_report
-from payment.inputs import *  # noqa: F403  released under this module's name
-from payment.published import *  # noqa: F403  likewise
 from payment.published import (
     PUBLISHED,
     PaymentAuthorized,
@@ -55,3 +53,7 @@ CONTRACT = Contract(
     consumes={"orders": (OrderPlaced, OrderCancelled, ErasureRequested)},
     owners={"orders": "order"},
 )
+
+# Earlier releases had these names here, and programs may still import them from this module.
+from payment.inputs import *  # noqa: E402, F403
+from payment.published import *  # noqa: E402, F403

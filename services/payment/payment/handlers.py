@@ -1,4 +1,13 @@
-"""The payment service's steps of the saga: one function for each request, webhook and timer."""
+"""The payment service's steps of the saga: one function for each request, webhook and timer.
+
+`mapping.py` says which consumed event charges a card, and which cancels the payment. It turns each event into a
+request of `inputs.py`, so that this file works for any project's events. No handler calls the provider. A charge
+takes these steps:
+
+1. `charge_card` creates the payment for a `ChargeRequested`, and requests the effect `ChargeCard`.
+2. After the commit, `Charger` in `effects.py` makes that call, and gets the provider's `Charge`.
+3. `decide` in `decision.py` compares it with the payment: that becomes `captured`, and `PaymentCaptured` is published.
+"""
 
 from sqlalchemy import func, select
 
@@ -29,14 +38,11 @@ from payment.repeats import handle_repeat, handle_repeated_capture
 
 consumer = Consumer(CONTRACT, Payment, timeout_seconds=1)
 timers = Timers(Payment)
-if ErasureRequested.type in CONTRACT.homes:
-    erasures = ErasureParticipant(
-        consumer, subjects=[Payment.id, SavedCard.payment_id], also=["payment_token", "card_digest", "card_owner"]
-    )
 
 
 @consumer.on(*EVENTS, skip_history=SKIP_HISTORY)
 async def handle_event(event: Event, transaction: Transaction) -> None:
+    """The handler of every consumed event."""
     await handle_request(to_request(event), transaction)
 
 
@@ -53,6 +59,7 @@ async def handle_request(wanted: Request | None, transaction: Transaction) -> No
 
 
 async def charge_card(wanted: ChargeRequested, changes: Transaction) -> None:
+    """Create the payment, and request its first call: a charge, or else a hold or the saving of a card."""
     payment = await changes.locked_or_draft(
         Payment,
         wanted.subject,
@@ -64,14 +71,15 @@ async def charge_card(wanted: ChargeRequested, changes: Transaction) -> None:
         card_digest=wanted.card_digest,
         off_session=wanted.off_session,
     )
-    if not payment.apply(wanted, changes):
+    if not payment.apply(wanted, changes):  # the payment exists already
         handle_repeat(wanted, payment, changes)
     elif wanted.expires_at and changes.now >= wanted.expires_at:
         _decline(payment, DeadlinePassed(), changes)
     elif wanted.off_session and not await may_charge(wanted.customer, wanted.payment_token, changes):
         _decline(payment, ChargeDeclined(NOT_CARD_OWNER), changes)
     else:
-        charge: ChargeCard = FIRST_CALLS[wanted.kind].of(payment, wanted.payment_token, save_card=wanted.save_card)
+        call: type[ChargeCard] = FIRST_CALLS[wanted.kind]  # a subclass for a hold, or to save a card
+        charge = call.of(payment, wanted.payment_token, save_card=wanted.save_card)
         request(changes, payment, charge, tenant=payment.customer)
 
 
@@ -112,7 +120,8 @@ async def _why_not_refundable(payment: Payment, refund: Refund, transaction: Tra
 
 async def cancel_payment(wanted: CancelRequested, changes: Changes) -> None:
     """Void or refund the payment. The new call supersedes any unfinished call, which might keep failing."""
-    # A later event of this batch may read the tombstone, before its columns have got their defaults.
+    # Without a payment, the draft becomes a tombstone, which stops a charge that is requested later. A later event of
+    # this batch may read it before its columns have got their defaults.
     payment = await changes.locked_or_draft(Payment, wanted.subject, kind="charge", currency=NO_CURRENCY, reference="")
     unfinished = _unfinished_call(payment)
     if not payment.apply(wanted, changes):
@@ -133,6 +142,26 @@ def _unfinished_call(payment: Payment) -> type[Effect]:
     if payment.status == "pending":
         return FIRST_CALLS[payment.kind]
     return CaptureHold if payment.status == "authorized" and payment.capture_cents else CheckCharge
+
+
+async def capture_hold(wanted: CaptureRequested, changes: Changes) -> None:
+    """Store the capture as wanted, and start it if the hold is authorized. Or reject it with an event."""
+    cents = wanted.amount_cents
+    payment = await changes.locked(Payment, wanted.subject)
+    if payment is None:
+        advice = "let mapping.py give the hold's subject and replay, or drop this if nothing was held here"
+        raise ParkError(f"{wanted.subject} has no hold to capture: {advice}")
+    if payment.capture_cents:
+        handle_repeated_capture(wanted, payment, changes)
+    elif payment.kind == "hold" and payment.status == "captured" and payment.amount_cents == cents:
+        payment.capture_cents = cents  # it was captured before a restore, or by a person, and is published
+    elif reason := payment.why_not_capturable(cents):
+        emit(changes, payment, PaymentCaptureRejected.of(payment, amount_cents=cents, reason=reason))
+    else:
+        payment.capture_cents = cents
+        if payment.status == "authorized":
+            capture = CaptureHold(provider_id=payment.provider_id, amount_cents=cents)
+            request(changes, payment, capture, supersedes=CheckCharge)
 
 
 async def check_charge(delivery: Delivery, changes: Transaction) -> None:
@@ -158,20 +187,8 @@ async def poll_charge(poll: Poll, payment: Payment, changes: Changes) -> None:
         request(changes, payment, CheckCharge.of(payment, polls=poll.number), background=True)
 
 
-async def capture_hold(wanted: CaptureRequested, changes: Changes) -> None:
-    """Store the capture as wanted, and start it if the hold is authorized. Or reject it with an event."""
-    payment, cents = await changes.locked(Payment, wanted.subject), wanted.amount_cents
-    if payment is None:
-        advice = "let mapping.py give the hold's subject and replay, or drop this if nothing was held here"
-        raise ParkError(f"{wanted.subject} has no hold to capture: {advice}")
-    if payment.capture_cents:
-        handle_repeated_capture(wanted, payment, changes)
-    elif (payment.kind, payment.status, payment.amount_cents) == ("hold", "captured", cents):
-        payment.capture_cents = cents  # it was captured before a restore, or by a person, and is published
-    elif reason := payment.why_not_capturable(cents):
-        emit(changes, payment, PaymentCaptureRejected.of(payment, amount_cents=cents, reason=reason))
-    else:
-        payment.capture_cents = cents
-        if payment.status == "authorized":
-            capture = CaptureHold(provider_id=payment.provider_id, amount_cents=cents)
-            request(changes, payment, capture, supersedes=CheckCharge)
+# A copy of this service takes part in erasures of personal data only if its contract subscribes to them.
+if ErasureRequested.type in CONTRACT.homes:
+    erasures = ErasureParticipant(
+        consumer, subjects=[Payment.id, SavedCard.payment_id], also=["payment_token", "card_digest", "card_owner"]
+    )
