@@ -177,6 +177,18 @@ Alternatives:
         | duplicate emails | 0 | 0 | 1 |
 
 Tools:
+  Deploying one edited handler:
+    - command: quicksand up
+      hardware: two cores of an AMD EPYC
+      commit: "a768fb6"
+      results: |
+        The starter with four generated services, in rounds that alternate with 1.4.0. The host was overloaded, with a load
+        average of 7 to 12. CPU time is that of the command and its children, without the servers, the instances and Docker's engine.
+
+        | | seconds, per round | in 1.4.0 | CPU seconds | in 1.4.0 |
+        |---|---:|---:|---:|---:|
+        | native | 17, 22, 13 | 55, 48, 43 | 4 | 16 |
+        | Compose | 27, 22 | 60, 84 | 9 | 17 |
   Explore:
     - command: pytest -s tests/projects/explore
       hardware: two cores of a 2.0 GHz Intel Xeon
