@@ -1,9 +1,9 @@
 """The events that the payment service publishes. Their `subject` is the id of what is paid for, such as a purchase."""
 
 from datetime import datetime
-from typing import Literal
+from typing import Annotated, Literal
 
-from pydantic import BaseModel
+from pydantic import BaseModel, BeforeValidator
 
 from chassis.messaging import Event
 
@@ -11,7 +11,8 @@ from chassis.messaging import Event
 class Referenced(BaseModel):
     """Every event returns the `reference` of the request that has begun its payment."""
 
-    reference: str = ""
+    # A `Payment` that a script has just constructed has `None`, until its defaults are applied with its first write.
+    reference: Annotated[str, BeforeValidator(lambda value: value or "")] = ""
 
 
 class PaymentActionRequired(Event, Referenced, type="payment.action_required.v1"):

@@ -23,7 +23,8 @@ def test_a_wrong_balance_fails_the_run_and_nothing_is_left(stack, monkeypatch):
 
 
 def test_a_ratio_compares_the_turns_of_one_round():
-    rounds = [{"changes": 900, "session": 200, "plain": 100}, {"changes": 900, "session": 300, "plain": 300}]
+    others = {"changes": 900, "concurrent": 400}
+    rounds = [{**others, "session": 200, "plain": 100}, {**others, "session": 300, "plain": 300}]
     assert " ".join([*handlers.table(rounds)][2].split()).endswith("session 250 (200 to 300) 1.50 (1.00 to 2.00)")
 
 

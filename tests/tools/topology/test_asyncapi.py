@@ -74,8 +74,7 @@ def test_a_message_is_the_envelope_around_the_publishers_data(document: dict[str
     assert payload[1]["properties"]["type"] == {"const": "payment.declined.v1"}
     assert payload[1]["properties"]["source"] == {"const": "payment"}
     data = document["components"]["schemas"]["payment.declined.v1.data"]
-    assert set(data["properties"]) == {"reason"}
-    assert set(data["required"]) == set(data["properties"])
+    assert (set(data["properties"]), data["required"]) == ({"reason", "reference"}, ["reason"])
 
 
 @pytest.mark.parametrize("count", [1, 3])
