@@ -92,7 +92,7 @@ Performance:
         |---:|---:|---:|---:|---:|
         | 10,000 | 77 MB | 1.5 s | 1.6 s | 3.3 s |
         | 1,000,000, in the first runs, which also sum the units sold | 78 MB | 1.4 s | 1.8 s | 4.2 s |
-        | 1,000,000, from the tenth run on | 78 MB | 1.5 s | 1.6 s | 6.5 s |
+        | 1,000,000, from the tenth run on | 78 MB | 1.6 s | 1.6 s | 4.5 s |
   Sidecar:
     - command: infra/offline/compose .venv/bin/pytest -s tests/projects/sidecar/test_benchmark.py
       hardware: two cores of a 2.0 GHz Intel Xeon
