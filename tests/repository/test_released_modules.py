@@ -17,7 +17,7 @@ SERVICES = ("order", "payment", "notification")
 PATHS = (
     *SERVICES,
     *(f"chassis/http/{name}.py" for name in ("routes", "commands", "attempts")),
-    *(f"chassis/data/{name}.py" for name in ("changes", "group", "transaction", "transitions")),
+    *(f"chassis/data/{name}.py" for name in ("changes", "database", "group", "transaction", "transitions")),
     *("chassis/messaging/publishing", "chassis/messaging/consuming", "chassis/effects"),
 )
 

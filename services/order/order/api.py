@@ -1,6 +1,8 @@
 """The customer's routes: place, read, list and cancel orders. An order's way through the system begins here.
 
-No route commits. The chassis commits a route's changes after the route has returned, and only then sends the response.
+No route commits. The router's class (`route_class.py`) opens a transaction, calls the route, commits its changes, and
+only then sends the response.
+
 The bodies are in `schemas.py`. Further routes are in `products.py`, `timeline.py` and `staff.py`.
 """
 
@@ -24,8 +26,8 @@ from chassis.messaging import Partitions, emit
 from chassis.personal import erasure_router
 from chassis.values import plain
 from order.events import CancelRequested, OrderCancelled, OrderPlaced
-from order.metrics import OrderRoute
 from order.models import Order
+from order.route_class import OrderRoute
 from order.schemas import (
     ACCEPTED_OPENAPI,
     MAX_PAGE,

@@ -1,17 +1,12 @@
 """The order service's metrics. They are updated after a commit, because a handler may run more than once."""
 
-from collections.abc import Callable, Coroutine
-from typing import Any
-
-from fastapi import Request, Response
 from prometheus_client import Counter, Gauge, Histogram
 from sqlalchemy import text
 
 from chassis.data import Changes, Database, age_of
-from chassis.http import ServiceRoute
 from chassis.messaging import Emission, emitted, saga
 from chassis.telemetry import metrics
-from order.errors import REASONS, OrderRejectedError
+from order.errors import REASONS
 from order.events import OrderCancelled, OrderConfirmed, OrderPlaced
 from order.models import EndedAfterAction
 
@@ -105,20 +100,3 @@ async def update_pending_gauges(database: Database) -> None:
     IN_FLIGHT.labels("customer").set(pending.customer)
     IN_FLIGHT.labels("overdue").set(pending.overdue)
     OLDEST_AGE.set(pending.age)
-
-
-class OrderRoute(ServiceRoute):
-    """The route class of `api.py`: a `ServiceRoute` that also counts rejected orders."""
-
-    def get_route_handler(self) -> Callable[[Request], Coroutine[Any, Any, Response]]:
-        """Wrap the whole transaction, because stock is checked only after the endpoint has returned."""
-        handler = super().get_route_handler()
-
-        async def count_rejections(request: Request) -> Response:
-            try:
-                return await handler(request)
-            except OrderRejectedError as error:
-                REJECTED_TOTAL.labels(error.reason).inc()
-                raise
-
-        return count_rejections

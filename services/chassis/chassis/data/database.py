@@ -57,6 +57,8 @@ POOLS: dict[Pool, Role] = {"api": "primary", "primary": "primary", "replica": "r
 RESERVE_CONNECTIONS = 3
 # Matches maintenance and DDL, which need no tenant, unless they store a query's rows.
 NO_TENANT = re.compile(r"(?is)\s*(vacuum|reindex|cluster|alter|drop|create(?!.*\b(table|view)\b.*\bas\b))\b")
+# Unused. Earlier releases had this name here, and programs may still import it from this module.
+NO_TRANSACTION = re.compile(r"\s*(vacuum|reindex|cluster|create|alter|drop)\b", re.IGNORECASE)
 
 
 class Database:
