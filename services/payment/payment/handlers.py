@@ -151,10 +151,11 @@ async def capture_hold(wanted: CaptureRequested, changes: Changes) -> None:
     if payment is None:
         advice = "let mapping.py give the hold's subject and replay, or drop this if nothing was held here"
         raise ParkError(f"{wanted.subject} has no hold to capture: {advice}")
-    if payment.capture_cents:
+    if payment.kind == "hold" and payment.status == "captured" and payment.amount_cents == cents:
+        # It is published already, also if it was captured before a restore, or by a person.
+        changes.state(metrics.Duplicates).append(("capture", payment.id, None))
+    elif payment.capture_cents and cents <= payment.held_cents:
         handle_repeated_capture(wanted, payment, changes)
-    elif payment.kind == "hold" and payment.status == "captured" and payment.amount_cents == cents:
-        payment.capture_cents = cents  # it was captured before a restore, or by a person, and is published
     elif reason := payment.why_not_capturable(cents):
         emit(changes, payment, PaymentCaptureRejected.of(payment, amount_cents=cents, reason=reason))
     else:

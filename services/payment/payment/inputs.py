@@ -46,8 +46,8 @@ class ChargeRequested:
 
     @property
     def card_digest(self) -> UUID:
-        """Tells this card from another in the subject's requests, and cannot be charged."""
-        return uuid5(self.subject, str(self.payment_token))
+        """Tells this card from another, and a request to save it from one without. It cannot be charged."""
+        return uuid5(self.subject, f"{self.payment_token}{' to save' * bool(self.save_card)}")
 
 
 @dataclass(frozen=True, kw_only=True)

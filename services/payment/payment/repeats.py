@@ -9,6 +9,8 @@ from payment.inputs import CaptureRequested, ChargeRequested
 from payment.models import Payment
 from payment.published import RepeatRejected
 
+UNPAID = ("pending", "requires_action", "declined", "expired", "voiding", "voided")
+
 
 def handle_repeat(wanted: ChargeRequested, payment: Payment, changes: Changes) -> None:
     """Count the request as a duplicate, or reject it with an event."""
@@ -30,7 +32,7 @@ def handle_repeated_capture(wanted: CaptureRequested, payment: Payment, changes:
         reject_repeat(changes, payment, RepeatRejected.of(payment, reason=reason))
 
 
-def _difference(wanted: ChargeRequested, payment: Payment) -> str | None:
+def _difference(wanted: ChargeRequested, payment: Payment) -> str | None:  # noqa: PLR0911  a table
     if wanted.kind != payment.kind:
         return f"a {wanted.kind} was requested after a {payment.kind}"
     first = amount(payment.held_cents or payment.amount_cents, payment.currency)
@@ -38,8 +40,12 @@ def _difference(wanted: ChargeRequested, payment: Payment) -> str | None:
         return f"{second} was requested after {first}"
     if payment.reference and wanted.reference not in ("", payment.reference):
         return "the earlier request had another reference"
+    if wanted.customer != payment.customer and ERASED not in (wanted.customer, payment.customer):
+        return "the earlier request was another customer's"
+    if payment.card_digest in (None, wanted.card_digest) or wanted.payment_token == ERASED:
+        return None
+    if wanted.save_card:
+        return "the earlier request saved another card, or none"
     # Once the first card has paid, the request has got what it asks for.
-    is_unpaid = payment.status in ("pending", "requires_action", "declined") or payment.given_up
-    if is_unpaid and payment.card_digest not in (None, wanted.card_digest) and wanted.payment_token != ERASED:
-        return "the earlier request had another card, which has not paid"
-    return None
+    is_unpaid = payment.status in UNPAID or payment.given_up
+    return "the earlier request had another card, which has not paid" if is_unpaid else None

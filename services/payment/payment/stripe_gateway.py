@@ -77,6 +77,7 @@ NEW_SECONDS = 600  # a subject this young is voided without a search, and so eve
 NO_SEARCH = re.compile(r"search feature .*unavailable (in your region|for merchant)")
 ENDED = ("succeeded", "canceled")
 HOLD = timedelta(days=7)  # the default, if a charge does not say: https://docs.stripe.com/api/payment_intents/capture
+EXPIRED = ("expired", "automatic")  # the reason of a hold's expiry; the changelog above has introduced the first
 FAILED = ("failed", "canceled")  # the statuses of a refund that has returned no money
 # These reasons are shown as a generic decline, so that fraudsters cannot learn which cards are flagged:
 # https://docs.stripe.com/declines/codes
@@ -424,7 +425,7 @@ class StripeGateway(Gateway):
                 return _paid(intent, await self._refunds(intent))
             case "requires_capture":
                 return _charge(intent, "authorized", held_until=await self._held_until(intent))
-            case "canceled" if _is_hold(intent) and getattr(intent, "cancellation_reason", None) == "expired":
+            case "canceled" if _is_hold(intent) and getattr(intent, "cancellation_reason", None) in EXPIRED:
                 return _charge(intent, "expired")
             case "canceled":
                 return _charge(intent, "declined", decline_reason=_decline_reason(error))

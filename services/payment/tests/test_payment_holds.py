@@ -99,6 +99,7 @@ async def test_a_smaller_capture_is_a_charge_of_that_amount(held):
 async def test_more_than_the_hold_is_rejected_and_the_hold_lasts(held):
     assert (await held.capture(5001))["capture_rejected"].reason == "exceeds_hold"
     assert [*await held.capture(5000)] == ["captured"]
+    assert [*await held.capture(5001)] == ["capture_rejected"], "its repeat raises no alarm"
 
 
 async def test_repeats_are_duplicates_only_if_they_ask_for_the_same(held):
@@ -130,10 +131,17 @@ async def test_a_hold_is_polled_only_once_its_time_is_over(held):
     assert [*await held.wait(days=8)] == ["hold_expired"]
 
 
-async def test_a_capture_that_comes_too_late_is_rejected(held):
+async def test_a_capture_that_comes_too_late_is_rejected_as_is_a_renewal_with_another_card(held):
     held.end_time()
 
     assert [*await held.capture(1600)] == ["hold_expired", "capture_rejected"]
+    assert [*await held.hold(payment_token="tok_3ds")] == ["repeat_rejected"]
+
+
+async def test_a_subject_saves_one_card(rental):
+    await rental.save("tok_ok")
+
+    assert [*await rental.save("tok_3ds")] == ["repeat_rejected"]
 
 
 @pytest.mark.parametrize(

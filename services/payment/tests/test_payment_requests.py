@@ -267,6 +267,8 @@ async def test_ignored_duplicates_are_logged_and_counted(paid):
         ("tok_ok", {"amount_cents": 1600}, "16.00 EUR was requested after 29.00 EUR"),
         ("tok_ok", {"currency": "USD"}, "29.00 USD was requested after 29.00 EUR"),
         ("tok_ok", {"reference": "fare"}, "another reference"),
+        ("tok_ok", {"customer": "bob"}, "another customer's"),
+        ("tok_ok", {"save_card": True}, "saved another card, or none"),
         ("tok_declined", {}, "another card"),
         ("tok_3ds", {}, "another card"),
     ],

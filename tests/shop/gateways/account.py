@@ -45,7 +45,7 @@ class Account:
         self.repaid = 0  # what an operator has paid by bank transfer
         self.excesses = []  # the refunds through the API that have exceeded what the customer lacked
         self.requests = Counter()
-        self.held_until = None
+        self.held_until, self.expiry_reason = None, "expired"
         self._responses = {}
         intents = {"create": self._create, "retrieve": self._retrieve, "confirm": self._confirm}
         intents |= {"capture": self._capture}
@@ -62,7 +62,7 @@ class Account:
     def intent(self):
         [intent] = self.intents.values()
         if intent["status"] == "requires_capture" and time.time() >= self.held_until:
-            intent |= {"status": "canceled", "cancellation_reason": "expired"}
+            intent |= {"status": "canceled", "cancellation_reason": self.expiry_reason}
         return intent
 
     @property

@@ -29,6 +29,7 @@ class History:
         # The gateway voids a subject of the last minutes without a search. After a restore, `reconcile` finds those.
         subject.id = uuid5(subject.id, "of unknown age")
         self.requests, self.done = [], []
+        self.stripe.expiry_reason = ("expired", "automatic")[seed % 2]
         self.cents = self.chance.choice([PRICE, PRICE, DEPOSIT])
         self.captures, self.by_hand, self.backup = set(), None, None
 
@@ -137,7 +138,9 @@ def check_events(history, payment):
     subject, account = history.subject, history.stripe
     last_word = {"expired": "hold_expired"}.get(payment["status"], payment["status"])
     assert len(subject.published(last_word)) == 1, history
-    assert not subject.published("hold_expired") or account.intent["cancellation_reason"] == "expired", history
+    has_expired = "cancellation_reason" in account.intent
+    if not has_expired or (subject.published("authorized") and "cancel" not in history.done):
+        assert bool(subject.published("hold_expired")) == has_expired, history
     assert len(subject.published("authorized")) in ((1,) if subject.published("captured") else (0, 1)), history
     for each in subject.published("authorized") if account.intent["status"] == "canceled" else ():
         assert datetime.fromisoformat(each["held_until"]).timestamp() == account.held_until, history
@@ -183,3 +186,12 @@ async def test_a_hold_that_has_ended_leaves_no_timer(subject, end):
     getattr(subject, end)()
     await subject.system.settle()
     assert await subject.rows("timers") == []
+
+
+@pytest.mark.parametrize("reason", ["expired", "automatic"])
+async def test_both_of_stripes_reasons_are_an_expiry(subject, reason):
+    subject.stripe.expiry_reason = reason
+    subject.hold()
+    await subject.system.advance(seconds=HOLD_SECONDS + 10)
+
+    assert len(subject.published("hold_expired")) == 1
