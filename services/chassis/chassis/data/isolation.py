@@ -3,6 +3,9 @@
 An error's class does not tell whether an item or the environment caused the error, but the timing does. A transaction
 first does its own bookkeeping, such as writing the inbox, and only then works on the items. An error during the
 bookkeeping is raised. After a later error, the failing item is found and set aside.
+
+Usually nothing fails. Then `isolating` calls the caller's `commit` once, through `_try_commit`, and that `commit` calls
+the handlers with `run_batch`.
 """
 
 import math
@@ -107,7 +110,8 @@ async def isolating(
     batcher = batcher or Batcher()
     while items:
         batch, progress = batcher.first(items), Progress(lock_seconds)
-        if (error := await _failure(batch, commit, progress, outage_seconds)) is None:
+        error = await _try_commit(batch, commit, progress, outage_seconds)
+        if error is None:  # the usual case: the whole batch is committed
             items = items[len(batch) :]
             continue
         # After a lock timeout, run the item alone: a batch holds all its locks until the commit, so two batches can
@@ -116,6 +120,7 @@ async def isolating(
         if len(batch) > 1 and progress.position is not None and isinstance(need, NeedsOwnTransactionError):
             batcher.separate(batch[progress.position], lasting=need.lasting)
             continue
+        # Commit the items before the culprit, and set it aside. If it is unknown, try the first half on its own.
         culprit = 0 if len(batch) == 1 else progress.position
         split = len(batch) // 2 if culprit is None else culprit
         if lock_timed_out(error):
@@ -129,17 +134,18 @@ async def isolating(
         items = items[split:]
 
 
-async def _failure(
+async def _try_commit(
     items: Sequence[T], commit: Commit[T], progress: Progress, outage_seconds: float | None
 ) -> Exception | None:
-    """Commit the items, with retries. Returns an error that an item may have caused, and raises any other."""
+    """Commit the items, with retries. Returns `None`, or an error that an item may have caused. Raises any other."""
     failures = 0
 
     def is_retried(error: BaseException) -> bool:
         nonlocal failures
         if not progress.at_items:
             return unavailable(error)
-        failures, attempts = failures + 1, CONFLICT_ATTEMPTS if is_conflict(error) else ATTEMPTS
+        failures += 1
+        attempts = CONFLICT_ATTEMPTS if is_conflict(error) else ATTEMPTS
         return failures < attempts and transient(error) and not lock_timed_out(error)
 
     async def attempt() -> None:

@@ -60,7 +60,8 @@ class Transaction(Changes, FormerSession):
         self._ending = False
         self.is_atomic = False  # whether only the chassis may commit, so that a handler's `commit` just flushes
         self._commit_asked = False  # whether the handler has called `commit` inside `atomic`
-        self.has_committed = self.is_final = False  # `is_final` is set before the chassis' closing commit
+        self.has_committed = False
+        self.is_final = False  # whether the next commit is the chassis' own, which ends the transaction
         self.contended: Contended = {}
         self.spare_engine: AsyncEngine | None = None
         self._is_batch = self._follows_hooks = False
@@ -239,25 +240,33 @@ class Transaction(Changes, FormerSession):
         Services rarely need this method, because the chassis commits. In a handler or an idempotent command, the method
         only flushes.
         """
-        if self.is_atomic:
-            await self.session.flush()
-            self._commit_asked = True
-            self.rows.begin_again()
+        if self.is_atomic:  # a handler has called this, and the chassis will commit later
+            await self._flush_instead_of_commit()
             return
+        await self._write_last()
+        await self._check_tenants()
+        if not self.is_final:  # the caller goes on after this commit, and may use its rows again
+            await greenlet_spawn(self.rows.session().sync_session.remember_locked)
+        crash_points.reach(f"{self._boundary}.before_commit")
+        await self._commit_uncancelled()
+        self.has_committed = True
+        # The commit listeners start what follows: the relay publishes the events, and the runner performs the effects.
+        for changes in self.committed:
+            for listener in self._listeners:
+                listener(changes)
+
+    async def _flush_instead_of_commit(self) -> None:
+        await self.session.flush()
+        self._commit_asked = True
+        self.rows.begin_again()
+
+    async def _write_last(self) -> None:
+        """Write with `is_ending` set. Events and effects are handed over only then, when no handler can undo them."""
         self._ending = True
         try:
             await self.write()
         finally:
             self._ending = False
-        await self._check_tenants()
-        if not self.is_final:
-            await greenlet_spawn(self.rows.session().sync_session.remember_locked)
-        crash_points.reach(f"{self._boundary}.before_commit")
-        await self._commit_uncancelled()
-        self.has_committed = True
-        for changes in self.committed:
-            for listener in self._listeners:
-                listener(changes)
 
     async def _check_tenants(self) -> None:
         if self.covers_all_tenants:

@@ -1,7 +1,13 @@
 """Runs each attempt at an effect in a separate task, under the dependency's guard (timeout, bulkhead, breaker).
 
-The usual path: `start` creates the task, `_perform_guarded` waits for a bulkhead slot, and `_call` runs the performer's
-`perform`, and passes the outcome to `Results`. The rest is for calls that are long, run in a thread, or respond late.
+The usual path:
+
+1. `start` creates the task, and `_perform_guarded` waits for a bulkhead slot.
+2. `_call` makes the call, with `_call_performer`. That passes it to `Dependency.call` (`dependency.py`), which applies
+   the guard, and runs `Invocation.run` (`invocation.py`), which calls the performer's `perform`.
+3. `_call` adds the outcome to `Results` (`results.py`), which commits it.
+
+The rest is for calls that are long, run in a thread, or respond late.
 """
 
 import asyncio
@@ -146,7 +152,7 @@ class Calls:
     ) -> Unanswered[Any] | None:
         """Make the call and add its result, or return `Unanswered`. A call in a thread is awaited past its timeout."""
         with _span(attempt, self._dependencies[attempt.kind].guard.name):
-            result = await result_of(attempt, self._outcome(attempt, invocation, lane))
+            result = await result_of(attempt, self._call_performer(attempt, invocation, lane))
         if isinstance(result.outcome, Unanswered):
             return result.outcome
         self._add(result, started)
@@ -158,13 +164,14 @@ class Calls:
                 self._results.add(replace(late, is_long=True))
         return None
 
-    async def _outcome(self, attempt: Attempt, invocation: Invocation, lane: Lane) -> Any:
+    async def _call_performer(self, attempt: Attempt, invocation: Invocation, lane: Lane) -> Any:
+        """Return what the performer's `perform` returns, or raise its error or the guard's."""
         performer, timeout = self.performers[attempt.kind], self.timeouts[attempt.kind]
-        action = partial(invocation.run, performer.read(attempt))
+        dependency = self._dependencies[attempt.kind]
+        effect = performer.read(attempt)
+        perform = partial(invocation.run, effect)  # calls `performer.perform(effect, attempt)`
         try:
-            outcome = await self._dependencies[attempt.kind].call(
-                attempt, action, lane, performer.perform_timeout_seconds
-            )
+            outcome = await dependency.call(attempt, perform, lane, performer.perform_timeout_seconds)
         except TimeoutError as error:
             if invocation.cancelled:  # otherwise the timeout comes from the performer's client library
                 raise timeout.exceeded() from error

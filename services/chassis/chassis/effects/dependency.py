@@ -1,4 +1,8 @@
-"""The effect runner's state for one external system: how many calls to allow now, and which calls keep failing."""
+"""The effect runner's state for one external system: how many calls to allow now, and which calls keep failing.
+
+Every call passes through `Dependency.call`: it checks the rate limits, lets the guard make the call, and records how
+the call went. Each limit has a method `room(wanted)`, which returns how many of `wanted` calls it would admit now.
+"""
 
 import asyncio
 import math
@@ -35,9 +39,12 @@ class FailureBudget:
 
     def room(self, wanted: int) -> int:
         """Refill the bucket, and return how many of `wanted` calls may begin now."""
-        now, rate = time.monotonic(), min(FAILURES_PER_SECOND, FAILURES_SHARE * self._throttle.rate)
-        capacity = max(wanted, RESERVE_SECONDS * rate)
-        self._tokens, self._refilled_at = min(capacity, self._tokens + rate * (now - self._refilled_at)), now
+        now = time.monotonic()
+        per_second = min(FAILURES_PER_SECOND, FAILURES_SHARE * self._throttle.rate)
+        capacity = max(wanted, RESERVE_SECONDS * per_second)
+        earned = per_second * (now - self._refilled_at)
+        self._tokens = min(capacity, self._tokens + earned)
+        self._refilled_at = now
         return min(wanted, int(self._tokens))
 
     def record(self, *, failed: bool) -> None:
@@ -65,7 +72,8 @@ class Dependency:
 
     def room(self, wanted: int) -> int:
         """Return how many of `wanted` calls the circuit breaker and the rate limit would admit now."""
-        return self.throttle.room(self.guard.breaker.room(wanted))
+        past_breaker = self.guard.breaker.room(wanted)
+        return self.throttle.room(past_breaker)
 
     async def call(
         self,
@@ -75,9 +83,12 @@ class Dependency:
         timeout_seconds: float | None = None,
     ) -> T:
         """Make the attempt's call. The caller must have a slot of the bulkhead. Raises as `Guard.once` does."""
-        if not self.tenants.room(attempt.tenant, self.throttle.room(1)):
+        admitted = self.throttle.room(1)  # 1 if the dependency's rate limit admits a call now, and otherwise 0
+        admitted = self.tenants.room(attempt.tenant, admitted)  # the tenant may have a limit, too
+        if not admitted:
             raise RefusedError(f"{self.guard.name} is at its rate limit")
-        began, budget = self.throttle.take(), self.budgets.get(lane)
+        began = self.throttle.take()
+        budget = self.budgets.get(lane)  # first attempts have none
         self.tenants.take(attempt.tenant, began)
         # Detect whether the performer yields to the event loop. If not, it has made no call, and its success says
         # nothing about the dependency.

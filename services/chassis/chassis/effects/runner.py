@@ -53,7 +53,7 @@ class Runner:
         self.loops = (self.polling.loop, self.results.loop, self.renewals.loop)
         deadlines = {performer.kind: performer.give_up_seconds for performer in performers}
         database.shared[HandOver] = HandOver(self._room, lease_seconds, deadlines)
-        database.listeners.append(self._take)
+        database.listeners.append(self._take)  # `Transaction.commit` calls it after each commit
 
     def _room(self, attempt: Attempt) -> int:
         """Return how many more effects like this one may be handed over in memory. Polling finds the rest."""

@@ -101,12 +101,7 @@ class ServiceRoute(APIRoute):
         authenticate = authentication_for(dependant)
         reads_only = is_query(self.methods, dependant)
         parameters = Parameters(dependant, self.response_model if reads_only else None)
-        run = self._with_retries(endpoint, dependant, parameters)
-        if is_generator(dependant) and not reads_only:
-            run = partial(_limit_streams, run)
-        replays = Replays(included)
-        if is_idempotent and replays.checks:  # a retry must pass these checks before it gets the stored response
-            run = partial(replays.authorized, run)
+        run = self._runner(endpoint, included, parameters)  # for a command, this is `_run_command`
         # A subclass may read or decode the body of any request, so the body is then always received into memory.
         subclassed = type(self) is not ServiceRoute
 
@@ -130,23 +125,40 @@ class ServiceRoute(APIRoute):
 
         return handle
 
-    def _with_retries(self, endpoint: Endpoint, dependant: Dependant, parameters: Parameters) -> Attempts:
-        """Return the function that runs the endpoint as a query or as a command, and retries it."""
+    def _runner(self, endpoint: Endpoint, included: Any, parameters: Parameters) -> Attempts:
+        """Return the function that runs a request. It is chosen once, when the route is declared."""
+        dependant: Dependant = included.dependant
         yields = has_yield(dependant)  # whether a FastAPI dependency uses `yield`, and so must end with each attempt
         if yields:
             endpoint = partial(record_transient, endpoint)
+        reads_only = is_query(self.methods, dependant)
         run: Attempts
-        if is_query(self.methods, dependant):
+        if reads_only:
             run = partial(run_query, endpoint, yields=yields)
         else:
-            is_idempotent = getattr(self.endpoint, KEYED, False)
-            needs_connection = getattr(self.endpoint, ALONE, False) or depends_on(dependant, transaction_of, *READING)
-            # Shared commands run in another task, and a dependency with `yield` must end in the task that began it.
-            may_share = not (needs_connection or yields)
-            run = partial(
-                _run_command, endpoint, parameters, is_idempotent=is_idempotent, may_share=may_share, yields=yields
-            )
-        return partial(translate_last_error, run) if yields else run
+            run = self._command_runner(endpoint, dependant, parameters, yields=yields)
+
+        # An ordinary route needs none of these three wrappers. Each takes `run` as its first argument, and calls it.
+        if yields:
+            run = partial(translate_last_error, run)
+        if is_generator(dependant) and not reads_only:
+            run = partial(_limit_streams, run)
+        replays = Replays(included)
+        if getattr(self.endpoint, KEYED, False) and replays.checks:
+            run = partial(replays.authorized, run)  # a retry must pass these checks before it gets the stored response
+        return run
+
+    def _command_runner(
+        self, endpoint: Endpoint, dependant: Dependant, parameters: Parameters, *, yields: bool
+    ) -> Attempts:
+        """Return `_run_command` with all its arguments but the request."""
+        is_idempotent = getattr(self.endpoint, KEYED, False)
+        needs_connection = getattr(self.endpoint, ALONE, False) or depends_on(dependant, transaction_of, *READING)
+        # Shared commands run in another task, and a dependency with `yield` must end in the task that began it.
+        may_share = not (needs_connection or yields)
+        return partial(
+            _run_command, endpoint, parameters, is_idempotent=is_idempotent, may_share=may_share, yields=yields
+        )
 
     def _included(self) -> Any:
         """Return this route with the prefix and the dependencies that `include_router` adds."""
@@ -202,7 +214,7 @@ async def _run_command(
         with attempt:
             if attempt.retry_state.attempt_number > 1:
                 metrics.TRANSACTION_RETRIES.labels("http").inc()
-            if key is not None and may_share:
+            if key is not None and may_share:  # the usual way of an idempotent command: see `commands.py`
                 command = Command(key, cause, partial(run_command, request, endpoint))
                 with suppress(NeedsOwnTransactionError):  # the endpoint has turned out to need a connection
                     return await shared.get(Commands).answer(command)

@@ -6,6 +6,9 @@ earlier if a read could observe them.
 
 The transaction moves its rows to the *session* when a handler asks for the session, or uses a row that is not plain. If
 that handler shares the transaction with others, it gets `NeedsOwnTransactionError` instead, and runs again alone.
+
+A usual handler needs only the buffer: `lock_ahead` loads the batch's rows, `locked` gives the handler its row, and
+`write` sends the changes.
 """
 
 import asyncio
@@ -42,7 +45,7 @@ class UnitOfWork:
         self.error: Exception | None = None  # an error that must fail the transaction, even if a handler catches it
         self._buffer = Buffer()
         self._buffering = not access.has_listeners  # listeners must see every row and transaction
-        self._own: dict[Key, None] = {}  # the buffer's rows that the current handler uses
+        self._handler_rows: dict[Key, None] = {}  # an ordered set: the buffer's rows that the current handler uses
         self._held: dict[Any, None] = {}  # the identity keys of locked rows, oldest first
         # The statements for the next `write`; changes that a `Changes.check` rule makes are written after them.
         self.staged: list[Write] = []
@@ -67,10 +70,11 @@ class UnitOfWork:
         if self._session is None:
             self._session = TransactionSession(self._access.engine, owner=self._owner(), held=self._held)
         if not self.in_session:
-            self._held.update((_identity(*key), None) for key in self._own)  # this includes inserted rows
+            self._held.update((_identity(*key), None) for key in self._handler_rows)  # this includes inserted rows
             for snapshot in self._buffer.used.values():
                 self._session.sync_session.adopt(snapshot)
-            self.in_session, self._buffering, self._buffer, self._own = True, False, Buffer(), {}
+            self.in_session, self._buffering = True, False
+            self._buffer, self._handler_rows = Buffer(), {}
         return self._session
 
     def begin_again(self) -> None:
@@ -101,10 +105,10 @@ class UnitOfWork:
         if not (self._buffering and buffer.used):
             return self.access
         await self._access.connect()
-        catalog, recent = self._access.catalog, [*islice(reversed(self._own), RECENT_ROWS)]
+        catalog, recent = self._access.catalog, [*islice(reversed(self._handler_rows), RECENT_ROWS)]
         affected = buffer.affects(model, ids, catalog, recent)
         # With many rows, move to the session, because each early write would scan all rows of the buffer.
-        is_large = affected and len(self._own) > RECENT_ROWS
+        is_large = affected and len(self._handler_rows) > RECENT_ROWS
         if is_large or not buffer.can_write(recent, catalog):
             self.session(lasting=False)
         elif affected:
@@ -136,23 +140,28 @@ class UnitOfWork:
     async def locked(self, model: type[Aggregate], id_: Any) -> Aggregate | None:
         """Lock the row, and return it with its current values."""
         key, buffer = (model, id_), self._buffer
-        # Fast path: this is the handler's first row, the row was loaded for the batch, and no other handler has used
-        # it.
-        is_ready = not self._own and key in buffer.current and key not in buffer.used
-        if not is_ready and isinstance(id_, UUID) and self._buffers(model):
+        from_buffer = self._is_locked_ahead(key)
+        if not from_buffer and isinstance(id_, UUID) and self._buffers(model):
             await self.lock(model, [id_], None)
-            is_ready = self._buffering
-        if is_ready:
-            self._own[key] = None
+            from_buffer = self._buffering  # locking may have moved the rows to the session
+        if from_buffer:
+            self._handler_rows[key] = None
             return buffer.use(key)
         return await self.session().run_sync(_lock_in_session, model, id_)
+
+    def _is_locked_ahead(self, key: Key) -> bool:
+        """Whether `lock_ahead` has loaded the row for the batch, so that it needs no statement. That is usual."""
+        is_handlers_first_row = not self._handler_rows
+        is_up_to_date = key in self._buffer.current
+        is_untouched = key not in self._buffer.used  # no earlier handler of the batch has received it
+        return is_handlers_first_row and is_up_to_date and is_untouched
 
     def create(self, row: Aggregate) -> None:
         if self._buffer.has(row):
             return
         if self._buffering and self._buffer.accepts(row):
             self._buffer.add(row)
-            self._own[type(row), row.id] = None
+            self._handler_rows[type(row), row.id] = None
         else:
             self.session(lasting=not self._buffers(type(row))).sync_session.adopt(Snapshot(row))
 
@@ -174,7 +183,7 @@ class UnitOfWork:
         if self._buffering:
             if validate:
                 validate()
-            if self._buffer.can_write(self._own, self._access.catalog):
+            if self._buffer.can_write(self._handler_rows, self._access.catalog):
                 return
         session = self.session(lasting=not self._buffering).sync_session
         if validate or session.may_have_changes:
@@ -185,12 +194,12 @@ class UnitOfWork:
         if self._buffer.is_opaque(self._access.catalog):
             await self._write_early()
             self._buffer.current.clear()
-        self._buffer.forget_unmapped(self._own)
-        self._own = {}
+        self._buffer.forget_unmapped(self._handler_rows)
+        self._handler_rows = {}
 
     def end_batch(self) -> None:
         """End the batch. Deferred hooks (`Changes.defer`) may then use the rows of all handlers, and the session."""
-        self._own, self.is_shared = dict.fromkeys(self._buffer.used), False
+        self._handler_rows, self.is_shared = dict.fromkeys(self._buffer.used), False
 
     def take_writes(self) -> list[Write]:
         """Return the buffer's bulk writes, for `write`. Call it after `flush`."""
@@ -214,14 +223,14 @@ class UnitOfWork:
 
     async def rollback(self) -> None:
         self.require_alone(lasting=False)
-        if self._session is not None or self._own:
+        if self._session is not None or self._handler_rows:
             # The session's rollback expires the rows.
             await greenlet_spawn(Session.rollback, self.session().sync_session)
         await self._access.rollback()
         self.error = None
 
     def rolled_back(self) -> None:
-        self._buffer, self._own, self.staged = Buffer(), {}, []
+        self._buffer, self._handler_rows, self.staged = Buffer(), {}, []
         self._held.clear()
 
     async def close(self) -> None:
