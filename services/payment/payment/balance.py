@@ -2,6 +2,8 @@
 
 Every figure is derived from one observation of the whole charge. So it does not matter which call or webhook has led to
 that observation, or what was missed before it.
+
+A charge without refunds or disputes needs none of this: its balance has the charge's status, and no debt.
 """
 
 from collections.abc import Iterator, Sequence

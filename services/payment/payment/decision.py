@@ -3,6 +3,9 @@
 `decide` reads as three tables, in each of which the first row that matches applies: the move of the state machine in
 `models.py`, the events, and the next step. `balance.py` has the sums that they use, and `holds.py` the rows that a
 plain charge never needs.
+
+A successful charge takes one row of each of the first two: `_move` returns `ChargeCaptured`, and `_status_events`
+yields `PaymentCaptured`. It has no next step.
 """
 
 from collections.abc import Iterator, Sequence
@@ -121,6 +124,7 @@ def decide(
 
 
 def _move(payment: Payment, charge: Charge, balance: Balance) -> Move | None:  # noqa: C901, PLR0911, PLR0912  a table
+    """Match our status against the provider's, which is `charge.status` unless money has gone back."""
     # Money has come back to us: a refund has failed, or a chargeback was reversed.
     has_come_back = charge.failures or balance.charged_back_cents < payment.charged_back_cents
     match payment.status, balance.status:
@@ -128,7 +132,7 @@ def _move(payment: Payment, charge: Charge, balance: Balance) -> Move | None:  #
         case "pending", "requires_action":
             action = charge.action or Action()
             return ActionRequired(charge.id, action.url, action.client_secret)
-        case "pending" | "requires_action", "captured":
+        case "pending" | "requires_action", "captured":  # the usual case
             return ChargeCaptured(charge.id, charge.saved_card)
         case ("pending", "declined") | ("requires_action", "declined" | "voided"):
             return ChargeDeclined(charge.decline_reason or "no reason given", charge.id)

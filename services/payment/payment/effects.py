@@ -79,27 +79,28 @@ class ProviderCall(Performer[EffectT, OutcomeT]):
         *,
         rejection: str = "",
     ) -> None:
+        """Carry out what `decide` makes of the outcome. A plain capture needs only the three numbered steps."""
         payment = await changes.locked_or_draft(Payment, attempt.aggregate_id)
         refunds = []
         if isinstance(outcome, Charge) and (payment.has_parts or outcome.parts):
             refunds = [*await changes.scalars(select(Refund).filter_by(payment_id=payment.id).order_by(Refund.key))]
         if isinstance(outcome, Charge) and payment.kind == "hold":
             payment.observe_hold(outcome)
+
+        # 1. Decide. For a capture, the move is `ChargeCaptured`, the event is `PaymentCaptured`, and nothing is next.
         decision = decide(payment, refunds, outcome, self._waiting, check)
+
+        # 2. Change the payment's status, and store what is known of its refunds and disputes.
         if decision.move and not payment.apply(decision.move, changes):
             return
-        if decision.balance and decision.balance.excess_cents > payment.excess_cents:
-            changes.state(metrics.Excesses).append((payment.id, decision.balance.excess_cents))
-        is_poll = check is not None and check.trigger == "poll"
-        if is_poll and payment.disputes is None and decision.balance and decision.balance.disputes:
-            changes.state(metrics.UnreportedDisputes).append(payment.id)
-        has_changed = bool(decision.balance and _store(decision.balance, payment, refunds, changes))
-        if check and decision.balance and not payment.disputes:
-            payment.disputes = None
+        has_changed = _record_balance(decision.balance, payment, refunds, changes, check) if decision.balance else False
+
+        # 3. Publish the events.
         for event in decision.events:
             emit(changes, payment, event)
             if isinstance(event, PaymentCardSaved):
                 record_owner(event, changes)
+
         if check and decision.move and outcome:
             changes.state(metrics.Updates).append(check.trigger)
         check = None if decision.move else check
@@ -325,6 +326,21 @@ class Capturer(ProviderCall[CaptureHold]):
                 return CaptureFailed()
             charge = after
         return _unless(charge, "authorized", "processing")
+
+
+def _record_balance(
+    balance: Balance, payment: Payment, refunds: list[Refund], changes: Transaction, check: CheckCharge | None
+) -> bool:
+    """Store the balance, and note its surprises for the metrics. Returns whether anything has changed."""
+    if balance.excess_cents > payment.excess_cents:
+        changes.state(metrics.Excesses).append((payment.id, balance.excess_cents))
+    is_poll = check is not None and check.trigger == "poll"
+    if is_poll and payment.disputes is None and balance.disputes:
+        changes.state(metrics.UnreportedDisputes).append(payment.id)
+    has_changed = bool(_store(balance, payment, refunds, changes))
+    if check and not payment.disputes:
+        payment.disputes = None
+    return has_changed
 
 
 def _store(balance: Balance, payment: Payment, refunds: list[Refund], changes: Transaction) -> bool:
