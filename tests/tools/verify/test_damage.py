@@ -77,8 +77,10 @@ def simulated(name: str, file: str, table: str, change: str, undo: str, where: s
             assert rows, condition
             these = f"n IN ({', '.join(map(str, rows))})"
             db.execute(f"UPDATE {table} SET {change.format(world)} WHERE {these}")
-            yield
-            db.execute(f"UPDATE {table} SET {undo.format(world, the_mail(world))} WHERE {these}")
+            try:
+                yield
+            finally:  # or one failure would fail every later test
+                db.execute(f"UPDATE {table} SET {undo.format(world, the_mail(world))} WHERE {these}")
 
     return harm
 

@@ -24,7 +24,7 @@ from tools.verify.test_damage import DAMAGES
 from tools.verify.world import World, charged_again, mail_copied, red
 
 pytest_plugins = ("tools.verify.fixtures",)
-pytestmark = pytest.mark.usefixtures("quickly", "no_verdict")
+pytestmark = pytest.mark.usefixtures("quickly", "no_verdict", "no_polls")
 
 IN_CI = ("inbox", "mail lost", "effect", "parked", "payment's status", "key lost", "stock", "refusal lost")
 TICKET = {"qs-test-concert-floor": 1}
@@ -44,6 +44,12 @@ def no_verdict(world: World) -> Iterator[None]:
     gateway.delete(world.addresses.pushgateway, job="verify")
     yield
     gateway.delete(world.addresses.pushgateway, job="verify")
+
+
+@pytest.fixture
+def no_polls(monkeypatch: pytest.MonkeyPatch) -> None:
+    """A saga that polls is in every window, and another test on this stack leaves a dispute open."""
+    monkeypatch.setattr(sagas, "POLLING", f"{sagas.POLLING} AND false")
 
 
 async def check(world: World, *, since: datetime | None = None, **options: object) -> Report:
