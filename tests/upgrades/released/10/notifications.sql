@@ -146,6 +146,23 @@ SET default_tablespace = '';
 SET default_table_access_method = heap;
 
 --
+-- Name: address_corrections; Type: TABLE; Schema: public; Owner: notification_owner
+--
+
+CREATE TABLE public.address_corrections (
+    id uuid NOT NULL,
+    notification_id uuid NOT NULL,
+    order_id uuid NOT NULL,
+    rejected_recipient text NOT NULL,
+    corrected_recipient text NOT NULL,
+    corrected_by text NOT NULL,
+    corrected_at timestamp with time zone NOT NULL
+);
+
+
+ALTER TABLE public.address_corrections OWNER TO notification_owner;
+
+--
 -- Name: alembic_version; Type: TABLE; Schema: public; Owner: notification_owner
 --
 
@@ -634,11 +651,19 @@ ALTER TABLE ONLY public.outbox ATTACH PARTITION public.outbox_default DEFAULT;
 
 
 --
+-- Data for Name: address_corrections; Type: TABLE DATA; Schema: public; Owner: notification_owner
+--
+
+COPY public.address_corrections (id, notification_id, order_id, rejected_recipient, corrected_recipient, corrected_by, corrected_at) FROM stdin;
+\.
+
+
+--
 -- Data for Name: alembic_version; Type: TABLE DATA; Schema: public; Owner: notification_owner
 --
 
 COPY public.alembic_version (version_num) FROM stdin;
-0004_digest
+0005_address_corrections
 \.
 
 
@@ -647,10 +672,11 @@ COPY public.alembic_version (version_num) FROM stdin;
 --
 
 COPY public.applied_migrations ("position", revision, compatible_from, applied_at, file, checksum) FROM stdin;
-4	0004_digest	0001	2027-01-04 16:40:38.666759+00	0004_digest.py	9eafd565a88d5cfe476ba3f5783c917ebbfe94b2b182b110ef66efc1fc59f8c4
-3	0003_keys	0001	2027-01-04 16:40:38.666759+00	0003_keys.py	a38e0309715c77de1a1f7903c96fb91e386a79a49f080a2b713ada3dc4860f73
-2	0002	0001	2027-01-04 16:40:38.666759+00	0002_first_mails.py	73ba432a12a22022da076e82b998a450b097de35be77bced1fad859651c33615
-1	0001	0001	2027-01-04 16:40:38.666759+00	0001_first.py	d9388881f8f7a67129ca3aca10d20b3a044685c8a247144c4d04770920200f57
+5	0005_address_corrections	0001	2027-01-04 20:20:47.774168+00	0005_address_corrections.py	5d23bb329b8f4c181c1cb14eb89296b5c5ffff04d44190dbb5b15b8f6bd751c8
+4	0004_digest	0001	2027-01-04 20:20:47.774168+00	0004_digest.py	9eafd565a88d5cfe476ba3f5783c917ebbfe94b2b182b110ef66efc1fc59f8c4
+3	0003_keys	0001	2027-01-04 20:20:47.774168+00	0003_keys.py	a38e0309715c77de1a1f7903c96fb91e386a79a49f080a2b713ada3dc4860f73
+2	0002	0001	2027-01-04 20:20:47.774168+00	0002_first_mails.py	73ba432a12a22022da076e82b998a450b097de35be77bced1fad859651c33615
+1	0001	0001	2027-01-04 20:20:47.774168+00	0001_first.py	d9388881f8f7a67129ca3aca10d20b3a044685c8a247144c4d04770920200f57
 \.
 
 
@@ -659,7 +685,7 @@ COPY public.applied_migrations ("position", revision, compatible_from, applied_a
 --
 
 COPY public.chassis_erasures (id, partition, version, user_id, round, requested_by, requested_at, completed_at, due_at, last_subject, batch, reports, waiting_for) FROM stdin;
-01a2e193-53ec-7796-b434-9342d4a27113	0	7	refunded	7	\N	\N	\N	\N	\N	{}	{}	[]
+01a2e25c-af9d-739e-a4f5-81452339ca97	0	7	refunded	7	\N	\N	\N	\N	\N	{}	{}	[]
 \.
 
 
@@ -668,13 +694,13 @@ COPY public.chassis_erasures (id, partition, version, user_id, round, requested_
 --
 
 COPY public.chassis_migrations (name, compatible_from, applied_at) FROM stdin;
-0001_retention	\N	2027-01-04 16:40:38.666759+00
-0002_retry_state	\N	2027-01-04 16:40:38.666759+00
-0003_effect_scheduling	\N	2027-01-04 16:40:38.666759+00
-0004_relay_recovery	\N	2027-01-04 16:40:38.666759+00
-0005_migration_files	\N	2027-01-04 16:40:38.666759+00
-0006_erasures	\N	2027-01-04 16:40:38.666759+00
-0007_sidecar_origin	\N	2027-01-04 16:40:38.666759+00
+0001_retention	\N	2027-01-04 20:20:47.774168+00
+0002_retry_state	\N	2027-01-04 20:20:47.774168+00
+0003_effect_scheduling	\N	2027-01-04 20:20:47.774168+00
+0004_relay_recovery	\N	2027-01-04 20:20:47.774168+00
+0005_migration_files	\N	2027-01-04 20:20:47.774168+00
+0006_erasures	\N	2027-01-04 20:20:47.774168+00
+0007_sidecar_origin	\N	2027-01-04 20:20:47.774168+00
 \.
 
 
@@ -692,19 +718,19 @@ COPY public.chassis_recovery (id, lost_at, cursor) FROM stdin;
 --
 
 COPY public.effects (id, seq, kind, subject, aggregate_id, payload, partition, correlation_id, causation_id, traceparent, attempt, untried, created_at, due_at, leased_until, give_up_at, done_at, outcome, tenant, background) FROM stdin;
-01a2e193-4f5c-75a6-a38b-d413f5c8f78e	1	mail	01a2e193-4e9a-7598-8520-aea389e39af4	589b1560-41fc-560e-8184-13fd1826d0ba	{"email": "voided@mail.example", "reason": "customer_request", "currency": "EUR", "decimals": 2, "order_id": "01a2e193-4e9a-7598-8520-aea389e39af4", "reply_to": "", "template": "order_cancelled", "mail_from": "", "amount_cents": 4500}	0	01a2e193-4eb1-75df-b30d-23a2615a0f5e	01a2e193-4eba-771c-b877-d01a57bdf5be	\N	1	0	2027-01-04 16:40:57.356416+00	2027-01-04 16:40:57.356416+00	\N	\N	2027-01-04 16:40:57.586856+00	done	voided	f
-01a2e193-4f8b-7470-a9c3-9315a0e00a80	2	mail	01a2e193-4db7-747d-97ab-7a77c01075b6	567ab5cf-feba-51e9-ad26-3b1fa592a8e0	{"email": "paid@mail.example", "reason": null, "currency": "EUR", "decimals": 2, "order_id": "01a2e193-4db7-747d-97ab-7a77c01075b6", "reply_to": "", "template": "order_confirmed", "mail_from": "", "amount_cents": 4500}	2	01a2e193-4db7-747d-97ab-7a7689cda52f	01a2e193-4f33-721b-b7ad-17612a351731	\N	1	0	2027-01-04 16:40:57.46336+00	2027-01-04 16:40:57.46336+00	\N	\N	2027-01-04 16:40:57.830347+00	done	paid	f
-01a2e193-4fac-748b-b25a-f5e7e0e7878d	3	mail	01a2e193-4e2f-77b7-a449-3bf603e35eac	2f428dad-48f0-5a11-a19c-38a0959e3527	{"email": "declined@mail.example", "reason": "payment_declined", "currency": "EUR", "decimals": 2, "order_id": "01a2e193-4e2f-77b7-a449-3bf603e35eac", "reply_to": "", "template": "order_cancelled", "mail_from": "", "amount_cents": 4500}	0	01a2e193-4e2a-77a8-8005-b86d3f533dcd	01a2e193-4f4e-7536-958d-2e4015ba391d	\N	1	0	2027-01-04 16:40:57.507214+00	2027-01-04 16:40:57.507214+00	\N	\N	2027-01-04 16:40:57.830347+00	done	declined	f
-01a2e193-4fac-748b-b25a-f5e801764dd9	4	mail	01a2e193-4e4d-722b-9abd-bd4913a4cce4	72591bfd-8849-50f3-8d9f-dd31b035d851	{"email": "refused@mail.example", "reason": null, "currency": "EUR", "decimals": 2, "order_id": "01a2e193-4e4d-722b-9abd-bd4913a4cce4", "reply_to": "", "template": "order_confirmed", "mail_from": "", "amount_cents": 4500}	0	01a2e193-4e4c-7072-88bd-811a92b7be35	01a2e193-4f4e-7536-958d-2e41cfbfc937	\N	1	0	2027-01-04 16:40:57.507214+00	2027-01-04 16:40:57.507214+00	\N	\N	2027-01-04 16:40:57.830347+00	done	unreachable	f
-01a2e193-7343-75f4-9218-52f25ece036d	8	mail	01a2e193-7207-7138-aa19-9bac3047f895	9c20bd62-5d8b-5b46-9b50-42a7d92c5a38	{"email": "awaiting-refund@mail.example", "reason": null, "currency": "EUR", "decimals": 2, "order_id": "01a2e193-7207-7138-aa19-9bac3047f895", "reply_to": "", "template": "order_confirmed", "mail_from": "", "amount_cents": 4500}	1	01a2e193-7206-7055-9053-17847d625daf	01a2e193-7324-752f-bed6-eaa0f0c0ca5e	\N	1	0	2027-01-04 16:41:06.621097+00	2027-01-04 16:41:06.621097+00	\N	\N	2027-01-04 16:41:06.652214+00	done	awaiting-refund	f
-01a2e193-4fac-748b-b25a-f5e9c5039a57	5	mail	01a2e193-4e77-7557-b634-de66770db36a	d5f92749-2f34-5002-9820-bbe2f6e91763	{}	2	01a2e193-4e76-720f-a6fa-59485ed852bc	01a2e193-4f4f-7566-8aac-71637a40536e	\N	1	0	2027-01-04 16:40:57.507214+00	2027-01-04 16:40:57.507214+00	\N	\N	2027-01-04 16:40:57.830347+00	done	refunded	f
-01a2e193-4fe6-7213-ba5a-9318b29ff155	6	mail	01a2e193-4e77-7557-b634-de66770db36a	5f7669aa-0394-5d73-8806-3749a8064bef	{}	2	01a2e193-4f92-7321-a0f6-d12d8dac6810	01a2e193-4f9e-72b4-ba69-ec04476d5c44	\N	1	0	2027-01-04 16:40:57.55867+00	2027-01-04 16:40:57.55867+00	\N	\N	2027-01-04 16:40:58.054088+00	done	refunded	f
-01a2e193-503d-70f2-8626-4203de82461a	7	mail	01a2e193-4e77-7557-b634-de66770db36a	459b43fa-06c9-5576-baec-98cae793a264	{}	2	01a2e193-4f92-7321-a0f6-d12d8dac6810	01a2e193-5005-739a-b39a-1fc47accc3a6	\N	1	0	2027-01-04 16:40:57.643185+00	2027-01-04 16:40:57.643185+00	\N	\N	2027-01-04 16:40:58.270351+00	done	refunded	f
-01a2e193-74ff-756b-ae2b-101f8e491f82	9	mail	01a2e193-71a8-764a-881c-38106d99ac12	ed602571-f3f8-5b77-921d-84da4d8d7db9	{"email": "authenticated@mail.example", "reason": null, "currency": "EUR", "decimals": 2, "order_id": "01a2e193-71a8-764a-881c-38106d99ac12", "reply_to": "", "template": "order_confirmed", "mail_from": "", "amount_cents": 4500}	2	01a2e193-73df-7734-8773-6d3f4245c781	01a2e193-74d6-77aa-b1ad-d4724acaf722	\N	1	0	2027-01-04 16:41:07.060169+00	2027-01-04 16:41:07.060169+00	\N	\N	2027-01-04 16:41:07.126371+00	done	authenticated	f
-01a2e193-7577-768e-a041-33decc5d8d78	10	mail	01a2e193-7207-7138-aa19-9bac3047f895	3a62feb3-67f2-5db7-b415-b6368d58f8f8	{"email": "awaiting-refund@mail.example", "reason": "customer_request", "currency": "EUR", "decimals": 2, "order_id": "01a2e193-7207-7138-aa19-9bac3047f895", "reply_to": "", "template": "order_cancelled", "mail_from": "", "amount_cents": 4500}	1	01a2e193-7533-7602-b34c-5f518e18bfeb	01a2e193-753c-76f5-b620-c8283162e002	\N	1	0	2027-01-04 16:41:07.167567+00	2027-01-04 16:41:07.167567+00	\N	\N	2027-01-04 16:41:07.36032+00	done	awaiting-refund	f
-01a2e193-76ba-73e3-a874-6ee22d830e4c	11	mail	01a2e193-7614-747a-bb93-bacfcf2ab1d8	70735f7d-0a64-518c-be86-5f62145bc3a6	{"email": "refunding@mail.example", "reason": null, "currency": "EUR", "decimals": 2, "order_id": "01a2e193-7614-747a-bb93-bacfcf2ab1d8", "reply_to": "", "template": "order_confirmed", "mail_from": "", "amount_cents": 4500}	0	01a2e193-7613-7773-9d95-f2e6a698fa20	01a2e193-7698-7146-a183-7b4e1a864abe	\N	1	0	2027-01-04 16:41:07.499855+00	2027-01-04 16:41:07.499855+00	\N	\N	2027-01-04 16:41:07.623798+00	done	refunding	f
-01a2e193-7945-7512-a9ac-ef241610d761	12	mail	01a2e193-7896-71e3-bfd8-d5230481ccc5	72f68a24-ff9e-5c7b-8df8-6f7bd879a482	{"email": "voiding@mail.example", "reason": "customer_request", "currency": "EUR", "decimals": 2, "order_id": "01a2e193-7896-71e3-bfd8-d5230481ccc5", "reply_to": "", "template": "order_cancelled", "mail_from": "", "amount_cents": 4500}	1	01a2e193-78fa-778c-b99d-a7e435f97f2f	01a2e193-7903-70a1-a9b8-1cdda5d14738	\N	5	0	2027-01-04 16:41:08.151778+00	2027-01-04 16:41:26.995428+00	\N	\N	\N	TimeoutError: the call has exceeded its timeout of 2 s; if it needs longer, set MailSender.perform_timeout_seconds, or raise the timeout of the guard 'smtp' (by default QS_EFFECT_TIMEOUT_SECONDS)	voiding	f
-01a2e193-7984-772e-9794-4a5e124723dc	13	mail	01a2e193-7614-747a-bb93-bacfcf2ab1d8	34a8c782-5beb-5ee0-912b-7897cde26607	{"email": "refunding@mail.example", "reason": "customer_request", "currency": "EUR", "decimals": 2, "order_id": "01a2e193-7614-747a-bb93-bacfcf2ab1d8", "reply_to": "", "template": "order_cancelled", "mail_from": "", "amount_cents": 4500}	0	01a2e193-791a-744a-942e-af031ff75234	01a2e193-7920-7387-8dd2-37c052884e8e	\N	5	0	2027-01-04 16:41:08.209896+00	2027-01-04 16:41:30.05924+00	\N	\N	\N	TimeoutError: the call has exceeded its timeout of 2 s; if it needs longer, set MailSender.perform_timeout_seconds, or raise the timeout of the guard 'smtp' (by default QS_EFFECT_TIMEOUT_SECONDS)	refunding	f
+01a2e25c-ac92-7016-9136-7a1d668722c4	1	mail	01a2e25c-abcd-70f7-80c2-65ce472faf40	e093dc80-0e7e-55c1-9f9a-c858e59f262f	{"email": "voided@mail.example", "reason": "customer_request", "currency": "EUR", "decimals": 2, "order_id": "01a2e25c-abcd-70f7-80c2-65ce472faf40", "reply_to": "", "template": "order_cancelled", "mail_from": "", "amount_cents": 4500}	0	01a2e25c-ac00-75c9-b48c-c5ef78aa16eb	01a2e25c-ac12-724f-8ffd-8a17721c8cbc	\N	1	0	2027-01-04 20:20:53.951698+00	2027-01-04 20:20:53.951698+00	\N	\N	2027-01-04 20:20:54.235291+00	done	voided	f
+01a2e25c-ace2-710c-b2ac-a5734085e980	2	mail	01a2e25c-ab20-7158-8d1f-4d5245904d74	26c532eb-04e3-558f-b7b1-dec60e671784	{"email": "paid@mail.example", "reason": null, "currency": "EUR", "decimals": 2, "order_id": "01a2e25c-ab20-7158-8d1f-4d5245904d74", "reply_to": "", "template": "order_confirmed", "mail_from": "", "amount_cents": 4500}	0	01a2e25c-ab20-7158-8d1f-4d51437c7421	01a2e25c-ac83-7024-ac96-999772d43dea	\N	1	0	2027-01-04 20:20:54.103695+00	2027-01-04 20:20:54.103695+00	\N	\N	2027-01-04 20:20:54.235291+00	done	paid	f
+01a2e25c-ace2-710c-b2ac-a574f8a7fa4d	3	mail	01a2e25c-ab76-71a8-ab0c-1da26677e174	ef7aa987-2296-5357-a76b-02666cc6f785	{"email": "declined@mail.example", "reason": "payment_declined", "currency": "EUR", "decimals": 2, "order_id": "01a2e25c-ab76-71a8-ab0c-1da26677e174", "reply_to": "", "template": "order_cancelled", "mail_from": "", "amount_cents": 4500}	0	01a2e25c-ab76-71a8-ab0c-1da119470afb	01a2e25c-acab-7597-be25-3cd788a41280	\N	1	0	2027-01-04 20:20:54.103695+00	2027-01-04 20:20:54.103695+00	\N	\N	2027-01-04 20:20:54.235291+00	done	declined	f
+01a2e25c-ace3-77ff-81b7-e558928f62c8	5	mail	01a2e25c-ab8a-75c3-ae45-3878fa17effb	2542235b-71b7-51e9-8452-0bcb7493fd2b	{"email": "refused@mail.example", "reason": null, "currency": "EUR", "decimals": 2, "order_id": "01a2e25c-ab8a-75c3-ae45-3878fa17effb", "reply_to": "", "template": "order_confirmed", "mail_from": "", "amount_cents": 4500}	3	01a2e25c-ab89-725e-ae53-07883bcbfea1	01a2e25c-acab-7597-be25-3cd9b8dd4c32	\N	1	0	2027-01-04 20:20:54.103695+00	2027-01-04 20:20:54.103695+00	\N	\N	2027-01-04 20:20:54.235291+00	done	unreachable	f
+01a2e25c-ca50-7322-9080-59d988a2c346	8	mail	01a2e25c-c9f9-72ad-8743-2c789ac31735	fa169b25-ad7e-51ff-8f17-cbd2fa288f2e	{"email": "awaiting-refund@mail.example", "reason": null, "currency": "EUR", "decimals": 2, "order_id": "01a2e25c-c9f9-72ad-8743-2c789ac31735", "reply_to": "", "template": "order_confirmed", "mail_from": "", "amount_cents": 4500}	1	01a2e25c-c9f8-77ed-b4dd-581b0ef5d4f6	01a2e25c-ca44-70bf-8830-544f87aa1955	\N	1	0	2027-01-04 20:21:01.647619+00	2027-01-04 20:21:01.647619+00	\N	\N	2027-01-04 20:21:01.732755+00	done	awaiting-refund	f
+01a2e25c-ace3-77ff-81b7-e557e0bb556e	4	mail	01a2e25c-abaf-708f-9d02-5f2081b147cc	e4864301-480f-50d7-b070-0d5309b70a70	{}	0	01a2e25c-aba6-7062-bb5a-316e44495eea	01a2e25c-acab-7597-be25-3cd828fc8e9a	\N	1	0	2027-01-04 20:20:54.103695+00	2027-01-04 20:20:54.103695+00	\N	\N	2027-01-04 20:20:54.235291+00	done	refunded	f
+01a2e25c-ad8e-72e8-8bfe-7ba5c84618d6	6	mail	01a2e25c-abaf-708f-9d02-5f2081b147cc	55f7243d-5cdc-576b-bc21-453553b93b53	{}	0	01a2e25c-ad43-7439-8ca3-a3310cc08dfc	01a2e25c-ad45-7646-a65a-973c8a4cdf30	\N	1	0	2027-01-04 20:20:54.26961+00	2027-01-04 20:20:54.26961+00	\N	\N	2027-01-04 20:20:54.343236+00	done	refunded	f
+01a2e25c-adbe-7173-87de-d071eb82d300	7	mail	01a2e25c-abaf-708f-9d02-5f2081b147cc	1427d6b3-6106-51bb-ba6f-bb050cefc20d	{}	0	01a2e25c-ad43-7439-8ca3-a3310cc08dfc	01a2e25c-ad99-77b9-8b60-3ca3add83ee8	\N	1	0	2027-01-04 20:20:54.330277+00	2027-01-04 20:20:54.330277+00	\N	\N	2027-01-04 20:20:54.391799+00	done	refunded	f
+01a2e25c-cb30-722d-a0cb-eb125d55fd39	9	mail	01a2e25c-c9dc-737c-b314-ce77bb7db74f	4c9fbb33-7cdb-57b9-8874-d410ece5b047	{"email": "authenticated@mail.example", "reason": null, "currency": "EUR", "decimals": 2, "order_id": "01a2e25c-c9dc-737c-b314-ce77bb7db74f", "reply_to": "", "template": "order_confirmed", "mail_from": "", "amount_cents": 4500}	3	01a2e25c-caf3-7139-af23-f6041f3534ff	01a2e25c-cb28-76cd-bfb8-a1b1b60c0538	\N	1	0	2027-01-04 20:21:01.871934+00	2027-01-04 20:21:01.871934+00	\N	\N	2027-01-04 20:21:02.024642+00	done	authenticated	f
+01a2e25c-cb9c-71d3-94ec-0127d9543ba0	10	mail	01a2e25c-c9f9-72ad-8743-2c789ac31735	036b9538-ea9d-5d4a-aa87-6e441243350c	{"email": "awaiting-refund@mail.example", "reason": "customer_request", "currency": "EUR", "decimals": 2, "order_id": "01a2e25c-c9f9-72ad-8743-2c789ac31735", "reply_to": "", "template": "order_cancelled", "mail_from": "", "amount_cents": 4500}	1	01a2e25c-cb7a-7153-b302-9f24e8d0fa82	01a2e25c-cb7c-70c3-b53f-47a5361f005c	\N	1	0	2027-01-04 20:21:01.976967+00	2027-01-04 20:21:01.976967+00	\N	\N	2027-01-04 20:21:02.024642+00	done	awaiting-refund	f
+01a2e25c-cc73-70ea-aa1f-f13a79766d1a	11	mail	01a2e25c-cc14-74b8-b10f-950c1ca3ec79	e3c04a51-5ecd-51be-9576-a2262ec4e40c	{"email": "refunding@mail.example", "reason": null, "currency": "EUR", "decimals": 2, "order_id": "01a2e25c-cc14-74b8-b10f-950c1ca3ec79", "reply_to": "", "template": "order_confirmed", "mail_from": "", "amount_cents": 4500}	1	01a2e25c-cc13-73e6-9ba8-024261d6b0db	01a2e25c-cc6d-7275-bccc-390ab9efb04b	\N	1	0	2027-01-04 20:21:02.194805+00	2027-01-04 20:21:02.194805+00	\N	\N	2027-01-04 20:21:02.229622+00	done	refunding	f
+01a2e25c-ce4b-7128-9f4c-b90a26bee90a	12	mail	01a2e25c-cdae-713f-a1d2-cfcfc7a681bc	4a1f92df-cee9-5353-9c84-5554405ee825	{"email": "voiding@mail.example", "reason": "customer_request", "currency": "EUR", "decimals": 2, "order_id": "01a2e25c-cdae-713f-a1d2-cfcfc7a681bc", "reply_to": "", "template": "order_cancelled", "mail_from": "", "amount_cents": 4500}	0	01a2e25c-ce36-707d-900b-d8b80afc7f37	01a2e25c-ce38-7709-a431-d9902d87a43e	\N	6	0	2027-01-04 20:21:02.662283+00	2027-01-04 20:21:25.321087+00	\N	\N	\N	RetryableError: cannot reach the mail server: Timed out waiting for server ready message	voiding	f
+01a2e25c-ce5b-771a-b776-b7f3b2034e3e	13	mail	01a2e25c-cc14-74b8-b10f-950c1ca3ec79	4711ee51-afa0-5924-9ea0-22a14835cf6c	{"email": "refunding@mail.example", "reason": "customer_request", "currency": "EUR", "decimals": 2, "order_id": "01a2e25c-cc14-74b8-b10f-950c1ca3ec79", "reply_to": "", "template": "order_cancelled", "mail_from": "", "amount_cents": 4500}	1	01a2e25c-ce42-7714-9416-053b28eeba1b	01a2e25c-ce46-7504-9f76-6cb779bf6aeb	\N	6	0	2027-01-04 20:21:02.682971+00	2027-01-04 20:21:26.031513+00	\N	\N	\N	RetryableError: cannot reach the mail server: Timed out waiting for server ready message	refunding	f
 \.
 
 
@@ -713,7 +739,7 @@ COPY public.effects (id, seq, kind, subject, aggregate_id, payload, partition, c
 --
 
 COPY public.heartbeat (id, at, timeline) FROM stdin;
-1	2027-01-04 16:41:07.735444+00	1
+1	2027-01-04 20:20:47.774168+00	1
 \.
 
 
@@ -722,7 +748,7 @@ COPY public.heartbeat (id, at, timeline) FROM stdin;
 --
 
 COPY public.idempotency (caller, route, key, command_id, request_hash, status, headers, body, seen, created_at) FROM stdin;
-	relay	marker	157ab59b-f6d3-4c3a-8924-2c81fc3c4f39	\\x	\N	{}	\N	1	infinity
+	relay	marker	4a1bc0d0-481a-40e3-bf30-e5dc7e1ac28d	\\x	\N	{}	\N	1	infinity
 \.
 
 
@@ -731,26 +757,26 @@ COPY public.idempotency (caller, route, key, command_id, request_hash, status, h
 --
 
 COPY public.inbox_20270104 (id, "position", source, type, subject, sequence, seen, handled_at) FROM stdin;
-01a2e193-4eba-771c-b877-d01a57bdf5be	1	order	order.cancelled.v1	01a2e193-4e9a-7598-8520-aea389e39af4	2	1	2027-01-04 16:40:57.356416+00
-01a2e193-4f33-721b-b7ad-17612a351731	2	order	order.confirmed.v1	01a2e193-4db7-747d-97ab-7a77c01075b6	2	1	2027-01-04 16:40:57.46336+00
-01a2e193-4f4e-7536-958d-2e4015ba391d	3	order	order.cancelled.v1	01a2e193-4e2f-77b7-a449-3bf603e35eac	2	1	2027-01-04 16:40:57.507214+00
-01a2e193-4f4e-7536-958d-2e41cfbfc937	4	order	order.confirmed.v1	01a2e193-4e4d-722b-9abd-bd4913a4cce4	2	1	2027-01-04 16:40:57.507214+00
-01a2e193-4f4f-7566-8aac-71637a40536e	5	order	order.confirmed.v1	01a2e193-4e77-7557-b634-de66770db36a	2	1	2027-01-04 16:40:57.507214+00
-01a2e193-4f9e-72b4-ba69-ec04476d5c44	6	order	order.cancelled.v1	01a2e193-4e77-7557-b634-de66770db36a	3	1	2027-01-04 16:40:57.55867+00
-01a2e193-5005-739a-b39a-1fc47accc3a6	7	payment	payment.refunded.v1	01a2e193-4e77-7557-b634-de66770db36a	2	1	2027-01-04 16:40:57.643185+00
-01a2e193-57be-70b8-8997-9e0cf7fcadeb	8	order	erasure.requested.v1	01a2e193-53ec-7796-b434-9342d4a27113	1	1	2027-01-04 16:40:59.646338+00
-01a2e193-5b6f-722b-8184-46ace48274fc	9	order	erasure.requested.v1	01a2e193-53ec-7796-b434-9342d4a27113	2	1	2027-01-04 16:41:00.546334+00
-01a2e193-5f57-7087-ae7c-f1f68c812aba	10	order	erasure.requested.v1	01a2e193-53ec-7796-b434-9342d4a27113	3	1	2027-01-04 16:41:01.56368+00
-01a2e193-6362-740b-b603-2ff7b793b420	11	order	erasure.requested.v1	01a2e193-53ec-7796-b434-9342d4a27113	4	1	2027-01-04 16:41:02.588981+00
-01a2e193-675a-725c-8911-6c4116ae01a3	12	order	erasure.requested.v1	01a2e193-53ec-7796-b434-9342d4a27113	5	1	2027-01-04 16:41:03.645432+00
-01a2e193-6afa-74b7-8b33-0f1ecc334155	13	order	erasure.requested.v1	01a2e193-53ec-7796-b434-9342d4a27113	6	1	2027-01-04 16:41:04.539497+00
-01a2e193-6f4b-70e8-9f9c-7217d366205a	14	order	erasure.requested.v1	01a2e193-53ec-7796-b434-9342d4a27113	7	1	2027-01-04 16:41:05.909742+00
-01a2e193-7324-752f-bed6-eaa0f0c0ca5e	15	order	order.confirmed.v1	01a2e193-7207-7138-aa19-9bac3047f895	2	1	2027-01-04 16:41:06.621097+00
-01a2e193-74d6-77aa-b1ad-d4724acaf722	16	order	order.confirmed.v1	01a2e193-71a8-764a-881c-38106d99ac12	2	1	2027-01-04 16:41:07.060169+00
-01a2e193-753c-76f5-b620-c8283162e002	17	order	order.cancelled.v1	01a2e193-7207-7138-aa19-9bac3047f895	3	1	2027-01-04 16:41:07.167567+00
-01a2e193-7698-7146-a183-7b4e1a864abe	18	order	order.confirmed.v1	01a2e193-7614-747a-bb93-bacfcf2ab1d8	2	1	2027-01-04 16:41:07.499855+00
-01a2e193-7903-70a1-a9b8-1cdda5d14738	19	order	order.cancelled.v1	01a2e193-7896-71e3-bfd8-d5230481ccc5	2	1	2027-01-04 16:41:08.151778+00
-01a2e193-7920-7387-8dd2-37c052884e8e	20	order	order.cancelled.v1	01a2e193-7614-747a-bb93-bacfcf2ab1d8	3	1	2027-01-04 16:41:08.209896+00
+01a2e25c-ac12-724f-8ffd-8a17721c8cbc	1	order	order.cancelled.v1	01a2e25c-abcd-70f7-80c2-65ce472faf40	2	1	2027-01-04 20:20:53.951698+00
+01a2e25c-ac83-7024-ac96-999772d43dea	2	order	order.confirmed.v1	01a2e25c-ab20-7158-8d1f-4d5245904d74	2	1	2027-01-04 20:20:54.103695+00
+01a2e25c-acab-7597-be25-3cd788a41280	3	order	order.cancelled.v1	01a2e25c-ab76-71a8-ab0c-1da26677e174	2	1	2027-01-04 20:20:54.103695+00
+01a2e25c-acab-7597-be25-3cd828fc8e9a	4	order	order.confirmed.v1	01a2e25c-abaf-708f-9d02-5f2081b147cc	2	1	2027-01-04 20:20:54.103695+00
+01a2e25c-acab-7597-be25-3cd9b8dd4c32	5	order	order.confirmed.v1	01a2e25c-ab8a-75c3-ae45-3878fa17effb	2	1	2027-01-04 20:20:54.103695+00
+01a2e25c-ad45-7646-a65a-973c8a4cdf30	6	order	order.cancelled.v1	01a2e25c-abaf-708f-9d02-5f2081b147cc	3	1	2027-01-04 20:20:54.26961+00
+01a2e25c-ad99-77b9-8b60-3ca3add83ee8	7	payment	payment.refunded.v1	01a2e25c-abaf-708f-9d02-5f2081b147cc	2	1	2027-01-04 20:20:54.330277+00
+01a2e25c-b23f-736c-8229-6066ffff0ae2	8	order	erasure.requested.v1	01a2e25c-af9d-739e-a4f5-81452339ca97	1	1	2027-01-04 20:20:55.512032+00
+01a2e25c-b5db-7290-ae1c-afcf52c052bb	9	order	erasure.requested.v1	01a2e25c-af9d-739e-a4f5-81452339ca97	2	1	2027-01-04 20:20:56.432238+00
+01a2e25c-b9c3-7241-90e2-f663cc58c87a	10	order	erasure.requested.v1	01a2e25c-af9d-739e-a4f5-81452339ca97	3	1	2027-01-04 20:20:57.421605+00
+01a2e25c-bda7-74e7-9e0c-1904f39ae772	11	order	erasure.requested.v1	01a2e25c-af9d-739e-a4f5-81452339ca97	4	1	2027-01-04 20:20:58.419187+00
+01a2e25c-c1a0-76b8-82d5-fdf7bc2bf34d	12	order	erasure.requested.v1	01a2e25c-af9d-739e-a4f5-81452339ca97	5	1	2027-01-04 20:20:59.443438+00
+01a2e25c-c568-7087-89c1-aea9ee462cc8	13	order	erasure.requested.v1	01a2e25c-af9d-739e-a4f5-81452339ca97	6	1	2027-01-04 20:21:00.402434+00
+01a2e25c-c96d-7562-98d3-23143e142d9a	14	order	erasure.requested.v1	01a2e25c-af9d-739e-a4f5-81452339ca97	7	1	2027-01-04 20:21:01.430924+00
+01a2e25c-ca44-70bf-8830-544f87aa1955	15	order	order.confirmed.v1	01a2e25c-c9f9-72ad-8743-2c789ac31735	2	1	2027-01-04 20:21:01.647619+00
+01a2e25c-cb28-76cd-bfb8-a1b1b60c0538	16	order	order.confirmed.v1	01a2e25c-c9dc-737c-b314-ce77bb7db74f	2	1	2027-01-04 20:21:01.871934+00
+01a2e25c-cb7c-70c3-b53f-47a5361f005c	17	order	order.cancelled.v1	01a2e25c-c9f9-72ad-8743-2c789ac31735	3	1	2027-01-04 20:21:01.976967+00
+01a2e25c-cc6d-7275-bccc-390ab9efb04b	18	order	order.confirmed.v1	01a2e25c-cc14-74b8-b10f-950c1ca3ec79	2	1	2027-01-04 20:21:02.194805+00
+01a2e25c-ce38-7709-a431-d9902d87a43e	19	order	order.cancelled.v1	01a2e25c-cdae-713f-a1d2-cfcfc7a681bc	2	1	2027-01-04 20:21:02.662283+00
+01a2e25c-ce46-7504-9f76-6cb779bf6aeb	20	order	order.cancelled.v1	01a2e25c-cc14-74b8-b10f-950c1ca3ec79	3	1	2027-01-04 20:21:02.682971+00
 \.
 
 
@@ -775,7 +801,7 @@ COPY public.invalidations (cache, key, version, created_at) FROM stdin;
 --
 
 COPY public.members (name, available, since, expires_at) FROM stdin;
-vm:8220	t	2027-01-04 16:40:56.518504+00	2027-01-04 16:41:04.72151+00
+vm:8420	t	2027-01-04 20:20:52.499748+00	2027-01-04 20:21:00.526937+00
 \.
 
 
@@ -784,19 +810,19 @@ vm:8220	t	2027-01-04 16:40:56.518504+00	2027-01-04 16:41:04.72151+00
 --
 
 COPY public.notifications (id, partition, version, order_id, customer, kind, status, reason, email, key, variables_digest) FROM stdin;
-589b1560-41fc-560e-8184-13fd1826d0ba	0	1	01a2e193-4e9a-7598-8520-aea389e39af4	voided	order_cancelled	sent	\N	voided@mail.example		b50489f0-e3f7-535b-9155-9ec64349fb02
-72591bfd-8849-50f3-8d9f-dd31b035d851	0	1	01a2e193-4e4d-722b-9abd-bd4913a4cce4	unreachable	order_confirmed	failed	550 5.1.1 Mailbox unavailable: this recipient is always refused	refused@mail.example		f7eaab77-1abf-54d0-8a18-a4397473f87c
-567ab5cf-feba-51e9-ad26-3b1fa592a8e0	2	1	01a2e193-4db7-747d-97ab-7a77c01075b6	paid	order_confirmed	sent	\N	paid@mail.example		f0dfe4ea-40da-59c6-90cf-86e9c4a5a28d
-2f428dad-48f0-5a11-a19c-38a0959e3527	0	1	01a2e193-4e2f-77b7-a449-3bf603e35eac	declined	order_cancelled	sent	\N	declined@mail.example		e4ee47ff-d37e-593d-a01f-7bdfe2e7fb12
-d5f92749-2f34-5002-9820-bbe2f6e91763	2	1	01a2e193-4e77-7557-b634-de66770db36a	refunded	order_confirmed	sent	\N	[erased]		\N
-5f7669aa-0394-5d73-8806-3749a8064bef	2	1	01a2e193-4e77-7557-b634-de66770db36a	refunded	order_cancelled	sent	\N	[erased]		\N
-459b43fa-06c9-5576-baec-98cae793a264	2	1	01a2e193-4e77-7557-b634-de66770db36a	refunded	payment_refunded	sent	\N	[erased]		\N
-9c20bd62-5d8b-5b46-9b50-42a7d92c5a38	1	1	01a2e193-7207-7138-aa19-9bac3047f895	awaiting-refund	order_confirmed	sent	\N	awaiting-refund@mail.example		ada4bd76-cdf1-54e3-bb26-fac8d0e79dc8
-ed602571-f3f8-5b77-921d-84da4d8d7db9	2	1	01a2e193-71a8-764a-881c-38106d99ac12	authenticated	order_confirmed	sent	\N	authenticated@mail.example		ff9227de-9886-592c-bb36-54a2042ff1b9
-3a62feb3-67f2-5db7-b415-b6368d58f8f8	1	1	01a2e193-7207-7138-aa19-9bac3047f895	awaiting-refund	order_cancelled	sent	\N	awaiting-refund@mail.example		bd4e6c9b-eb0e-5def-a2f2-bc047416faa0
-70735f7d-0a64-518c-be86-5f62145bc3a6	0	1	01a2e193-7614-747a-bb93-bacfcf2ab1d8	refunding	order_confirmed	sent	\N	refunding@mail.example		051d6ae9-4e4c-596e-b5fe-001f6abd6fc0
-72f68a24-ff9e-5c7b-8df8-6f7bd879a482	1	0	01a2e193-7896-71e3-bfd8-d5230481ccc5	voiding	order_cancelled	waiting	\N	voiding@mail.example		b3ec29a8-ec3c-5d6c-a925-fcb7eb80a229
-34a8c782-5beb-5ee0-912b-7897cde26607	0	0	01a2e193-7614-747a-bb93-bacfcf2ab1d8	refunding	order_cancelled	waiting	\N	refunding@mail.example		56a77f2a-ae41-5552-847d-10ef4b8a7554
+2542235b-71b7-51e9-8452-0bcb7493fd2b	3	1	01a2e25c-ab8a-75c3-ae45-3878fa17effb	unreachable	order_confirmed	failed	550 5.1.1 Mailbox unavailable: this recipient is always refused	refused@mail.example		b8c79fd7-f59b-5c61-a3b3-8132934491b7
+e093dc80-0e7e-55c1-9f9a-c858e59f262f	0	1	01a2e25c-abcd-70f7-80c2-65ce472faf40	voided	order_cancelled	sent	\N	voided@mail.example		1d6a0795-476c-5268-9587-8f093ba97d6c
+ef7aa987-2296-5357-a76b-02666cc6f785	0	1	01a2e25c-ab76-71a8-ab0c-1da26677e174	declined	order_cancelled	sent	\N	declined@mail.example		efac0799-aa1a-5bf1-8761-ec2b1497c405
+26c532eb-04e3-558f-b7b1-dec60e671784	0	1	01a2e25c-ab20-7158-8d1f-4d5245904d74	paid	order_confirmed	sent	\N	paid@mail.example		795aa501-d510-5e3e-b562-9d48140999b3
+e4864301-480f-50d7-b070-0d5309b70a70	0	1	01a2e25c-abaf-708f-9d02-5f2081b147cc	refunded	order_confirmed	sent	\N	[erased]		\N
+55f7243d-5cdc-576b-bc21-453553b93b53	0	1	01a2e25c-abaf-708f-9d02-5f2081b147cc	refunded	order_cancelled	sent	\N	[erased]		\N
+1427d6b3-6106-51bb-ba6f-bb050cefc20d	0	1	01a2e25c-abaf-708f-9d02-5f2081b147cc	refunded	payment_refunded	sent	\N	[erased]		\N
+fa169b25-ad7e-51ff-8f17-cbd2fa288f2e	1	1	01a2e25c-c9f9-72ad-8743-2c789ac31735	awaiting-refund	order_confirmed	sent	\N	awaiting-refund@mail.example		c6b28148-052b-5256-bee4-091c984669fb
+4c9fbb33-7cdb-57b9-8874-d410ece5b047	3	1	01a2e25c-c9dc-737c-b314-ce77bb7db74f	authenticated	order_confirmed	sent	\N	authenticated@mail.example		6e9766bf-1018-5351-8bef-76e3b78c7c09
+036b9538-ea9d-5d4a-aa87-6e441243350c	1	1	01a2e25c-c9f9-72ad-8743-2c789ac31735	awaiting-refund	order_cancelled	sent	\N	awaiting-refund@mail.example		3b206517-4f6b-5460-965e-2b1ba92f71ad
+e3c04a51-5ecd-51be-9576-a2262ec4e40c	1	1	01a2e25c-cc14-74b8-b10f-950c1ca3ec79	refunding	order_confirmed	sent	\N	refunding@mail.example		0e3c9b2e-aa84-502b-8ec7-8ee39126c6f2
+4a1f92df-cee9-5353-9c84-5554405ee825	0	0	01a2e25c-cdae-713f-a1d2-cfcfc7a681bc	voiding	order_cancelled	waiting	\N	voiding@mail.example		c996ab91-6ada-59a6-b64a-548c48a3a63e
+4711ee51-afa0-5924-9ea0-22a14835cf6c	1	0	01a2e25c-cc14-74b8-b10f-950c1ca3ec79	refunding	order_cancelled	waiting	\N	refunding@mail.example		65156b1c-0ae5-58a5-b666-a47d70317f0c
 \.
 
 
@@ -805,24 +831,24 @@ ed602571-f3f8-5b77-921d-84da4d8d7db9	2	1	01a2e193-71a8-764a-881c-38106d99ac12	au
 --
 
 COPY public.outbox_20270104 (id, seq, shard, type, subject, sequence, data, correlation_id, causation_id, traceparent, created_at, published_at) FROM stdin;
-01a2e193-5006-72d1-b83b-dd78593e3ef4	1	0	notification.sent.v1	01a2e193-4e9a-7598-8520-aea389e39af4	1	{"key": "", "kind": "order_cancelled"}	01a2e193-4eb1-75df-b30d-23a2615a0f5e	01a2e193-4eba-771c-b877-d01a57bdf5be	\N	2027-01-04 16:40:57.586856+00	2027-01-04 16:40:57.586856+00
-01a2e193-50eb-7302-8d4b-24e81d56bf5e	2	2	notification.sent.v1	01a2e193-4db7-747d-97ab-7a77c01075b6	1	{"key": "", "kind": "order_confirmed"}	01a2e193-4db7-747d-97ab-7a7689cda52f	01a2e193-4f33-721b-b7ad-17612a351731	\N	2027-01-04 16:40:57.830347+00	2027-01-04 16:40:57.830347+00
-01a2e193-50eb-7302-8d4b-24e909a1fc34	3	0	notification.sent.v1	01a2e193-4e2f-77b7-a449-3bf603e35eac	1	{"key": "", "kind": "order_cancelled"}	01a2e193-4e2a-77a8-8005-b86d3f533dcd	01a2e193-4f4e-7536-958d-2e4015ba391d	\N	2027-01-04 16:40:57.830347+00	2027-01-04 16:40:57.830347+00
-01a2e193-50eb-7302-8d4b-24eadf81f5b8	4	2	notification.sent.v1	01a2e193-4e77-7557-b634-de66770db36a	1	{"key": "", "kind": "order_confirmed"}	01a2e193-4e76-720f-a6fa-59485ed852bc	01a2e193-4f4f-7566-8aac-71637a40536e	\N	2027-01-04 16:40:57.830347+00	2027-01-04 16:40:57.830347+00
-01a2e193-50eb-7302-8d4b-24ebf67b15a4	5	0	notification.failed.v1	01a2e193-4e4d-722b-9abd-bd4913a4cce4	1	{"key": "", "kind": "order_confirmed", "reason": "550 5.1.1 Mailbox unavailable: this recipient is always refused"}	01a2e193-4e4c-7072-88bd-811a92b7be35	01a2e193-4f4e-7536-958d-2e41cfbfc937	\N	2027-01-04 16:40:57.830347+00	2027-01-04 16:40:57.830347+00
-01a2e193-51cb-734d-aa7c-dadca9c1e4dd	6	2	notification.sent.v1	01a2e193-4e77-7557-b634-de66770db36a	1	{"key": "", "kind": "order_cancelled"}	01a2e193-4f92-7321-a0f6-d12d8dac6810	01a2e193-4f9e-72b4-ba69-ec04476d5c44	\N	2027-01-04 16:40:58.054088+00	2027-01-04 16:40:58.054088+00
-01a2e193-52a4-77e1-8c52-c87da2c22ae7	7	2	notification.sent.v1	01a2e193-4e77-7557-b634-de66770db36a	1	{"key": "", "kind": "payment_refunded"}	01a2e193-4f92-7321-a0f6-d12d8dac6810	01a2e193-5005-739a-b39a-1fc47accc3a6	\N	2027-01-04 16:40:58.270351+00	2027-01-04 16:40:58.270351+00
-01a2e193-58bb-767f-a354-84428023c4b8	8	0	notification.erasure_reported.v1	01a2e193-53ec-7796-b434-9342d4a27113	1	{"round": 1, "report": {"sent": {}, "found": 0, "fields": {"email": "[erased]", "variables_digest": "[erased]"}, "joined": "01a2e193-060a-0000-0000-000000000000", "related": [], "consumes": ["erasure.requested.v1", "order.cancelled.v1", "order.confirmed.v1", "payment.refund_owed.v1", "payment.refund_settled.v1", "payment.refunded.v1"], "received": {}, "upcoming": [], "unfinished": []}}	01a2e193-5738-7028-ad90-49056fa7eb20	01a2e193-57be-70b8-8997-9e0cf7fcadeb	\N	2027-01-04 16:40:59.646338+00	2027-01-04 16:40:59.646338+00
-01a2e193-5baf-71c3-8b64-ec9fc0720ef6	9	0	notification.erasure_reported.v1	01a2e193-53ec-7796-b434-9342d4a27113	2	{"round": 2, "report": {"sent": {}, "found": 0, "fields": {"email": "[erased]", "variables_digest": "[erased]"}, "joined": "01a2e193-060a-0000-0000-000000000000", "related": [], "consumes": ["erasure.requested.v1", "order.cancelled.v1", "order.confirmed.v1", "payment.refund_owed.v1", "payment.refund_settled.v1", "payment.refunded.v1"], "received": {}, "upcoming": [], "unfinished": []}}	01a2e193-5b36-7149-884d-d2b2079469dc	01a2e193-5b6f-722b-8184-46ace48274fc	\N	2027-01-04 16:41:00.546334+00	2027-01-04 16:41:00.546334+00
-01a2e193-5fe4-712f-ac14-88d01f4a8823	10	0	notification.erasure_reported.v1	01a2e193-53ec-7796-b434-9342d4a27113	3	{"round": 3, "report": {"sent": {"01a2e193-50eb-7302-8d4b-24eadf81f5b8": "notification.sent.v1", "01a2e193-51cb-734d-aa7c-dadca9c1e4dd": "notification.sent.v1", "01a2e193-52a4-77e1-8c52-c87da2c22ae7": "notification.sent.v1"}, "found": 6, "fields": {"email": "[erased]", "variables_digest": "[erased]"}, "joined": "01a2e193-060a-0000-0000-000000000000", "related": ["459b43fa-06c9-5576-baec-98cae793a264", "5f7669aa-0394-5d73-8806-3749a8064bef", "d5f92749-2f34-5002-9820-bbe2f6e91763"], "consumes": ["erasure.requested.v1", "order.cancelled.v1", "order.confirmed.v1", "payment.refund_owed.v1", "payment.refund_settled.v1", "payment.refunded.v1"], "received": {"01a2e193-4f4f-7566-8aac-71637a40536e": "order", "01a2e193-4f9e-72b4-ba69-ec04476d5c44": "order", "01a2e193-5005-739a-b39a-1fc47accc3a6": "payment"}, "upcoming": [], "unfinished": []}}	01a2e193-5f07-75ed-a1a4-e36d420856ef	01a2e193-5f57-7087-ae7c-f1f68c812aba	\N	2027-01-04 16:41:01.56368+00	2027-01-04 16:41:01.56368+00
-01a2e193-63da-7283-9a1b-d86b3a81995a	11	0	notification.erasure_reported.v1	01a2e193-53ec-7796-b434-9342d4a27113	4	{"round": 4, "report": {"sent": {"01a2e193-50eb-7302-8d4b-24eadf81f5b8": "notification.sent.v1", "01a2e193-51cb-734d-aa7c-dadca9c1e4dd": "notification.sent.v1", "01a2e193-52a4-77e1-8c52-c87da2c22ae7": "notification.sent.v1"}, "found": 6, "fields": {"email": "[erased]", "variables_digest": "[erased]"}, "joined": "01a2e193-060a-0000-0000-000000000000", "related": [], "consumes": ["erasure.requested.v1", "order.cancelled.v1", "order.confirmed.v1", "payment.refund_owed.v1", "payment.refund_settled.v1", "payment.refunded.v1"], "received": {"01a2e193-4f4f-7566-8aac-71637a40536e": "order", "01a2e193-4f9e-72b4-ba69-ec04476d5c44": "order", "01a2e193-5005-739a-b39a-1fc47accc3a6": "payment"}, "upcoming": [], "unfinished": []}}	01a2e193-62f6-7385-a521-e1a8dcf22916	01a2e193-6362-740b-b603-2ff7b793b420	\N	2027-01-04 16:41:02.588981+00	2027-01-04 16:41:02.588981+00
-01a2e193-6813-77f2-860c-ad69aabf331d	12	0	notification.erasure_reported.v1	01a2e193-53ec-7796-b434-9342d4a27113	5	{"round": 5, "report": {"sent": {"01a2e193-50eb-7302-8d4b-24eadf81f5b8": "notification.sent.v1", "01a2e193-51cb-734d-aa7c-dadca9c1e4dd": "notification.sent.v1", "01a2e193-52a4-77e1-8c52-c87da2c22ae7": "notification.sent.v1"}, "found": 6, "fields": {"email": "[erased]", "variables_digest": "[erased]"}, "joined": "01a2e193-060a-0000-0000-000000000000", "related": [], "consumes": ["erasure.requested.v1", "order.cancelled.v1", "order.confirmed.v1", "payment.refund_owed.v1", "payment.refund_settled.v1", "payment.refunded.v1"], "received": {"01a2e193-4f4f-7566-8aac-71637a40536e": "order", "01a2e193-4f9e-72b4-ba69-ec04476d5c44": "order", "01a2e193-5005-739a-b39a-1fc47accc3a6": "payment"}, "upcoming": [], "unfinished": []}}	01a2e193-66db-75b7-ad8f-c73eaff30363	01a2e193-675a-725c-8911-6c4116ae01a3	\N	2027-01-04 16:41:03.645432+00	2027-01-04 16:41:03.645432+00
-01a2e193-6b68-73a4-b4fd-134c6e26750a	13	0	notification.erasure_reported.v1	01a2e193-53ec-7796-b434-9342d4a27113	6	{"round": 6, "report": {"sent": {"01a2e193-50eb-7302-8d4b-24eadf81f5b8": "notification.sent.v1", "01a2e193-51cb-734d-aa7c-dadca9c1e4dd": "notification.sent.v1", "01a2e193-52a4-77e1-8c52-c87da2c22ae7": "notification.sent.v1"}, "found": 0, "fields": {"email": "[erased]", "variables_digest": "[erased]"}, "joined": "01a2e193-060a-0000-0000-000000000000", "related": [], "consumes": ["erasure.requested.v1", "order.cancelled.v1", "order.confirmed.v1", "payment.refund_owed.v1", "payment.refund_settled.v1", "payment.refunded.v1"], "received": {"01a2e193-4f4f-7566-8aac-71637a40536e": "order", "01a2e193-4f9e-72b4-ba69-ec04476d5c44": "order", "01a2e193-5005-739a-b39a-1fc47accc3a6": "payment"}, "upcoming": [], "unfinished": []}}	01a2e193-6ab9-73c9-9e7f-0de93e7b8e8b	01a2e193-6afa-74b7-8b33-0f1ecc334155	\N	2027-01-04 16:41:04.539497+00	2027-01-04 16:41:04.539497+00
-01a2e193-7101-73f0-97d9-0d98e1ecf81b	14	0	notification.erasure_reported.v1	01a2e193-53ec-7796-b434-9342d4a27113	7	{"round": 7, "report": {"sent": {}, "found": 0, "fields": {"email": "[erased]", "variables_digest": "[erased]"}, "joined": "01a2e193-060a-0000-0000-000000000000", "related": [], "consumes": ["erasure.requested.v1", "order.cancelled.v1", "order.confirmed.v1", "payment.refund_owed.v1", "payment.refund_settled.v1", "payment.refunded.v1"], "received": {}, "upcoming": [], "unfinished": []}}	01a2e193-6eaf-7624-bbcb-6516fb91f2d0	01a2e193-6f4b-70e8-9f9c-7217d366205a	\N	2027-01-04 16:41:05.909742+00	2027-01-04 16:41:05.909742+00
-01a2e193-753e-74d9-b3d3-92299e80bdf9	16	2	notification.sent.v1	01a2e193-71a8-764a-881c-38106d99ac12	1	{"key": "", "kind": "order_confirmed"}	01a2e193-73df-7734-8773-6d3f4245c781	01a2e193-74d6-77aa-b1ad-d4724acaf722	\N	2027-01-04 16:41:07.126371+00	2027-01-04 16:41:07.126371+00
-01a2e193-763c-718b-8332-edc75e8f74e7	17	1	notification.sent.v1	01a2e193-7207-7138-aa19-9bac3047f895	1	{"key": "", "kind": "order_cancelled"}	01a2e193-7533-7602-b34c-5f518e18bfeb	01a2e193-753c-76f5-b620-c8283162e002	\N	2027-01-04 16:41:07.36032+00	2027-01-04 16:41:07.36032+00
-01a2e193-735e-7156-a86d-4bcd193d7314	15	1	notification.sent.v1	01a2e193-7207-7138-aa19-9bac3047f895	1	{"key": "", "kind": "order_confirmed"}	01a2e193-7206-7055-9053-17847d625daf	01a2e193-7324-752f-bed6-eaa0f0c0ca5e	\N	2027-01-04 16:41:06.652214+00	2027-01-04 16:41:06.652214+00
-01a2e193-7731-7491-88a3-7d4114207470	18	0	notification.sent.v1	01a2e193-7614-747a-bb93-bacfcf2ab1d8	1	{"key": "", "kind": "order_confirmed"}	01a2e193-7613-7773-9d95-f2e6a698fa20	01a2e193-7698-7146-a183-7b4e1a864abe	\N	2027-01-04 16:41:07.623798+00	2027-01-04 16:41:07.623798+00
+01a2e25c-ad63-73c1-a4b3-e648f1c94525	1	0	notification.sent.v1	01a2e25c-abcd-70f7-80c2-65ce472faf40	1	{"key": "", "kind": "order_cancelled"}	01a2e25c-ac00-75c9-b48c-c5ef78aa16eb	01a2e25c-ac12-724f-8ffd-8a17721c8cbc	\N	2027-01-04 20:20:54.235291+00	2027-01-04 20:20:54.235291+00
+01a2e25c-ad63-73c1-a4b3-e6498f122dd5	2	0	notification.sent.v1	01a2e25c-ab76-71a8-ab0c-1da26677e174	1	{"key": "", "kind": "order_cancelled"}	01a2e25c-ab76-71a8-ab0c-1da119470afb	01a2e25c-acab-7597-be25-3cd788a41280	\N	2027-01-04 20:20:54.235291+00	2027-01-04 20:20:54.235291+00
+01a2e25c-ad63-73c1-a4b3-e64a6be09731	3	3	notification.failed.v1	01a2e25c-ab8a-75c3-ae45-3878fa17effb	1	{"key": "", "kind": "order_confirmed", "reason": "550 5.1.1 Mailbox unavailable: this recipient is always refused"}	01a2e25c-ab89-725e-ae53-07883bcbfea1	01a2e25c-acab-7597-be25-3cd9b8dd4c32	\N	2027-01-04 20:20:54.235291+00	2027-01-04 20:20:54.235291+00
+01a2e25c-ad63-73c1-a4b3-e64b7dc4b879	4	0	notification.sent.v1	01a2e25c-ab20-7158-8d1f-4d5245904d74	1	{"key": "", "kind": "order_confirmed"}	01a2e25c-ab20-7158-8d1f-4d51437c7421	01a2e25c-ac83-7024-ac96-999772d43dea	\N	2027-01-04 20:20:54.235291+00	2027-01-04 20:20:54.235291+00
+01a2e25c-ad63-73c1-a4b3-e64c5785a446	5	0	notification.sent.v1	01a2e25c-abaf-708f-9d02-5f2081b147cc	1	{"key": "", "kind": "order_confirmed"}	01a2e25c-aba6-7062-bb5a-316e44495eea	01a2e25c-acab-7597-be25-3cd828fc8e9a	\N	2027-01-04 20:20:54.235291+00	2027-01-04 20:20:54.235291+00
+01a2e25c-adca-7542-a7dc-6938eb248dc0	6	0	notification.sent.v1	01a2e25c-abaf-708f-9d02-5f2081b147cc	1	{"key": "", "kind": "order_cancelled"}	01a2e25c-ad43-7439-8ca3-a3310cc08dfc	01a2e25c-ad45-7646-a65a-973c8a4cdf30	\N	2027-01-04 20:20:54.343236+00	2027-01-04 20:20:54.343236+00
+01a2e25c-adfd-71e6-b08a-123e43121d04	7	0	notification.sent.v1	01a2e25c-abaf-708f-9d02-5f2081b147cc	1	{"key": "", "kind": "payment_refunded"}	01a2e25c-ad43-7439-8ca3-a3310cc08dfc	01a2e25c-ad99-77b9-8b60-3ca3add83ee8	\N	2027-01-04 20:20:54.391799+00	2027-01-04 20:20:54.391799+00
+01a2e25c-b28e-7377-87c5-5d35f8400d84	8	0	notification.erasure_reported.v1	01a2e25c-af9d-739e-a4f5-81452339ca97	1	{"round": 1, "report": {"sent": {}, "found": 0, "fields": {"email": "[erased]", "variables_digest": "[erased]", "rejected_recipient": "[erased]", "corrected_recipient": "[erased]"}, "joined": "01a2e25c-941e-0000-0000-000000000000", "related": [], "consumes": ["erasure.requested.v1", "order.cancelled.v1", "order.confirmed.v1", "payment.refund_owed.v1", "payment.refund_settled.v1", "payment.refunded.v1"], "received": {}, "upcoming": [], "unfinished": []}}	01a2e25c-b1dd-7279-954c-3b5ae7157855	01a2e25c-b23f-736c-8229-6066ffff0ae2	\N	2027-01-04 20:20:55.512032+00	2027-01-04 20:20:55.512032+00
+01a2e25c-b611-7236-a096-4c2174f72d94	9	0	notification.erasure_reported.v1	01a2e25c-af9d-739e-a4f5-81452339ca97	2	{"round": 2, "report": {"sent": {}, "found": 0, "fields": {"email": "[erased]", "variables_digest": "[erased]", "rejected_recipient": "[erased]", "corrected_recipient": "[erased]"}, "joined": "01a2e25c-941e-0000-0000-000000000000", "related": [], "consumes": ["erasure.requested.v1", "order.cancelled.v1", "order.confirmed.v1", "payment.refund_owed.v1", "payment.refund_settled.v1", "payment.refunded.v1"], "received": {}, "upcoming": [], "unfinished": []}}	01a2e25c-b5ba-71f3-9436-df581d008608	01a2e25c-b5db-7290-ae1c-afcf52c052bb	\N	2027-01-04 20:20:56.432238+00	2027-01-04 20:20:56.432238+00
+01a2e25c-b9de-758d-b0be-72bd4cf01e0a	10	0	notification.erasure_reported.v1	01a2e25c-af9d-739e-a4f5-81452339ca97	3	{"round": 3, "report": {"sent": {"01a2e25c-ad63-73c1-a4b3-e64c5785a446": "notification.sent.v1", "01a2e25c-adca-7542-a7dc-6938eb248dc0": "notification.sent.v1", "01a2e25c-adfd-71e6-b08a-123e43121d04": "notification.sent.v1"}, "found": 6, "fields": {"email": "[erased]", "variables_digest": "[erased]", "rejected_recipient": "[erased]", "corrected_recipient": "[erased]"}, "joined": "01a2e25c-941e-0000-0000-000000000000", "related": ["1427d6b3-6106-51bb-ba6f-bb050cefc20d", "55f7243d-5cdc-576b-bc21-453553b93b53", "e4864301-480f-50d7-b070-0d5309b70a70"], "consumes": ["erasure.requested.v1", "order.cancelled.v1", "order.confirmed.v1", "payment.refund_owed.v1", "payment.refund_settled.v1", "payment.refunded.v1"], "received": {"01a2e25c-acab-7597-be25-3cd828fc8e9a": "order", "01a2e25c-ad45-7646-a65a-973c8a4cdf30": "order", "01a2e25c-ad99-77b9-8b60-3ca3add83ee8": "payment"}, "upcoming": [], "unfinished": []}}	01a2e25c-b995-75f2-a282-ad3361d61572	01a2e25c-b9c3-7241-90e2-f663cc58c87a	\N	2027-01-04 20:20:57.421605+00	2027-01-04 20:20:57.421605+00
+01a2e25c-bdc9-73f1-8005-e26df367e9b0	11	0	notification.erasure_reported.v1	01a2e25c-af9d-739e-a4f5-81452339ca97	4	{"round": 4, "report": {"sent": {"01a2e25c-ad63-73c1-a4b3-e64c5785a446": "notification.sent.v1", "01a2e25c-adca-7542-a7dc-6938eb248dc0": "notification.sent.v1", "01a2e25c-adfd-71e6-b08a-123e43121d04": "notification.sent.v1"}, "found": 6, "fields": {"email": "[erased]", "variables_digest": "[erased]", "rejected_recipient": "[erased]", "corrected_recipient": "[erased]"}, "joined": "01a2e25c-941e-0000-0000-000000000000", "related": [], "consumes": ["erasure.requested.v1", "order.cancelled.v1", "order.confirmed.v1", "payment.refund_owed.v1", "payment.refund_settled.v1", "payment.refunded.v1"], "received": {"01a2e25c-acab-7597-be25-3cd828fc8e9a": "order", "01a2e25c-ad45-7646-a65a-973c8a4cdf30": "order", "01a2e25c-ad99-77b9-8b60-3ca3add83ee8": "payment"}, "upcoming": [], "unfinished": []}}	01a2e25c-bd82-775b-96c1-6eda8bb9d18e	01a2e25c-bda7-74e7-9e0c-1904f39ae772	\N	2027-01-04 20:20:58.419187+00	2027-01-04 20:20:58.419187+00
+01a2e25c-c1da-72ef-95a2-8d6d8743de07	12	0	notification.erasure_reported.v1	01a2e25c-af9d-739e-a4f5-81452339ca97	5	{"round": 5, "report": {"sent": {"01a2e25c-ad63-73c1-a4b3-e64c5785a446": "notification.sent.v1", "01a2e25c-adca-7542-a7dc-6938eb248dc0": "notification.sent.v1", "01a2e25c-adfd-71e6-b08a-123e43121d04": "notification.sent.v1"}, "found": 6, "fields": {"email": "[erased]", "variables_digest": "[erased]", "rejected_recipient": "[erased]", "corrected_recipient": "[erased]"}, "joined": "01a2e25c-941e-0000-0000-000000000000", "related": [], "consumes": ["erasure.requested.v1", "order.cancelled.v1", "order.confirmed.v1", "payment.refund_owed.v1", "payment.refund_settled.v1", "payment.refunded.v1"], "received": {"01a2e25c-acab-7597-be25-3cd828fc8e9a": "order", "01a2e25c-ad45-7646-a65a-973c8a4cdf30": "order", "01a2e25c-ad99-77b9-8b60-3ca3add83ee8": "payment"}, "upcoming": [], "unfinished": []}}	01a2e25c-c16c-77a4-bdbc-2764d4e2dccc	01a2e25c-c1a0-76b8-82d5-fdf7bc2bf34d	\N	2027-01-04 20:20:59.443438+00	2027-01-04 20:20:59.443438+00
+01a2e25c-c586-77b7-a7ff-ac425b3635dc	13	0	notification.erasure_reported.v1	01a2e25c-af9d-739e-a4f5-81452339ca97	6	{"round": 6, "report": {"sent": {"01a2e25c-ad63-73c1-a4b3-e64c5785a446": "notification.sent.v1", "01a2e25c-adca-7542-a7dc-6938eb248dc0": "notification.sent.v1", "01a2e25c-adfd-71e6-b08a-123e43121d04": "notification.sent.v1"}, "found": 0, "fields": {"email": "[erased]", "variables_digest": "[erased]", "rejected_recipient": "[erased]", "corrected_recipient": "[erased]"}, "joined": "01a2e25c-941e-0000-0000-000000000000", "related": [], "consumes": ["erasure.requested.v1", "order.cancelled.v1", "order.confirmed.v1", "payment.refund_owed.v1", "payment.refund_settled.v1", "payment.refunded.v1"], "received": {"01a2e25c-acab-7597-be25-3cd828fc8e9a": "order", "01a2e25c-ad45-7646-a65a-973c8a4cdf30": "order", "01a2e25c-ad99-77b9-8b60-3ca3add83ee8": "payment"}, "upcoming": [], "unfinished": []}}	01a2e25c-c54d-7303-9baa-f20444d1a362	01a2e25c-c568-7087-89c1-aea9ee462cc8	\N	2027-01-04 20:21:00.402434+00	2027-01-04 20:21:00.402434+00
+01a2e25c-c98f-7501-bb8f-a2965f6873da	14	0	notification.erasure_reported.v1	01a2e25c-af9d-739e-a4f5-81452339ca97	7	{"round": 7, "report": {"sent": {}, "found": 0, "fields": {"email": "[erased]", "variables_digest": "[erased]", "rejected_recipient": "[erased]", "corrected_recipient": "[erased]"}, "joined": "01a2e25c-941e-0000-0000-000000000000", "related": [], "consumes": ["erasure.requested.v1", "order.cancelled.v1", "order.confirmed.v1", "payment.refund_owed.v1", "payment.refund_settled.v1", "payment.refunded.v1"], "received": {}, "upcoming": [], "unfinished": []}}	01a2e25c-c93b-739b-a25e-5164c168fe14	01a2e25c-c96d-7562-98d3-23143e142d9a	\N	2027-01-04 20:21:01.430924+00	2027-01-04 20:21:01.430924+00
+01a2e25c-caa7-7037-9664-898f5428646c	15	1	notification.sent.v1	01a2e25c-c9f9-72ad-8743-2c789ac31735	1	{"key": "", "kind": "order_confirmed"}	01a2e25c-c9f8-77ed-b4dd-581b0ef5d4f6	01a2e25c-ca44-70bf-8830-544f87aa1955	\N	2027-01-04 20:21:01.732755+00	2027-01-04 20:21:01.732755+00
+01a2e25c-cbca-771d-a44a-d78490eb215b	16	3	notification.sent.v1	01a2e25c-c9dc-737c-b314-ce77bb7db74f	1	{"key": "", "kind": "order_confirmed"}	01a2e25c-caf3-7139-af23-f6041f3534ff	01a2e25c-cb28-76cd-bfb8-a1b1b60c0538	\N	2027-01-04 20:21:02.024642+00	2027-01-04 20:21:02.024642+00
+01a2e25c-cbca-771d-a44a-d78514c1da5a	17	1	notification.sent.v1	01a2e25c-c9f9-72ad-8743-2c789ac31735	1	{"key": "", "kind": "order_cancelled"}	01a2e25c-cb7a-7153-b302-9f24e8d0fa82	01a2e25c-cb7c-70c3-b53f-47a5361f005c	\N	2027-01-04 20:21:02.024642+00	2027-01-04 20:21:02.024642+00
+01a2e25c-cc96-7103-bbed-6d8cac3577ff	18	1	notification.sent.v1	01a2e25c-cc14-74b8-b10f-950c1ca3ec79	1	{"key": "", "kind": "order_confirmed"}	01a2e25c-cc13-73e6-9ba8-024261d6b0db	01a2e25c-cc6d-7275-bccc-390ab9efb04b	\N	2027-01-04 20:21:02.229622+00	2027-01-04 20:21:02.229622+00
 \.
 
 
@@ -855,10 +881,10 @@ COPY public.parked (id, "position", source, type, subject, body, reason, parked_
 --
 
 COPY public.partitions (number, active, holder, generation) FROM stdin;
-0	t	vm:8220	1
-3	t	vm:8220	1
-1	t	vm:8220	1
-2	t	vm:8220	1
+2	t	vm:8420	1
+0	t	vm:8420	1
+3	t	vm:8420	1
+1	t	vm:8420	1
 \.
 
 
@@ -882,7 +908,7 @@ COPY public.suspects (id, tries, tried_at) FROM stdin;
 -- Name: applied_migrations_position_seq; Type: SEQUENCE SET; Schema: public; Owner: notification_owner
 --
 
-SELECT pg_catalog.setval('public.applied_migrations_position_seq', 4, true);
+SELECT pg_catalog.setval('public.applied_migrations_position_seq', 5, true);
 
 
 --
@@ -911,6 +937,14 @@ SELECT pg_catalog.setval('public.outbox_seq_seq', 18, true);
 --
 
 SELECT pg_catalog.setval('public.parked_position_seq', 1, false);
+
+
+--
+-- Name: address_corrections address_corrections_pkey; Type: CONSTRAINT; Schema: public; Owner: notification_owner
+--
+
+ALTER TABLE ONLY public.address_corrections
+    ADD CONSTRAINT address_corrections_pkey PRIMARY KEY (id);
 
 
 --
@@ -1087,6 +1121,13 @@ ALTER TABLE ONLY public.quarantine
 
 ALTER TABLE ONLY public.suspects
     ADD CONSTRAINT suspects_pkey PRIMARY KEY (id);
+
+
+--
+-- Name: address_corrections_subject; Type: INDEX; Schema: public; Owner: notification_owner
+--
+
+CREATE INDEX address_corrections_subject ON public.address_corrections USING btree (order_id);
 
 
 --
@@ -1345,6 +1386,14 @@ GRANT ALL ON FUNCTION public.drop_day(parent text, day date) TO notification_app
 
 REVOKE ALL ON FUNCTION public.make_day(parent text, day date) FROM PUBLIC;
 GRANT ALL ON FUNCTION public.make_day(parent text, day date) TO notification_app;
+
+
+--
+-- Name: TABLE address_corrections; Type: ACL; Schema: public; Owner: notification_owner
+--
+
+GRANT SELECT ON TABLE public.address_corrections TO verifier;
+GRANT SELECT,INSERT,DELETE,UPDATE ON TABLE public.address_corrections TO notification_app;
 
 
 --

@@ -621,10 +621,17 @@ CREATE TABLE public.payments (
     unresolved_cents bigint DEFAULT '0'::bigint NOT NULL,
     repaid_cents bigint DEFAULT '0'::bigint NOT NULL,
     external_cents bigint DEFAULT '0'::bigint NOT NULL,
+    external_pending_cents bigint DEFAULT '0'::bigint NOT NULL,
     max_failures integer,
     disputes jsonb,
     charged_back_cents bigint DEFAULT '0'::bigint NOT NULL,
-    excess_cents bigint DEFAULT '0'::bigint NOT NULL
+    excess_cents bigint DEFAULT '0'::bigint NOT NULL,
+    reference text DEFAULT ''::text NOT NULL,
+    card_digest uuid,
+    kind text DEFAULT 'charge'::text NOT NULL,
+    held_cents bigint DEFAULT '0'::bigint NOT NULL,
+    capture_cents bigint DEFAULT '0'::bigint NOT NULL,
+    held_until timestamp with time zone
 );
 
 
@@ -640,6 +647,19 @@ CREATE TABLE public.quarantine (
 
 
 ALTER TABLE public.quarantine OWNER TO payment_owner;
+
+--
+-- Name: saved_cards; Type: TABLE; Schema: public; Owner: payment_owner
+--
+
+CREATE TABLE public.saved_cards (
+    payment_id uuid NOT NULL,
+    token_hash text NOT NULL,
+    card_owner text NOT NULL
+);
+
+
+ALTER TABLE public.saved_cards OWNER TO payment_owner;
 
 --
 -- Name: settlements; Type: TABLE; Schema: public; Owner: payment_owner
@@ -719,7 +739,7 @@ ALTER TABLE ONLY public.outbox ATTACH PARTITION public.outbox_default DEFAULT;
 --
 
 COPY public.alembic_version (version_num) FROM stdin;
-0005_disputes
+0007_holds
 \.
 
 
@@ -728,11 +748,13 @@ COPY public.alembic_version (version_num) FROM stdin;
 --
 
 COPY public.applied_migrations ("position", revision, compatible_from, applied_at, file, checksum) FROM stdin;
-5	0005_disputes	0001	2027-01-04 16:40:38.215177+00	0005_disputes.py	7629f6b82bb1a030bf99e11ccfa7a4c466d542a7fe4f32b5be5b9a30ce215a3c
-4	0004_owed_refunds	0001	2027-01-04 16:40:38.215177+00	0004_owed_refunds.py	aa12d93ff5fe0ac564fe94d68efd0aaa8928025e20332b02a851de295368e925
-3	0003_partial_refunds	0001	2027-01-04 16:40:38.215177+00	0003_partial_refunds.py	6cd8eb8216d6ea2fddbf2b9dbe7b185e1dc8bfa31ac58f80fbe0d9d195baedf4
-2	0002_asynchronous	0001	2027-01-04 16:40:38.215177+00	0002_asynchronous.py	45c8cc775c2ecde2f8f43f00d45e35a52d45163adab8f3a8ca05f64f8b9fd60d
-1	0001	0001	2027-01-04 16:40:38.215177+00	0001_first.py	e9c176da05ee0233c46c34a4bb7eb243e7489485db23bfecb4d604f866afc6c4
+7	0007_holds	0001	2027-01-04 20:20:48.153029+00	0007_holds.py	59959c000c63b1841f7fb5d77d46bc7ae47250e1cb4cbcf905aac1e655d23494
+6	0006_references	0001	2027-01-04 20:20:48.153029+00	0006_references.py	93aadf987f1747556f3c905834faf1570c944962646f545a5c14ecde06ea928a
+5	0005_disputes	0001	2027-01-04 20:20:48.153029+00	0005_disputes.py	7629f6b82bb1a030bf99e11ccfa7a4c466d542a7fe4f32b5be5b9a30ce215a3c
+4	0004_owed_refunds	0001	2027-01-04 20:20:48.153029+00	0004_owed_refunds.py	35bbb18f85589aa168b13efd620bc9433e6027568e48a215a2a0b0e8d0abb618
+3	0003_partial_refunds	0001	2027-01-04 20:20:48.153029+00	0003_partial_refunds.py	6cd8eb8216d6ea2fddbf2b9dbe7b185e1dc8bfa31ac58f80fbe0d9d195baedf4
+2	0002_asynchronous	0001	2027-01-04 20:20:48.153029+00	0002_asynchronous.py	45c8cc775c2ecde2f8f43f00d45e35a52d45163adab8f3a8ca05f64f8b9fd60d
+1	0001	0001	2027-01-04 20:20:48.153029+00	0001_first.py	e9c176da05ee0233c46c34a4bb7eb243e7489485db23bfecb4d604f866afc6c4
 \.
 
 
@@ -741,7 +763,7 @@ COPY public.applied_migrations ("position", revision, compatible_from, applied_a
 --
 
 COPY public.chassis_erasures (id, partition, version, user_id, round, requested_by, requested_at, completed_at, due_at, last_subject, batch, reports, waiting_for) FROM stdin;
-01a2e193-53ec-7796-b434-9342d4a27113	0	7	refunded	7	\N	\N	\N	\N	\N	{}	{}	[]
+01a2e25c-af9d-739e-a4f5-81452339ca97	0	7	refunded	7	\N	\N	\N	\N	\N	{}	{}	[]
 \.
 
 
@@ -750,13 +772,13 @@ COPY public.chassis_erasures (id, partition, version, user_id, round, requested_
 --
 
 COPY public.chassis_migrations (name, compatible_from, applied_at) FROM stdin;
-0001_retention	\N	2027-01-04 16:40:38.215177+00
-0002_retry_state	\N	2027-01-04 16:40:38.215177+00
-0003_effect_scheduling	\N	2027-01-04 16:40:38.215177+00
-0004_relay_recovery	\N	2027-01-04 16:40:38.215177+00
-0005_migration_files	\N	2027-01-04 16:40:38.215177+00
-0006_erasures	\N	2027-01-04 16:40:38.215177+00
-0007_sidecar_origin	\N	2027-01-04 16:40:38.215177+00
+0001_retention	\N	2027-01-04 20:20:48.153029+00
+0002_retry_state	\N	2027-01-04 20:20:48.153029+00
+0003_effect_scheduling	\N	2027-01-04 20:20:48.153029+00
+0004_relay_recovery	\N	2027-01-04 20:20:48.153029+00
+0005_migration_files	\N	2027-01-04 20:20:48.153029+00
+0006_erasures	\N	2027-01-04 20:20:48.153029+00
+0007_sidecar_origin	\N	2027-01-04 20:20:48.153029+00
 \.
 
 
@@ -774,23 +796,23 @@ COPY public.chassis_recovery (id, lost_at, cursor) FROM stdin;
 --
 
 COPY public.effects (id, seq, kind, subject, aggregate_id, payload, partition, correlation_id, causation_id, traceparent, attempt, untried, created_at, due_at, leased_until, give_up_at, done_at, outcome, tenant, background) FROM stdin;
-01a2e193-4e6e-71d0-901f-c400ee1110ae	1	charge	01a2e193-4db7-747d-97ab-7a77c01075b6	01a2e193-4db7-747d-97ab-7a77c01075b6	{"currency": "EUR", "save_card": false, "off_session": false, "provider_id": null, "amount_cents": 4500, "payment_token": "tok_ok"}	2	01a2e193-4db7-747d-97ab-7a7689cda52f	01a2e193-4de2-715b-ade0-3028c01c4324	\N	1	0	2027-01-04 16:40:57.151728+00	2027-01-04 16:40:57.151728+00	\N	2027-01-04 16:41:27.151728+00	2027-01-04 16:40:57.269864+00	done	paid	f
-01a2e193-4e8b-75f0-a46d-a1221d9206f6	2	charge	01a2e193-4e2f-77b7-a449-3bf603e35eac	01a2e193-4e2f-77b7-a449-3bf603e35eac	{"currency": "EUR", "save_card": false, "off_session": false, "provider_id": null, "amount_cents": 4500, "payment_token": "tok_declined"}	0	01a2e193-4e2a-77a8-8005-b86d3f533dcd	01a2e193-4e37-764b-a710-548a3cb2d570	\N	1	0	2027-01-04 16:40:57.223822+00	2027-01-04 16:40:57.223822+00	\N	2027-01-04 16:41:27.223822+00	2027-01-04 16:40:57.291184+00	done	declined	f
-01a2e193-4e8b-75f0-a46d-a1239821dcc7	3	charge	01a2e193-4e4d-722b-9abd-bd4913a4cce4	01a2e193-4e4d-722b-9abd-bd4913a4cce4	{"currency": "EUR", "save_card": false, "off_session": false, "provider_id": null, "amount_cents": 4500, "payment_token": "tok_ok"}	0	01a2e193-4e4c-7072-88bd-811a92b7be35	01a2e193-4e5c-7075-a4e4-2d4ffae7d00d	\N	1	0	2027-01-04 16:40:57.223822+00	2027-01-04 16:40:57.223822+00	\N	2027-01-04 16:41:27.223822+00	2027-01-04 16:40:57.291184+00	done	unreachable	f
-01a2e193-4ee8-772b-9939-e2acd4d5ca0f	5	charge	01a2e193-4e9a-7598-8520-aea389e39af4	01a2e193-4e9a-7598-8520-aea389e39af4	{"currency": "EUR", "save_card": false, "off_session": false, "provider_id": null, "amount_cents": 4500, "payment_token": "tok_slow"}	0	01a2e193-4e98-75e4-b2d1-e3720016ea5e	01a2e193-4ea4-7562-9a3f-db7582a43ec7	\N	1	0	2027-01-04 16:40:57.306315+00	2027-01-04 16:40:57.306315+00	2027-01-04 16:41:07.32757+00	2027-01-04 16:41:27.306315+00	2027-01-04 16:40:57.344683+00	superseded	voided	f
-01a2e193-4f15-7059-bab7-370bd4e2762e	6	void	01a2e193-4e9a-7598-8520-aea389e39af4	01a2e193-4e9a-7598-8520-aea389e39af4	{"provider_id": null}	0	01a2e193-4eb1-75df-b30d-23a2615a0f5e	01a2e193-4eba-771c-b877-d01a57bdf5be	\N	1	0	2027-01-04 16:40:57.344683+00	2027-01-04 16:40:57.344683+00	\N	\N	2027-01-04 16:40:57.401676+00	done	\N	f
-01a2e193-4ea9-72e5-9ee8-ba986a7bc780	4	charge	01a2e193-4e77-7557-b634-de66770db36a	01a2e193-4e77-7557-b634-de66770db36a	{}	2	01a2e193-4e76-720f-a6fa-59485ed852bc	01a2e193-4e85-7152-8fa2-15472e58304e	\N	1	0	2027-01-04 16:40:57.251751+00	2027-01-04 16:40:57.251751+00	\N	2027-01-04 16:41:27.251751+00	2027-01-04 16:40:57.291184+00	done	refunded	f
-01a2e193-4fe4-70ce-b161-9e5e7ae1e7a0	7	refund	01a2e193-4e77-7557-b634-de66770db36a	01a2e193-4e77-7557-b634-de66770db36a	{}	2	01a2e193-4f92-7321-a0f6-d12d8dac6810	01a2e193-4f9e-72b4-ba69-ec04476d5c44	\N	1	0	2027-01-04 16:40:57.55694+00	2027-01-04 16:40:57.55694+00	\N	\N	2027-01-04 16:40:57.601402+00	done	\N	f
-01a2e193-71fc-72f1-ad0c-09d39b1e2946	8	charge	01a2e193-71a8-764a-881c-38106d99ac12	01a2e193-71a8-764a-881c-38106d99ac12	{"currency": "EUR", "save_card": false, "off_session": false, "provider_id": null, "amount_cents": 4500, "payment_token": "tok_3ds"}	2	01a2e193-71a7-714e-8ab1-12dc8a091ac7	01a2e193-71b2-7522-b740-eb616161aa2d	\N	1	0	2027-01-04 16:41:06.286578+00	2027-01-04 16:41:06.286578+00	\N	2027-01-04 16:41:36.286578+00	2027-01-04 16:41:06.345983+00	done	authenticated	f
-01a2e193-7230-7716-b53d-8623d9d4db6a	9	charge	01a2e193-71c9-7798-abd5-37e390c6037a	01a2e193-71c9-7798-abd5-37e390c6037a	{"currency": "EUR", "save_card": false, "off_session": false, "provider_id": null, "amount_cents": 4500, "payment_token": "tok_3ds"}	2	01a2e193-71c9-7798-abd5-37e2f7b096d9	01a2e193-71dc-716b-80aa-f1170278f8d3	\N	1	0	2027-01-04 16:41:06.337913+00	2027-01-04 16:41:06.337913+00	\N	2027-01-04 16:41:36.337913+00	2027-01-04 16:41:06.515202+00	done	authenticating	f
-01a2e193-728a-760d-9ff5-a062e3f8f5f3	10	charge	01a2e193-7207-7138-aa19-9bac3047f895	01a2e193-7207-7138-aa19-9bac3047f895	{"currency": "EUR", "save_card": false, "off_session": false, "provider_id": null, "amount_cents": 4500, "payment_token": "tok_ok"}	1	01a2e193-7206-7055-9053-17847d625daf	01a2e193-7223-72c9-bbf1-b5606dce4295	\N	1	0	2027-01-04 16:41:06.414042+00	2027-01-04 16:41:06.414042+00	\N	2027-01-04 16:41:36.414042+00	2027-01-04 16:41:06.515202+00	done	awaiting-refund	f
-01a2e193-746b-75e2-b03b-3d61116b5ff2	11	check	01a2e193-71a8-764a-881c-38106d99ac12	01a2e193-71a8-764a-881c-38106d99ac12	{"polls": 0, "trigger": "webhook", "is_unpaid": true, "provider_id": "ch_18f0c4422d4d73c2c8dc98ac"}	2	01a2e193-73df-7734-8773-6d3f4245c781	\N	\N	1	0	2027-01-04 16:41:06.909516+00	2027-01-04 16:41:06.909516+00	\N	\N	2027-01-04 16:41:06.99234+00	done	\N	f
-01a2e193-7563-7775-ab46-3041e601c746	12	refund	01a2e193-7207-7138-aa19-9bac3047f895	01a2e193-7207-7138-aa19-9bac3047f895	{"read_only": false, "provider_id": "ch_a4c42d5818f1775c3746dd17"}	1	01a2e193-7533-7602-b34c-5f518e18bfeb	01a2e193-753c-76f5-b620-c8283162e002	\N	1	0	2027-01-04 16:41:07.151473+00	2027-01-04 16:41:07.151473+00	\N	\N	2027-01-04 16:41:07.23524+00	done	\N	f
-01a2e193-764b-7769-b8f6-f0101f09654a	13	charge	01a2e193-7614-747a-bb93-bacfcf2ab1d8	01a2e193-7614-747a-bb93-bacfcf2ab1d8	{"currency": "EUR", "save_card": false, "off_session": false, "provider_id": null, "amount_cents": 4500, "payment_token": "tok_ok"}	0	01a2e193-7613-7773-9d95-f2e6a698fa20	01a2e193-761b-7011-812f-cd5730fa725d	\N	1	0	2027-01-04 16:41:07.38311+00	2027-01-04 16:41:07.38311+00	\N	2027-01-04 16:41:37.38311+00	2027-01-04 16:41:07.444163+00	done	refunding	f
-01a2e193-78c7-701c-903d-0c4d9184b935	17	charge	01a2e193-7896-71e3-bfd8-d5230481ccc5	01a2e193-7896-71e3-bfd8-d5230481ccc5	{"currency": "EUR", "save_card": false, "off_session": false, "provider_id": null, "amount_cents": 4500, "payment_token": "tok_ok"}	1	01a2e193-7893-7687-88f9-475d8b5420c2	01a2e193-78a0-77ba-800e-6700c4995a08	\N	1	0	2027-01-04 16:41:08.034333+00	2027-01-04 16:41:08.034333+00	2027-01-04 16:41:18.046054+00	2027-01-04 16:41:38.034333+00	2027-01-04 16:41:08.148549+00	superseded	voiding	f
-01a2e193-789f-7104-a884-17bc303b5bac	16	charge	01a2e193-787f-74b9-8294-386bfe1257f1	01a2e193-787f-74b9-8294-386bfe1257f1	{"currency": "EUR", "save_card": false, "off_session": false, "provider_id": null, "amount_cents": 4500, "payment_token": "tok_ok"}	1	01a2e193-787e-7495-b18f-d57331456a02	01a2e193-7887-71f6-968e-52e2b12e1984	\N	2	0	2027-01-04 16:41:07.993001+00	2027-01-04 16:41:12.438261+00	\N	2027-01-04 16:41:37.993001+00	\N	TimeoutError: the call has exceeded its timeout of 2 s; if it needs longer, set Charger.perform_timeout_seconds, or raise the timeout of the guard 'provider' (by default QS_EFFECT_TIMEOUT_SECONDS)	charging	f
-01a2e193-7942-7005-945f-8c3d43b495fe	19	void	01a2e193-7896-71e3-bfd8-d5230481ccc5	01a2e193-7896-71e3-bfd8-d5230481ccc5	{"provider_id": null}	1	01a2e193-78fa-778c-b99d-a7e435f97f2f	01a2e193-7903-70a1-a9b8-1cdda5d14738	\N	2	0	2027-01-04 16:41:08.148549+00	2027-01-04 16:41:12.81902+00	\N	\N	\N	TimeoutError: the call has exceeded its timeout of 2 s; if it needs longer, set Voider.perform_timeout_seconds, or raise the timeout of the guard 'provider' (by default QS_EFFECT_TIMEOUT_SECONDS)	\N	f
-01a2e193-7981-7173-987a-5e5f3c71941a	20	refund	01a2e193-7614-747a-bb93-bacfcf2ab1d8	01a2e193-7614-747a-bb93-bacfcf2ab1d8	{"read_only": false, "provider_id": "ch_907dd3642978eb732f7b5330"}	0	01a2e193-791a-744a-942e-af031ff75234	01a2e193-7920-7387-8dd2-37c052884e8e	\N	2	0	2027-01-04 16:41:08.209768+00	2027-01-04 16:41:12.94698+00	\N	\N	\N	TimeoutError: the call has exceeded its timeout of 2 s; if it needs longer, set Refunder.perform_timeout_seconds, or raise the timeout of the guard 'provider' (by default QS_EFFECT_TIMEOUT_SECONDS)	\N	f
+01a2e25c-aba7-7143-8986-53fa7cfd0c7a	1	charge	01a2e25c-ab20-7158-8d1f-4d5245904d74	01a2e25c-ab20-7158-8d1f-4d5245904d74	{"currency": "EUR", "save_card": false, "off_session": false, "provider_id": null, "amount_cents": 4500, "payment_token": "tok_ok"}	0	01a2e25c-ab20-7158-8d1f-4d51437c7421	01a2e25c-ab53-774f-8c4e-58d133a6dbd8	\N	1	0	2027-01-04 20:20:53.756424+00	2027-01-04 20:20:53.756424+00	\N	2027-01-04 20:21:23.756424+00	2027-01-04 20:20:53.886061+00	done	paid	f
+01a2e25c-abdb-74a2-b80f-bb752a1ef7cf	2	charge	01a2e25c-ab76-71a8-ab0c-1da26677e174	01a2e25c-ab76-71a8-ab0c-1da26677e174	{"currency": "EUR", "save_card": false, "off_session": false, "provider_id": null, "amount_cents": 4500, "payment_token": "tok_declined"}	0	01a2e25c-ab76-71a8-ab0c-1da119470afb	01a2e25c-ab7d-734b-a5e1-a4ac04339239	\N	1	0	2027-01-04 20:20:53.841495+00	2027-01-04 20:20:53.841495+00	\N	2027-01-04 20:21:23.841495+00	2027-01-04 20:20:53.945866+00	done	declined	f
+01a2e25c-abdb-74a2-b80f-bb762db7e970	3	charge	01a2e25c-ab8a-75c3-ae45-3878fa17effb	01a2e25c-ab8a-75c3-ae45-3878fa17effb	{"currency": "EUR", "save_card": false, "off_session": false, "provider_id": null, "amount_cents": 4500, "payment_token": "tok_ok"}	3	01a2e25c-ab89-725e-ae53-07883bcbfea1	01a2e25c-ab90-723b-87a1-5aa309211e2a	\N	1	0	2027-01-04 20:20:53.841495+00	2027-01-04 20:20:53.841495+00	\N	2027-01-04 20:21:23.841495+00	2027-01-04 20:20:53.945866+00	done	unreachable	f
+01a2e25c-ac0e-76bb-aacc-87f8c4de6101	5	charge	01a2e25c-abcd-70f7-80c2-65ce472faf40	01a2e25c-abcd-70f7-80c2-65ce472faf40	{"currency": "EUR", "save_card": false, "off_session": false, "provider_id": null, "amount_cents": 4500, "payment_token": "tok_slow"}	0	01a2e25c-abcd-70f7-80c2-65cd43d86a9d	01a2e25c-abed-71dc-b5df-dd726897f0ff	\N	1	0	2027-01-04 20:20:53.899155+00	2027-01-04 20:20:53.899155+00	2027-01-04 20:21:03.903302+00	2027-01-04 20:21:23.899155+00	2027-01-04 20:20:53.935333+00	superseded	voided	f
+01a2e25c-ac3a-704e-beb9-ac8df82b479e	6	void	01a2e25c-abcd-70f7-80c2-65ce472faf40	01a2e25c-abcd-70f7-80c2-65ce472faf40	{"provider_id": null}	0	01a2e25c-ac00-75c9-b48c-c5ef78aa16eb	01a2e25c-ac12-724f-8ffd-8a17721c8cbc	\N	1	0	2027-01-04 20:20:53.935333+00	2027-01-04 20:20:53.935333+00	\N	\N	2027-01-04 20:20:53.981503+00	done	\N	f
+01a2e25c-abdb-74a2-b80f-bb772eeacf03	4	charge	01a2e25c-abaf-708f-9d02-5f2081b147cc	01a2e25c-abaf-708f-9d02-5f2081b147cc	{}	0	01a2e25c-aba6-7062-bb5a-316e44495eea	01a2e25c-abb7-72c9-b462-85a6e0167fb9	\N	1	0	2027-01-04 20:20:53.841495+00	2027-01-04 20:20:53.841495+00	\N	2027-01-04 20:21:23.841495+00	2027-01-04 20:20:53.945866+00	done	refunded	f
+01a2e25c-ad6a-75a6-a65c-19acd92f94a8	7	refund	01a2e25c-abaf-708f-9d02-5f2081b147cc	01a2e25c-abaf-708f-9d02-5f2081b147cc	{}	0	01a2e25c-ad43-7439-8ca3-a3310cc08dfc	01a2e25c-ad45-7646-a65a-973c8a4cdf30	\N	1	0	2027-01-04 20:20:54.24862+00	2027-01-04 20:20:54.24862+00	\N	\N	2027-01-04 20:20:54.283174+00	done	\N	f
+01a2e25c-c9f0-75ef-b45a-f69fee149380	8	charge	01a2e25c-c9dc-737c-b314-ce77bb7db74f	01a2e25c-c9dc-737c-b314-ce77bb7db74f	{"currency": "EUR", "save_card": false, "off_session": false, "provider_id": null, "amount_cents": 4500, "payment_token": "tok_3ds"}	3	01a2e25c-c9db-7651-a9dd-f3e68b3265c0	01a2e25c-c9e1-72a1-a1f2-22ff9c185744	\N	1	0	2027-01-04 20:21:01.551477+00	2027-01-04 20:21:01.551477+00	\N	2027-01-04 20:21:31.551477+00	2027-01-04 20:21:01.566333+00	done	authenticated	f
+01a2e25c-ca13-7215-a8e5-a73707f82ae0	9	charge	01a2e25c-c9ed-745a-b811-6d1c75c986e1	01a2e25c-c9ed-745a-b811-6d1c75c986e1	{"currency": "EUR", "save_card": false, "off_session": false, "provider_id": null, "amount_cents": 4500, "payment_token": "tok_3ds"}	1	01a2e25c-c9ea-7104-8ad2-ba78a648d5fc	01a2e25c-c9ef-707b-8991-759d657581f1	\N	1	0	2027-01-04 20:21:01.572258+00	2027-01-04 20:21:01.572258+00	\N	2027-01-04 20:21:31.572258+00	2027-01-04 20:21:01.604348+00	done	authenticating	f
+01a2e25c-ca26-7053-8320-fa3bcf8372d1	10	charge	01a2e25c-c9f9-72ad-8743-2c789ac31735	01a2e25c-c9f9-72ad-8743-2c789ac31735	{"currency": "EUR", "save_card": false, "off_session": false, "provider_id": null, "amount_cents": 4500, "payment_token": "tok_ok"}	1	01a2e25c-c9f8-77ed-b4dd-581b0ef5d4f6	01a2e25c-c9fb-7713-b712-d6e81ac2b431	\N	1	0	2027-01-04 20:21:01.602256+00	2027-01-04 20:21:01.602256+00	\N	2027-01-04 20:21:31.602256+00	2027-01-04 20:21:01.624203+00	done	awaiting-refund	f
+01a2e25c-cb14-70cd-b11a-6a783aae08d8	11	check	01a2e25c-c9dc-737c-b314-ce77bb7db74f	01a2e25c-c9dc-737c-b314-ce77bb7db74f	{"polls": 0, "trigger": "webhook", "is_unpaid": true, "rejection": "", "provider_id": "ch_416e3e981ce0376884606d8a"}	3	01a2e25c-caf3-7139-af23-f6041f3534ff	\N	\N	1	0	2027-01-04 20:21:01.840459+00	2027-01-04 20:21:01.840459+00	\N	\N	2027-01-04 20:21:01.857843+00	done	\N	f
+01a2e25c-cba0-7406-ab30-47fa51756bf9	12	refund	01a2e25c-c9f9-72ad-8743-2c789ac31735	01a2e25c-c9f9-72ad-8743-2c789ac31735	{"read_only": false, "provider_id": "ch_8c80715b86e7f144512f0d9f"}	1	01a2e25c-cb7a-7153-b302-9f24e8d0fa82	01a2e25c-cb7c-70c3-b53f-47a5361f005c	\N	1	0	2027-01-04 20:21:01.978098+00	2027-01-04 20:21:01.978098+00	\N	\N	2027-01-04 20:21:01.991687+00	done	\N	f
+01a2e25c-cc55-701d-9d59-81a1b3ed868c	13	charge	01a2e25c-cc14-74b8-b10f-950c1ca3ec79	01a2e25c-cc14-74b8-b10f-950c1ca3ec79	{"currency": "EUR", "save_card": false, "off_session": false, "provider_id": null, "amount_cents": 4500, "payment_token": "tok_ok"}	1	01a2e25c-cc13-73e6-9ba8-024261d6b0db	01a2e25c-cc1a-76c5-84b9-b6a53622ecfc	\N	1	0	2027-01-04 20:21:02.163479+00	2027-01-04 20:21:02.163479+00	\N	2027-01-04 20:21:32.163479+00	2027-01-04 20:21:02.170143+00	done	refunding	f
+01a2e25c-cdc7-774f-b038-4fdffeaabfad	17	charge	01a2e25c-cdae-713f-a1d2-cfcfc7a681bc	01a2e25c-cdae-713f-a1d2-cfcfc7a681bc	{"currency": "EUR", "save_card": false, "off_session": false, "provider_id": null, "amount_cents": 4500, "payment_token": "tok_ok"}	0	01a2e25c-cdae-713f-a1d2-cfce0c75ba0d	01a2e25c-cdb0-725c-b3c8-4bdfd268854b	\N	1	0	2027-01-04 20:21:02.532167+00	2027-01-04 20:21:02.532167+00	2027-01-04 20:21:12.536311+00	2027-01-04 20:21:32.532167+00	2027-01-04 20:21:02.666683+00	superseded	voiding	f
+01a2e25c-ce62-704b-bc6b-985c611c8964	20	refund	01a2e25c-cc14-74b8-b10f-950c1ca3ec79	01a2e25c-cc14-74b8-b10f-950c1ca3ec79	{"read_only": false, "provider_id": "ch_055e174031bf4263e076e998"}	1	01a2e25c-ce42-7714-9416-053b28eeba1b	01a2e25c-ce46-7504-9f76-6cb779bf6aeb	\N	2	0	2027-01-04 20:21:02.687817+00	2027-01-04 20:21:07.221877+00	\N	\N	\N	TimeoutError: the call has exceeded its timeout of 2 s; if it needs longer, set Refunder.perform_timeout_seconds, or raise the timeout of the guard 'provider' (by default QS_EFFECT_TIMEOUT_SECONDS)	\N	f
+01a2e25c-cdb1-7784-9a20-7bf38a2d7d32	16	charge	01a2e25c-cda7-70fe-80f8-b41dc9becbe9	01a2e25c-cda7-70fe-80f8-b41dc9becbe9	{"currency": "EUR", "save_card": false, "off_session": false, "provider_id": null, "amount_cents": 4500, "payment_token": "tok_ok"}	1	01a2e25c-cda6-7720-85af-a75c9191cc1f	01a2e25c-cda9-75ee-893f-339178069e8d	\N	2	0	2027-01-04 20:21:02.512926+00	2027-01-04 20:21:07.584838+00	\N	2027-01-04 20:21:32.512926+00	\N	TimeoutError: the call has exceeded its timeout of 2 s; if it needs longer, set Charger.perform_timeout_seconds, or raise the timeout of the guard 'provider' (by default QS_EFFECT_TIMEOUT_SECONDS)	charging	f
+01a2e25c-ce4e-7040-817f-82a4589414de	19	void	01a2e25c-cdae-713f-a1d2-cfcfc7a681bc	01a2e25c-cdae-713f-a1d2-cfcfc7a681bc	{"provider_id": null}	0	01a2e25c-ce36-707d-900b-d8b80afc7f37	01a2e25c-ce38-7709-a431-d9902d87a43e	\N	2	0	2027-01-04 20:21:02.666683+00	2027-01-04 20:21:07.661446+00	\N	\N	\N	TimeoutError: the call has exceeded its timeout of 2 s; if it needs longer, set Voider.perform_timeout_seconds, or raise the timeout of the guard 'provider' (by default QS_EFFECT_TIMEOUT_SECONDS)	\N	f
 \.
 
 
@@ -799,7 +821,7 @@ COPY public.effects (id, seq, kind, subject, aggregate_id, payload, partition, c
 --
 
 COPY public.heartbeat (id, at, timeline) FROM stdin;
-1	2027-01-04 16:41:08.245755+00	1
+1	2027-01-04 20:20:54.128414+00	1
 \.
 
 
@@ -808,7 +830,7 @@ COPY public.heartbeat (id, at, timeline) FROM stdin;
 --
 
 COPY public.idempotency (caller, route, key, command_id, request_hash, status, headers, body, seen, created_at) FROM stdin;
-	relay	marker	df05a4b3-2bd8-46cc-a2b5-b9a477f381ee	\\x	\N	{}	\N	1	infinity
+	relay	marker	41f31ff7-a95b-46c9-bca2-dae40f80a82f	\\x	\N	{}	\N	1	infinity
 \.
 
 
@@ -817,32 +839,32 @@ COPY public.idempotency (caller, route, key, command_id, request_hash, status, h
 --
 
 COPY public.inbox_20270104 (id, "position", source, type, subject, sequence, seen, handled_at) FROM stdin;
-01a2e193-4de2-715b-ade0-3028c01c4324	1	order	order.placed.v1	01a2e193-4db7-747d-97ab-7a77c01075b6	1	1	2027-01-04 16:40:57.151728+00
-01a2e193-4e37-764b-a710-548a3cb2d570	2	order	order.placed.v1	01a2e193-4e2f-77b7-a449-3bf603e35eac	1	1	2027-01-04 16:40:57.223822+00
-01a2e193-4e5c-7075-a4e4-2d4ffae7d00d	3	order	order.placed.v1	01a2e193-4e4d-722b-9abd-bd4913a4cce4	1	1	2027-01-04 16:40:57.223822+00
-01a2e193-4e85-7152-8fa2-15472e58304e	4	order	order.placed.v1	01a2e193-4e77-7557-b634-de66770db36a	1	1	2027-01-04 16:40:57.251751+00
-01a2e193-4ea4-7562-9a3f-db7582a43ec7	5	order	order.placed.v1	01a2e193-4e9a-7598-8520-aea389e39af4	1	1	2027-01-04 16:40:57.306315+00
-01a2e193-4eba-771c-b877-d01a57bdf5be	6	order	order.cancelled.v1	01a2e193-4e9a-7598-8520-aea389e39af4	2	1	2027-01-04 16:40:57.344683+00
-01a2e193-4f4e-7536-958d-2e4015ba391d	7	order	order.cancelled.v1	01a2e193-4e2f-77b7-a449-3bf603e35eac	2	1	2027-01-04 16:40:57.496123+00
-01a2e193-4f9e-72b4-ba69-ec04476d5c44	8	order	order.cancelled.v1	01a2e193-4e77-7557-b634-de66770db36a	3	1	2027-01-04 16:40:57.55694+00
-01a2e193-57be-70b8-8997-9e0cf7fcadeb	9	order	erasure.requested.v1	01a2e193-53ec-7796-b434-9342d4a27113	1	1	2027-01-04 16:40:59.627869+00
-01a2e193-5b6f-722b-8184-46ace48274fc	10	order	erasure.requested.v1	01a2e193-53ec-7796-b434-9342d4a27113	2	1	2027-01-04 16:41:00.548881+00
-01a2e193-5f57-7087-ae7c-f1f68c812aba	11	order	erasure.requested.v1	01a2e193-53ec-7796-b434-9342d4a27113	3	1	2027-01-04 16:41:01.572323+00
-01a2e193-6362-740b-b603-2ff7b793b420	12	order	erasure.requested.v1	01a2e193-53ec-7796-b434-9342d4a27113	4	1	2027-01-04 16:41:02.597366+00
-01a2e193-675a-725c-8911-6c4116ae01a3	13	order	erasure.requested.v1	01a2e193-53ec-7796-b434-9342d4a27113	5	1	2027-01-04 16:41:03.614384+00
-01a2e193-6afa-74b7-8b33-0f1ecc334155	14	order	erasure.requested.v1	01a2e193-53ec-7796-b434-9342d4a27113	6	1	2027-01-04 16:41:04.536859+00
-01a2e193-6f4b-70e8-9f9c-7217d366205a	15	order	erasure.requested.v1	01a2e193-53ec-7796-b434-9342d4a27113	7	1	2027-01-04 16:41:05.905768+00
-01a2e193-71b2-7522-b740-eb616161aa2d	16	order	order.placed.v1	01a2e193-71a8-764a-881c-38106d99ac12	1	1	2027-01-04 16:41:06.286578+00
-01a2e193-71dc-716b-80aa-f1170278f8d3	17	order	order.placed.v1	01a2e193-71c9-7798-abd5-37e390c6037a	1	1	2027-01-04 16:41:06.337913+00
-01a2e193-7223-72c9-bbf1-b5606dce4295	18	order	order.placed.v1	01a2e193-7207-7138-aa19-9bac3047f895	1	1	2027-01-04 16:41:06.414042+00
-01a2e193-73d2-7afd-992a-55ac4c6d8af6	19	webhook:provider	charge.updated	01a2e193-71a8-764a-881c-38106d99ac12	0	1	2027-01-04 16:41:06.909516+00
-01a2e193-753c-76f5-b620-c8283162e002	20	order	order.cancelled.v1	01a2e193-7207-7138-aa19-9bac3047f895	3	1	2027-01-04 16:41:07.151473+00
-01a2e193-761b-7011-812f-cd5730fa725d	21	order	order.placed.v1	01a2e193-7614-747a-bb93-bacfcf2ab1d8	1	1	2027-01-04 16:41:07.38311+00
-01a2e193-773b-73c8-89c2-865575319970	23	order	order.placed.v1	01a2e193-772b-70d7-afa7-84dc97474371	1	1	2027-01-04 16:41:07.688462+00
-01a2e193-7887-71f6-968e-52e2b12e1984	24	order	order.placed.v1	01a2e193-787f-74b9-8294-386bfe1257f1	1	1	2027-01-04 16:41:07.993001+00
-01a2e193-78a0-77ba-800e-6700c4995a08	25	order	order.placed.v1	01a2e193-7896-71e3-bfd8-d5230481ccc5	1	1	2027-01-04 16:41:08.034333+00
-01a2e193-7903-70a1-a9b8-1cdda5d14738	26	order	order.cancelled.v1	01a2e193-7896-71e3-bfd8-d5230481ccc5	2	1	2027-01-04 16:41:08.148549+00
-01a2e193-7920-7387-8dd2-37c052884e8e	27	order	order.cancelled.v1	01a2e193-7614-747a-bb93-bacfcf2ab1d8	3	1	2027-01-04 16:41:08.209768+00
+01a2e25c-ab53-774f-8c4e-58d133a6dbd8	1	order	order.placed.v1	01a2e25c-ab20-7158-8d1f-4d5245904d74	1	1	2027-01-04 20:20:53.756424+00
+01a2e25c-ab7d-734b-a5e1-a4ac04339239	2	order	order.placed.v1	01a2e25c-ab76-71a8-ab0c-1da26677e174	1	1	2027-01-04 20:20:53.841495+00
+01a2e25c-ab90-723b-87a1-5aa309211e2a	3	order	order.placed.v1	01a2e25c-ab8a-75c3-ae45-3878fa17effb	1	1	2027-01-04 20:20:53.841495+00
+01a2e25c-abb7-72c9-b462-85a6e0167fb9	4	order	order.placed.v1	01a2e25c-abaf-708f-9d02-5f2081b147cc	1	1	2027-01-04 20:20:53.841495+00
+01a2e25c-abed-71dc-b5df-dd726897f0ff	5	order	order.placed.v1	01a2e25c-abcd-70f7-80c2-65ce472faf40	1	1	2027-01-04 20:20:53.899155+00
+01a2e25c-ac12-724f-8ffd-8a17721c8cbc	6	order	order.cancelled.v1	01a2e25c-abcd-70f7-80c2-65ce472faf40	2	1	2027-01-04 20:20:53.935333+00
+01a2e25c-acab-7597-be25-3cd788a41280	7	order	order.cancelled.v1	01a2e25c-ab76-71a8-ab0c-1da26677e174	2	1	2027-01-04 20:20:54.080977+00
+01a2e25c-ad45-7646-a65a-973c8a4cdf30	8	order	order.cancelled.v1	01a2e25c-abaf-708f-9d02-5f2081b147cc	3	1	2027-01-04 20:20:54.24862+00
+01a2e25c-b23f-736c-8229-6066ffff0ae2	9	order	erasure.requested.v1	01a2e25c-af9d-739e-a4f5-81452339ca97	1	1	2027-01-04 20:20:55.513698+00
+01a2e25c-b5db-7290-ae1c-afcf52c052bb	10	order	erasure.requested.v1	01a2e25c-af9d-739e-a4f5-81452339ca97	2	1	2027-01-04 20:20:56.43022+00
+01a2e25c-b9c3-7241-90e2-f663cc58c87a	11	order	erasure.requested.v1	01a2e25c-af9d-739e-a4f5-81452339ca97	3	1	2027-01-04 20:20:57.420812+00
+01a2e25c-bda7-74e7-9e0c-1904f39ae772	12	order	erasure.requested.v1	01a2e25c-af9d-739e-a4f5-81452339ca97	4	1	2027-01-04 20:20:58.418356+00
+01a2e25c-c1a0-76b8-82d5-fdf7bc2bf34d	13	order	erasure.requested.v1	01a2e25c-af9d-739e-a4f5-81452339ca97	5	1	2027-01-04 20:20:59.440884+00
+01a2e25c-c568-7087-89c1-aea9ee462cc8	14	order	erasure.requested.v1	01a2e25c-af9d-739e-a4f5-81452339ca97	6	1	2027-01-04 20:21:00.403797+00
+01a2e25c-c96d-7562-98d3-23143e142d9a	15	order	erasure.requested.v1	01a2e25c-af9d-739e-a4f5-81452339ca97	7	1	2027-01-04 20:21:01.430473+00
+01a2e25c-c9e1-72a1-a1f2-22ff9c185744	16	order	order.placed.v1	01a2e25c-c9dc-737c-b314-ce77bb7db74f	1	1	2027-01-04 20:21:01.551477+00
+01a2e25c-c9ef-707b-8991-759d657581f1	17	order	order.placed.v1	01a2e25c-c9ed-745a-b811-6d1c75c986e1	1	1	2027-01-04 20:21:01.572258+00
+01a2e25c-c9fb-7713-b712-d6e81ac2b431	18	order	order.placed.v1	01a2e25c-c9f9-72ad-8743-2c789ac31735	1	1	2027-01-04 20:21:01.602256+00
+01a2e25c-caa4-7342-b273-2dcd4f9fcbc3	19	webhook:provider	charge.updated	01a2e25c-c9dc-737c-b314-ce77bb7db74f	0	1	2027-01-04 20:21:01.840459+00
+01a2e25c-cb7c-70c3-b53f-47a5361f005c	20	order	order.cancelled.v1	01a2e25c-c9f9-72ad-8743-2c789ac31735	3	1	2027-01-04 20:21:01.978098+00
+01a2e25c-cc1a-76c5-84b9-b6a53622ecfc	21	order	order.placed.v1	01a2e25c-cc14-74b8-b10f-950c1ca3ec79	1	1	2027-01-04 20:21:02.163479+00
+01a2e25c-ccc7-71a6-a95c-c6b771be7111	23	order	order.placed.v1	01a2e25c-ccc5-76eb-9ab9-2016fd1ff04b	1	1	2027-01-04 20:21:02.297999+00
+01a2e25c-cda9-75ee-893f-339178069e8d	24	order	order.placed.v1	01a2e25c-cda7-70fe-80f8-b41dc9becbe9	1	1	2027-01-04 20:21:02.512926+00
+01a2e25c-cdb0-725c-b3c8-4bdfd268854b	25	order	order.placed.v1	01a2e25c-cdae-713f-a1d2-cfcfc7a681bc	1	1	2027-01-04 20:21:02.532167+00
+01a2e25c-ce38-7709-a431-d9902d87a43e	26	order	order.cancelled.v1	01a2e25c-cdae-713f-a1d2-cfcfc7a681bc	2	1	2027-01-04 20:21:02.666683+00
+01a2e25c-ce46-7504-9f76-6cb779bf6aeb	27	order	order.cancelled.v1	01a2e25c-cc14-74b8-b10f-950c1ca3ec79	3	1	2027-01-04 20:21:02.687817+00
 \.
 
 
@@ -875,24 +897,24 @@ COPY public.members (name, available, since, expires_at) FROM stdin;
 --
 
 COPY public.outbox_20270104 (id, seq, shard, type, subject, sequence, data, correlation_id, causation_id, traceparent, created_at, published_at) FROM stdin;
-01a2e193-4ebb-77af-8f99-f2fff6551388	1	2	payment.captured.v1	01a2e193-4db7-747d-97ab-7a77c01075b6	1	{"currency": "EUR", "amount_cents": 4500}	01a2e193-4db7-747d-97ab-7a7689cda52f	01a2e193-4de2-715b-ade0-3028c01c4324	\N	2027-01-04 16:40:57.269864+00	2027-01-04 16:40:57.269864+00
-01a2e193-4ed2-7317-8343-209032419b44	2	0	payment.declined.v1	01a2e193-4e2f-77b7-a449-3bf603e35eac	1	{"reason": "card_declined"}	01a2e193-4e2a-77a8-8005-b86d3f533dcd	01a2e193-4e37-764b-a710-548a3cb2d570	\N	2027-01-04 16:40:57.291184+00	2027-01-04 16:40:57.291184+00
-01a2e193-4ed3-74be-a1ee-ca103f8b24c7	3	0	payment.captured.v1	01a2e193-4e4d-722b-9abd-bd4913a4cce4	1	{"currency": "EUR", "amount_cents": 4500}	01a2e193-4e4c-7072-88bd-811a92b7be35	01a2e193-4e5c-7075-a4e4-2d4ffae7d00d	\N	2027-01-04 16:40:57.291184+00	2027-01-04 16:40:57.291184+00
-01a2e193-4ed3-74be-a1ee-ca1123487405	4	2	payment.captured.v1	01a2e193-4e77-7557-b634-de66770db36a	1	{"currency": "EUR", "amount_cents": 4500}	01a2e193-4e76-720f-a6fa-59485ed852bc	01a2e193-4e85-7152-8fa2-15472e58304e	\N	2027-01-04 16:40:57.291184+00	2027-01-04 16:40:57.291184+00
-01a2e193-4f42-751f-9841-9e14eb2c746a	5	0	payment.voided.v1	01a2e193-4e9a-7598-8520-aea389e39af4	1	{}	01a2e193-4eb1-75df-b30d-23a2615a0f5e	01a2e193-4eba-771c-b877-d01a57bdf5be	\N	2027-01-04 16:40:57.401676+00	2027-01-04 16:40:57.401676+00
-01a2e193-588a-7052-b5f6-43102db420c8	7	0	payment.erasure_reported.v1	01a2e193-53ec-7796-b434-9342d4a27113	1	{"round": 1, "report": {"sent": {}, "found": 0, "fields": {"email": "[erased]"}, "joined": "01a2e193-0447-0000-0000-000000000000", "related": [], "consumes": ["erasure.requested.v1", "order.cancelled.v1", "order.placed.v1"], "received": {}, "upcoming": [], "unfinished": []}}	01a2e193-5738-7028-ad90-49056fa7eb20	01a2e193-57be-70b8-8997-9e0cf7fcadeb	\N	2027-01-04 16:40:59.627869+00	2027-01-04 16:40:59.627869+00
-01a2e193-5bd7-7081-95a3-2d6dab62770a	8	0	payment.erasure_reported.v1	01a2e193-53ec-7796-b434-9342d4a27113	2	{"round": 2, "report": {"sent": {}, "found": 0, "fields": {"email": "[erased]"}, "joined": "01a2e193-0447-0000-0000-000000000000", "related": [], "consumes": ["erasure.requested.v1", "order.cancelled.v1", "order.placed.v1"], "received": {}, "upcoming": [], "unfinished": []}}	01a2e193-5b36-7149-884d-d2b2079469dc	01a2e193-5b6f-722b-8184-46ace48274fc	\N	2027-01-04 16:41:00.548881+00	2027-01-04 16:41:00.548881+00
-01a2e193-601b-7545-bf51-b48955dccb23	9	0	payment.erasure_reported.v1	01a2e193-53ec-7796-b434-9342d4a27113	3	{"round": 3, "report": {"sent": {"01a2e193-4ed3-74be-a1ee-ca1123487405": "payment.captured.v1", "01a2e193-5005-739a-b39a-1fc47accc3a6": "payment.refunded.v1"}, "found": 4, "fields": {"email": "[erased]"}, "joined": "01a2e193-0447-0000-0000-000000000000", "related": [], "consumes": ["erasure.requested.v1", "order.cancelled.v1", "order.placed.v1"], "received": {"01a2e193-4e85-7152-8fa2-15472e58304e": "order", "01a2e193-4f9e-72b4-ba69-ec04476d5c44": "order"}, "upcoming": [], "unfinished": []}}	01a2e193-5f07-75ed-a1a4-e36d420856ef	01a2e193-5f57-7087-ae7c-f1f68c812aba	\N	2027-01-04 16:41:01.572323+00	2027-01-04 16:41:01.572323+00
-01a2e193-63eb-7493-b33e-33c9ef78629a	10	0	payment.erasure_reported.v1	01a2e193-53ec-7796-b434-9342d4a27113	4	{"round": 4, "report": {"sent": {"01a2e193-4ed3-74be-a1ee-ca1123487405": "payment.captured.v1", "01a2e193-5005-739a-b39a-1fc47accc3a6": "payment.refunded.v1"}, "found": 4, "fields": {"email": "[erased]"}, "joined": "01a2e193-0447-0000-0000-000000000000", "related": [], "consumes": ["erasure.requested.v1", "order.cancelled.v1", "order.placed.v1"], "received": {"01a2e193-4e85-7152-8fa2-15472e58304e": "order", "01a2e193-4f9e-72b4-ba69-ec04476d5c44": "order"}, "upcoming": [], "unfinished": []}}	01a2e193-62f6-7385-a521-e1a8dcf22916	01a2e193-6362-740b-b603-2ff7b793b420	\N	2027-01-04 16:41:02.597366+00	2027-01-04 16:41:02.597366+00
-01a2e193-5005-739a-b39a-1fc47accc3a6	6	2	payment.refunded.v1	01a2e193-4e77-7557-b634-de66770db36a	2	{"email": "[erased]", "currency": "EUR", "customer": "refunded", "amount_cents": 4500}	01a2e193-4f92-7321-a0f6-d12d8dac6810	01a2e193-4f9e-72b4-ba69-ec04476d5c44	\N	2027-01-04 16:40:57.601402+00	2027-01-04 16:40:57.601402+00
-01a2e193-67d8-7499-8c05-dc1fafbfb205	11	0	payment.erasure_reported.v1	01a2e193-53ec-7796-b434-9342d4a27113	5	{"round": 5, "report": {"sent": {"01a2e193-4ed3-74be-a1ee-ca1123487405": "payment.captured.v1", "01a2e193-5005-739a-b39a-1fc47accc3a6": "payment.refunded.v1"}, "found": 4, "fields": {"email": "[erased]"}, "joined": "01a2e193-0447-0000-0000-000000000000", "related": [], "consumes": ["erasure.requested.v1", "order.cancelled.v1", "order.placed.v1"], "received": {"01a2e193-4e85-7152-8fa2-15472e58304e": "order", "01a2e193-4f9e-72b4-ba69-ec04476d5c44": "order"}, "upcoming": [], "unfinished": []}}	01a2e193-66db-75b7-ad8f-c73eaff30363	01a2e193-675a-725c-8911-6c4116ae01a3	\N	2027-01-04 16:41:03.614384+00	2027-01-04 16:41:03.614384+00
-01a2e193-6b6e-747d-81b5-49224788618e	12	0	payment.erasure_reported.v1	01a2e193-53ec-7796-b434-9342d4a27113	6	{"round": 6, "report": {"sent": {"01a2e193-4ed3-74be-a1ee-ca1123487405": "payment.captured.v1", "01a2e193-5005-739a-b39a-1fc47accc3a6": "payment.refunded.v1"}, "found": 0, "fields": {"email": "[erased]"}, "joined": "01a2e193-0447-0000-0000-000000000000", "related": [], "consumes": ["erasure.requested.v1", "order.cancelled.v1", "order.placed.v1"], "received": {"01a2e193-4e85-7152-8fa2-15472e58304e": "order", "01a2e193-4f9e-72b4-ba69-ec04476d5c44": "order"}, "upcoming": [], "unfinished": []}}	01a2e193-6ab9-73c9-9e7f-0de93e7b8e8b	01a2e193-6afa-74b7-8b33-0f1ecc334155	\N	2027-01-04 16:41:04.536859+00	2027-01-04 16:41:04.536859+00
-01a2e193-70d3-70b3-ab25-1f5abebf1c94	13	0	payment.erasure_reported.v1	01a2e193-53ec-7796-b434-9342d4a27113	7	{"round": 7, "report": {"sent": {}, "found": 0, "fields": {"email": "[erased]"}, "joined": "01a2e193-0447-0000-0000-000000000000", "related": [], "consumes": ["erasure.requested.v1", "order.cancelled.v1", "order.placed.v1"], "received": {}, "upcoming": [], "unfinished": []}}	01a2e193-6eaf-7624-bbcb-6516fb91f2d0	01a2e193-6f4b-70e8-9f9c-7217d366205a	\N	2027-01-04 16:41:05.905768+00	2027-01-04 16:41:05.905768+00
-01a2e193-72a5-7476-a662-ddaa94914bb9	14	2	payment.action_required.v1	01a2e193-71a8-764a-881c-38106d99ac12	1	{"url": "http://localhost:8191/bank/ch_18f0c4422d4d73c2c8dc98ac", "ttl_seconds": 600.0, "client_secret": null}	01a2e193-71a7-714e-8ab1-12dc8a091ac7	01a2e193-71b2-7522-b740-eb616161aa2d	\N	2027-01-04 16:41:06.345983+00	2027-01-04 16:41:06.345983+00
-01a2e193-72de-74c7-8e13-7bbe2fc40e17	15	2	payment.action_required.v1	01a2e193-71c9-7798-abd5-37e390c6037a	1	{"url": "http://localhost:8191/bank/ch_67c11d06ca560af622eb2ae2", "ttl_seconds": 600.0, "client_secret": null}	01a2e193-71c9-7798-abd5-37e2f7b096d9	01a2e193-71dc-716b-80aa-f1170278f8d3	\N	2027-01-04 16:41:06.515202+00	2027-01-04 16:41:06.515202+00
-01a2e193-72df-71e7-991e-f1a353dcc6fd	16	1	payment.captured.v1	01a2e193-7207-7138-aa19-9bac3047f895	1	{"currency": "EUR", "amount_cents": 4500}	01a2e193-7206-7055-9053-17847d625daf	01a2e193-7223-72c9-bbf1-b5606dce4295	\N	2027-01-04 16:41:06.515202+00	2027-01-04 16:41:06.515202+00
-01a2e193-74b5-7307-b8dc-761f788dce05	17	2	payment.captured.v1	01a2e193-71a8-764a-881c-38106d99ac12	2	{"currency": "EUR", "amount_cents": 4500}	01a2e193-73df-7734-8773-6d3f4245c781	\N	\N	2027-01-04 16:41:06.99234+00	2027-01-04 16:41:06.99234+00
-01a2e193-767d-72c6-ac4d-b6677d222f73	18	0	payment.captured.v1	01a2e193-7614-747a-bb93-bacfcf2ab1d8	1	{"currency": "EUR", "amount_cents": 4500}	01a2e193-7613-7773-9d95-f2e6a698fa20	01a2e193-761b-7011-812f-cd5730fa725d	\N	2027-01-04 16:41:07.444163+00	2027-01-04 16:41:07.444163+00
+01a2e25c-ac24-7193-905a-7a7dc490ba61	1	0	payment.captured.v1	01a2e25c-ab20-7158-8d1f-4d5245904d74	1	{"currency": "EUR", "reference": "", "amount_cents": 4500}	01a2e25c-ab20-7158-8d1f-4d51437c7421	01a2e25c-ab53-774f-8c4e-58d133a6dbd8	\N	2027-01-04 20:20:53.886061+00	2027-01-04 20:20:53.886061+00
+01a2e25c-ac3e-76e1-b32e-b4883149eefb	2	0	payment.declined.v1	01a2e25c-ab76-71a8-ab0c-1da26677e174	1	{"reason": "card_declined", "reference": ""}	01a2e25c-ab76-71a8-ab0c-1da119470afb	01a2e25c-ab7d-734b-a5e1-a4ac04339239	\N	2027-01-04 20:20:53.945866+00	2027-01-04 20:20:53.945866+00
+01a2e25c-ac3e-76e1-b32e-b4892bd87eea	3	3	payment.captured.v1	01a2e25c-ab8a-75c3-ae45-3878fa17effb	1	{"currency": "EUR", "reference": "", "amount_cents": 4500}	01a2e25c-ab89-725e-ae53-07883bcbfea1	01a2e25c-ab90-723b-87a1-5aa309211e2a	\N	2027-01-04 20:20:53.945866+00	2027-01-04 20:20:53.945866+00
+01a2e25c-ac42-7130-ae53-db288c54482f	4	0	payment.captured.v1	01a2e25c-abaf-708f-9d02-5f2081b147cc	1	{"currency": "EUR", "reference": "", "amount_cents": 4500}	01a2e25c-aba6-7062-bb5a-316e44495eea	01a2e25c-abb7-72c9-b462-85a6e0167fb9	\N	2027-01-04 20:20:53.945866+00	2027-01-04 20:20:53.945866+00
+01a2e25c-ac6e-700a-b42f-5e9e82fdc9ad	5	0	payment.voided.v1	01a2e25c-abcd-70f7-80c2-65ce472faf40	1	{"reference": ""}	01a2e25c-ac00-75c9-b48c-c5ef78aa16eb	01a2e25c-ac12-724f-8ffd-8a17721c8cbc	\N	2027-01-04 20:20:53.981503+00	2027-01-04 20:20:53.981503+00
+01a2e25c-b2bb-729c-8c39-3c2e9fbbbfaf	7	0	payment.erasure_reported.v1	01a2e25c-af9d-739e-a4f5-81452339ca97	1	{"round": 1, "report": {"sent": {}, "found": 0, "fields": {"email": "[erased]", "card_owner": "[erased]", "card_digest": "[erased]", "payment_token": "[erased]", "read from [\\"order.placed.v1\\", \\"payment_token\\"]": "[erased]"}, "joined": "01a2e25c-9599-0000-0000-000000000000", "related": [], "consumes": ["erasure.requested.v1", "order.cancelled.v1", "order.placed.v1"], "received": {}, "upcoming": [], "unfinished": []}}	01a2e25c-b1dd-7279-954c-3b5ae7157855	01a2e25c-b23f-736c-8229-6066ffff0ae2	\N	2027-01-04 20:20:55.513698+00	2027-01-04 20:20:55.513698+00
+01a2e25c-b60f-74f9-83ee-4ca2c65865e2	8	0	payment.erasure_reported.v1	01a2e25c-af9d-739e-a4f5-81452339ca97	2	{"round": 2, "report": {"sent": {}, "found": 0, "fields": {"email": "[erased]", "card_owner": "[erased]", "card_digest": "[erased]", "payment_token": "[erased]", "read from [\\"order.placed.v1\\", \\"payment_token\\"]": "[erased]"}, "joined": "01a2e25c-9599-0000-0000-000000000000", "related": [], "consumes": ["erasure.requested.v1", "order.cancelled.v1", "order.placed.v1"], "received": {}, "upcoming": [], "unfinished": []}}	01a2e25c-b5ba-71f3-9436-df581d008608	01a2e25c-b5db-7290-ae1c-afcf52c052bb	\N	2027-01-04 20:20:56.43022+00	2027-01-04 20:20:56.43022+00
+01a2e25c-b9e0-749e-bd11-570cc5083680	9	0	payment.erasure_reported.v1	01a2e25c-af9d-739e-a4f5-81452339ca97	3	{"round": 3, "report": {"sent": {"01a2e25c-ac42-7130-ae53-db288c54482f": "payment.captured.v1", "01a2e25c-ad99-77b9-8b60-3ca3add83ee8": "payment.refunded.v1"}, "found": 4, "fields": {"email": "[erased]", "card_owner": "[erased]", "card_digest": "[erased]", "payment_token": "[erased]", "read from [\\"order.placed.v1\\", \\"payment_token\\"]": "[erased]"}, "joined": "01a2e25c-9599-0000-0000-000000000000", "related": [], "consumes": ["erasure.requested.v1", "order.cancelled.v1", "order.placed.v1"], "received": {"01a2e25c-abb7-72c9-b462-85a6e0167fb9": "order", "01a2e25c-ad45-7646-a65a-973c8a4cdf30": "order"}, "upcoming": [], "unfinished": []}}	01a2e25c-b995-75f2-a282-ad3361d61572	01a2e25c-b9c3-7241-90e2-f663cc58c87a	\N	2027-01-04 20:20:57.420812+00	2027-01-04 20:20:57.420812+00
+01a2e25c-bdc3-7486-9111-07dbaa55a312	10	0	payment.erasure_reported.v1	01a2e25c-af9d-739e-a4f5-81452339ca97	4	{"round": 4, "report": {"sent": {"01a2e25c-ac42-7130-ae53-db288c54482f": "payment.captured.v1", "01a2e25c-ad99-77b9-8b60-3ca3add83ee8": "payment.refunded.v1"}, "found": 4, "fields": {"email": "[erased]", "card_owner": "[erased]", "card_digest": "[erased]", "payment_token": "[erased]", "read from [\\"order.placed.v1\\", \\"payment_token\\"]": "[erased]"}, "joined": "01a2e25c-9599-0000-0000-000000000000", "related": [], "consumes": ["erasure.requested.v1", "order.cancelled.v1", "order.placed.v1"], "received": {"01a2e25c-abb7-72c9-b462-85a6e0167fb9": "order", "01a2e25c-ad45-7646-a65a-973c8a4cdf30": "order"}, "upcoming": [], "unfinished": []}}	01a2e25c-bd82-775b-96c1-6eda8bb9d18e	01a2e25c-bda7-74e7-9e0c-1904f39ae772	\N	2027-01-04 20:20:58.418356+00	2027-01-04 20:20:58.418356+00
+01a2e25c-ad99-77b9-8b60-3ca3add83ee8	6	0	payment.refunded.v1	01a2e25c-abaf-708f-9d02-5f2081b147cc	2	{"email": "[erased]", "currency": "EUR", "customer": "refunded", "reference": "", "amount_cents": 4500}	01a2e25c-ad43-7439-8ca3-a3310cc08dfc	01a2e25c-ad45-7646-a65a-973c8a4cdf30	\N	2027-01-04 20:20:54.283174+00	2027-01-04 20:20:54.283174+00
+01a2e25c-c1ca-724f-9d8a-d3dbb2db3579	11	0	payment.erasure_reported.v1	01a2e25c-af9d-739e-a4f5-81452339ca97	5	{"round": 5, "report": {"sent": {"01a2e25c-ac42-7130-ae53-db288c54482f": "payment.captured.v1", "01a2e25c-ad99-77b9-8b60-3ca3add83ee8": "payment.refunded.v1"}, "found": 4, "fields": {"email": "[erased]", "card_owner": "[erased]", "card_digest": "[erased]", "payment_token": "[erased]", "read from [\\"order.placed.v1\\", \\"payment_token\\"]": "[erased]"}, "joined": "01a2e25c-9599-0000-0000-000000000000", "related": [], "consumes": ["erasure.requested.v1", "order.cancelled.v1", "order.placed.v1"], "received": {"01a2e25c-abb7-72c9-b462-85a6e0167fb9": "order", "01a2e25c-ad45-7646-a65a-973c8a4cdf30": "order"}, "upcoming": [], "unfinished": []}}	01a2e25c-c16c-77a4-bdbc-2764d4e2dccc	01a2e25c-c1a0-76b8-82d5-fdf7bc2bf34d	\N	2027-01-04 20:20:59.440884+00	2027-01-04 20:20:59.440884+00
+01a2e25c-c586-7139-a622-ce245548252a	12	0	payment.erasure_reported.v1	01a2e25c-af9d-739e-a4f5-81452339ca97	6	{"round": 6, "report": {"sent": {"01a2e25c-ac42-7130-ae53-db288c54482f": "payment.captured.v1", "01a2e25c-ad99-77b9-8b60-3ca3add83ee8": "payment.refunded.v1"}, "found": 0, "fields": {"email": "[erased]", "card_owner": "[erased]", "card_digest": "[erased]", "payment_token": "[erased]", "read from [\\"order.placed.v1\\", \\"payment_token\\"]": "[erased]"}, "joined": "01a2e25c-9599-0000-0000-000000000000", "related": [], "consumes": ["erasure.requested.v1", "order.cancelled.v1", "order.placed.v1"], "received": {"01a2e25c-abb7-72c9-b462-85a6e0167fb9": "order", "01a2e25c-ad45-7646-a65a-973c8a4cdf30": "order"}, "upcoming": [], "unfinished": []}}	01a2e25c-c54d-7303-9baa-f20444d1a362	01a2e25c-c568-7087-89c1-aea9ee462cc8	\N	2027-01-04 20:21:00.403797+00	2027-01-04 20:21:00.403797+00
+01a2e25c-ca39-71d5-a5cb-2476147ca86a	16	1	payment.captured.v1	01a2e25c-c9f9-72ad-8743-2c789ac31735	1	{"currency": "EUR", "reference": "", "amount_cents": 4500}	01a2e25c-c9f8-77ed-b4dd-581b0ef5d4f6	01a2e25c-c9fb-7713-b712-d6e81ac2b431	\N	2027-01-04 20:21:01.624203+00	2027-01-04 20:21:01.624203+00
+01a2e25c-c990-75f6-893b-fc16d9efed4b	13	0	payment.erasure_reported.v1	01a2e25c-af9d-739e-a4f5-81452339ca97	7	{"round": 7, "report": {"sent": {}, "found": 0, "fields": {"email": "[erased]", "card_owner": "[erased]", "card_digest": "[erased]", "payment_token": "[erased]", "read from [\\"order.placed.v1\\", \\"payment_token\\"]": "[erased]"}, "joined": "01a2e25c-9599-0000-0000-000000000000", "related": [], "consumes": ["erasure.requested.v1", "order.cancelled.v1", "order.placed.v1"], "received": {}, "upcoming": [], "unfinished": []}}	01a2e25c-c93b-739b-a25e-5164c168fe14	01a2e25c-c96d-7562-98d3-23143e142d9a	\N	2027-01-04 20:21:01.430473+00	2027-01-04 20:21:01.430473+00
+01a2e25c-ca00-7301-bd26-3ee62d1b3499	14	3	payment.action_required.v1	01a2e25c-c9dc-737c-b314-ce77bb7db74f	1	{"url": "http://localhost:8391/bank/ch_416e3e981ce0376884606d8a", "reference": "", "ttl_seconds": 600.0, "client_secret": null}	01a2e25c-c9db-7651-a9dd-f3e68b3265c0	01a2e25c-c9e1-72a1-a1f2-22ff9c185744	\N	2027-01-04 20:21:01.566333+00	2027-01-04 20:21:01.566333+00
+01a2e25c-ca2b-7020-b3f3-5dfbde42fa6e	15	1	payment.action_required.v1	01a2e25c-c9ed-745a-b811-6d1c75c986e1	1	{"url": "http://localhost:8391/bank/ch_21f5dc044ba16129ea0c6e43", "reference": "", "ttl_seconds": 600.0, "client_secret": null}	01a2e25c-c9ea-7104-8ad2-ba78a648d5fc	01a2e25c-c9ef-707b-8991-759d657581f1	\N	2027-01-04 20:21:01.604348+00	2027-01-04 20:21:01.604348+00
+01a2e25c-cb23-7757-92d9-a277d9926d35	17	3	payment.captured.v1	01a2e25c-c9dc-737c-b314-ce77bb7db74f	2	{"currency": "EUR", "reference": "", "amount_cents": 4500}	01a2e25c-caf3-7139-af23-f6041f3534ff	\N	\N	2027-01-04 20:21:01.857843+00	2027-01-04 20:21:01.857843+00
+01a2e25c-cc5b-7755-9f4e-c9a7515f4585	18	1	payment.captured.v1	01a2e25c-cc14-74b8-b10f-950c1ca3ec79	1	{"currency": "EUR", "reference": "", "amount_cents": 4500}	01a2e25c-cc13-73e6-9ba8-024261d6b0db	01a2e25c-cc1a-76c5-84b9-b6a53622ecfc	\N	2027-01-04 20:21:02.170143+00	2027-01-04 20:21:02.170143+00
 \.
 
 
@@ -917,7 +939,7 @@ COPY public.outbox_default (id, seq, shard, type, subject, sequence, data, corre
 --
 
 COPY public.parked (id, "position", source, type, subject, body, reason, parked_at, state, failure_kind, retries, failing_since, retry_at) FROM stdin;
-01a2e193-773b-73c8-89c2-865575319970	1	order	order.placed.v1	01a2e193-772b-70d7-afa7-84dc97474371	\\x7b227370656376657273696f6e223a22312e30222c226964223a2230316132653139332d373733622d373363382d383963322d383635353735333139393730222c22736f75726365223a226f72646572222c2274797065223a226f726465722e706c616365642e7631222c227375626a656374223a2230316132653139332d373732622d373064372d616661372d383464633937343734333731222c2274696d65223a22323032372d30312d30345431363a34313a30372e3632393935335a222c2264617461636f6e74656e7474797065223a226170706c69636174696f6e2f6a736f6e222c2264617461223a7b22637573746f6d6572223a227061726b6564222c22746f74616c5f63656e7473223a343530302c2263757272656e6379223a22455552222c227061796d656e745f746f6b656e223a22746f6b5f6f6b222c22656d61696c223a227061726b6564406d61696c2e6578616d706c65222c22657870697265735f6174223a22323132362d31322d31315431363a34313a30372e3632393935335a227d2c22636f7272656c6174696f6e6964223a2230316132653139332d373732322d373562382d393137392d393135613065363064633137222c22636175736174696f6e6964223a6e756c6c2c22706172746974696f6e223a312c2273657175656e6365223a312c227472616365706172656e74223a6e756c6c7d	retrying: CheckViolationError: new row for relation "payments" violates check constraint "no"\nDETAIL:  Failing row contains (01a2e193-772b-70d7-afa7-84dc97474371, 1, 0, pending, null, parked, 4500, EUR, parked@mail.example, null, null, null, f, 0, 0, 0, 0, 0, 0, null, null, 0, 0).\n[SQL: None]	2027-01-04 16:41:07.688462+00	retrying	order.placed.v1 CheckViolationError	6	2027-01-04 16:41:07.688462+00	2027-01-04 16:41:12.882344+00
+01a2e25c-ccc7-71a6-a95c-c6b771be7111	1	order	order.placed.v1	01a2e25c-ccc5-76eb-9ab9-2016fd1ff04b	\\x7b227370656376657273696f6e223a22312e30222c226964223a2230316132653235632d636363372d373161362d613935632d633662373731626537313131222c22736f75726365223a226f72646572222c2274797065223a226f726465722e706c616365642e7631222c227375626a656374223a2230316132653235632d636363352d373665622d396162392d323031366664316666303462222c2274696d65223a22323032372d30312d30345432303a32313a30322e3237383436355a222c2264617461636f6e74656e7474797065223a226170706c69636174696f6e2f6a736f6e222c2264617461223a7b22637573746f6d6572223a227061726b6564222c22746f74616c5f63656e7473223a343530302c2263757272656e6379223a22455552222c227061796d656e745f746f6b656e223a22746f6b5f6f6b222c22656d61696c223a227061726b6564406d61696c2e6578616d706c65222c22657870697265735f6174223a22323132362d31322d31315432303a32313a30322e3237383436355a227d2c22636f7272656c6174696f6e6964223a2230316132653235632d636363352d373665622d396162392d323031353036316662326338222c22636175736174696f6e6964223a6e756c6c2c22706172746974696f6e223a332c2273657175656e6365223a312c227472616365706172656e74223a6e756c6c7d	retrying: CheckViolationError: new row for relation "payments" violates check constraint "no"\nDETAIL:  Failing row contains (01a2e25c-ccc5-76eb-9ab9-2016fd1ff04b, 3, 0, pending, null, parked, 4500, EUR, parked@mail.example, null, null, null, f, 0, 0, 0, 0, 0, 0, 0, null, null, 0, 0, , 44a616f7-0413-5e9c-818c-a44d62c739fa, charge, 0, 0, null).\n[SQL: None]	2027-01-04 20:21:02.297999+00	retrying	order.placed.v1 CheckViolationError	6	2027-01-04 20:21:02.297999+00	2027-01-04 20:21:06.674142+00
 \.
 
 
@@ -934,10 +956,10 @@ COPY public.partial_refunds (id, payment_id, key, amount_cents, status, refunded
 --
 
 COPY public.partitions (number, active, holder, generation) FROM stdin;
-3	t	\N	1
-1	t	\N	1
-2	t	\N	1
 0	t	\N	1
+2	t	\N	1
+1	t	\N	1
+3	t	\N	1
 \.
 
 
@@ -945,18 +967,18 @@ COPY public.partitions (number, active, holder, generation) FROM stdin;
 -- Data for Name: payments; Type: TABLE DATA; Schema: public; Owner: payment_owner
 --
 
-COPY public.payments (id, partition, version, status, reason, customer, amount_cents, currency, email, captured_at, refunded_at, provider_id, off_session, refunded_cents, refunding_cents, owed_cents, unresolved_cents, repaid_cents, external_cents, max_failures, disputes, charged_back_cents, excess_cents) FROM stdin;
-01a2e193-4db7-747d-97ab-7a77c01075b6	2	1	captured	\N	paid	4500	EUR	paid@mail.example	2027-01-04 16:40:57.269864+00	\N	ch_f9c22dec9db54c24a948481c	f	0	0	0	0	0	0	\N	\N	0	0
-01a2e193-4e4d-722b-9abd-bd4913a4cce4	0	1	captured	\N	unreachable	4500	EUR	refused@mail.example	2027-01-04 16:40:57.291184+00	\N	ch_449611520ef0dd827fef8f0d	f	0	0	0	0	0	0	\N	\N	0	0
-01a2e193-4e2f-77b7-a449-3bf603e35eac	0	1	declined	card_declined	declined	4500	EUR	declined@mail.example	\N	\N	ch_209907120678d7cd1c24b2f7	f	0	0	0	0	0	0	\N	\N	0	0
-01a2e193-4e9a-7598-8520-aea389e39af4	0	1	voided	\N	voided	4500	EUR	voided@mail.example	\N	\N	\N	f	0	0	0	0	0	0	\N	\N	0	0
-01a2e193-4e77-7557-b634-de66770db36a	2	2	refunded	\N	refunded	4500	EUR	[erased]	2027-01-04 16:40:57.291184+00	2027-01-04 16:40:57.601402+00	ch_5b0c83c27368c3de9763e473	f	0	0	0	0	0	0	\N	\N	0	0
-01a2e193-71c9-7798-abd5-37e390c6037a	2	1	requires_action	\N	authenticating	4500	EUR	authenticating@mail.example	\N	\N	ch_67c11d06ca560af622eb2ae2	f	0	0	0	0	0	0	\N	\N	0	0
-01a2e193-71a8-764a-881c-38106d99ac12	2	2	captured	\N	authenticated	4500	EUR	authenticated@mail.example	2027-01-04 16:41:06.99234+00	\N	ch_18f0c4422d4d73c2c8dc98ac	f	0	0	0	0	0	0	\N	\N	0	0
-01a2e193-7207-7138-aa19-9bac3047f895	1	1	refund_pending	\N	awaiting-refund	4500	EUR	awaiting-refund@mail.example	2027-01-04 16:41:06.515202+00	\N	ch_a4c42d5818f1775c3746dd17	f	0	0	0	0	0	0	\N	\N	0	0
-01a2e193-787f-74b9-8294-386bfe1257f1	1	0	pending	\N	charging	4500	EUR	charging@mail.example	\N	\N	\N	f	0	0	0	0	0	0	\N	\N	0	0
-01a2e193-7896-71e3-bfd8-d5230481ccc5	1	0	voiding	\N	voiding	4500	EUR	voiding@mail.example	\N	\N	\N	f	0	0	0	0	0	0	\N	\N	0	0
-01a2e193-7614-747a-bb93-bacfcf2ab1d8	0	1	refunding	\N	refunding	4500	EUR	refunding@mail.example	2027-01-04 16:41:07.444163+00	\N	ch_907dd3642978eb732f7b5330	f	0	0	0	0	0	0	\N	\N	0	0
+COPY public.payments (id, partition, version, status, reason, customer, amount_cents, currency, email, captured_at, refunded_at, provider_id, off_session, refunded_cents, refunding_cents, owed_cents, unresolved_cents, repaid_cents, external_cents, external_pending_cents, max_failures, disputes, charged_back_cents, excess_cents, reference, card_digest, kind, held_cents, capture_cents, held_until) FROM stdin;
+01a2e25c-ab20-7158-8d1f-4d5245904d74	0	1	captured	\N	paid	4500	EUR	paid@mail.example	2027-01-04 20:20:53.886061+00	\N	ch_c56844dcff93854f45883dd5	f	0	0	0	0	0	0	0	\N	\N	0	0		2a2f0c62-4380-5686-9606-d0a6e858aad4	charge	0	0	\N
+01a2e25c-ab8a-75c3-ae45-3878fa17effb	3	1	captured	\N	unreachable	4500	EUR	refused@mail.example	2027-01-04 20:20:53.945866+00	\N	ch_421f54ed3a4ed6cc987317e2	f	0	0	0	0	0	0	0	\N	\N	0	0		8ba419fe-5076-5689-83dc-968ffb9568b6	charge	0	0	\N
+01a2e25c-ab76-71a8-ab0c-1da26677e174	0	1	declined	card_declined	declined	4500	EUR	declined@mail.example	\N	\N	ch_f003ece626f5a73441c3e240	f	0	0	0	0	0	0	0	\N	\N	0	0		6254e2f2-c98a-58aa-81cb-55acd836d08e	charge	0	0	\N
+01a2e25c-abcd-70f7-80c2-65ce472faf40	0	1	voided	\N	voided	4500	EUR	voided@mail.example	\N	\N	\N	f	0	0	0	0	0	0	0	\N	\N	0	0		3b963312-1f16-563d-87e2-80975d5344f9	charge	0	0	\N
+01a2e25c-abaf-708f-9d02-5f2081b147cc	0	2	refunded	\N	refunded	4500	EUR	[erased]	2027-01-04 20:20:53.945866+00	2027-01-04 20:20:54.283174+00	ch_031e6c11212b8d923ff3b24f	f	0	0	0	0	0	0	0	\N	\N	0	0		\N	charge	0	0	\N
+01a2e25c-c9ed-745a-b811-6d1c75c986e1	1	1	requires_action	\N	authenticating	4500	EUR	authenticating@mail.example	\N	\N	ch_21f5dc044ba16129ea0c6e43	f	0	0	0	0	0	0	0	\N	\N	0	0		59b45661-fd96-5e50-85d9-36c76c576d51	charge	0	0	\N
+01a2e25c-c9dc-737c-b314-ce77bb7db74f	3	2	captured	\N	authenticated	4500	EUR	authenticated@mail.example	2027-01-04 20:21:01.857843+00	\N	ch_416e3e981ce0376884606d8a	f	0	0	0	0	0	0	0	\N	\N	0	0		0f5b473f-9e23-58a4-8aeb-b3e6bf03761b	charge	0	0	\N
+01a2e25c-c9f9-72ad-8743-2c789ac31735	1	1	refund_pending	\N	awaiting-refund	4500	EUR	awaiting-refund@mail.example	2027-01-04 20:21:01.624203+00	\N	ch_8c80715b86e7f144512f0d9f	f	0	0	0	0	0	0	0	\N	\N	0	0		2d65be31-5fe1-5048-a06d-6a1d819cc340	charge	0	0	\N
+01a2e25c-cda7-70fe-80f8-b41dc9becbe9	1	0	pending	\N	charging	4500	EUR	charging@mail.example	\N	\N	\N	f	0	0	0	0	0	0	0	\N	\N	0	0		88c14775-0c9e-58e0-b335-e5d999551c01	charge	0	0	\N
+01a2e25c-cdae-713f-a1d2-cfcfc7a681bc	0	0	voiding	\N	voiding	4500	EUR	voiding@mail.example	\N	\N	\N	f	0	0	0	0	0	0	0	\N	\N	0	0		ae6b9677-ad7e-571e-a5cf-61948a057c50	charge	0	0	\N
+01a2e25c-cc14-74b8-b10f-950c1ca3ec79	1	1	refunding	\N	refunding	4500	EUR	refunding@mail.example	2027-01-04 20:21:02.170143+00	\N	ch_055e174031bf4263e076e998	f	0	0	0	0	0	0	0	\N	\N	0	0		b5a0af57-02ad-5a65-9fc1-4976c7afd93c	charge	0	0	\N
 \.
 
 
@@ -965,7 +987,15 @@ COPY public.payments (id, partition, version, status, reason, customer, amount_c
 --
 
 COPY public.quarantine (subject) FROM stdin;
-01a2e193-772b-70d7-afa7-84dc97474371
+01a2e25c-ccc5-76eb-9ab9-2016fd1ff04b
+\.
+
+
+--
+-- Data for Name: saved_cards; Type: TABLE DATA; Schema: public; Owner: payment_owner
+--
+
+COPY public.saved_cards (payment_id, token_hash, card_owner) FROM stdin;
 \.
 
 
@@ -974,7 +1004,7 @@ COPY public.quarantine (subject) FROM stdin;
 --
 
 COPY public.settlements (day, settled_at, totals, differences) FROM stdin;
-2027-01-03	2027-01-04 16:40:56.367218+00	[]	[]
+2027-01-03	2027-01-04 20:20:53.00139+00	[]	[]
 \.
 
 
@@ -983,7 +1013,7 @@ COPY public.settlements (day, settled_at, totals, differences) FROM stdin;
 --
 
 COPY public.suspects (id, tries, tried_at) FROM stdin;
-01a2e193-773b-73c8-89c2-865575319970	0	2027-01-04 16:41:11.120135+00
+01a2e25c-ccc7-71a6-a95c-c6b771be7111	0	2027-01-04 20:21:05.209465+00
 \.
 
 
@@ -992,9 +1022,9 @@ COPY public.suspects (id, tries, tried_at) FROM stdin;
 --
 
 COPY public.timers (aggregate_id, kind, payload, correlation_id, traceparent, due_at, next_attempt_at, error) FROM stdin;
-01a2e193-71a8-764a-881c-38106d99ac12	poll	{"number": 1}	01a2e193-71a7-714e-8ab1-12dc8a091ac7	\N	2027-01-04 16:41:11.345983+00	2027-01-04 16:41:11.345983+00	\N
-01a2e193-71c9-7798-abd5-37e390c6037a	poll	{"number": 1}	01a2e193-71c9-7798-abd5-37e2f7b096d9	\N	2027-01-04 16:41:11.515202+00	2027-01-04 16:41:11.515202+00	\N
-01a2e193-7207-7138-aa19-9bac3047f895	poll	{"number": 1}	01a2e193-7533-7602-b34c-5f518e18bfeb	\N	2027-01-04 16:41:12.23524+00	2027-01-04 16:41:12.23524+00	\N
+01a2e25c-c9dc-737c-b314-ce77bb7db74f	poll	{"number": 1}	01a2e25c-c9db-7651-a9dd-f3e68b3265c0	\N	2027-01-04 20:21:06.566333+00	2027-01-04 20:21:06.566333+00	\N
+01a2e25c-c9ed-745a-b811-6d1c75c986e1	poll	{"number": 1}	01a2e25c-c9ea-7104-8ad2-ba78a648d5fc	\N	2027-01-04 20:21:06.604348+00	2027-01-04 20:21:06.604348+00	\N
+01a2e25c-c9f9-72ad-8743-2c789ac31735	poll	{"number": 1}	01a2e25c-cb7a-7153-b302-9f24e8d0fa82	\N	2027-01-04 20:21:06.991687+00	2027-01-04 20:21:06.991687+00	\N
 \.
 
 
@@ -1002,7 +1032,7 @@ COPY public.timers (aggregate_id, kind, payload, correlation_id, traceparent, du
 -- Name: applied_migrations_position_seq; Type: SEQUENCE SET; Schema: public; Owner: payment_owner
 --
 
-SELECT pg_catalog.setval('public.applied_migrations_position_seq', 5, true);
+SELECT pg_catalog.setval('public.applied_migrations_position_seq', 7, true);
 
 
 --
@@ -1206,7 +1236,7 @@ ALTER TABLE ONLY public.payments
 --
 
 ALTER TABLE public.payments
-    ADD CONSTRAINT payments_status CHECK ((status = ANY (ARRAY['pending'::text, 'requires_action'::text, 'captured'::text, 'declined'::text, 'voiding'::text, 'voided'::text, 'refunding'::text, 'refund_pending'::text, 'refunded'::text]))) NOT VALID;
+    ADD CONSTRAINT payments_status CHECK ((status = ANY (ARRAY['pending'::text, 'requires_action'::text, 'captured'::text, 'declined'::text, 'voiding'::text, 'voided'::text, 'refunding'::text, 'refund_pending'::text, 'refunded'::text, 'authorized'::text, 'expired'::text, 'saved'::text]))) NOT VALID;
 
 
 --
@@ -1215,6 +1245,14 @@ ALTER TABLE public.payments
 
 ALTER TABLE ONLY public.quarantine
     ADD CONSTRAINT quarantine_pkey PRIMARY KEY (subject);
+
+
+--
+-- Name: saved_cards saved_cards_pkey; Type: CONSTRAINT; Schema: public; Owner: payment_owner
+--
+
+ALTER TABLE ONLY public.saved_cards
+    ADD CONSTRAINT saved_cards_pkey PRIMARY KEY (payment_id);
 
 
 --
@@ -1302,6 +1340,13 @@ CREATE INDEX inbox_default_subject_idx ON public.inbox_default USING btree (subj
 --
 
 CREATE INDEX invalidations_age ON public.invalidations USING btree (created_at);
+
+
+--
+-- Name: ix_saved_cards_token_hash; Type: INDEX; Schema: public; Owner: payment_owner
+--
+
+CREATE INDEX ix_saved_cards_token_hash ON public.saved_cards USING btree (token_hash);
 
 
 --
@@ -1765,6 +1810,14 @@ GRANT SELECT,INSERT,DELETE,UPDATE ON TABLE public.payments TO payment_app;
 
 GRANT SELECT ON TABLE public.quarantine TO verifier;
 GRANT SELECT,INSERT,DELETE,UPDATE ON TABLE public.quarantine TO payment_app;
+
+
+--
+-- Name: TABLE saved_cards; Type: ACL; Schema: public; Owner: payment_owner
+--
+
+GRANT SELECT ON TABLE public.saved_cards TO verifier;
+GRANT SELECT,INSERT,DELETE,UPDATE ON TABLE public.saved_cards TO payment_app;
 
 
 --

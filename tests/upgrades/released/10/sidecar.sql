@@ -804,7 +804,7 @@ COPY depot_sidecar.alembic_version (version_num) FROM stdin;
 --
 
 COPY depot_sidecar.applied_migrations ("position", revision, compatible_from, applied_at, file, checksum) FROM stdin;
-1	0001	0001	2027-01-04 16:41:37.032952+00	0001_first.py	a135cc05d1b244006c05875e2f878797f48de1739d5b035a97a244212d3ed30c
+1	0001	0001	2027-01-04 20:21:25.835595+00	0001_first.py	a135cc05d1b244006c05875e2f878797f48de1739d5b035a97a244212d3ed30c
 \.
 
 
@@ -830,7 +830,7 @@ item.counted.v1
 --
 
 COPY depot_sidecar.chassis_intake ("position", type, subject, key, data, committed_at) FROM stdin;
-10	item.counted.v1	6f9b7000-d332-8240-85d5-560d3a8d13bb	1	{"number": 3}	2027-01-04 16:41:37.530067+00
+10	item.counted.v1	6f9b7000-d332-8240-85d5-560d3a8d13bb	1	{"number": 3}	2027-01-04 20:21:26.18699+00
 \.
 
 
@@ -839,13 +839,13 @@ COPY depot_sidecar.chassis_intake ("position", type, subject, key, data, committ
 --
 
 COPY depot_sidecar.chassis_migrations (name, compatible_from, applied_at) FROM stdin;
-0001_retention	\N	2027-01-04 16:41:37.032952+00
-0002_retry_state	\N	2027-01-04 16:41:37.032952+00
-0003_effect_scheduling	\N	2027-01-04 16:41:37.032952+00
-0004_relay_recovery	\N	2027-01-04 16:41:37.032952+00
-0005_migration_files	\N	2027-01-04 16:41:37.032952+00
-0006_erasures	\N	2027-01-04 16:41:37.032952+00
-0007_sidecar_origin	\N	2027-01-04 16:41:37.032952+00
+0001_retention	\N	2027-01-04 20:21:25.835595+00
+0002_retry_state	\N	2027-01-04 20:21:25.835595+00
+0003_effect_scheduling	\N	2027-01-04 20:21:25.835595+00
+0004_relay_recovery	\N	2027-01-04 20:21:25.835595+00
+0005_migration_files	\N	2027-01-04 20:21:25.835595+00
+0006_erasures	\N	2027-01-04 20:21:25.835595+00
+0007_sidecar_origin	\N	2027-01-04 20:21:25.835595+00
 \.
 
 
@@ -889,7 +889,7 @@ COPY depot_sidecar.effects (id, seq, kind, subject, aggregate_id, payload, parti
 --
 
 COPY depot_sidecar.heartbeat (id, at, timeline) FROM stdin;
-1	2027-01-04 16:41:37.032952+00	1
+1	2027-01-04 20:21:25.835595+00	1
 \.
 
 
@@ -930,10 +930,10 @@ COPY depot_sidecar.members (name, available, since, expires_at) FROM stdin;
 --
 
 COPY depot_sidecar.outbox_20270104 (id, seq, shard, type, subject, sequence, data, correlation_id, causation_id, traceparent, created_at, published_at) FROM stdin;
-01a2e193-eb6b-7183-a773-0eae865b94de	2	0	item.counted.v1	54e629aa-262e-8d77-8143-3c9799cdc094	1	{"number": "invalid", "$invalid": "number: Input should be a valid integer, unable to parse string as an integer"}	01a2e193-eb6b-7183-a773-0eae865b94de	\N	\N	2027-01-04 16:41:37.404901+00	\N
-01a2e193-eb6b-73a1-bc80-b74bf0fb26de	3	0	item.counted.v1	54e629aa-262e-8d77-8143-3c9799cdc094	2	{"extra": {}, "number": 5}	01a2e193-eb6b-73a1-bc80-b74bf0fb26de	\N	\N	2027-01-04 16:41:37.404901+00	\N
-01a2e193-eb68-7272-b6eb-433e7adab46d	1	3	item.counted.v1	6f9b7000-d332-8240-85d5-560d3a8d13bb	1	{"extra": {}, "number": 1}	01a2e193-eb68-7272-b6eb-433e7adab46d	\N	\N	2027-01-04 16:41:37.404901+00	2027-01-04 16:41:37.404901+00
-01a2e193-ebe3-72ea-998f-59fc88746b1d	4	3	item.counted.v1	6f9b7000-d332-8240-85d5-560d3a8d13bb	2	{"extra": {}, "number": 2}	01a2e193-ebe3-72ea-998f-59fc88746b1d	\N	\N	2027-01-04 16:41:37.510531+00	\N
+01a2e25d-29b3-7286-a406-e6a9c85d9143	2	0	item.counted.v1	54e629aa-262e-8d77-8143-3c9799cdc094	1	{"number": "invalid", "$invalid": "number: Input should be a valid integer, unable to parse string as an integer"}	01a2e25d-29b3-7286-a406-e6a9c85d9143	\N	\N	2027-01-04 20:21:26.094202+00	\N
+01a2e25d-29b4-7022-b2e6-f2ae73ce88f2	3	0	item.counted.v1	54e629aa-262e-8d77-8143-3c9799cdc094	2	{"extra": {}, "number": 5}	01a2e25d-29b4-7022-b2e6-f2ae73ce88f2	\N	\N	2027-01-04 20:21:26.094202+00	\N
+01a2e25d-29b0-72f7-b868-0e2fa7260e24	1	3	item.counted.v1	6f9b7000-d332-8240-85d5-560d3a8d13bb	1	{"extra": {}, "number": 1}	01a2e25d-29b0-72f7-b868-0e2fa7260e24	\N	\N	2027-01-04 20:21:26.094202+00	2027-01-04 20:21:26.094202+00
+01a2e25d-2a23-71f7-9997-ba3c1b17718c	4	3	item.counted.v1	6f9b7000-d332-8240-85d5-560d3a8d13bb	2	{"extra": {}, "number": 2}	01a2e25d-2a23-71f7-9997-ba3c1b17718c	\N	\N	2027-01-04 20:21:26.182057+00	\N
 \.
 
 
@@ -942,7 +942,7 @@ COPY depot_sidecar.outbox_20270104 (id, seq, shard, type, subject, sequence, dat
 --
 
 COPY depot_sidecar.outbox_blocked (subject, attempts, next_attempt_at, reason) FROM stdin;
-54e629aa-262e-8d77-8143-3c9799cdc094	1	2027-01-04 16:41:38.011914+00	item.counted.v1 breaks its contract: number: Input should be a valid integer, unable to parse string as an integer
+54e629aa-262e-8d77-8143-3c9799cdc094	1	2027-01-04 20:21:27.098858+00	item.counted.v1 breaks its contract: number: Input should be a valid integer, unable to parse string as an integer
 \.
 
 
