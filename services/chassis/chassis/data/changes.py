@@ -4,9 +4,9 @@ Handlers and models add to `Changes`, which needs no connection. The code that c
 or the effect runner) then writes the changes, possibly those of several commands in one statement
 (`chassis.data.group`).
 
-A `Transaction` is the subclass that also has a connection, and can run SQL. A variable is named after its type:
-`changes` or `transaction`. Only the parameter of released functions such as `emit` is named `session`, because callers
-may pass it by keyword. It is the same object.
+A `Transaction` is the subclass that also has a connection, and can run SQL. A variable is named `changes`, or
+`transaction` where its SQL is used. Only the parameter of released functions such as `emit` is named `session`, because
+callers may pass it by keyword. It is the same object.
 """
 
 from collections.abc import Awaitable, Callable, Iterable, Mapping, Sequence

@@ -76,6 +76,7 @@ class CommandTransaction(Transaction):
             if member.is_pending:  # a rule has added changes, which need a separate transaction
                 rejected[member] = member.rerun_alone()
         self._members = [member for member in members if member not in rejected]
+        # `rows` is the transaction's unit of work. It sends all staged writes in one statement.
         self.rows.staged = [write for member in self._members for write in writes[member]]
         await self.rows.write()
         return rejected

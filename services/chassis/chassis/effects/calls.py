@@ -7,7 +7,8 @@ The usual path:
    the guard, and runs `Invocation.run` (`invocation.py`), which calls the performer's `perform`.
 3. `_call` adds the outcome to `Results` (`results.py`), which commits it.
 
-The rest is for calls that are long, run in a thread, or respond late.
+The rest is for calls that are long, run in a thread, or respond late. A `Lane` (`leases.py`) only says which slots a
+polled call counts against, so that retries cannot use up those of first attempts.
 """
 
 import asyncio

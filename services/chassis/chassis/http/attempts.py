@@ -75,10 +75,11 @@ async def translate_last_error(attempts: Attempts, request: JsonRequest) -> Resp
 
 
 async def run_command(request: JsonRequest, endpoint: Endpoint, changes: Changes) -> Response:
+    """Call the route once, with these changes. A retry calls this again, and gets a fresh copy of the request."""
     request = await request.attempt()
     async with AsyncExitStack() as stack:
         request.scope[FUNCTION_STACK] = stack
-        request.state.changes = changes
+        request.state.changes = changes  # the parameters `CurrentChanges` and `CurrentTransaction` read it from there
         return await endpoint(request)
     raise RuntimeError(SWALLOWED)
 

@@ -162,7 +162,7 @@ class ServiceRoute(APIRoute):
 
     def _included(self) -> Any:
         """Return this route with the prefix and the dependencies that `include_router` adds."""
-        included = _effective_route_context_var.get()
+        included = _effective_route_context_var.get()  # FastAPI sets it while it builds an included route's handler
         return self if included is None or included.original_route is not self else included
 
     def _check(self, dependant: Dependant) -> None:

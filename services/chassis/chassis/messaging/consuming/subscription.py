@@ -164,7 +164,7 @@ class Receiver:
 
         async def take(message: AbstractIncomingMessage) -> None:
             if self._link is link and not subscription.over:
-                self._enqueue(subscription, message)
+                self._enqueue(subscription, message)  # `Worker.enqueue`
 
         channel = await link.channel(confirms=False)
         await bounded(ANSWER_SECONDS, channel.set_qos(prefetch_count=PREFETCH))

@@ -234,7 +234,7 @@ def _stored(new: Sequence[Emission], rows: Rows, *, certain: bool) -> Iterator[S
                 causation_id=each.causation_id,
                 traceparent=each.traceparent,
                 created_at=created_at,
-                after=predecessor if certain else UNKNOWN,
+                after=predecessor if certain else UNKNOWN,  # the relay sends it only once that event is confirmed
                 begun_at=begun_at,
             )
 
