@@ -13,7 +13,9 @@ from outside.project import quicksand
 pytestmark = pytest.mark.timeout(3600)
 
 FURTHER = os.environ.get("EXPLORE_HISTORIES", "300")
-MAX_GROWTH_MB = 80  # after the single faults: the planned pairs, and the histories from which others branch off
+# After the single faults: the planned pairs, and the histories from which others branch off. The pairs grow with a
+# project's actions, and the shop, with its disputes and refunds by hand, takes about 83 MB.
+MAX_GROWTH_MB = 100
 
 
 @pytest.mark.parametrize("name", ["starter", "shop", "delivery"])
