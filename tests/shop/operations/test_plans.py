@@ -46,6 +46,7 @@ READ_ALL = {
     "SAMPLE_DRAINED": "counts what is pending",
     "UNPAID": "reads what is pending, which load shedding limits; only with a quota",
     "BACKLOG": "counts what is pending",
+    "COUNT_DISPUTED": "reads the payments that are being polled, every 10 s",
     "INTAKE": "an erasure waits for what is pending",
     "INVALID_IDS": "reads what is pending, every 15 s",
     "BOOKED": "a whole day",
