@@ -15,6 +15,12 @@ route:
   group_wait: 10s                 # what one cause raises within this time is sent together
   group_interval: 1m
   repeat_interval: 4h
+  routes:
+    - matchers: [alertname = Watchdog, severity = none]
+      receiver: heartbeat
+      group_wait: 0s
+      group_interval: 10s         # repeats are sent only at multiples of this
+      repeat_interval: 50s
 
 # An alert that pages is not sent again with the lower severity.
 inhibit_rules:
@@ -27,6 +33,9 @@ inhibit_rules:
     equal: [service]
 
 receivers:
+  # Without a heartbeat URL, the native runtime and the Helm chart remove the webhook.
+  - name: heartbeat
+    webhook_configs: [{url_file: /run/secrets/heartbeat_url, send_resolved: false}]
   - name: on-call
     # generated: receiver, from quicksand.toml by `quicksand generate`
     email_configs: [{"to": "on-call@quicksand.example", "send_resolved": true}]

@@ -166,6 +166,7 @@ monitoring:
   enabled: true
   prometheusUrl: http://127.0.0.1:8082    # external URLs, for the links in alerts
   alertmanagerUrl: http://127.0.0.1:8095
+  heartbeat: false                        # send the alert Watchdog to the URL in the key heartbeat-url of existingSecret
   retention: 7d
   retentionSize: 1GB
   storage: 2Gi                            # for Prometheus

@@ -549,6 +549,14 @@ groups:
           dashboard_url: "{{ $externalLabels.grafana_url }}/d/data"
   - name: self-monitoring
     rules:
+      # A dead man's switch: a service outside the stack pages when this alert stops arriving.
+      - alert: Watchdog
+        expr: vector(1)
+        labels: {severity: none}
+        annotations:
+          summary: This alert always fires, to show that alerting works
+          runbook_url: "{{ $externalURL }}/user/runbooks.html#Watchdog"
+          dashboard_url: "{{ $externalLabels.grafana_url }}/d/overview"
       # With a full disk Prometheus stores nothing, not even its error counters or a recording rule's result. It still
       # evaluates alerting rules, and sends their alerts. This one inhibits no other: Alertmanager would keep doing that
       # for four minutes after Prometheus has restarted.

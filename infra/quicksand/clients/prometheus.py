@@ -8,7 +8,7 @@ from collections.abc import Iterable
 from dataclasses import dataclass
 from typing import Any
 
-from quicksand.base import http
+from quicksand.base import heartbeat, http
 from quicksand.base.errors import StackError
 
 TIMEOUT_SECONDS = 30
@@ -36,6 +36,10 @@ class Window:
     step: float = SCRAPE_SECONDS
 
 
+def without_heartbeat(alerts: Iterable[dict[str, Any]]) -> list[dict[str, Any]]:
+    return [alert for alert in alerts if alert["labels"].get("severity") != heartbeat.SEVERITY]
+
+
 class Prometheus:
     def __init__(self, url: str, timeout_seconds: float = TIMEOUT_SECONDS) -> None:
         self._timeout_seconds = timeout_seconds
@@ -57,9 +61,8 @@ class Prometheus:
         return [Series(one["metric"], [time], [float(one["value"][1])]) for one in found["result"]]
 
     def alerts(self) -> list[dict[str, Any]]:
-        """Return the pending and the firing alerts."""
-        found: list[dict[str, Any]] = self._get("alerts")["alerts"]
-        return found
+        """Return the pending and the firing alerts, except the heartbeat."""
+        return without_heartbeat(self._get("alerts")["alerts"])
 
     def own_metrics(self) -> str:
         """Return Prometheus' own metrics in the text format. They are current even if it cannot store them."""

@@ -9,6 +9,7 @@ from typing import Any
 import aiohttp
 
 from quicksand.base.failures import Failures
+from quicksand.clients.prometheus import without_heartbeat
 from quicksand.control_room.outside import FAILURES, GRACE_SECONDS
 from quicksand.control_room.places import Places
 from quicksand.control_room.snapshot import Alert
@@ -54,7 +55,7 @@ class PrometheusPoller:
         query = " or ".join(f'label_replace({each}, "figure", "{name}", "", "")' for name, each in queries.items())
         try:
             rows = (await self._get("query", query=f"{query} or {FAULTS}"))["result"]
-            alerts = (await self._get("alerts"))["alerts"]
+            alerts = without_heartbeat((await self._get("alerts"))["alerts"])
         except FAILURES as error:
             self._failures.report(ACTIVITY, error, *FAILURES, grace_seconds=GRACE_SECONDS)
             self.known, self.faults, self.drill = {}, [], ""

@@ -244,11 +244,14 @@ def _raise_file_limit(number: int) -> None:
 
 
 async def _sample_forever(stack: Stack, samples: list[Sample]) -> None:
-    """Sample the resource usage for ever. Each sample reconnects, because of outages and failovers."""
+    """Sample the resource usage for ever. Each sample reconnects, because of outages and failovers.
+
+    An outage only leaves a gap, since faults cause it on purpose. A lasting error fails the run's first or last sample.
+    """
     failures = Failures()
     while True:
         await asyncio.sleep(SAMPLE_SECONDS)
-        with failures.attempt("Sampling the resource usage", *sagas.OUTAGES):
+        with failures.attempt("Sampling the resource usage"), suppress(*sagas.OUTAGES):
             async with ResourceSampler(stack) as system:
                 samples.append(await system.sample())
 

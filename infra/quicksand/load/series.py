@@ -10,7 +10,7 @@ from quicksand.observe.boards.kit import Panel
 from quicksand.observe.preview.formatting import legend
 from quicksand.stack import StackError
 
-FIRING = 'max by (alertname, severity, set) (ALERTS{alertstate="firing"})'
+FIRING = 'max by (alertname, severity, set) (ALERTS{alertstate="firing",severity!="none"})'
 LOOKBACK_SECONDS = 10.0  # alerts are read from this long before the run: two evaluations of the alert rules
 MAX_POINTS = 600
 GAP_SECONDS = 10.0  # samples of a fault that are further apart are separate injections; a scrape takes place every 5 s

@@ -218,7 +218,7 @@ class Measuring:
         """Wait until these orders are settled. Return False on a timeout."""
         deadline = time.time() + timeout_seconds
         while ids and time.time() < deadline:
-            with self._failures.attempt("Reading the orders", *OUTAGES):
+            with self._failures.attempt("Reading the orders"), suppress(*OUTAGES):  # the fault's outage is expected
                 async with Orders(self._target.stack) as orders:
                     while (ids := await orders.unsettled(ids)) and time.time() < deadline:  # noqa: ASYNC110  polls a server
                         await asyncio.sleep(POLL_SECONDS / 2)

@@ -81,6 +81,7 @@ def test_each_values_file_passes_helms_lint(file: str) -> None:
         ("image.tags.oder=v2", "image.tags.oder names nothing in this project: choose from notification, order"),
         ("simulators.env.bank.A=b", "simulators.env.bank names nothing in this project: choose from mail, provider"),
         ("environment=production", "production rejects the development passwords: create a Secret"),
+        ("monitoring.heartbeat=true", "monitoring.heartbeat needs existingSecret"),
         ("postgres.enabled=false", "postgres.enabled is false: set postgres.hosts"),
         ("rabbitmq.enabled=false", "rabbitmq.enabled is false: set rabbitmq.host"),
         ("redis.enabled=false", "redis.enabled is false: set redis.host"),
@@ -196,6 +197,7 @@ def test_each_container_mounts_only_the_secrets_that_it_has_under_compose(render
     counterparts |= {"redis/exporter": "redis-exporter"}
     expected = {
         "workload-exporter": set(),
+        "alertmanager": set(),  # without monitoring.heartbeat
         # Under Compose the container `secrets` renders the broker's users for these two.
         "rabbitmq": {"erlang.cookie", "rabbitmq.topology"},
         "topology": {f"rabbitmq.{user}" for user in (*SERVICES, "topology", "monitor")},

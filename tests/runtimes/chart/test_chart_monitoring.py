@@ -13,6 +13,7 @@ from outside.chart import Objects, render, run
 from outside.promql import names
 from quicksand.base.checkout import CHECKOUT, INFRA
 from quicksand.base.promql import restricted
+from quicksand.runtimes.kubernetes import secret
 from quicksand.runtimes.kubernetes.chart_monitoring import TARGETS
 
 GRAFANA = "https://grafana.example/team"
@@ -36,6 +37,23 @@ def test_the_configuration_is_valid(objects: Objects, config: dict[str, Any], tm
     (tmp_path / "alertmanager").write_text(objects["ConfigMap", "alertmanager"]["data"]["alertmanager.yml"])
     run("promtool", "check", "config", "--syntax-only", tmp_path / "prometheus")
     run("amtool", "check-config", tmp_path / "alertmanager")
+
+
+@pytest.mark.parametrize("wanted", [False, True])
+def test_alertmanager_has_the_heartbeats_webhook_only_together_with_its_url(*, wanted: bool) -> None:
+    found = render("existingSecret=mine", f"monitoring.heartbeat={json.dumps(wanted)}")
+    receivers = yaml.safe_load(found["ConfigMap", "alertmanager"]["data"]["alertmanager.yml"])["receivers"]
+    pod = found["StatefulSet", "alertmanager"]["spec"]["template"]["spec"]
+    mounts = {mount["name"]: mount["mountPath"] for mount in pod["containers"][0]["volumeMounts"]}
+    mounted = {
+        item["key"]: f"{mounts[volume['name']]}/{item['path']}"
+        for volume in pod["volumes"]
+        for source in volume.get("projected", {}).get("sources", [])
+        for item in source["secret"]["items"]
+    }
+    read = [hook["url_file"] for receiver in receivers for hook in receiver.get("webhook_configs", [])]
+    assert [(secret.HEARTBEAT, file) for file in read] == [*mounted.items()]
+    assert len(read) == wanted
 
 
 def test_the_rules_and_dashboards_are_those_of_compose(objects: Objects) -> None:

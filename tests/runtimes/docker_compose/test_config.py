@@ -159,8 +159,8 @@ def test_who_has_a_password_starts_after_all_of_them_were_checked(services: dict
         return set(found).union(*map(awaited, found))
 
     unchecked = {name for name, one in services.items() if one.get("secrets") and "secrets" not in awaited(name)}
-    # `test` has only the builds' secrets. The last two reject development secrets themselves.
-    assert unchecked == {"secrets", "test", "tools", "provider"}
+    # `test` has only the builds' secrets, and Alertmanager only a URL. The last two reject development secrets.
+    assert unchecked == {"secrets", "test", "alertmanager", "tools", "provider"}
     assert services["redis"]["depends_on"]["secrets"]["condition"] == "service_completed_successfully"
 
 

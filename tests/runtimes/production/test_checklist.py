@@ -22,10 +22,11 @@ from quicksand.base.ports import HOST
 from quicksand.clients.prometheus import Prometheus
 from quicksand.runtimes.docker import containers
 
-LINKS = HTTPS, EMAIL, ALERTS, LOGIN, PAYMENTS, BACKUPS = (
+LINKS = HTTPS, EMAIL, ALERTS, HEARTBEAT, LOGIN, PAYMENTS, BACKUPS = (
     "https.md",
     "email.md#smtp-server-configuration",
     "alerts.md#receivers",
+    "#heartbeat",
     "login.md",
     "payments.md#setup-with-compose",
     "backups.md#a-repository-in-s3",
@@ -74,6 +75,8 @@ def add_https_email_and_a_receiver(host, others):
     host.save(host.secrets / "smtp_password", "of-the-mail-server\n")
     host.append(".env", f"{printed(EMAIL, '')}QS_SMTP_CA_FILE={CA}")
     host.append("quicksand.toml", printed(ALERTS, "toml"))
+    host.save(host.secrets / "heartbeat_url", "http://outside/heartbeat\n")
+    host.append(".env", printed(f"production.md{HEARTBEAT}", ""))
     host.shell("quicksand generate")
     host.save(trial := host.checkout / "infra/prometheus/rules/trial.yml", ALWAYS)
     host.append("infra/redis/redis.conf", "maxmemory 50000000")
@@ -88,6 +91,7 @@ def add_https_email_and_a_receiver(host, others):
     assert "50000000" in host.shell("quicksand admin redis CONFIG GET maxmemory")
     assert "1234" in host.shell("quicksand admin rabbitmq environment | grep channel_max")
     wait(lambda: '"alertname":"Trial"' in others.received())
+    wait(lambda: '"receiver":"heartbeat"' in others.received())
     trial.unlink()
 
     admin = host.shell("quicksand token owner --scope admin").strip()

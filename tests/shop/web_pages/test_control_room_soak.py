@@ -46,7 +46,7 @@ async def watched(room: Room, stack: Stack) -> list[dict[str, float]]:
 
 
 def fired(prometheus: Prometheus, since: float) -> set[str]:
-    ever = f'max_over_time(ALERTS{{alertstate="firing"}}[{time.time() - since:.0f}s])'
+    ever = f'max_over_time(ALERTS{{alertstate="firing",severity!="none"}}[{time.time() - since:.0f}s])'
     return {alert.labels["alertname"] for alert in prometheus.at(ever, time.time())}
 
 

@@ -116,7 +116,7 @@ def test_every_alert_is_fired_by_a_drill_or_is_known_not_to_be() -> None:
 
 def alerts() -> list[dict[str, Any]]:
     """The rules that can call somebody."""
-    return [rule for rule in rules.read() if "alert" in rule]
+    return [rule for rule in rules.read() if "alert" in rule and rule["alert"] != "Watchdog"]
 
 
 @pytest.mark.parametrize(

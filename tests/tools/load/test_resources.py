@@ -1,6 +1,11 @@
 """What a run has used, also when the counters behind it were reset."""
 
-from quicksand.load import cpu
+import asyncio
+from types import SimpleNamespace
+
+from outside.waiting import eventually
+from quicksand.base.errors import StackError
+from quicksand.load import cpu, run
 from quicksand.load.resources import Sample, consumption
 
 
@@ -26,3 +31,20 @@ def test_restarts_freezes_and_failovers_leave_what_was_seen_to_be_used():
     assert found["written"] == {name: found["cpu"][name] for name in expected} == expected
     assert found["commits"] == found["flushes"] == 100
     assert round(sum(found["cpu"].values())) == 4e6
+
+
+async def test_the_sampler_is_silent_about_an_outage_and_reports_its_own_bug(monkeypatch, capsys):
+    errors, said = [StackError("no primary"), ConnectionRefusedError()], []
+
+    def dsn(*_):
+        raise errors.pop() if errors else KeyError("a bug")
+
+    async def printed():
+        said.append(capsys.readouterr().err)
+        return "".join(said)
+
+    monkeypatch.setattr(run, "SAMPLE_SECONDS", 0.01)
+    sampling = asyncio.create_task(run._sample_forever(SimpleNamespace(dsn=dsn), []))
+    output = await eventually(printed, bool)
+    sampling.cancel()
+    assert output.startswith("Sampling the resource usage failed: KeyError")

@@ -142,7 +142,7 @@ def test_dashboards_share_variables_links_and_annotations() -> None:
 def test_every_alert_leads_to_a_runbook_and_a_dashboard() -> None:
     wanted = set()
     for name, alert in {rule["alert"]: rule for rule in rules.read() if "alert" in rule}.items():
-        assert alert["labels"]["severity"] in ("page", "ticket"), name
+        assert alert["labels"]["severity"] in (("none",) if name == "Watchdog" else ("page", "ticket")), name
         assert alert["annotations"]["dashboard_url"].rpartition("/")[2] in DOCUMENTS, name
         assert alert["annotations"]["runbook_url"] == f"{{{{ $externalURL }}}}/user/runbooks.html#{name}"
         runbook = CHECKOUT / "docs" / "runbooks" / f"{name}.md"

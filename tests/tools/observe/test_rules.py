@@ -96,6 +96,7 @@ def test_every_alert_fires_and_stays_silent(tmp_path: Path, trial: str) -> None:
 
 def test_every_alert_is_tried_in_both_situations() -> None:
     assert set(TRIALS) == {rule["alert"] for rule in rules.read() if "alert" in rule}
-    for name, situations in TRIALS.items():
+    for name in TRIALS.keys() - {"Watchdog"}:  # which is never silent
+        situations = TRIALS[name]
         assert {"fires", "silent"} <= set(situations), name
         assert situations["fires"] != situations["silent"], name

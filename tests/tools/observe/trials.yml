@@ -513,6 +513,10 @@ EtcdSpaceLow:
     {etcd_nospace_alarm: 1, etcd_mvcc_db_total_size_in_bytes: 1, etcd_server_quota_backend_bytes: 100}
   silent: {etcd_nospace_alarm: 0, etcd_mvcc_db_total_size_in_bytes: 70, etcd_server_quota_backend_bytes: 100}
   silent without etcd: {'up{job="backups"}': 1}
+Watchdog:
+  fires: {up: 1}
+  fires without any sample: {}
+
 PrometheusNotIngestingSamples:
   fires: {up: "1x30"}
   fires at 11m although the last samples are long gone: {up: "1x30"}

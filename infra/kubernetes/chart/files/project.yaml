@@ -126,7 +126,7 @@ components:
     networks: [monitoring]
     env: {GOMAXPROCS: '1'}
     secrets: {}
-    optionalSecrets: {}
+    optionalSecrets: {heartbeat_url: heartbeat-url}
     args: [--config.file=/etc/alertmanager/alertmanager.yml, --storage.path=/alertmanager, --cluster.listen-address=, '--web.external-url=http://127.0.0.1:']
   pushgateway:
     networks: [monitoring]

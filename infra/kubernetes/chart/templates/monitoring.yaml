@@ -1,6 +1,7 @@
 {{- /* One pod with a volume at /NAME and a Service. root, name, port, args, resources, storage
        account     its ServiceAccount, if it has one
-       configMaps  by name, each with `data` and `mountPath` */}}
+       configMaps  by name, each with `data` and `mountPath`
+       secrets     the Secret's keys by file name, if it needs any */}}
 {{- define "quicksand.monitoringServer" }}
 {{- $component := get (include "quicksand.project" .root | fromYaml).components .name }}
 {{- range $name, $configMap := .configMaps }}
@@ -36,10 +37,16 @@ spec:
             {{- range $name, $configMap := .configMaps }}
             - {name: {{ $name }}, mountPath: {{ $configMap.mountPath }}, readOnly: true}
             {{- end }}
+            {{- if .secrets }}
+            - {name: secrets, mountPath: /run/secrets, readOnly: true}
+            {{- end }}
       {{- with .configMaps }}
       volumes:
         {{- range $name, $_ := . }}
         - {name: {{ $name }}, configMap: {name: {{ $name }}}}
+        {{- end }}
+        {{- if $.secrets }}
+        - {{- include "quicksand.secretsVolume" (pick $ "root" "secrets") | nindent 10 }}
         {{- end }}
       {{- end }}
   volumeClaimTemplates:
@@ -98,9 +105,17 @@ spec:
         (print "--web.external-url=" $values.prometheusUrl)
         "--web.route-prefix=/"
         "--web.user-assets=/etc/rules")) }}
-{{- include "quicksand.monitoringServer" (dict "root" . "name" "alertmanager" "port" 9093
+{{- $alerting := (.Files.Glob "files/alertmanager/*").AsConfig | fromYaml }}
+{{- $secrets := dict }}
+{{- if $values.heartbeat }}
+{{- $_ := required "monitoring.heartbeat needs existingSecret, with the URL in its key heartbeat-url" .Values.existingSecret }}
+{{- $secrets = (include "quicksand.project" . | fromYaml).components.alertmanager.optionalSecrets }}
+{{- else }}
+{{- $_ := set $alerting "alertmanager.yml" (regexReplaceAll ".*/run/secrets/heartbeat_url.*\n" (get $alerting "alertmanager.yml") "") }}
+{{- end }}
+{{- include "quicksand.monitoringServer" (dict "root" . "name" "alertmanager" "port" 9093 "secrets" $secrets
       "resources" (include "quicksand.smallResources" "96Mi" | fromYaml) "storage" $values.smallStorage
-      "configMaps" (dict "alertmanager" (dict "mountPath" "/etc/alertmanager" "data" (.Files.Glob "files/alertmanager/*").AsConfig))
+      "configMaps" (dict "alertmanager" (dict "mountPath" "/etc/alertmanager" "data" (toYaml $alerting)))
       "args" (list
         "--config.file=/etc/alertmanager/alertmanager.yml"
         "--storage.path=/alertmanager"

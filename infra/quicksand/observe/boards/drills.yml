@@ -13,7 +13,7 @@ panels:
     normal: None before a drill. Its alerts fire during the fault, and until their windows have passed.
     unit: none
     kind: state-timeline
-    queries: max by (alertname) (ALERTS{alertstate="firing"})
+    queries: max by (alertname) (ALERTS{alertstate="firing",severity!="none"})
     states: {0: ["-", transparent], 1: [firing, bad]}
     size: [12, 9]
     needs: an alert

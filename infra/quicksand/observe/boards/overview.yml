@@ -175,7 +175,7 @@ panels:
     kind: table
     queries: >-
       sort_desc(2 * group by (alertname, severity, service) (timestamp(ALERTS{alertstate="firing",severity="page"}) > time() - 30)
-      or on (alertname, service) group by (alertname, severity, service) (timestamp(ALERTS{alertstate="firing"}) > time() - 30)
+      or on (alertname, service) group by (alertname, severity, service) (timestamp(ALERTS{alertstate="firing",severity!="none"}) > time() - 30)
       or on () label_replace(vector(0), "alertname", "none", "", ""))
     columns: {alertname: Alert, service: Service, severity: Severity, Value: ""}
     steps: {~: good, 1: bad}

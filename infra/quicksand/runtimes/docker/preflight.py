@@ -6,7 +6,7 @@ import shlex
 from collections.abc import Iterable, Mapping
 from pathlib import Path
 
-from quicksand.base import backup_settings, env_file
+from quicksand.base import backup_settings, env_file, heartbeat
 from quicksand.base.checkout import CHECKOUT
 from quicksand.base.passwords import FILES
 from quicksand.base.ports import HOST, LOOPBACKS, require_free
@@ -34,6 +34,8 @@ def check_all(project: str, variables: Mapping[str, str], chosen: Images) -> Non
     check_production_shell(project)
     check_secrets(secrets_directory())
     require_readable_file(backup_settings.file_for_containers())
+    if url_file := heartbeat.file():
+        require_readable_file(url_file)
     for shared in SHARED_SECRETS:
         require_readable_file(shared_file(shared))
     if node := containers.of(project).get("postgres-1"):

@@ -67,7 +67,7 @@ def install(
     data = _secret_data(cluster, release, directory, environment) if makes_secret else {}
     options = _options(replicas, settings)
     # The Secret does not exist yet, so the dry run must not require it.
-    unchecked = ("--set=existingSecret=", "--set=environment=development") if makes_secret else ()
+    unchecked = ("--set=existingSecret=,environment=development,monitoring.heartbeat=false",) if makes_secret else ()
     _upgrade(cluster, name, [values, own, options], "--dry-run=server", *unchecked)
 
     values |= images.provide(name, cluster, wanted.registry, report, own)
@@ -75,6 +75,7 @@ def install(
     _create_namespace(cluster)
     if makes_secret:
         cluster.apply(secret.manifest(secret.NAME, data))
+        values["monitoring"] = {"heartbeat": secret.HEARTBEAT in data}
     target.remember(name, replace(wanted, secrets=str(directory), environment=environment))
     layers = [values, _addresses(forwarder.ports(cluster, base_port)["edge"]), own, options]
     layers.append({"image": values["image"]})  # the images just built override any in the user's values

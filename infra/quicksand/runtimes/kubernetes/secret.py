@@ -7,7 +7,7 @@ from pathlib import Path
 from secrets import token_hex
 from types import MappingProxyType
 
-from quicksand.base import backup_settings, passwords
+from quicksand.base import backup_settings, heartbeat, passwords
 from quicksand.base.checkout import CHECKOUT
 from quicksand.base.errors import StackError
 from quicksand.base.files import write_atomically
@@ -21,6 +21,7 @@ from quicksand.stack import rotation
 NAME = "quicksand"  # the Secret that `quicksand up` creates
 DEVELOPMENT = "infra/compose/secrets"
 BACKUP_CONF = "backup.conf"
+HEARTBEAT = "heartbeat-url"
 KEYS = (preflight.TOKEN_KEYS, SIGNING_KEY)
 REQUIRED = (*preflight.SECRETS, COOKIE, BACKUP_CONF)
 NONE: Mapping[str, bytes] = MappingProxyType({})
@@ -51,7 +52,7 @@ def development(sources: Mapping[str, bytes]) -> dict[str, str]:
 
 
 def contents(directory: Path, *, environment: str, deployed: Mapping[str, bytes] = NONE) -> dict[str, bytes]:
-    """Build the Secret's data from the secrets directory, BACKUP_CONF, and the secrets shared with simulators.
+    """Build the Secret's data from the secrets directory, and the files that variables such as BACKUP_CONF name.
 
     `deployed` is the Secret's current data. Two kinds of its values are kept unless a file replaces them: the brokers'
     Erlang cookie, and each shared secret whose environment variable is unset. If no cookie exists, a new cookie is
@@ -63,6 +64,8 @@ def contents(directory: Path, *, environment: str, deployed: Mapping[str, bytes]
         add_cookie(directory, token_hex(32))
     files = {path: directory / path for path in (*REQUIRED, SIGNING_KEY) if (directory / path).is_file()}
     files[BACKUP_CONF] = backup_settings.file_for_containers()
+    if url_file := heartbeat.file():
+        files[HEARTBEAT] = url_file
     forgotten = [shared.place for shared in SHARED_SECRETS if shared.variable not in os.environ]
     kept = {key(path): deployed.get(key(path), b"") for path in (COOKIE, *forgotten)}
     kept = {name: content for name, content in kept.items() if not secret_problem(name, content, production=True)}

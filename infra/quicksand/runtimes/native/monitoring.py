@@ -2,12 +2,13 @@
 
 import json
 import os
+import re
 import shutil
 import signal
 from collections.abc import Callable
 from pathlib import Path
 
-from quicksand.base import extras
+from quicksand.base import extras, heartbeat
 from quicksand.base.addresses import DASHBOARDS
 from quicksand.base.ports import HOST
 from quicksand.base.services import SERVICES
@@ -104,11 +105,19 @@ def configure(layout: Layout, plan: Plan) -> None:
     text = (INFRA / "alertmanager" / "alertmanager.yml").read_text()
     if SMTP:
         text = text.replace(f"smtp_smarthost: {SMTP.address}", f"smtp_smarthost: {HOST}:{plan.ports[SMTP.name]}")
-    layout.configure("alertmanager/alertmanager.yml", text)
+    layout.configure("alertmanager/alertmanager.yml", with_heartbeat(text))
     # Write the password under two keys: Debian 12's exporter looks up the bare address, Debian 13's adds the user.
     keys = (_redis(plan), _redis(plan).replace("://", "://exporter@"))
     secret = json.dumps(dict.fromkeys(keys, passwords.password(layout, "redis_exporter")))
     layout.configure("redis-exporter/password.json", secret)
+
+
+def with_heartbeat(config: str) -> str:
+    """Write the heartbeat URL into Alertmanager's configuration, or remove the webhook. Debian 12 lacks `url_file`."""
+    setting = "url_file: /run/secrets/heartbeat_url"
+    if file := heartbeat.file():
+        return config.replace(setting, f"url: {json.dumps(file.read_text().strip())}")
+    return re.sub(f".*{setting}.*\n", "", config)
 
 
 def targets(plan: Plan) -> dict[str, list[dict[str, object]]]:

@@ -12,7 +12,7 @@ from typing import Any
 
 import yaml
 
-from quicksand.base import backup_settings, login
+from quicksand.base import backup_settings, heartbeat, login
 from quicksand.base.checkout import CHECKOUT
 from quicksand.base.shared_secrets import SHARED_SECRETS
 from quicksand.runtimes.docker import preflight
@@ -56,6 +56,7 @@ def deploy(
         broker_secrets.write(secrets, Path(directory))
         places = {"${SECRETS}": str(secrets.resolve()), "${RENDERED}": directory}
         places[backup_settings.IN_COMPOSE] = str(backup_settings.file_for_containers())
+        places[heartbeat.IN_COMPOSE] = str(heartbeat.file() or CHECKOUT / heartbeat.DEFAULT)
         places |= {shared.in_compose: str(preflight.shared_file(shared)) for shared in SHARED_SECRETS}
         for kind in ("configs", "secrets"):
             document[kind] = {key: named(name, key, one["file"], places) for key, one in document[kind].items()}

@@ -42,7 +42,7 @@ UP, DEMO, ORDER, LOAD, DRILL = r"up --wait$", "tools demo", "/orders", "tools lo
 SCALE, FAULT = "--scale payment=3", "/faults"
 
 OFFERED = "max_over_time(loadtest_requests_offered_total[5m]) > 0"
-FIRED = 'max_over_time(ALERTS{alertstate="firing"}[30m])'
+FIRED = 'max_over_time(ALERTS{alertstate="firing",severity!="none"}[30m])'
 # They need a kernel with /proc/pressure, and an open control room.
 ELSEWHERE = {"Services: Host pressure", "Messaging: Topology drift"}
 PATIENCE_SECONDS = 180.0

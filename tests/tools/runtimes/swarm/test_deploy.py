@@ -6,7 +6,7 @@ from typing import Any
 import pytest
 import yaml
 
-from quicksand.base import backup_settings
+from quicksand.base import backup_settings, heartbeat
 from quicksand.base.certificates import new_pair
 from quicksand.base.checkout import CHECKOUT
 from quicksand.base.passwords import FILES
@@ -32,6 +32,7 @@ def test_a_file_that_changes_gets_another_name(kind: str, tmp_path: Path) -> Non
         "${SECRETS}": str(SECRETS),
         "${RENDERED}": str(tmp_path),
         backup_settings.IN_COMPOSE: str(backup_settings.file()),
+        heartbeat.IN_COMPOSE: str(CHECKOUT / heartbeat.DEFAULT),
         **{shared.in_compose: str(shared_file(shared)) for shared in SHARED_SECRETS},
     }
     names = {key: named(LONG, key, one["file"], places)["name"] for key, one in STACK[kind].items()}
@@ -95,11 +96,11 @@ def test_a_deploy_keeps_the_passwords_and_the_port_of_a_stack_that_runs(tmp_path
 
 def test_a_rotation_hands_over_every_secret_but_etcds_and_those_of_third_parties() -> None:
     readers = {name for name, one in STACK["services"].items() if "secrets" in one and not name.startswith("etcd-")}
-    assert set(Handover("shop", (), SECRETS, newest=True).services) == readers - {"provider"}
+    assert set(Handover("shop", (), SECRETS, newest=True).services) == readers - {"provider", "alertmanager"}
     known = {f"${{SECRETS}}/{place}" for place in (*FILES.values(), *ETCD)}
     known |= {f"${{RENDERED}}/{name}" for name in broker_secrets.rendered(SECRETS)}
     known.add(backup_settings.IN_COMPOSE)  # the keys of a bucket, which only its owner can rotate
-    known |= {shared.in_compose for shared in SHARED_SECRETS}
+    known |= {heartbeat.IN_COMPOSE, *(shared.in_compose for shared in SHARED_SECRETS)}
     assert {one["file"] for one in STACK["secrets"].values()} == known
 
 
