@@ -123,7 +123,9 @@ def _dropped_results(facts: Facts, order: Order) -> Iterator[str]:
     if calls.has_charged and outcomes == {"requires_action"} and order.id not in facts.challenges:
         yield "expired, and its customer was never asked to confirm, although the bank had asked"
     decided_at = facts.decided_at(order.id)
-    if decided_at and calls.checked_at and decided_at + CLOCK_SKEW < calls.checked_at:
+    # A webhook proves the order of events that are too close together for two hosts' clocks.
+    margin = -CLOCK_SKEW if calls.follows_webhook else CLOCK_SKEW
+    if decided_at and calls.checked_at and decided_at + margin < calls.checked_at:
         yield "expired, although a poll had ended in time, after the decision at the bank"
 
 

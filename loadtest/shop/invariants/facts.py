@@ -80,7 +80,10 @@ CHALLENGES = """
 """
 # The margin allows for a handler that waited for the payment's lock.
 CALLS_BEFORE_CANCEL = """
-    SELECT subject, bool_or(kind = 'charge'), max(created_at) FILTER (WHERE kind = 'check') FROM effects
+    SELECT subject, bool_or(kind = 'charge'), max(created_at) FILTER (WHERE kind = 'check'),
+           bool_or(kind = 'check' AND EXISTS (SELECT FROM inbox
+               WHERE subject = effects.subject AND type = 'charge.updated' AND handled_at <= effects.created_at))
+    FROM effects
     WHERE subject = ANY($1) AND outcome = 'done' AND done_at + interval '5 seconds' < (
         SELECT min(handled_at) FROM inbox WHERE subject = effects.subject AND type = 'order.cancelled.v1')
     GROUP BY subject

@@ -141,6 +141,7 @@ class Calls(NamedTuple):
 
     has_charged: bool = False
     checked_at: datetime | None = None
+    follows_webhook: bool = False  # that poll began after a webhook with which the simulator reports a decision
 
 
 class Charge(NamedTuple):
