@@ -9,6 +9,7 @@ from uuid import UUID
 
 from faults.mutants.mutant import Mutant, Scenario
 from faults.mutants.victims import customer_of
+from outside.books import Books
 from outside.http import Answer
 from outside.provider import Provider
 from outside.shop import Shop, fresh
@@ -31,6 +32,7 @@ CARDS: Mapping[Scenario, str] = {
 }
 
 BUSY, BUSY_SECONDS = (429, 500, 502, 503, 504), 0.5
+HAS_CANCELLATION = "SELECT EXISTS (SELECT FROM inbox WHERE subject = $1 AND type = 'order.cancelled.v1')"
 
 T = TypeVar("T")
 
@@ -56,8 +58,9 @@ Life = Callable[[], Awaitable[Victim]]
 class Customers:
     """Lives through the scenarios, at the shop's edge."""
 
-    def __init__(self, shop: Shop, provider: Provider) -> None:
+    def __init__(self, shop: Shop, provider: Provider, books: Books) -> None:
         self._shop = shop
+        self._books = books
         self._provider = provider
         self._scenarios: Mapping[Scenario, Callable[[Victim], Awaitable[object]]] = {
             "followed": self._follow,
@@ -124,6 +127,8 @@ class Customers:
         action = (await eventually(look, changed, poll_seconds=BUSY_SECONDS)).json()["action"]
         if victim.mutant.scenario == "cancelled at the bank":
             await _insist(lambda: self._shop.cancel(victim.customer, victim.orders[0]))
+            # A confirmation that overtakes the cancellation is an ordinary payment, and is refunded.
+            await eventually(partial(self._books.value, "payments", HAS_CANCELLATION, victim.orders[0]), bool)
         if action and victim.mutant.scenario != "abandoned":
             await self._provider.confirm(action["url"], confirmed=victim.mutant.scenario != "rejected")
 

@@ -118,6 +118,10 @@ def install(service: str) -> None:
 def _staying(service: str, move: Callable[..., bool]) -> Callable[..., bool]:
     def moved(row: Any, event: object, session: Any) -> bool:
         victim = name_of(row.customer) or of_order(row.subject)
-        return victim != name(service, row.status, type(event)) and move(row, event, session)
+        if victim != name(service, row.status, type(event)):
+            return move(row, event, session)
+        if isinstance(event, payment.ChargeRequested):
+            row.kind = event.kind  # so that the handler takes the request for a duplicate
+        return False
 
     return moved

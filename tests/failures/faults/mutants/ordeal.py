@@ -117,7 +117,7 @@ def _side_by_side() -> Iterator[Mutant]:
 
 async def lived(system: System, mutants: list[Mutant]) -> list[Victim]:
     """The lives of two victims of each of these mutants; those that need a provider that fails come first."""
-    customers = Customers(system.shop, system.provider)
+    customers = Customers(system.shop, system.provider, system.books)
     await system.shop.stock_up(STOCKED, sku=SECOND_SKU)
     await all_of([partial(customers.stock_up, mutant) for mutant in mutants], at_once=AT_ONCE)
     victims = []
