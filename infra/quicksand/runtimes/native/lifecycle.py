@@ -205,7 +205,7 @@ def down(layout: Layout, *, volumes: bool) -> None:
 
 
 def _end_leftovers(layout: Layout) -> None:
-    """Kill the processes that a dead supervisord left behind. Raises `StackError` if one survives SIGKILL."""
+    """Remove the processes and locks that a dead supervisord left. Raises `StackError` if one survives SIGKILL."""
     left = processes.of_directory(layout.root)
     for number in (signal.SIGTERM, signal.SIGKILL):
         send(left, number)
@@ -214,3 +214,4 @@ def _end_leftovers(layout: Layout) -> None:
         raise StackError(
             f"processes {left} of '{layout.root.name}' cannot be ended: see what they are with ps, then try again"
         )
+    postgres.remove_lock_files(layout)

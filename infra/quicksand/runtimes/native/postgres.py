@@ -94,6 +94,20 @@ def has_data(layout: Layout) -> bool:
     return any(any(layout.data(node).glob("*/PG_VERSION")) for node in (*NODES, *PAIR))
 
 
+def remove_lock_files(layout: Layout) -> None:
+    """Remove the lock files of killed servers. Call this only when no process of the stack is left.
+
+    Postgres respects a lock file while any process of its user has the pid in it. That includes a killed server that
+    init has not reaped yet, and a process that has got the pid after a reboot.
+    """
+    for node in (*NODES, *PAIR):
+        for file in (
+            *layout.postgres_socket(node).glob(".s.PGSQL.*.lock"),
+            *layout.data(node).glob("*/postmaster.pid"),
+        ):
+            file.unlink(missing_ok=True)
+
+
 def directory(layout: Layout, node: str) -> Path:
     """Return the directory with a node's rendered configuration."""
     return layout.config / node
