@@ -10,7 +10,7 @@
 -- A renamed service takes over the roles that have its database, once their service is retired. Else two would use it.
 SELECT CASE WHEN rolcanlogin
     THEN format('DO $$ BEGIN RAISE %L; END $$', format(
-        'the database %s of %s belongs to the service %s: see "Renaming a service" in docs/how-to/services.md',
+        'the database %s of %s belongs to the service %s: see "Renaming a service" in the manual, how-to/services.md',
         datname, :'service', left(rolname, -6)))
     ELSE format('ALTER ROLE %1$I RENAME TO %2$I; ALTER ROLE %2$I PASSWORD NULL; '
                 'ALTER ROLE %3$I RENAME TO %4$I; ALTER ROLE %4$I PASSWORD NULL',

@@ -27,7 +27,7 @@ if [ -s "$data/PG_VERSION" ]; then  # another version does not start on them, an
     ours=$(postgres --version | sed 's/^[^0-9]*\([0-9]*\).*/\1/')
     [ "$made" = "$ours" ] || {
         echo "the databases in $data were made by PostgreSQL $made, and this is $ours: start the version that made them," \
-            "or move them to a newer one with: quicksand up --upgrade postgres (docs/how-to/server-upgrades.md)" >&2
+            "or move them to a newer one with: quicksand up --upgrade postgres (manual: how-to/server-upgrades.md)" >&2
         exit 1
     }
 fi

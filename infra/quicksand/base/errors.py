@@ -1,8 +1,13 @@
 """Errors shown to the user. Each message is one sentence that names the problem and says what to do."""
 
+from quicksand.base.checkout import located
+
 
 class StackError(Exception):
     """An operation on the stack has failed. A command prints the message without a traceback, and fails."""
+
+    def __str__(self) -> str:
+        return located(super().__str__())
 
 
 class DeclarationError(SystemExit):
@@ -10,3 +15,6 @@ class DeclarationError(SystemExit):
 
     This is a `SystemExit`, so that the process prints the message without a traceback even if an import raises it.
     """
+
+    def __init__(self, message: str) -> None:
+        super().__init__(located(message))

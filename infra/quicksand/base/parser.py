@@ -6,6 +6,8 @@ import sys
 from collections.abc import Iterable
 from typing import Any, ClassVar, NoReturn
 
+from quicksand.base.checkout import located
+
 EXIT_CANNOT_RUN = 2  # the exit status of a usage error, or of a command that cannot run
 OPTION = re.compile(r"(?<![\w-])--[a-z][a-z-]*")
 
@@ -22,6 +24,7 @@ class Parser(argparse.ArgumentParser):
     def __init__(self, **options: Any) -> None:
         super().__init__(**options)
         self.prog = self.called or self.prog
+        self.description = self.description and located(self.description)
 
     def parse_known_args(self, args: Any = None, namespace: Any = None) -> Any:
         """Reject unknown arguments in each subparser, because only that parser can suggest its own options."""

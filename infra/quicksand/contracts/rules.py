@@ -11,13 +11,13 @@ from enum import Enum
 from functools import partial
 from itertools import groupby
 
-from quicksand.base.checkout import CHECKOUT, KIT
+from quicksand.base.checkout import located
 from quicksand.base.errors import StackError
 from quicksand.contracts.reading import FORBIDDEN, Reading, read
 from quicksand.contracts.schema import Schema
 from quicksand.contracts.snapshot import Payload, Raw, Snapshot
 
-PAGE = (KIT / "docs" / "how-to" / "changing-events.md").relative_to(CHECKOUT).as_posix()
+PAGE = located("docs/how-to/changing-events.md")
 HEADING = "this change breaks the"
 
 

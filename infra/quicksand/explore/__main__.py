@@ -14,6 +14,7 @@ from contextlib import AbstractContextManager, nullcontext
 from functools import partial
 
 from chassis import durations
+from quicksand.base.checkout import located
 from quicksand.base.errors import StackError
 from quicksand.cli.hints import BESIDE_CONTAINER
 from quicksand.clients.command import EXIT_CANNOT_RUN, Parser
@@ -102,7 +103,9 @@ def _count(minimum: int, text: str) -> int:
 
 
 def _parser() -> Parser:
-    about = "Search the schedules of your sagas for a violated invariant, without a stack: docs/reference/explore.md."
+    about = located(
+        "Search the schedules of your sagas for a violated invariant, without a stack: docs/reference/explore.md."
+    )
     parser = Parser(prog="quicksand explore", description=about)
     parser.add_argument(
         "--seconds",

@@ -2,6 +2,7 @@
 
 from collections.abc import Collection, Mapping
 
+from quicksand.base.checkout import located
 from quicksand.base.services import SERVICES
 from quicksand.base.simulators import SIMULATORS
 from quicksand.stack.stack import Settings, Stack
@@ -34,7 +35,7 @@ def declared_replaced(variables: Mapping[str, str]) -> frozenset[str]:
 def warnings(in_use: Collection[str]) -> list[str]:
     """Return the warnings that these simulators declare."""
     found = (one for name, one in SIMULATORS.items() if name in in_use and one.warning)
-    return [f"production uses the simulator '{one.name}': {one.warning}" for one in found]
+    return [f"production uses the simulator '{one.name}': {located(one.warning)}" for one in found]
 
 
 def warnings_of(stack: Stack) -> list[str]:

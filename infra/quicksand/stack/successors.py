@@ -2,12 +2,12 @@
 
 from contextlib import suppress
 
-from quicksand.base.checkout import CHECKOUT, KIT
+from quicksand.base.checkout import located
 from quicksand.base.errors import StackError
 from quicksand.base.services import HOSTED
 from quicksand.stack.stack import Stack
 
-PAGE = (KIT / "docs" / "how-to" / "services.md").relative_to(CHECKOUT).as_posix()
+PAGE = located("docs/how-to/services.md")
 # The same condition as in infra/postgres/service.sql, which would fail only after the servers have changed.
 OWNED_BY_OTHER = """
     SELECT datname, service, left(rolname, -6)

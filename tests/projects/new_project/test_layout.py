@@ -153,3 +153,13 @@ def test_an_unknown_extra_is_rejected(tmp_path, written):
     (file := tmp_path / "quicksand.toml").write_text(f"extras = {written}\n")
     with pytest.raises(DeclarationError, match=r'extras must be a list with any of \["kubernetes"'):
         extras.chosen(file)
+
+
+def test_help_errors_and_helms_messages_name_pages_that_the_project_has(project):
+    quicksand(project, "generate", "--with", "kubernetes")
+    error = "from quicksand.ops.upgrade import MANUAL, StackError as E; print(E(f'docs/how-to/backups.md, {MANUAL}'))"
+    chart = (project / "infra/kubernetes/chart/templates/_pods.tpl").read_text()
+    for text in (quicksand(project, "verify", "--help"), python(project, "-c", error), chart):
+        pages = re.findall(r"[\w./]*docs/[\w/-]+\.md", text)
+        assert pages
+        assert [page for page in pages if not (project / page).is_file()] == []

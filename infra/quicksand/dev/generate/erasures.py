@@ -10,12 +10,13 @@ from chassis.personal import ErasureCoordinator, ErasureParticipant
 from chassis.personal.aliases import fields_of
 from chassis.personal.inventory import Inventory, column_of, entity_of, published_fields, read_fields
 from chassis.personal.marks import MARK
+from quicksand.base.checkout import located
 from quicksand.base.errors import StackError
 from quicksand.base.services import SERVICES
 from quicksand.contracts.snapshot import Snapshot
 from quicksand.topology.contracts import members
 
-PAGE = "docs/how-to/personal-data.md"
+PAGE = located("docs/how-to/personal-data.md")
 
 Member = ErasureCoordinator | ErasureParticipant
 Code = Mapping[str, Collection[object]]  # service name -> all objects that the service's modules define

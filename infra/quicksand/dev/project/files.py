@@ -9,7 +9,7 @@ from collections.abc import Iterable, Iterator, Mapping
 from pathlib import Path, PurePosixPath
 
 from quicksand.base import extras
-from quicksand.base.checkout import CHECKOUT, KIT
+from quicksand.base.checkout import CHECKOUT, KIT, located
 from quicksand.base.errors import StackError
 from quicksand.dev.project import dependencies, images, pin, selection
 
@@ -85,6 +85,8 @@ def listed() -> Iterator[Path]:
 def _adapted(name: str, content: bytes, pinned: pin.Pin) -> bytes:
     """Adapt a file to the project, and add the "do not edit" notice if its format has comments."""
     path = PurePosixPath(name)
+    if path.suffix in {".tpl", ".yaml", ".yml"}:  # Helm and Compose print messages from these
+        content = located(content.decode()).encode()
     if path.match("chart/templates/*"):
         return f"{{{{- /* {NOTICE} */ -}}}}\n".encode() + content
     comment = "# {}" if content.startswith(b"#!") else COMMENTS.get(path.suffix or path.name)

@@ -5,6 +5,7 @@ from collections.abc import Iterator
 from datetime import UTC, datetime, timedelta
 
 from chassis.cron_times import Schedule
+from quicksand.base.checkout import located
 from quicksand.base.services import HOSTED
 from quicksand.ops.backup.times import format_time
 from quicksand.stack import Stack, StackError
@@ -15,7 +16,9 @@ SCHEDULES = """
     FROM timers WHERE kind LIKE 'cron:%'
 """
 RUN_TIME = timedelta(hours=1)  # a job due within this time before the restore point may have been unfinished
-ADVICE = "external systems do a job's work twice if it creates new ids: see derived_id in docs/how-to/backups.md"
+ADVICE = located(
+    "external systems do a job's work twice if it creates new ids: see derived_id in docs/how-to/backups.md"
+)
 
 
 def warnings(stack: Stack, moment: datetime | None) -> list[str]:

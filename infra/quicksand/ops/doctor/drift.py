@@ -11,6 +11,7 @@ from collections.abc import Callable, Iterator, Mapping
 from contextlib import contextmanager, nullcontext
 from typing import NoReturn
 
+from quicksand.base.checkout import located
 from quicksand.base.errors import StackError
 from quicksand.base.failures import Failures
 from quicksand.clients.addresses import Addresses
@@ -28,7 +29,7 @@ TIMEOUT_SECONDS = 5.0
 EXPORT_SECONDS = 15.0
 GRACE_SECONDS = 180.0  # a failure counts as lasting only after this time, which is longer than a drill's outage
 # The remedy on an external broker, where Quicksand has no account that could apply the topology.
-IMPORT_ADVICE = "import the definitions again (docs/how-to/external-servers.md)"
+IMPORT_ADVICE = located("import the definitions again (docs/how-to/external-servers.md)")
 
 
 def management_client(url: str, password: str, tls: ssl.SSLContext | None = None) -> Management:

@@ -9,11 +9,12 @@ from contextlib import ExitStack, contextmanager
 from dataclasses import dataclass
 from importlib import import_module
 
+from quicksand.base.checkout import located
 from quicksand.runtimes.select import PLACES
 from quicksand.stack import Report, Stack, StackError, lock
 
 SERVERS = ("postgres", "rabbitmq")  # in the sequence of their upgrades: the broker's may need the databases
-MANUAL = "docs/how-to/server-upgrades.md"
+MANUAL = located("docs/how-to/server-upgrades.md")
 
 
 @dataclass(frozen=True)

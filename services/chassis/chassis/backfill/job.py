@@ -156,7 +156,7 @@ class Backfill:
             loss = "A rebuild loses the older rows for good. " if self._options.rebuild else ""
             raise BackfillError(
                 f"history is missing: {reason} from before {format_time(start)}. {loss}Accept that with --since"
-                f" {format_time(start)}, or let the publisher emit its current state (docs/how-to/backfill.md)"
+                f" {format_time(start)}, or let the publisher emit its current state (manual: how-to/backfill.md)"
             )
 
     async def _check_rebuild(self, paused: Pause | None) -> list[str]:
@@ -168,7 +168,7 @@ class Backfill:
             if any(not each.type.endswith(".erasure_reported.v1") for each in contract.publishes):
                 warning = f"{self._service} publishes events, whose sequences go backwards after --rebuild --since"
                 if not paused or paused.held.holder == BACKFILL:  # otherwise the tables are already emptied
-                    raise BackfillError(f"{warning}: repair its rows with snapshot events (docs/how-to/backfill.md)")
+                    raise BackfillError(f"{warning}: repair its rows with snapshot events (manual: how-to/backfill.md)")
                 self._say(warning)
             if not options.force:
                 raise BackfillError(f"with --rebuild --since, {loss}: accept that with --force")

@@ -6,6 +6,7 @@ from pathlib import Path
 
 import uvicorn
 
+from quicksand.base.checkout import located
 from quicksand.runtimes.remote.agent.app import create_app
 
 
@@ -14,7 +15,9 @@ def main() -> None:
         sys.exit("the hands may kill every container of the project: they run with ENVIRONMENT=development only")
     socket = os.environ.get("HANDS_SOCKET", "")
     if not Path(socket).is_socket():
-        sys.exit("the hands have no engine: name its socket in HANDS_SOCKET, as docs/how-to/control-room.md shows")
+        sys.exit(
+            located("the hands have no engine: name its socket in HANDS_SOCKET, as docs/how-to/control-room.md shows")
+        )
     uvicorn.run(
         create_app(socket, os.environ["STACK"]),
         host=os.environ.get("HANDS_HOST", "127.0.0.1"),
