@@ -27,7 +27,7 @@ DOWN, UPGRADE, VERIFY = commands("Native")
 SEED = f"""
 import asyncio, json, os, pathlib, runpy
 from quicksand.native import Stack
-from tools.verify import cost as verify_cost
+import verify_cost  # the release's own
 verify_cost.AT_A_TIME = 5000
 orders = runpy.run_path("{CHECKOUT}/tests/upgrades/released/orders.py")
 stack = Stack(os.environ["STACK"], base_port=int(os.environ["BASE_PORT"]))
