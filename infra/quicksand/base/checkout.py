@@ -4,6 +4,7 @@ In a clone of Quicksand, and in the copy that an installed `quicksand` has unpac
 directory. In a project made by `quicksand init`, `KIT` is the project's `.quicksand`, which holds the pinned version.
 """
 
+import os
 import re
 import sys
 import tomllib
@@ -19,14 +20,15 @@ VENV = CHECKOUT / ".venv"
 PYTHON = VENV / ("Scripts/python.exe" if sys.platform == "win32" else "bin/python")
 RUNS = CHECKOUT / "loadtest" / "runs"  # holds a folder for each load test or drill
 UNPACKED = CHECKOUT / ".unpacked"  # marks the copy that an installed `quicksand` has unpacked
+IN_PROJECT_IMAGE = "QUICKSAND_PROJECT_IMAGE"  # set in a project's tools image, which merges both directories
 MANUAL_PAGE = re.compile(r"(?<![\w/.-])docs/(?:concepts|how-to|reference|tutorials)/[\w/-]+\.md")
 
 
 def located(text: str) -> str:
     """Rewrite the manual's pages in a text as paths from the project. Our errors and `Parser` do that themselves."""
-    if KIT == CHECKOUT:
+    if KIT == CHECKOUT and IN_PROJECT_IMAGE not in os.environ:
         return text
-    return MANUAL_PAGE.sub(lambda page: page[0] if (CHECKOUT / page[0]).exists() else f"{INSTALLED}/{page[0]}", text)
+    return MANUAL_PAGE.sub(lambda page: f"{INSTALLED}/{page[0]}" if (KIT / page[0]).exists() else page[0], text)
 
 
 def version(checkout: Path = KIT) -> str:

@@ -13,6 +13,7 @@ import yaml
 from outside.checkout import python, run
 from outside.project import made, quicksand
 from quicksand.base import extras
+from quicksand.base.checkout import located
 from quicksand.base.errors import DeclarationError
 
 GIT = ("git", "-c", "user.name=test", "-c", "user.email=test@quicksand.example")
@@ -163,3 +164,11 @@ def test_help_errors_and_helms_messages_name_pages_that_the_project_has(project)
         pages = re.findall(r"[\w./]*docs/[\w/-]+\.md", text)
         assert pages
         assert [page for page in pages if not (project / page).is_file()] == []
+
+
+def test_the_tools_image_names_the_manual_as_the_project_has_it(starter, monkeypatch):
+    name, value = re.search(r"docs\nENV (\w+)=(.*)", (starter / "loadtest/Dockerfile").read_text()).groups()
+    monkeypatch.setenv(name, value)
+    assert (
+        located("docs/how-to/backups.md docs/how-to/mine.md") == ".quicksand/docs/how-to/backups.md docs/how-to/mine.md"
+    )

@@ -9,7 +9,7 @@ import re
 from pathlib import PurePosixPath
 
 from quicksand.base import workspace
-from quicksand.base.checkout import KIT
+from quicksand.base.checkout import IN_PROJECT_IMAGE, KIT
 from quicksand.base.errors import StackError
 from quicksand.dev.project.pin import Pin
 
@@ -71,7 +71,7 @@ def adapted(path: PurePosixPath, text: str, pinned: Pin) -> str:
         return text
     text = COPY.sub(r"COPY --from=quicksand \1/quicksand/", JOBS_STAGE.sub(lambda stage: stage[0] + _jobs(), text))
     # Copy Quicksand's manual first, so that the project's pages overlay it.
-    text = DOCS.sub(r"COPY --from=quicksand \1/quicksand/docs \2\n\g<0>", text)
+    text = DOCS.sub(rf"COPY --from=quicksand \1/quicksand/docs \2\n\g<0>\nENV {IN_PROJECT_IMAGE}=1", text)
     if path.parent.name == "services":
         text = _with_pinned_target(text)
     first = FIRST_STAGE.search(text)
