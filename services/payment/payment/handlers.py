@@ -15,12 +15,13 @@ from chassis.data import Changes, ParkError, Transaction
 from chassis.effects import Effect, request
 from chassis.messaging import Consumer, Event, emit
 from chassis.personal import ErasureParticipant, ErasureRequested
-from chassis.timers import Timers
+from chassis.timers import Timers, schedule
 from chassis.webhooks import Delivery
 from payment import metrics
 from payment.calls import FIRST_CALLS, CaptureHold, ChargeCard, CheckCharge, RefundCharge, RefundPart, VoidCharge
 from payment.cards import SavedCard, may_charge
 from payment.events import CONTRACT
+from payment.holds import CAPTURE_RETRY, QUEUED_CAPTURES, NextCaptures
 from payment.inputs import (
     CancelRequested,
     CaptureRequested,
@@ -31,7 +32,7 @@ from payment.inputs import (
     Request,
 )
 from payment.mapping import EVENTS, SKIP_HISTORY, to_request
-from payment.models import NO_CURRENCY, NOT_CARD_OWNER, Payment, Refund
+from payment.models import NO_CURRENCY, NOT_CARD_OWNER, UNCAPTURED, Payment, Refund
 from payment.polling import Poll
 from payment.published import PaymentCaptureRejected, PaymentDeclined, PaymentPartiallyRefunded, PaymentRefundRejected
 from payment.repeats import handle_repeat, handle_repeated_capture
@@ -144,25 +145,42 @@ def _unfinished_call(payment: Payment) -> type[Effect]:
     return CaptureHold if payment.status == "authorized" and payment.capture_cents else CheckCharge
 
 
-async def capture_hold(wanted: CaptureRequested, changes: Changes) -> None:
-    """Store the capture as wanted, and start it if the hold is authorized. Or reject it with an event."""
+async def capture_hold(wanted: CaptureRequested, changes: Transaction) -> None:
+    """Answer the request, or queue it behind a capture that the provider may yet reject."""
     cents = wanted.amount_cents
     payment = await changes.locked(Payment, wanted.subject)
     if payment is None:
         advice = "let mapping.py give the hold's subject and replay, or drop this if nothing was held here"
         raise ParkError(f"{wanted.subject} has no hold to capture: {advice}")
+    if not _capture(cents, payment, changes):
+        queued = await changes.scalar(QUEUED_CAPTURES, {"id": payment.id}) or []
+        schedule(changes, payment, NextCaptures(amounts=[*queued, cents]), after=CAPTURE_RETRY)
+
+
+@timers.on(NextCaptures)
+async def capture_next(queued: NextCaptures, payment: Payment, changes: Changes) -> None:
+    if amounts := [cents for cents in queued.amounts if not _capture(cents, payment, changes)]:
+        schedule(changes, payment, NextCaptures(amounts=amounts), after=CAPTURE_RETRY)
+
+
+def _capture(cents: int, payment: Payment, changes: Changes) -> bool:
+    """Store the capture as wanted and start it, or reject it with an event. Returns `False` if it has to wait."""
+    is_further = payment.capture_cents > 0 and cents <= payment.held_cents
     if payment.kind == "hold" and payment.status == "captured" and payment.amount_cents == cents:
         # It is published already, also if it was captured before a restore, or by a person.
         changes.state(metrics.Duplicates).append(("capture", payment.id, None))
-    elif payment.capture_cents and cents <= payment.held_cents:
-        handle_repeated_capture(wanted, payment, changes)
+    elif is_further and payment.capture_cents != cents and payment.status in UNCAPTURED:
+        return False
+    elif is_further and payment.capture_cents in (cents, payment.amount_cents):
+        handle_repeated_capture(cents, payment, changes)
     elif reason := payment.why_not_capturable(cents):
         emit(changes, payment, PaymentCaptureRejected.of(payment, amount_cents=cents, reason=reason))
     else:
         payment.capture_cents = cents
-        if payment.status == "authorized":
+        if payment.status == "authorized":  # otherwise `holds.py` requests the call
             capture = CaptureHold(provider_id=payment.provider_id, amount_cents=cents)
             request(changes, payment, capture, supersedes=CheckCharge)
+    return True
 
 
 async def check_charge(delivery: Delivery, changes: Transaction) -> None:

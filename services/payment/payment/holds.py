@@ -4,8 +4,12 @@ They come before the other rows. Once a hold is captured, it is a charge of that
 """
 
 from collections.abc import Iterator
+from datetime import timedelta
+
+from sqlalchemy import text
 
 from chassis.messaging import Event
+from chassis.timers import Timer
 from payment.balance import Balance
 from payment.calls import CaptureHold, CheckCharge
 from payment.gateway import Charge
@@ -22,6 +26,15 @@ from payment.models import HOLD_EXPIRED, REJECTED, UNCAPTURED, Payment
 from payment.published import PaymentAuthorized, PaymentCaptureRejected, PaymentCardSaved, PaymentHoldExpired
 
 Move = CardSaved | HoldAuthorized | HoldExpired | CaptureFailed | ChargeCaptured | ChargeDeclined | ChargeVoided
+
+CAPTURE_RETRY = timedelta(seconds=5)
+QUEUED_CAPTURES = text("SELECT payload -> 'amounts' FROM timers WHERE aggregate_id = :id AND kind = 'next_captures'")
+
+
+class NextCaptures(Timer, kind="next_captures"):
+    """The further captures that wait for the outcome of the one that is wanted, oldest first."""
+
+    amounts: list[int]
 
 
 def move(payment: Payment, charge: Charge) -> Move | None:  # noqa: PLR0911  a table

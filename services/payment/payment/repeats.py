@@ -5,7 +5,7 @@ from chassis.messaging import reject_repeat
 from chassis.personal import ERASED
 from chassis.values import amount
 from payment import metrics
-from payment.inputs import CaptureRequested, ChargeRequested
+from payment.inputs import ChargeRequested
 from payment.models import Payment
 from payment.published import RepeatRejected
 
@@ -23,11 +23,11 @@ def handle_repeat(wanted: ChargeRequested, payment: Payment, changes: Changes) -
         changes.state(metrics.Duplicates).append(("charge", payment.id, None))
 
 
-def handle_repeated_capture(wanted: CaptureRequested, payment: Payment, changes: Changes) -> None:
-    if wanted.amount_cents == payment.capture_cents:
+def handle_repeated_capture(cents: int, payment: Payment, changes: Changes) -> None:
+    if cents == payment.capture_cents:
         changes.state(metrics.Duplicates).append(("capture", payment.id, None))
     else:
-        first, second = (amount(cents, payment.currency) for cents in (payment.capture_cents, wanted.amount_cents))
+        first, second = (amount(each, payment.currency) for each in (payment.capture_cents, cents))
         reason = f"a capture of {second} was requested after one of {first}: a hold is captured once"
         reject_repeat(changes, payment, RepeatRejected.of(payment, reason=reason))
 

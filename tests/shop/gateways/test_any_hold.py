@@ -188,6 +188,37 @@ async def test_a_hold_that_has_ended_leaves_no_timer(subject, end):
     assert await subject.rows("timers") == []
 
 
+@pytest.mark.parametrize("was_captured", [True, False])
+@pytest.mark.parametrize("is_hold_lost", [True, False])
+async def test_rejected_captures_and_their_successor_may_be_repeated_together(subject, is_hold_lost, was_captured):
+    subject.id = uuid5(subject.id, "of unknown age")
+    empty, amounts = await subject.backup(), (MINIMUM - 1, MINIMUM - 2, PRICE)
+    subject.hold()
+    await subject.system.settle()
+    backup = await subject.backup()
+    for cents in amounts if was_captured else amounts[:-1]:
+        subject.capture(cents)
+        await subject.system.settle()
+
+    await subject.restore(empty if is_hold_lost else backup)
+    subject.hold()
+    for cents in amounts:
+        subject.capture(cents)
+    await subject.system.advance(seconds=30)
+
+    assert (subject.stripe.intent["amount_received"], subject.published("repeat_rejected")) == (PRICE, [])
+    assert ((await subject.payment())["status"], await subject.rows("timers")) == ("captured", [])
+
+
+async def test_captures_that_wait_behind_a_successful_one_are_each_rejected(subject):
+    subject.hold()
+    for cents in (PRICE, 700, 800):
+        subject.capture(cents)
+    await subject.system.advance(seconds=30)
+
+    assert (subject.stripe.intent["amount_received"], len(subject.published("repeat_rejected"))) == (PRICE, 2)
+
+
 @pytest.mark.parametrize("reason", ["expired", "automatic"])
 async def test_both_of_stripes_reasons_are_an_expiry(subject, reason):
     subject.stripe.expiry_reason = reason
