@@ -100,6 +100,25 @@ async def test_a_hold_counts_only_with_what_was_captured(database: Database, pro
     assert differences == {captured: set(), held: set(), by_hand: {("capture", "missing here")}}
 
 
+async def test_a_hold_that_nothing_follows_differs_before_it_is_captured(
+    database: Database, provider: Provider, today: date, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    """Stripe lists a capture on the day of its hold, which is settled by then."""
+    lost, ended = uuid7(), await book(database, "voided")
+    held, just_released = await book(database, "authorized"), await book(database, "voided")
+    ids, at = (lost, ended, held, just_released), datetime.now(UTC)
+    for id_ in ids:
+        await provider.hold(id_, {"amount_cents": CENTS, "currency": "EUR", "payment_token": "tok_ok"})
+    await provider.void(just_released)
+
+    async def pages(_: date) -> AsyncIterator[list[LedgerEntry]]:
+        yield [LedgerEntry(key=str(id_), kind="open", amount_cents=CENTS, currency="EUR", at=at) for id_ in ids]
+
+    monkeypatch.setattr(provider, "pages", pages)
+    differences, missing = found(await settle(database, provider, today), *ids), {("capture", "missing here")}
+    assert differences == {lost: missing, ended: missing, held: set(), just_released: set()}
+
+
 async def test_books_that_agree_have_no_difference(database: Database, provider: Provider, today: date) -> None:
     before = await settle(database, provider, today)
     captured = await book(database, "captured")

@@ -50,6 +50,7 @@ READ_ALL = {
     "INTAKE": "an erasure waits for what is pending",
     "INVALID_IDS": "reads what is pending, every 15 s",
     "BOOKED": "a whole day",
+    "UNPOLLED": "the calls of three days, once a day",
     "ADVANCE": "for tests",
     "DROP_SUSPECTS": "once an hour",
 }

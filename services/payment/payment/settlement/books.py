@@ -58,11 +58,22 @@ KNOWN = text(f"""
     FROM partial_refunds AS part JOIN payments ON payments.id = payment_id
     WHERE payment_id = ANY(CAST(:ids AS uuid[]))
 """)  # noqa: S608  our own constant
+# The payments that wait without a poll: an instance of 1.4.0 ends the polls that it does not know. Each has had a call
+# on or after the day `since`. One with a dead letter is left to its operator, also if that was dropped.
+UNPOLLED = text("""
+    SELECT id FROM payments
+    WHERE id = ANY(ARRAY(SELECT subject FROM effects WHERE id >= day_floor(:since) AND kind <> 'charge'))
+    AND (status = 'refunding' OR external_pending_cents > 0 OR disputes = '[]' OR disputes @> '[{"status": "open"}]')
+    AND NOT EXISTS (SELECT FROM timers WHERE aggregate_id = payments.id)
+    AND NOT EXISTS (SELECT FROM effects WHERE subject = payments.id AND (done_at IS NULL OR outcome = 'parked'))
+    ORDER BY id
+""")
 # Matches our keys; other programs may use the same provider account.
 ID = re.compile(r"[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}")
 
+ENDED_UNPAID = ("voided", "declined", "expired")
 # The provider must have refunded whatever it has captured for a payment in one of these statuses.
-CLEARED = ("voiding", "voided", "declined", "expired")
+CLEARED = ("voiding", *ENDED_UNPAID)
 UNDECIDED = ("pending", "requires_action", "authorized")
 # A payment in any other status has a call or frequent polls, or has taken no money.
 CHECKED = ("authorized", "captured", *GIVEN_BACK)
@@ -94,6 +105,7 @@ class Books:
         self.theirs: Entries = {}
         self.differences: list[dict[str, Any]] = []
         self.to_check: set[str] = set()  # the keys of the day's disputes and pending refunds
+        self.open: dict[str, Money] = {}  # the charges and holds that can still take money, by key
         self._totals: defaultdict[tuple[str, str, str], list[int]] = defaultdict(lambda: [0, 0])
 
     def add(self, ours: Entries, theirs: Entries) -> None:
@@ -147,29 +159,32 @@ async def settle(database: Database, ledger: Gateway, day: date) -> Settlement:
     async with alone(database) as connection:
         books = await _read(connection, ledger, day)
         keys = [*(key for key, _ in (*books.ours, *books.theirs)), *(each["key"] for each in books.differences)]
-        ids = [found[0] for key in (*keys, *books.to_check) if (found := ID.match(key))]
+        ids = [found[0] for key in (*keys, *books.to_check, *books.open) if (found := ID.match(key))]
         payments = {row.key: row for row in await connection.execute(KNOWN, {"ids": ids})}
         for (key, kind), money in books.ours.items():
             part = books.theirs.pop((key, kind), None)
             books.compare((key, kind), money, await _provider_amount(ledger, payments[key], kind) or part)
         await _compare_their_unmatched(books, ledger, payments, day)
+        await _compare_their_open(books, ledger, payments)
         differences = sorted(books.differences, key=lambda each: (each["key"], each["kind"]))
         values = {"totals": books.totals, "differences": differences, "settled_at": func.now()}
         statement = insert(Settlement).values(day=day, **values)
         statement = statement.on_conflict_do_update(index_elements=["day"], set_=values)
         changed = books.to_check | {each["key"] for each in differences}
-        await _check(database, sorted({payments[key].id for key in changed & payments.keys()}))
+        await _check(database, sorted({payments[key].id for key in changed & payments.keys()}), CHECKED)
+        unpolled = await connection.scalars(UNPOLLED, {"since": day - 2 * DAY})  # longer than any poll's interval
+        await _check(database, [*unpolled], (*CHECKED, "refunding"))
         async with database.transaction("settlement") as transaction:
             return (await transaction.scalars(statement.returning(Settlement))).one()
 
 
-async def _check(database: Database, ids: list[UUID]) -> None:
-    """Request a check of each of these payments: the webhook of their change may have been lost."""
+async def _check(database: Database, ids: list[UUID], statuses: tuple[str, ...]) -> None:
+    """Request a check of those payments that have one of the statuses: a webhook may have been lost."""
     for batch in (ids[n : n + CHECKS_PER_TRANSACTION] for n in range(0, len(ids), CHECKS_PER_TRANSACTION)):
         async with database.transaction("settlement") as transaction:
             await transaction.lock(Payment, batch)
             for id_ in batch:
-                if (payment := await transaction.locked(Payment, id_)) and payment.status in CHECKED:
+                if (payment := await transaction.locked(Payment, id_)) and payment.status in statuses:
                     request(transaction, payment, CheckCharge(provider_id=payment.provider_id), background=True)
 
 
@@ -201,6 +216,7 @@ async def _read(connection: AsyncConnection, ledger: Gateway, day: date) -> Book
         until = max([since, *(line.at for line in page)])
         theirs: Entries = {}
         books.to_check |= {line.key for line in page if line.kind in CHECKED_KINDS}
+        books.open |= {line.key: (line.amount_cents, line.currency) for line in page if line.kind == "open"}
         moves = [line for line in page if line.kind in KINDS]
         _accumulate(theirs, [((_key(line), line.kind), (line.amount_cents, line.currency)) for line in moves])
         books.add(await _our_entries(connection, since, until), theirs)
@@ -256,3 +272,13 @@ async def _compare_their_unmatched(books: Books, ledger: Gateway, payments: dict
             elif _is_incomplete((key, kind), here, money) and await _provider_amount(ledger, payment, kind) == here:
                 continue
         books.compare((key, kind), here, total)
+
+
+async def _compare_their_open(books: Books, ledger: Gateway, payments: dict[str, Row[Any]]) -> None:
+    """Report each open charge or hold whose payment is lost or has ended: nothing would notice its later capture."""
+    for key, money in books.open.items():
+        if (payment := payments.get(key)) and payment.status not in ENDED_UNPAID:
+            continue
+        charge = payment and await ledger.look_up(payment.id, payment.provider_id)
+        if not (charge and charge.status in ENDED_UNPAID):  # both may have ended since the ledger was read
+            books.compare((key, "capture"), None, money)
