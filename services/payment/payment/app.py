@@ -13,7 +13,7 @@ from chassis.service import Clients, Service
 from chassis.webhooks import webhook_router
 from payment import api, metrics, mode
 from payment.choice import chosen_gateway
-from payment.effects import Capturer, CardSaver, Charger, Checker, Holder, PartRefunder, Refunder, Voider
+from payment.effects import Capturer, CardSaver, Charger, Checker, Holder, NoteKeeper, PartRefunder, Refunder, Voider
 from payment.events import CONTRACT
 from payment.handlers import check_charge, consumer, timers
 from payment.polling import Waiting
@@ -49,6 +49,7 @@ service = Service(
         Voider(provider, guard, waiting),
         Refunder(provider, guard, waiting),
         PartRefunder(provider, guard, waiting),
+        NoteKeeper(provider, guard, waiting),
         Holder(provider, guard, give_up_seconds, waiting, retry_for_seconds=retry_for_seconds),
         Capturer(provider, guard, waiting),
         CardSaver(provider, guard, give_up_seconds, waiting, retry_for_seconds=retry_for_seconds),

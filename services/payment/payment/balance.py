@@ -48,6 +48,7 @@ class Balance:
     parts: Sequence[PartState]
     disputes: Sequence[Dispute]
     is_blocked: bool  # an open dispute forbids refunds
+    repaid_cents: int
     withheld_cents: int  # not to be refunded: it was repaid outside the provider, or may have been
     rest_cents: int  # what a cancellation must still refund
     unresolved_cents: int
@@ -87,7 +88,8 @@ def compare(payment: Payment, refunds: Sequence[Refund], charge: Charge) -> Bala
     disputes = known_disputes(payment) if charge.disputes is None else charge.disputes
     is_blocked = any(dispute.blocks_refunds for dispute in disputes)
     charged_back_cents = sum(dispute.amount_cents for dispute in disputes if dispute.status == "lost")
-    otherwise_cents = payment.repaid_cents + charged_back_cents  # what has gone back without a refund
+    repaid_cents = max(payment.repaid_cents, charge.repaid_cents)  # after a restore, the provider knows more
+    otherwise_cents = repaid_cents + charged_back_cents  # what has gone back without a refund
     returned_cents = charge.returned_cents + _unreported_cents(refunds, charge)
     unpaid_cents = payment.amount_cents - otherwise_cents - returned_cents  # the customer lacks this
     left_cents = unpaid_cents - charge.returning_cents  # and no refund of this is pending
@@ -115,7 +117,8 @@ def compare(payment: Payment, refunds: Sequence[Refund], charge: Charge) -> Bala
         parts=parts,
         disputes=disputes,
         is_blocked=is_blocked,
-        withheld_cents=payment.repaid_cents + _failed_cents(parts),
+        repaid_cents=repaid_cents,
+        withheld_cents=repaid_cents + _failed_cents(parts),
         rest_cents=rest_cents,
         unresolved_cents=left_cents if has_rest_failed else left_cents - free_cents,
         owed_cents=0 if status in GIVEN_BACK else min(debt_cents, unpaid_cents),
@@ -172,13 +175,21 @@ def _excess_cents(payment: Payment, charge: Charge, otherwise_cents: int) -> int
 
 
 def _known(refunds: Sequence[Refund], charge: Charge) -> Iterator[PartState]:
-    """Yield the payment's parts, with the provider's amounts. A part whose row is missing has no key."""
+    """Yield the payment's parts, with the provider's amounts and notes. A part whose row is missing has no key."""
     ours = {row.id: PartState(row.id, row.key, row.amount_cents, row.max_failures, row.resolution) for row in refunds}
     for id_, theirs in charge.parts.items():
-        part = ours.get(id_) or PartState(id_, "", theirs.amount_cents)
-        key = part.key if part.amount_cents == theirs.amount_cents else ""
-        ours[id_] = replace(part, key=key, amount_cents=theirs.amount_cents, failures=theirs.failures)
+        ours[id_] = replace(_of_amount(ours.get(id_), id_, theirs.amount_cents), failures=theirs.failures)
+    for id_, note in charge.notes.items():
+        if note.part_cents and note.how != "retry":
+            part = _of_amount(ours.get(id_), id_, note.part_cents)
+            ours[id_] = part if part.resolution == "repaid" else replace(part, resolution=note.how, max_failures=0)
     yield from sorted(ours.values(), key=lambda part: (part.key, part.id))
+
+
+def _of_amount(part: PartState | None, id_: UUID, cents: int) -> PartState:
+    """The part with the provider's amount. It loses its key if its request has asked for another amount."""
+    part = part or PartState(id_, "", cents)
+    return part if part.amount_cents == cents else replace(part, key="", amount_cents=cents)
 
 
 def _judged(

@@ -4,7 +4,7 @@ from typing import Any, Literal, Self
 from uuid import UUID
 
 from chassis.effects import Effect
-from payment.gateway import Charge, Part
+from payment.gateway import Charge, Note, Part
 from payment.inputs import Kind
 from payment.models import MAX_FAILED_REFUNDS, Payment, Refund
 
@@ -71,15 +71,25 @@ class RefundPart(Effect, kind="refund_part"):
         )
 
     def may_start(self, charge: Charge) -> bool:
-        """Whether the part is new or has failed, has an attempt left, and fits into the charge."""
+        """Whether the part is new or has failed, has an attempt left, is not paid by hand, and fits into the charge."""
         part = charge.parts.get(self.refund_id) or Part(status="failed", amount_cents=self.amount_cents)
         if part.status != "failed" or part.failures >= self.max_failures or part.amount_cents != self.amount_cents:
             return False
         if any(each.blocks_refunds for each in charge.disputes or ()):
             return False
-        limit_cents = charge.amount_cents if self.limit_cents is None else self.limit_cents
+        if (note := charge.notes.get(self.refund_id)) and note.how != "retry":
+            return False
+        limit_cents = charge.amount_cents - charge.repaid_cents
+        limit_cents = limit_cents if self.limit_cents is None else min(limit_cents, self.limit_cents)
         limit_cents -= sum(each.amount_cents for each in charge.disputes or () if each.status == "lost")
         return charge.is_kept and charge.returned_cents + charge.returning_cents + self.amount_cents <= limit_cents
+
+
+class AddNotes(Effect, kind="note"):
+    """Have the provider keep what an operator has said."""
+
+    provider_id: str | None
+    notes: dict[UUID, Note]
 
 
 class CheckCharge(Effect, kind="check"):

@@ -155,7 +155,8 @@ def _move(payment: Payment, charge: Charge, balance: Balance) -> Move | None:  #
             return RefundPending()
         case "voiding" | "refund_pending" | "refunded" | "voided", "refund_failed":
             return RefundFailed()
-        case "voiding", "captured" if balance.is_blocked or balance.charged_back_cents:  # the void could not refund it
+        # The void could not refund it.
+        case "voiding", "captured" if balance.is_blocked or balance.charged_back_cents or balance.repaid_cents:
             return RefundFailed()
         case "refund_pending" | "refunded" | "voided", "captured" if has_come_back:
             return RefundFailed()

@@ -18,6 +18,7 @@ from chassis.timers import cancel
 from payment import former, metrics
 from payment.balance import Balance
 from payment.calls import (
+    AddNotes,
     CaptureHold,
     ChargeCard,
     CheckCharge,
@@ -29,7 +30,7 @@ from payment.calls import (
 )
 from payment.cards import record_owner
 from payment.decision import AskOperator, Decision, Outcome, Wait, decide, resolutions
-from payment.gateway import PAID, Charge, ConflictError, Gateway, RejectedError
+from payment.gateway import GIVEN_BACK, PAID, Charge, ConflictError, Gateway, RejectedError
 from payment.inputs import CallRejected, CaptureFailed, ChargeCreated, ChargeDeclined, ChargeGivenUp
 from payment.models import REJECTED, Payment, Refund
 from payment.polling import Poll, Waiting
@@ -41,6 +42,7 @@ SUMS = (
     "refunding_cents",
     "unresolved_cents",
     "owed_cents",
+    "repaid_cents",
     "external_cents",
     "external_pending_cents",
     "charged_back_cents",
@@ -82,10 +84,12 @@ class ProviderCall(Performer[EffectT, OutcomeT]):
         """Carry out what `decide` makes of the outcome. A plain capture needs only the three numbered steps."""
         payment = await changes.locked_or_draft(Payment, attempt.aggregate_id)
         refunds = []
-        if isinstance(outcome, Charge) and (payment.has_parts or outcome.parts):
+        if isinstance(outcome, Charge) and (payment.has_parts or outcome.parts or outcome.notes):
             refunds = [*await changes.scalars(select(Refund).filter_by(payment_id=payment.id).order_by(Refund.key))]
         if isinstance(outcome, Charge) and payment.kind == "hold":
             payment.observe_hold(outcome)
+        if payment.status == "voiding" and isinstance(outcome, Charge) and outcome.status not in GIVEN_BACK:
+            payment.provider_id = payment.provider_id or outcome.id  # after a restore, the void has searched for it
 
         # 1. Decide. For a capture, the move is `ChargeCaptured`, the event is `PaymentCaptured`, and nothing is next.
         decision = decide(payment, refunds, outcome, self._waiting, check)
@@ -274,6 +278,29 @@ class PartRefunder(ProviderCall[RefundPart]):
         await self._follow(attempt, outcome.charge, changes, rejection=outcome.reason)
 
 
+class NoteKeeper(ProviderCall[AddNotes]):
+    """Stores an operator's statement at the provider. It is retried without a deadline."""
+
+    effect = AddNotes
+
+    async def perform(self, effect: AddNotes, attempt: Attempt) -> Outcome:
+        """Keep the notes of repayments: a restore can bring back a dead letter, and an operator may answer it anew."""
+        charge = await self._read(attempt, effect.provider_id)
+        if not isinstance(charge, Charge):
+            return charge
+        final = {id_ for id_, note in charge.notes.items() if note.how == "repaid"}
+        try:
+            if notes := {id_: note for id_, note in effect.notes.items() if id_ not in final}:
+                await self._provider.add_notes(attempt.subject, effect.provider_id, notes)
+        except RejectedError as error:
+            return CallRejected(f"{error}: correct that, then replay")
+        return None
+
+    async def apply_outcome(self, attempt: Attempt, outcome: Outcome, changes: Transaction) -> None:
+        if isinstance(outcome, CallRejected):
+            raise ParkError(f"the provider has no note of resolve-refund, which a restore needs: {outcome.reason}")
+
+
 class Checker(ProviderCall[CheckCharge]):
     """Reads the charge after a webhook or a poll."""
 
@@ -374,7 +401,7 @@ def _update(row: object, **values: object) -> bool:
 
 def _unless(charge: Charge, *unfinished: str) -> Charge:
     """Return the charge. Raises `RetryableError` if its status shows that the call has not done its work."""
-    if charge.status in unfinished:
+    if charge.status in unfinished and not charge.repaid_cents:  # after a repayment, `decide` plans the refund
         raise RetryableError(f"the charge is still {charge.status}", alive=True)
     return charge
 

@@ -13,6 +13,7 @@ from uuid import UUID
 
 from pydantic import AwareDatetime, BaseModel, Field
 
+from chassis.telemetry import get_logger
 from chassis.values import amount
 from chassis.webhooks import Sender
 
@@ -30,6 +31,7 @@ ChargeStatus = Literal[
     "expired",  # final: a hold that nobody has captured
     "saved",  # final: a card that was saved without a charge
 ]
+How = Literal["retry", "refunded", "repaid"]  # what an operator says about a refund that has failed for good
 GIVEN_BACK = ("refunded", "voided")
 PAID = ("captured", "refund_pending", "refund_failed", *GIVEN_BACK)  # money may have been taken at some time
 
@@ -69,6 +71,14 @@ class Dispute(BaseModel, frozen=True):
         return self.status == "open" and not self.allows_refund
 
 
+class Note(BaseModel, frozen=True):
+    """What an operator has said about a refund. The provider keeps it, because a restore can lose our own record."""
+
+    how: How
+    part_cents: int = 0  # the partial refund's amount; 0 if this is about the rest of a cancelled charge
+    repaid_cents: int = 0  # what the operator has paid outside the provider
+
+
 class Charge(BaseModel):
     """A charge as it is now at the provider. It stays `captured` until partial refunds add up to its amount."""
 
@@ -84,6 +94,7 @@ class Charge(BaseModel):
     parts: dict[UUID, Part] = Field(default_factory=dict)  # the partial refunds, keyed by their ids
     other_refunds: OtherRefunds | None = None  # `None` means unknown: then only `status` tells of a full refund
     disputes: list[Dispute] | None = None  # `None` means unknown: see `Gateway.disputes`
+    notes: dict[UUID, Note] = Field(default_factory=dict)  # a partial refund's note has that refund's id
     # A hold has `held_cents`, and `held_until` once it is authorized. A smaller capture lowers `amount_cents`.
     held_cents: int = 0
     held_until: AwareDatetime | None = None
@@ -104,6 +115,11 @@ class Charge(BaseModel):
         return self._parts_cents("pending") + (self.other_refunds.pending_cents if self.other_refunds else 0)
 
     @property
+    def repaid_cents(self) -> int:
+        """The sum that operators have paid outside the provider, according to the notes."""
+        return sum(note.repaid_cents for note in self.notes.values())
+
+    @property
     def failures(self) -> int:
         """The number of failed attempts at a refund, full or partial."""
         return self.failed_refunds + sum(part.failures for part in self.parts.values())
@@ -115,7 +131,8 @@ class Charge(BaseModel):
 class LedgerEntry(BaseModel):
     """A line of the provider's ledger. The settlement compares the kinds `capture` and `refund`.
 
-    It has a payment checked for the kinds `dispute`, `chargeback` and `refund_pending`.
+    It has a payment checked for the kinds `dispute`, `chargeback` and `refund_pending`. A ledger that lists a capture
+    on the day of its charge also needs the kind `open`, for a charge or hold that can still take money on a later day.
     """
 
     key: str
@@ -200,6 +217,13 @@ class Gateway(ABC):
         It is called after `look_up` has returned a paid charge without `disputes`.
         """
         return None
+
+    async def add_notes(self, key: UUID, id_: str | None, notes: dict[UUID, Note]) -> None:
+        """Store these in the charge's `notes`, in place of those with the same ids. A gateway may omit this.
+
+        Once the charge has `repaid_cents`, `void` and `refund` must start no refund, and only return the charge.
+        """
+        get_logger().warning("the provider keeps no note of this, so a restore can repeat the refund", subject=key)
 
     async def hold(self, key: UUID, body: dict[str, Any], id_: str | None = None) -> Charge:
         """Like `charge`, but only reserve the amount: a success is `authorized`. A gateway may omit this."""

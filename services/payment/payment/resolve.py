@@ -7,8 +7,8 @@ import argparse
 import asyncio
 import subprocess
 import sys
-from typing import Literal, get_args
-from uuid import UUID
+from typing import get_args
+from uuid import UUID, uuid5
 
 from sqlalchemy import select, text
 from sqlalchemy.exc import DBAPIError
@@ -16,11 +16,10 @@ from sqlalchemy.exc import DBAPIError
 from chassis.data import Cause, ConnectError, Database, Transaction
 from chassis.effects import request
 from chassis.values import amount
-from payment.calls import CheckCharge, RefundPart
+from payment.calls import AddNotes, CheckCharge, RefundPart
+from payment.gateway import How, Note
 from payment.models import Payment, Refund
 from payment.settings import Settings
-
-How = Literal["retry", "refunded", "repaid"]
 
 # A parked call for a partial refund. If its dead letter was dropped, it counts only while that part is still pending.
 REJECTED = text("""
@@ -54,6 +53,7 @@ async def resolve(transaction: Transaction, subject: UUID, cents: int, how: How)
             f"the amount that waits is {waiting}, not {cents}: settle that, and give {waiting_cents}"
         )
 
+    notes = _notes(payment, failed, cents, how)
     for row in failed:
         row.resolution = None if how == "retry" else how
         row.max_failures = _one_more(row.max_failures) if how == "retry" else row.max_failures or 0
@@ -65,9 +65,23 @@ async def resolve(transaction: Transaction, subject: UUID, cents: int, how: How)
     transaction.cause = Cause(
         await transaction.scalar(CORRELATION, {"id": subject}) or subject, None, payment.partition
     )
+    if notes:
+        request(transaction, payment, AddNotes(provider_id=payment.provider_id, notes=notes))
     check = CheckCharge(provider_id=payment.provider_id)
     for parked in (RefundPart, CheckCharge):  # one check remains, and no earlier call runs again
         request(transaction, payment, check, supersedes=parked)
+
+
+def _notes(payment: Payment, failed: list[Refund], cents: int, how: How) -> dict[UUID, Note]:
+    """The statement for the provider. It has the same ids if it is repeated after a restore, and so counts once."""
+    notes, rest_cents = {}, cents if how == "repaid" else 0
+    for row in failed:
+        notes[row.id] = Note(how=how, part_cents=row.amount_cents, repaid_cents=min(row.amount_cents, rest_cents))
+        rest_cents -= notes[row.id].repaid_cents
+    if rest_cents:
+        namespace = uuid5(payment.id, "")  # no request has the empty key
+        notes[uuid5(namespace, f"repaid after {payment.repaid_cents}")] = Note(how=how, repaid_cents=rest_cents)
+    return notes
 
 
 def _one_more(max_failures: int | None) -> int | None:

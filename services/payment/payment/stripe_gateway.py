@@ -16,6 +16,7 @@ https://docs.stripe.com/changelog/basil/2025-03-31/remove-refund-from-partial-ca
 A card is saved without a charge by a SetupIntent: https://docs.stripe.com/api/setup_intents
 """
 
+import json
 import logging
 import re
 import ssl
@@ -52,6 +53,7 @@ from payment.gateway import (
     Dispute,
     Gateway,
     LedgerEntry,
+    Note,
     OtherRefunds,
     Part,
     RejectedError,
@@ -67,6 +69,8 @@ SUBJECT = "quicksand_order_id"
 PART = "quicksand_refund_id"  # the metadata key for a partial refund's id
 # A person adds this metadata key to an intent if the customer was repaid outside Stripe.
 PAID_BACK = "quicksand_paid_back"
+# With an id, this is the metadata key of a `Note`. A key has at most 40 characters: https://docs.stripe.com/metadata
+NOTE = "qs_note_"
 SAVED_CARD = re.compile(r"(cus_\w+)/(\w+)")
 PAGE = 100  # the most that Stripe allows
 HOUR_SECONDS = 3600
@@ -251,6 +255,11 @@ class StripeGateway(Gateway):
                 if start <= each.created < start + HOUR_SECONDS
             ]
             yield sorted(filter(None, found), key=lambda entry: entry.at)
+
+    async def add_notes(self, key: UUID, id_: str | None, notes: dict[UUID, Note]) -> None:
+        metadata = {f"{NOTE}{note_id.hex}": note.model_dump_json() for note_id, note in notes.items()}
+        with _translated():
+            await self._client.v1.payment_intents.update_async(id_ or "", {"metadata": metadata})
 
     async def hold(self, key: UUID, body: dict[str, Any], id_: str | None = None) -> Charge:
         return await self.charge(key, body | {"hold": True}, id_)
@@ -446,9 +455,9 @@ class StripeGateway(Gateway):
         return intent
 
     async def _refund(self, key: UUID, intent: PaymentIntent) -> Charge:
-        """Refund what is left of the intent, unless such a refund is pending or done."""
+        """Refund what is left of the intent, unless such a refund is pending or done, or some of it was repaid."""
         refunds = await self._refunds(intent)
-        if not (charge := _paid(intent, refunds)).is_kept:
+        if not (charge := _paid(intent, refunds)).is_kept or charge.repaid_cents:
             return charge
         params: RefundCreateParams = {"payment_intent": intent.id, "metadata": {SUBJECT: str(key)}}
         create = partial(self._client.v1.refunds.create_async, params)
@@ -565,7 +574,8 @@ def _paid(intent: PaymentIntent, refunds: list[Refund]) -> Charge:
     for refund in refunds:
         sums[refund.status] += refund.amount
     status: ChargeStatus = "refund_failed" if failed else "captured"
-    if sums["succeeded"] >= _taken(intent) or _metadata(intent).get(PAID_BACK):
+    metadata = _metadata(intent)
+    if sums["succeeded"] >= _taken(intent) or metadata.get(PAID_BACK):
         status = "refunded"
     elif sums["succeeded"] + sums["pending"] + sums["requires_action"] >= _taken(intent):
         status = "refund_pending"
@@ -574,7 +584,9 @@ def _paid(intent: PaymentIntent, refunds: list[Refund]) -> Charge:
         succeeded_cents=sum(_our_amount(refund) for refund in others if refund.status == "succeeded"),
         pending_cents=sum(_our_amount(refund) for refund in others if refund.status != "succeeded"),
     )
-    return _charge(intent, status, failed_refunds=failed, parts=_parts(refunds), other_refunds=other_refunds)
+    notes = {key.removeprefix(NOTE): json.loads(value) for key, value in metadata.items() if key.startswith(NOTE)}
+    parts = _parts(refunds)
+    return _charge(intent, status, failed_refunds=failed, parts=parts, other_refunds=other_refunds, notes=notes)
 
 
 def _parts(refunds: list[Refund]) -> dict[UUID, Part]:
@@ -621,10 +633,12 @@ def _dispute(dispute: stripe.Dispute) -> Dispute:
 
 
 def _entry(kind: str, move: Move, intent: object) -> LedgerEntry | None:
-    """The ledger's line for money that has moved for one of our subjects."""
+    """The ledger's line for money that has moved, or still may, for one of our subjects."""
     subject = _subject(_metadata(intent)) if isinstance(intent, PaymentIntent) else None
     if kind == "refund" and move.status not in ("succeeded", *FAILED):  # no later day will list it
         kind = "refund_pending"
+    if kind == "capture" and move.status not in (*ENDED, "requires_confirmation"):  # no later day lists its capture
+        kind = "open"
     if subject is None or (move.status != "succeeded" and kind in ("capture", "refund")):
         return None
     at, currency = datetime.fromtimestamp(move.created, UTC), move.currency.upper()

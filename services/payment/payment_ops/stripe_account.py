@@ -4,6 +4,7 @@
 purpose, so that a Stripe key exported for other programs is never used by accident.
 """
 
+import json
 import os
 import re
 import sys
@@ -25,6 +26,7 @@ KEY = "STRIPE_LEDGER_KEY"
 SUBJECT = "quicksand_order_id"  # the metadata key for an intent's subject: the id of what was paid for
 PART = "quicksand_refund_id"  # the metadata key that marks a partial refund made by the payment service
 PAID_BACK = "quicksand_paid_back"  # the metadata key that marks an intent whose customer was repaid outside Stripe
+NOTE = "qs_note_"  # begins the metadata keys that have what an operator has said with `quicksand resolve-refund`
 PAGE = 100
 API_VERSION = "2026-12-16.endive"  # that of the service's library; without it, the account's default would apply
 # How many ISO 4217 minor units equal 100 of Stripe's units, where they differ: https://docs.stripe.com/currencies
@@ -83,13 +85,16 @@ class StripeAccount:
 
     async def keeps(self, client: aiohttp.ClientSession, intent_id: str) -> bool:
         """Whether the intent was paid, and its refund is neither done nor pending."""
-        intent = await self._intent(client, intent_id)
-        return intent["status"] == "succeeded" and not _refund_status(intent)
+        return _is_kept(await self._intent(client, intent_id))
 
     async def refund(self, client: aiohttp.ClientSession, intent_id: str) -> None:
         """Refund what is left of the intent. Stripe rejects a second refund of the same money."""
-        if await self.keeps(client, intent_id):
-            await self._request(client, "POST", "refunds", data={"payment_intent": intent_id})
+        if not _is_kept(intent := await self._intent(client, intent_id)):
+            return
+        if any(json.loads(note)["repaid_cents"] for key, note in intent["metadata"].items() if key.startswith(NOTE)):
+            advice = f"refund in the Dashboard what its metadata {NOTE}.. leaves, and add the metadata {PAID_BACK}"
+            raise StackError(f"an operator has repaid money of {intent_id} outside Stripe: {advice}")
+        await self._request(client, "POST", "refunds", data={"payment_intent": intent_id})
 
     async def release(self, client: aiohttp.ClientSession, intent_id: str) -> None:
         """Cancel the intent, if it is a hold that lasts."""
@@ -193,6 +198,10 @@ def _taken(move: Document) -> int:
 
 def _our_amount(move: Document) -> int:
     return _taken(move) * PER_HUNDRED.get(move["currency"].upper(), 100) // 100
+
+
+def _is_kept(intent: Document) -> bool:
+    return intent["status"] == "succeeded" and not _refund_status(intent)
 
 
 def _refund_status(intent: Document) -> str:

@@ -9,6 +9,7 @@ It assumes what Stripe documents:
 - An idempotency key replays its first response: https://docs.stripe.com/api/idempotent_requests
 - A hold is captured once, up to its amount, and is cancelled at `capture_before`:
   https://docs.stripe.com/payments/place-a-hold-on-a-payment-method
+- An update adds to an intent's metadata, of at most 50 short keys: https://docs.stripe.com/metadata
 - A SetupIntent saves a card for its Customer: https://docs.stripe.com/api/setup_intents
 """
 
@@ -48,7 +49,7 @@ class Account:
         self.held_until, self.expiry_reason = None, "expired"
         self._responses = {}
         intents = {"create": self._create, "retrieve": self._retrieve, "confirm": self._confirm}
-        intents |= {"capture": self._capture}
+        intents |= {"capture": self._capture, "update": self._update_intent}
         setups = {"create": self._create_setup, "retrieve": self._retrieve_setup, "confirm": self._confirm_setup}
         self.v1 = SimpleNamespace(
             payment_intents=self._service("payment_intents", **intents, search=self._search, cancel=self._cancel),
@@ -163,6 +164,16 @@ class Account:
             "latest_charge": {"payment_method_details": {"card": {"capture_before": self.held_until}}}
         }
         return stripe.PaymentIntent.construct_from(self.intent | (expanded or {}), "key")
+
+    def _update_intent(self, id_, params):
+        def update():
+            metadata = self.intent["metadata"] | params["metadata"]
+            if len(metadata) > 50 or any(len(key) > 40 or len(value) > 500 for key, value in metadata.items()):
+                raise stripe.InvalidRequestError("too much metadata", "metadata", http_status=400)
+            self.intent["metadata"] = metadata
+            return self.intent
+
+        return self._once({}, stripe.PaymentIntent, update)
 
     def _search(self, params):
         return Page([stripe.PaymentIntent.construct_from(each, "key") for each in self.intents.values()])

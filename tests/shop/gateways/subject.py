@@ -35,7 +35,8 @@ class AtStripe(Provider):
 
     def __init__(self, account):
         gateway = type("Gateway", (StripeGateway,), {"_client": account})(StripeSettings(api_key="sk_test_none"))
-        for name in ("charge", "void", "refund", "refund_part", "look_up", "disputes", "hold", "capture", "save_card"):
+        calls = ("charge", "void", "refund", "refund_part", "look_up", "disputes", "hold", "capture", "save_card")
+        for name in (*calls, "add_notes"):
             setattr(self, name, getattr(gateway, name))
 
 

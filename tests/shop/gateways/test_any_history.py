@@ -16,6 +16,7 @@ from gateways.account import MINIMUM, PART
 from gateways.subject import PRICE, Subject
 from payment import balance, decision, effects, handlers
 from payment.calls import RefundPart
+from payment.gateway import Gateway
 from payment.inputs import RefundedInParts, RefundFailed
 from payment.stripe_gateway import StripeGateway
 from quicksand.system.system import started
@@ -140,14 +141,17 @@ class History:
             self.stripe.refund(cents)
             self.has_webhook = True
         await self.subject.resolve(how)
-        if how != "retry":  # the provider cannot tell a restored database what an operator has said
-            await self.save()
+        if self.chance.random() < 0.3:
+            self.done.append("restore")
+            await self.restore()
 
     async def save(self):
         self.backup = await self.subject.backup()
 
     async def restore(self):
         await self.system.settle()
+        while any(each["open"] and each["kind"] == "note" for each in await self.subject.rows("effects")):
+            await self.system.advance(seconds=5)  # the manual says that a statement is safe once this call is made
         await self.subject.restore(self.backup)
         for send, arguments in self.requests:
             send(*arguments)
@@ -204,6 +208,7 @@ FAULTS = {
     "a rejected request is a declined card": (effects, "REJECTED", "card_declined"),
     "a full refund by hand leaves it captured": without(RefundedInParts),
     "a partial refund by hand is not recorded": (balance, "_external_cents", lambda *_: 0),
+    "a restore forgets what an operator has said": (StripeGateway, "add_notes", Gateway.add_notes),
     "a chargeback shows nowhere": (StripeGateway, "disputes", no_disputes),
 }
 

@@ -1,17 +1,22 @@
 """Refunds that fail, and what people do about them: the payment service on the model of a Stripe account."""
 
+from contextlib import nullcontext
+from functools import partial
 from importlib import import_module
+from unittest.mock import patch
+from uuid import uuid5
 
 import pytest
 import stripe
 
 from chassis.testing import uuid7
-from gateways.subject import PRICE
+from gateways.subject import PRICE, AtStripe
 from payment import handlers
 from payment.balance import compare
-from payment.gateway import Charge
+from payment.gateway import Charge, Gateway
 from payment.models import Payment, Refund
 from payment.resolve import NotResolvedError
+from payment.settlement.books import settle
 from payment_ops.stripe_account import API_VERSION
 
 
@@ -91,15 +96,14 @@ async def test_a_wrong_amount_or_a_repeat_is_rejected(owing):
     assert (await owing.payment())["repaid_cents"] == 900
 
 
+def reject(*_):
+    raise stripe.InvalidRequestError("the charge is too old", None, http_status=400)
+
+
 @pytest.fixture
-async def rejected(paid, system, monkeypatch):
+async def rejected(paid, system):
     """The provider has rejected a part of 900, and would now accept it."""
-
-    def reject(*_):
-        raise stripe.InvalidRequestError("the charge is too old", None, http_status=400)
-
-    with monkeypatch.context() as patch:
-        patch.setattr(paid.stripe, "refund", reject)
+    with patch.object(paid.stripe, "refund", reject):
         paid.credit("note-1", 900)
         await system.settle()
     [letter] = await paid.letters()
@@ -248,6 +252,124 @@ async def test_a_part_whose_row_a_restore_has_lost_is_adopted(paid, system, is_s
 
     assert (system.events[-1].type, system.events[-1].data["key"]) == (f"payment.{event}.v1", "note-1")
     assert paid.stripe.total("succeeded") == (await paid.payment())["refunded_cents"] == 900 + 100 * is_seen_first
+
+
+@pytest.mark.parametrize("how", ["repaid", "refunded"])
+@pytest.mark.parametrize("lost", ["the payment", "the request", "the statement"])
+@pytest.mark.parametrize("what", ["a part", "a rejected part", "all"])
+async def test_a_restore_pays_nothing_again_that_an_operator_has_paid(subject, system, what, lost, how):
+    subject.id = uuid5(subject.id, "of unknown age")
+    backups = {"the payment": await subject.backup()}
+    subject.charge()
+    await system.settle()
+    backups["the request"] = await subject.backup()
+    ask, cents = (subject.cancel, PRICE) if what == "all" else (partial(subject.credit, "note-1", 900), 900)
+    subject.stripe.statuses = [] if what == "a rejected part" else ["failed"] * 3
+    with patch.object(subject.stripe, "refund", reject) if what == "a rejected part" else nullcontext():
+        ask()
+        await system.settle()
+    backups["the statement"] = await subject.backup()
+    if how == "refunded":
+        subject.stripe.refund(cents)
+    await subject.resolve(how)
+
+    await subject.restore(backups[lost])
+    subject.charge()
+    if (lost, what) != ("the payment", "all"):  # or the cancellation meets a pending payment
+        await system.settle()
+    ask()
+    await subject.replay()
+    assert (subject.stripe.total("succeeded") + subject.stripe.repaid, await subject.letters()) == (cents, [])
+
+    subject.cancel()
+    await system.settle()
+    assert (subject.stripe.total("succeeded") + subject.stripe.repaid, await subject.findings()) == (PRICE, [])
+
+
+@pytest.mark.parametrize("is_payment_lost", [True, False])
+async def test_a_cancellation_withholds_a_repaid_part_whose_request_is_lost(subject, system, is_payment_lost):
+    subject.id = uuid5(subject.id, "of unknown age")
+    empty = await subject.backup()
+    subject.charge()
+    await system.settle()
+    backup, subject.stripe.statuses = await subject.backup(), ["failed"] * 3
+    subject.credit("note-1", 900)
+    await system.settle()
+    await subject.resolve("repaid")
+
+    await subject.restore(empty if is_payment_lost else backup)
+    subject.charge()
+    subject.cancel()
+    await system.advance(seconds=10)
+
+    assert (subject.stripe.total("succeeded"), (await subject.payment())["status"]) == (PRICE - 900, "refunded")
+
+
+@pytest.mark.parametrize("how", ["retry", "repaid"])
+async def test_a_restored_dead_letter_that_is_resolved_again_changes_no_repayment(owing, how):
+    backup = await owing.backup()
+    await owing.resolve("repaid")
+    await owing.restore(backup)
+    await owing.resolve(how)
+
+    assert (owing.stripe.total("succeeded"), (await owing.payment())["repaid_cents"]) == (0, 900)
+
+
+async def test_a_retry_replaces_the_claim_of_a_refund_by_hand(owing):
+    await owing.resolve("refunded")
+    await owing.resolve("retry")
+
+    assert (owing.stripe.total("succeeded"), await owing.letters()) == (900, [])
+
+
+async def test_a_statement_that_the_provider_rejects_is_parked(owing):
+    owing.stripe.intent["metadata"] |= {f"key_{n}": "x" for n in range(49)}
+    await owing.resolve("repaid")
+
+    assert "too much metadata" in str(await owing.letters())
+
+
+async def test_a_gateway_without_notes_still_resolves(owing, system):
+    gateway = AtStripe(owing.stripe)
+    gateway.add_notes = partial(Gateway.add_notes, gateway)
+    system.use(gateway)
+    await owing.resolve("repaid")
+
+    assert (amounts(owing.published("refund_settled")), await owing.letters()) == ([900], [])
+
+
+async def test_the_settlement_resumes_a_poll_that_an_older_instance_has_ended(paid, system):
+    paid.stripe.dispute("needs_response")
+    paid.cancel()
+    await system.settle()
+    await system.fetch("payment", "DELETE FROM timers")  # 1.4.0 polls no payment that is `refunding`
+    paid.stripe.dispute("won")
+
+    await settle_today(paid)
+
+    assert (paid.stripe.total("succeeded"), (await paid.payment())["status"]) == (PRICE, "refunded")
+
+
+async def test_the_settlement_leaves_a_refund_alone_whose_dead_letter_was_dropped(paid, system):
+    with patch.object(paid.stripe, "refund", reject):
+        paid.cancel()
+        await system.settle()
+    await paid.drop()
+
+    await settle_today(paid)
+
+    assert paid.stripe.refunds == []
+
+
+async def settle_today(subject):
+    async def no_pages(_):
+        yield []
+
+    ledger = AtStripe(subject.stripe)
+    ledger.pages = no_pages
+    await settle(subject.instance.database, ledger, subject.system.now.date())
+    await subject.system.world.read("payment")
+    await subject.system.settle()
 
 
 def test_verify_reads_the_version_of_the_api_that_the_gateway_uses():

@@ -18,7 +18,7 @@ from chassis.effects import RetryableError
 from chassis.runtime.settings import SecretFile
 from gateways.proxy import error, search_result
 from payment import stripe_gateway
-from payment.gateway import ConflictError, RejectedError
+from payment.gateway import ConflictError, Note, RejectedError
 from payment_ops import stripe_account
 from payment_ops.stripe_account import StripeAccount
 from quicksand.base.errors import StackError
@@ -390,6 +390,19 @@ async def test_a_payment_that_was_paid_back_outside_of_stripe_counts_as_refunded
     assert (await kinds(order), await party.refunds(order.id)) == (["capture", "refund"], [])
 
 
+async def test_a_note_of_a_repayment_stops_every_refund_of_the_whole_charge(order_with, gateway, party):
+    order = await order_with("pays")
+    await order.charge()
+    notes = {uuid4(): Note(how="repaid", part_cents=900, repaid_cents=900), uuid4(): Note(how="retry", part_cents=1)}
+    for id_, note in notes.items():
+        await gateway.add_notes(order.key, order.id, {id_: note})
+
+    assert (await order.refund()).notes == (await order.void()).notes == (await order.look_up()).notes == notes
+    with pytest.raises(StackError, match="repaid"):
+        await party.account.refund(party.session, order.id)
+    assert await party.refunds(order.id) == []
+
+
 @pytest.mark.parametrize(
     ("code", "reason"),
     [
@@ -531,6 +544,19 @@ async def test_the_settlements_ledger_names_a_pending_refund(order_with, gateway
     days = {first_day, datetime.now(UTC).date()}
     entries = [each for day in days async for page in gateway.pages(day) for each in page]
     assert sorted(each.kind for each in entries if each.key == str(order.key)) == ["capture", "refund_pending"]
+
+
+async def test_the_settlements_ledger_names_a_hold_that_can_still_be_captured(order_with, gateway):
+    first_day, holds = datetime.now(UTC).date(), [await order_with("pays", call="hold") for _ in range(3)]
+    for hold in holds:
+        await hold.charge()
+    await holds[1].capture(1600)
+    await holds[2].void()
+
+    days = {first_day, datetime.now(UTC).date()}
+    entries = [each for day in days async for page in gateway.pages(day) for each in page]
+    kinds = [[each.kind for each in entries if each.key == str(hold.key)] for hold in holds]
+    assert kinds == [["open"], ["capture"], []]
 
 
 async def test_both_ledgers_read_all_pages_and_leave_other_payments_out(order_with, gateway, party, monkeypatch):

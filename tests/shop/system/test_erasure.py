@@ -63,7 +63,8 @@ async def test_the_address_is_erased_everywhere_and_all_else_stays(system, order
     assert (await system.send(placing))["id"] == order
 
 
-async def test_tokens_are_erased_and_a_saved_card_pays_no_more(system, monkeypatch):
+@pytest.mark.parametrize("is_repeat", [False, True])
+async def test_tokens_are_erased_and_a_saved_card_pays_no_more(system, monkeypatch, is_repeat):
     def with_cards(**options):
         monkeypatch.setattr(handlers, "to_request", lambda event: replace(mapping.to_request(event), **options))
 
@@ -72,6 +73,10 @@ async def test_tokens_are_erased_and_a_saved_card_pays_no_more(system, monkeypat
     order = await place(system, "tok_ok")
     await system.settle()
     [token] = [each.data["payment_token"] for each in system.events if each.type == "payment.card_saved.v1"]
+    if is_repeat:  # of an erasure by an instance of 1.4.0, as the upgrade step says
+        with monkeypatch.context() as patch:
+            patch.setattr(handlers.erasures, "inventory", replace(handlers.erasures.inventory, also=()))
+            await completed(system, await erase(system, order))
     assert await places(system, token)
 
     await completed(system, await erase(system, order))

@@ -13,7 +13,7 @@ from notification.events import MailAccepted
 from payment.events import ChargeCaptured, ChargeRefunded, ChargeVoided
 
 SERVICES = ("payment", "notification")
-UNUSED = ("refund_part", "hold", "capture", "save_card")  # by the shop
+UNUSED = ("refund_part", "note", "hold", "capture", "save_card")  # by the shop
 
 # How a customer comes to each kind of call, what its absence means, and the answer it is pretended to have had.
 CALLS: Mapping[str, tuple[Scenario, str, object]] = {
