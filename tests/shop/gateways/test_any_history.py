@@ -141,9 +141,10 @@ class History:
             self.stripe.refund(cents)
             self.has_webhook = True
         await self.subject.resolve(how)
-        if self.chance.random() < 0.3:
-            self.done.append("restore")
-            await self.restore()
+        for step in (self.restore, self.cancel):  # either could pay the money again, and would seldom follow by chance
+            if self.chance.random() < 0.4:
+                self.done.append(step.__name__)
+                await step()
 
     async def save(self):
         self.backup = await self.subject.backup()
