@@ -13,6 +13,7 @@ from sqlalchemy import Row, text
 from chassis.backfill.options import parse_time
 from chassis.data import Database
 from chassis.data.connect import ConnectError
+from chassis.data.wakeups import wake_instances
 from chassis.messaging import Contract
 from chassis.messaging.broker import Publisher
 from chassis.messaging.link import BROKER_ERRORS
@@ -104,6 +105,8 @@ async def _run(arguments: argparse.Namespace, settings: ServiceSettings) -> None
         else:
             await _republish(arguments, settings, database)
     finally:
+        if arguments.action in ("replay", "drop") and not arguments.dry_run:  # also after a failure of some subjects
+            await wake_instances(database)
         await database.close()
         await tracing.stop()
 

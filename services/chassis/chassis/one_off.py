@@ -25,6 +25,7 @@ from types import ModuleType
 from chassis.cron import Cron
 from chassis.data import ConnectError, Database
 from chassis.data.row_security import current_job
+from chassis.data.wakeups import wake_instances
 from chassis.effects.requests import HandOver
 from chassis.runtime import NotYetError
 from chassis.runtime.contexts import copy_of, in_own_context
@@ -134,3 +135,4 @@ async def _with_database(service: Service, work: Work) -> None:
                 stack.push_async_callback(part.close)
                 await part.open()
         await in_own_context(work(database), context)
+        await wake_instances(database)

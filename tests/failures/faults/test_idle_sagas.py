@@ -2,10 +2,13 @@
 
 import os
 from functools import partial
+from uuid import uuid4
 
 import pytest
 
 from faults.byhand import all_by_hand
+from faults.commands import chassis
+from outside.books import open_books
 from outside.mailbox import Mailbox, message_id
 from outside.provider import Provider
 from outside.shop import Shop as Edge
@@ -32,6 +35,13 @@ ENDS = {
     stories.cancelled_before_capture: (0, ["order_cancelled"]),
     stories.cancelled_after_capture: (0, ["order_confirmed", "order_cancelled", "payment_refunded"]),
 }
+DEAD_LETTER = """
+    INSERT INTO parked (id, source, type, subject, body, reason, state)
+    VALUES ('{id}', 'test', 'test', '{subject}', '', 'planted', 'dead');
+    INSERT INTO quarantine VALUES ('{subject}')
+"""
+ONLY_THE_EVENT = "DELETE FROM parked WHERE id = '{id}'; UPDATE parked SET state = 'dead' WHERE subject = '{subject}'"
+PARKED = "SELECT count(*) FROM parked WHERE subject = $1"
 
 
 @pytest.fixture(scope="module")
@@ -66,3 +76,42 @@ async def test_each_story_of_the_demo_ends_without_polls(own_stack, session, tmp
                 wanted = {message_id(order, kind) for kind in kinds}
                 await eventually(partial(mailbox.mail_ids, customer), wanted.issubset)
                 await eventually(partial(provider.kept_cents, order), kept_cents.__eq__)
+
+
+@pytest.mark.parametrize("replicas", [1, 3])
+async def test_a_saga_goes_on_without_polls_after_an_operator_has_acted(own_stack, session, replicas):
+    own_stack.up(replicas=replicas, patroni=False)
+    provider, mailbox = Provider(session, own_stack.url("provider")), Mailbox(session, own_stack.url("mailsink"))
+    shop = Edge(session, own_stack.url("edge"), Tokens.load(own_stack.name))
+
+    async def held(name, order, act):
+        """Let `act` cause an event that waits behind a dead letter. Returns that letter's id."""
+        letter = uuid4()
+        own_stack.sql(DEAD_LETTER.format(id=letter, subject=order), name)
+        await act()
+        await eventually(partial(books.value, name, PARKED, order), (2).__eq__)
+        return letter
+
+    async def replay(service, name, order, letter):
+        own_stack.sql(ONLY_THE_EVENT.format(id=letter, subject=order), name)
+        assert "1 replayed" in await chassis(own_stack, service, "parked", "replay")
+
+    async with all_by_hand(own_stack, "without_polls"), open_books(own_stack) as books:
+        await shop.opened()
+        customer, sku = fresh("customer"), await shop.stock_up(2)
+        replayed, dropped = [await shop.placed(customer, {sku: 1}, token="tok_3ds") for _ in range(2)]
+        confirm = {}
+        for order in (replayed, dropped):
+            seen = await eventually(partial(shop.order, customer, order), lambda seen: seen["action"])
+            confirm[order] = partial(provider.confirm, seen["action"]["url"])
+
+        # The replayed handler of order publishes an event, and that of payment requests an effect.
+        await replay("order", "orders", replayed, await held("orders", replayed, confirm[replayed]))
+        await eventually(partial(mailbox.mail_ids, customer), {message_id(replayed, "order_confirmed")}.issubset)
+        letter = await held("payments", replayed, partial(shop.cancel, customer, replayed))
+        await replay("payment", "payments", replayed, letter)
+        await eventually(partial(provider.kept_cents, replayed), (0).__eq__)
+
+        letter = await held("orders", dropped, confirm[dropped])
+        assert "1 dropped" in await chassis(own_stack, "order", "parked", "drop", str(letter))
+        await eventually(partial(mailbox.mail_ids, customer), {message_id(dropped, "order_confirmed")}.issubset)

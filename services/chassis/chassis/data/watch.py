@@ -17,6 +17,7 @@ from chassis.data import metrics
 from chassis.data.cluster import Cluster, State, query_state
 from chassis.data.connect import Connector, Node
 from chassis.data.errors import DRIVER_ERRORS
+from chassis.data.wakeups import Wakeups
 from chassis.runtime import Loop
 from chassis.telemetry import get_logger
 
@@ -26,7 +27,10 @@ MISSED = 2
 
 
 class Watch:
-    """Terminates connections of these connectors when their node is replaced or hangs."""
+    """Terminates connections of these connectors when their node is replaced or hangs.
+
+    Its connection to the primary also receives the `wakeups`.
+    """
 
     timeout_seconds = 1.0  # the timeout for a node's response
 
@@ -37,6 +41,7 @@ class Watch:
         self._probes: dict[Node, asyncpg.Connection[Any]] = {}
         self._states: dict[Node, State | None] = {}  # each node's last response
         self._missed: Counter[Node] = Counter()
+        self.wakeups = Wakeups()
         self.loops = [Loop("node watch", partial(self._check_node, node), WATCH_SECONDS) for node in nodes]
         for connector in connectors:
             metrics.CONNECTIONS_LEFT_TOTAL.labels(connector.role)  # exports the series as 0 from the start
@@ -86,6 +91,9 @@ class Watch:
             if probe is None or probe.is_closed():
                 async with asyncio.timeout(self.timeout_seconds):
                     probe = self._probes[node] = await self._connectors[0].open(node)
-            return await query_state(probe, self.timeout_seconds)
+            state = await query_state(probe, self.timeout_seconds)
         except DRIVER_ERRORS:
             return None
+        if state.primary:
+            await self.wakeups.listen(probe, self.timeout_seconds)
+        return state

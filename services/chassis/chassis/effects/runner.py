@@ -54,6 +54,7 @@ class Runner:
         deadlines = {performer.kind: performer.give_up_seconds for performer in performers}
         database.shared[HandOver] = HandOver(self._room, lease_seconds, deadlines)
         database.listeners.append(self._take)  # `Transaction.commit` calls it after each commit
+        database.watch.wakeups.listeners.append(self.polling.loop.wake)
 
     def _room(self, attempt: Attempt) -> int:
         """Return how many more effects like this one may be handed over in memory. Polling finds the rest."""

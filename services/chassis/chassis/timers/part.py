@@ -58,7 +58,7 @@ class TimerPart(Looping):
 class Timers(TimerPart, Generic[AggregateT]):
     """The part that runs the timer handlers of one model. A timer fires as soon as it is due.
 
-    It may be a second late if the process that has scheduled it does not run the service, or has stopped.
+    It may be a second late if a running script has scheduled it, or an instance that has stopped since.
 
     A handler that raises, or exceeds `timeout_seconds`, is retried until it succeeds or its timer is cancelled. While a
     handler runs, the model's other timers wait. The service does not start without the table `timers`.
@@ -108,6 +108,7 @@ class Timers(TimerPart, Generic[AggregateT]):
         self._loop: Loop = Loop("timers", step, POLL_SECONDS)
         self._join(shared, self._handlers.keys(), self._loop)
         database.listeners.append(self._wake_when_due)
+        database.watch.wakeups.listeners.append(self._loop.wake)
 
     def _wake_when_due(self, changes: Changes) -> None:
         """After a commit, wake the loop for the timers that the transaction has scheduled."""

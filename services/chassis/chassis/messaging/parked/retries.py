@@ -75,6 +75,7 @@ class Retries:
         self._handled = self._failures = 0  # how many events succeeded and failed in this step
         self.schedule = Schedule(database)
         self.loop = Loop("retry of failed events", self.step, IDLE_SECONDS, window_seconds=STEP_SECONDS)
+        database.watch.wakeups.listeners.append(self.loop.wake)
 
     async def step(self) -> bool:
         """Retry some due events. Returns whether any was handled, so that more may follow at once.

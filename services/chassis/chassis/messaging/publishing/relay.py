@@ -143,6 +143,7 @@ class Relay:
         self._ended = math.inf  # keeps `pass_age_seconds` at 0 until the first step, because startup may take minutes
         self._poll_at = 0.0
         self._poll_retries = True
+        self._takes_all = False  # whether a command has left events, which no process sends from memory
         self._unflagged: list[OutboxRow] = []
         self._flag_at = math.inf
         self._waiting_at = self._waiting_seconds = 0.0
@@ -150,6 +151,12 @@ class Relay:
         self.loop = Loop("relay", self._step, POLL_SECONDS)
         metrics.RELAY_PASS_AGE.set_function(lambda: self.pass_age_seconds)
         database.listeners.append(self._take)
+        database.watch.wakeups.listeners.append(self._take_all)
+
+    def _take_all(self) -> None:
+        """Make a pass without waiting until events are overdue. It may repeat what another instance is sending."""
+        self._takes_all = True
+        self.loop.wake()
 
     def _take(self, changes: Changes) -> None:
         """Receive the events of a transaction that has just committed."""
@@ -196,6 +203,9 @@ class Relay:
         # Overdue events go first. If every send failed, new events would otherwise keep them waiting for ever.
         filled = await self._poll() if time.monotonic() >= self._poll_at else 0
         filled += await self.publish_handed_over()
+        if self._takes_all:
+            self._takes_all = False
+            filled += (await self.publish(retries=False)).filled
         if time.monotonic() >= self._flag_at:
             await self._flag()
         filled += await self._publish_waiting()
