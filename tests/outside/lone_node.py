@@ -68,8 +68,7 @@ class LoneNode:
         return subprocess.run(words, input=script, text=True, stdout=subprocess.PIPE, check=True).stdout.strip()
 
     def now(self) -> datetime:
-        """A moment after the end of the last backup, which is rounded up to a second."""
-        return datetime.fromisoformat(self.sql("SELECT pg_sleep(1) \\g /dev/null\nSELECT clock_timestamp()"))
+        return datetime.fromisoformat(self.sql("SELECT clock_timestamp()"))
 
     def request(self, moment: datetime | None, script: str = "") -> str:
         """What `recover` reads."""

@@ -149,6 +149,7 @@ def take(*, full: bool = False) -> None:
                 failure_marker().touch()
             raise
         failure_marker().unlink(missing_ok=True)
+    time.sleep(1 - time.time() % 1)  # `Backup.ended` is rounded up, and any time after this call must be restorable
 
 
 def _backup(primary: Primary, *, full: bool) -> None:

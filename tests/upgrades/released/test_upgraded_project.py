@@ -109,6 +109,7 @@ def test_its_stack_finishes_the_orders_that_were_half_way_and_restores_its_backu
     run(clone, ".venv/bin/python", "-c", START, variables=shell)
     if has_backups:
         taken = re.findall(r"\d{4}-\d\d-\d\d \d\d:\d\d:\d\d", typed("quicksand backup"))
+        own_stack.sql("SELECT pg_sleep(1)")  # a release's `backup` can return before the second that it lists
         finished, moment = rows(ORDERS), own_stack.sql("SELECT clock_timestamp()").strip()
     run(clone, ".venv/bin/python", "-c", LEAVE, variables=shell)
     typed("make down")
