@@ -43,7 +43,15 @@ def test_a_scrape_formats_only_what_has_changed(monkeypatch):
     registry, formatted = CollectorRegistry(), []
     gauge, histogram = Gauge("level", "A.", ["kind"], registry=registry), Histogram("took", "B.", registry=registry)
     monkeypatch.setattr(exposition, "generate_latest", lambda one: formatted.append(one) or generate_latest(one))
-    changes = [(lambda: 0, 0), (lambda: gauge.labels("a"), 1), (lambda: histogram.observe(1), 1), (gauge.clear, 1)]
+    odd = 'a "b"\n\x0b 1'
+    changes = [
+        (lambda: 0, 0),
+        (lambda: gauge.labels(odd), 1),
+        (lambda: gauge.labels(odd).set(1e21), 0),
+        (lambda: (gauge.clear(), gauge.labels("c")), 1),
+        (lambda: histogram.observe(1), 0),
+        (gauge.clear, 1),
+    ]
     scraped = exposition.Exposition()
     scraped.text(registry.collect())
     for change, count in changes:

@@ -1,10 +1,11 @@
-"""The text of `/metrics`. Formatting is most of a scrape's cost, so only metrics that have changed are formatted."""
+"""The text of `/metrics`. Formatting is most of a scrape's cost, so only what has changed is formatted."""
 
 from collections.abc import Iterable
 from dataclasses import dataclass
 
 from prometheus_client import Metric, generate_latest
 from prometheus_client.openmetrics import exposition as openmetrics
+from prometheus_client.utils import floatToGoString
 
 OPENMETRICS = openmetrics.CONTENT_TYPE_LATEST
 END = b"# EOF\n"
@@ -34,7 +35,8 @@ class Exposition:
     def _text(self, metric: Metric) -> bytes:
         known = self._known.get(metric.name)
         if known is None or known[0] != metric:
-            known = self._known[metric.name] = metric, self._formatted(_Collected(metric))
+            text = None if known is None or self._exemplars else _with_new_values(*known, metric)
+            known = self._known[metric.name] = metric, text or self._formatted(_Collected(metric))
         return known[1]
 
     def _formatted(self, collected: _Collected) -> bytes:
@@ -42,3 +44,17 @@ class Exposition:
             return generate_latest(collected)
         text: bytes = openmetrics.generate_latest(collected)  # type: ignore[no-untyped-call]  # untyped library
         return text.removesuffix(END)
+
+
+def _with_new_values(old: Metric, text: bytes, new: Metric) -> bytes | None:
+    """Return the text of `old` with the values of `new`, or `None` if they differ in anything else."""
+    help_, type_, *lines, _ = text.decode().split("\n")
+    if not len(lines) == len(old.samples) == len(new.samples) or old.documentation != new.documentation:
+        return None
+    for number, (before, now) in enumerate(zip(old.samples, new.samples, strict=True)):
+        if (before.name, before.labels) != (now.name, now.labels) or before.timestamp or now.timestamp:
+            return None
+        if before.value != now.value:
+            value = floatToGoString(now.value)  # type: ignore[no-untyped-call]  # untyped library
+            lines[number] = f"{lines[number].rpartition(' ')[0]} {value}"
+    return "\n".join([help_, type_, *lines, ""]).encode()

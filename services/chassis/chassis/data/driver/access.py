@@ -14,11 +14,11 @@ from weakref import WeakSet
 from sqlalchemy import Connection, Engine, Row, text
 from sqlalchemy.exc import InvalidRequestError
 from sqlalchemy.ext.asyncio import AsyncEngine, AsyncSession
-from sqlalchemy.util import greenlet_spawn
 from sqlalchemy.util.concurrency import in_greenlet
 
 from chassis.data.driver.catalog import CATALOG, CATALOG_SECONDS, Catalog
 from chassis.data.driver.compiled import Statement, compiled, rows_of
+from chassis.data.driver.greenlets import call_sync
 from chassis.data.driver.internals import GuardedConnection, call_driver
 from chassis.data.driver.listeners import has_listeners
 from chassis.data.errors import ClosedError
@@ -88,11 +88,11 @@ class DriverAccess:
     async def connect(self) -> Connection:
         """Take a connection from the pool, unless already done. Raises if it was lost within this transaction."""
         if self._connection is None:
-            await greenlet_spawn(self.bind)
+            await call_sync(self.bind)
         connection = self._connection
         assert connection is not None
         if connection.invalidated:
-            await greenlet_spawn(lambda: connection.connection)
+            await call_sync(lambda: connection.connection)
         if not self._autocommit:
             info = connection.info  # this dict lives as long as the physical connection
             if time.monotonic() > info.get("catalog_until", 0):
@@ -106,11 +106,11 @@ class DriverAccess:
         connection = await self.connect()
         if (query := compiled(statement)) is None:
             assert not self._autocommit, "SQLAlchemy would begin a transaction"
-            return _all(await greenlet_spawn(connection.execute, statement, parameters))
+            return _all(await call_sync(lambda: connection.execute(statement, parameters)))
         if not self._autocommit and not connection.in_transaction():
             # `begin` only updates SQLAlchemy's state, and `call_driver` sends BEGIN. A listener may run SQL, though,
             # and then needs the greenlet.
-            await greenlet_spawn(connection.begin) if self.has_listeners else connection.begin()
+            await call_sync(connection.begin) if self.has_listeners else connection.begin()
         fetch = methodcaller("fetch", query.sql, *query.arguments(parameters))
         return rows_of(await call_driver(connection, fetch, begin=not self._autocommit))
 
@@ -122,11 +122,11 @@ class DriverAccess:
 
     async def commit(self) -> None:
         if self._connection is not None and self._connection.get_transaction() is not None:
-            await greenlet_spawn(self._connection.commit)
+            await call_sync(self._connection.commit)
 
     async def rollback(self) -> None:
         if self._connection is not None:
-            await greenlet_spawn(self._connection.rollback)
+            await call_sync(self._connection.rollback)
 
     async def close(self) -> None:
         """Roll back what is not committed, and return the connection to the pool, even if the task is cancelled."""
@@ -136,9 +136,9 @@ class DriverAccess:
         if connection is None:
             return
         if connection.in_transaction():
-            await asyncio.shield(asyncio.create_task(greenlet_spawn(connection.close)))
+            await asyncio.shield(asyncio.create_task(call_sync(connection.close)))
         else:
-            await greenlet_spawn(connection.close)  # without a transaction, closing does no I/O and needs no shield
+            await call_sync(connection.close)  # without a transaction, closing does no I/O and needs no shield
 
 
 Access = DriverAccess | SessionAccess
