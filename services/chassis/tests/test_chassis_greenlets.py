@@ -8,7 +8,7 @@ import pytest
 from greenlet import getcurrent
 from sqlalchemy.util import await_only
 
-from chassis.data.driver.greenlets import call_sync
+from chassis.data.driver.greenlets import MAX_IDLE, call_sync
 
 TENANT = ContextVar("tenant", default="")
 
@@ -57,3 +57,9 @@ async def test_an_idle_greenlet_keeps_nothing_alive():
     await call_sync(connection.set)
     del connection
     assert reference() is None
+
+
+async def test_greenlets_that_are_not_kept_are_ended():
+    burst = await asyncio.gather(*(call_sync(lambda: await_only(asyncio.sleep(0, getcurrent()))) for _ in range(100)))
+    assert sum(not each.dead for each in burst) == MAX_IDLE
+    assert (await asyncio.to_thread(asyncio.run, call_sync(getcurrent))).dead

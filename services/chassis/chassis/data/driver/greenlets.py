@@ -4,8 +4,8 @@ Python maps and unmaps memory for the frames of each new greenlet. A transaction
 noticeable part of its CPU time.
 """
 
-from collections import deque
 from collections.abc import Callable
+from threading import current_thread, main_thread
 from typing import Any, NoReturn, TypeVar
 
 from greenlet import getcurrent, greenlet
@@ -31,21 +31,16 @@ class _Worker(greenlet):  # type: ignore[misc]  # untyped library
             self.parent.switch()
 
 
-_idle: deque[_Worker] = deque(maxlen=MAX_IDLE)
-
-
-def _worker_of(caller: greenlet) -> _Worker:
-    try:
-        worker = _idle.pop()
-    except IndexError:
-        return _Worker()
-    return worker if worker.parent is caller else _Worker()  # a greenlet belongs to one thread
+# Only the main greenlet of the main thread reuses workers. A greenlet cannot change threads, and a suspended one is
+# never garbage collected, so each worker that is not kept here must be ended.
+_idle: list[_Worker] = []
 
 
 async def call_sync(call: Callable[[], T]) -> T:
     """Return the result of `call()`, which runs with the caller's context variables, and may use `await_only`."""
     caller = getcurrent()
-    worker = _worker_of(caller)
+    reuses = caller.parent is None and current_thread() is main_thread()
+    worker = _idle.pop() if reuses and _idle else _Worker()
     worker.gr_context = caller.gr_context
     worker.calls.append(call)
     awaitable = worker.switch()
@@ -58,5 +53,8 @@ async def call_sync(call: Callable[[], T]) -> T:
             awaitable = worker.switch(value)
     result: T = worker.results.pop()
     worker.gr_context = None
-    _idle.append(worker)
+    if reuses and len(_idle) < MAX_IDLE:
+        _idle.append(worker)
+    else:
+        worker.throw()
     return result
