@@ -289,8 +289,10 @@ class NoteKeeper(ProviderCall[AddNotes]):
         if not isinstance(charge, Charge):
             return charge
         final = {id_ for id_, note in charge.notes.items() if note.how == "repaid"}
+        # A `retry` needs a note only to take back an earlier one.
+        needed = {id_: note for id_, note in effect.notes.items() if note.how != "retry" or id_ in charge.notes}
         try:
-            if notes := {id_: note for id_, note in effect.notes.items() if id_ not in final}:
+            if notes := {id_: note for id_, note in needed.items() if id_ not in final}:
                 await self._provider.add_notes(attempt.subject, effect.provider_id, notes)
         except RejectedError as error:
             return CallRejected(f"{error}: correct that, then replay")
@@ -298,7 +300,7 @@ class NoteKeeper(ProviderCall[AddNotes]):
 
     async def apply_outcome(self, attempt: Attempt, outcome: Outcome, changes: Transaction) -> None:
         if isinstance(outcome, CallRejected):
-            raise ParkError(f"the provider has no note of resolve-refund, which a restore needs: {outcome.reason}")
+            raise ParkError(f"the payment's refunds wait until the provider has noted resolve-refund: {outcome.reason}")
 
 
 class Checker(ProviderCall[CheckCharge]):

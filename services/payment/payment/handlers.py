@@ -15,7 +15,7 @@ from chassis.data import Changes, ParkError, Transaction
 from chassis.effects import Effect, request
 from chassis.messaging import Consumer, Event, emit
 from chassis.personal import ErasureParticipant, ErasureRequested
-from chassis.timers import Timers, schedule
+from chassis.timers import Timers, cancel, schedule
 from chassis.webhooks import Delivery
 from payment import metrics
 from payment.calls import FIRST_CALLS, CaptureHold, ChargeCard, CheckCharge, RefundCharge, RefundPart, VoidCharge
@@ -147,31 +147,33 @@ def _unfinished_call(payment: Payment) -> type[Effect]:
 
 async def capture_hold(wanted: CaptureRequested, changes: Transaction) -> None:
     """Answer the request, or queue it behind a capture that the provider may yet reject."""
-    cents = wanted.amount_cents
     payment = await changes.locked(Payment, wanted.subject)
     if payment is None:
         advice = "let mapping.py give the hold's subject and replay, or drop this if nothing was held here"
         raise ParkError(f"{wanted.subject} has no hold to capture: {advice}")
-    if not _capture(cents, payment, changes):
-        queued = await changes.scalar(QUEUED_CAPTURES, {"id": payment.id}) or []
-        schedule(changes, payment, NextCaptures(amounts=[*queued, cents]), after=CAPTURE_RETRY)
+    queued = await changes.scalar(QUEUED_CAPTURES, {"id": payment.id}) or []
+    await capture_next(NextCaptures(amounts=[*queued, wanted.amount_cents]), payment, changes)
 
 
 @timers.on(NextCaptures)
 async def capture_next(queued: NextCaptures, payment: Payment, changes: Changes) -> None:
     if amounts := [cents for cents in queued.amounts if not _capture(cents, payment, changes)]:
         schedule(changes, payment, NextCaptures(amounts=amounts), after=CAPTURE_RETRY)
+    else:
+        cancel(changes, payment, NextCaptures)
 
 
 def _capture(cents: int, payment: Payment, changes: Changes) -> bool:
     """Store the capture as wanted and start it, or reject it with an event. Returns `False` if it has to wait."""
     is_further = payment.capture_cents > 0 and cents <= payment.held_cents
+    has_ended_unpaid = payment.status in ("declined", "expired", "voided")
+    is_first_done = payment.capture_cents == payment.amount_cents and not has_ended_unpaid
     if payment.kind == "hold" and payment.status == "captured" and payment.amount_cents == cents:
         # It is published already, also if it was captured before a restore, or by a person.
         changes.state(metrics.Duplicates).append(("capture", payment.id, None))
     elif is_further and payment.capture_cents != cents and payment.status in UNCAPTURED:
         return False
-    elif is_further and payment.capture_cents in (cents, payment.amount_cents):
+    elif is_further and (payment.capture_cents == cents or is_first_done):
         handle_repeated_capture(cents, payment, changes)
     elif reason := payment.why_not_capturable(cents):
         emit(changes, payment, PaymentCaptureRejected.of(payment, amount_cents=cents, reason=reason))

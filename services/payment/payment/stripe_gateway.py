@@ -16,7 +16,6 @@ https://docs.stripe.com/changelog/basil/2025-03-31/remove-refund-from-partial-ca
 A card is saved without a charge by a SetupIntent: https://docs.stripe.com/api/setup_intents
 """
 
-import json
 import logging
 import re
 import ssl
@@ -584,9 +583,17 @@ def _paid(intent: PaymentIntent, refunds: list[Refund]) -> Charge:
         succeeded_cents=sum(_our_amount(refund) for refund in others if refund.status == "succeeded"),
         pending_cents=sum(_our_amount(refund) for refund in others if refund.status != "succeeded"),
     )
-    notes = {key.removeprefix(NOTE): json.loads(value) for key, value in metadata.items() if key.startswith(NOTE)}
+    notes = dict(_note(intent, key, value) for key, value in metadata.items() if key.startswith(NOTE))
     parts = _parts(refunds)
     return _charge(intent, status, failed_refunds=failed, parts=parts, other_refunds=other_refunds, notes=notes)
+
+
+def _note(intent: PaymentIntent, key: str, value: str) -> tuple[UUID, Note]:
+    """Raises `ConflictError` if a person has damaged the note. Skipping it could refund its money again."""
+    try:
+        return UUID(key.removeprefix(NOTE)), Note.model_validate_json(value)
+    except ValueError:
+        raise ConflictError(f"the metadata {key} of {intent.id} is damaged: restore its value, then replay") from None
 
 
 def _parts(refunds: list[Refund]) -> dict[UUID, Part]:

@@ -4,7 +4,6 @@
 purpose, so that a Stripe key exported for other programs is never used by accident.
 """
 
-import json
 import os
 import re
 import sys
@@ -27,6 +26,7 @@ SUBJECT = "quicksand_order_id"  # the metadata key for an intent's subject: the 
 PART = "quicksand_refund_id"  # the metadata key that marks a partial refund made by the payment service
 PAID_BACK = "quicksand_paid_back"  # the metadata key that marks an intent whose customer was repaid outside Stripe
 NOTE = "qs_note_"  # begins the metadata keys that have what an operator has said with `quicksand resolve-refund`
+NO_REPAYMENT = '"repaid_cents":0}'  # so a note that a person has damaged counts as a repayment
 PAGE = 100
 API_VERSION = "2026-12-16.endive"  # that of the service's library; without it, the account's default would apply
 # How many ISO 4217 minor units equal 100 of Stripe's units, where they differ: https://docs.stripe.com/currencies
@@ -91,7 +91,7 @@ class StripeAccount:
         """Refund what is left of the intent. Stripe rejects a second refund of the same money."""
         if not _is_kept(intent := await self._intent(client, intent_id)):
             return
-        if any(json.loads(note)["repaid_cents"] for key, note in intent["metadata"].items() if key.startswith(NOTE)):
+        if any(NO_REPAYMENT not in note for key, note in intent["metadata"].items() if key.startswith(NOTE)):
             advice = f"refund in the Dashboard what its metadata {NOTE}.. leaves, and add the metadata {PAID_BACK}"
             raise StackError(f"an operator has repaid money of {intent_id} outside Stripe: {advice}")
         await self._request(client, "POST", "refunds", data={"payment_intent": intent_id})

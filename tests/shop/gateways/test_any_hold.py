@@ -219,6 +219,28 @@ async def test_captures_that_wait_behind_a_successful_one_are_each_rejected(subj
     assert (subject.stripe.intent["amount_received"], len(subject.published("repeat_rejected"))) == (PRICE, 2)
 
 
+async def test_a_new_capture_does_not_overtake_a_waiting_one(subject):
+    subject.hold()
+    for cents in (MINIMUM - 1, 700):
+        subject.capture(cents)
+    await subject.system.advance(seconds=1)
+    assert subject.published("capture_rejected")
+    subject.capture(800)
+    await subject.system.advance(seconds=30)
+
+    assert (subject.stripe.intent["amount_received"], len(subject.published("repeat_rejected"))) == (700, 1)
+
+
+async def test_a_capture_that_waits_for_a_hold_that_ends_unpaid_is_no_repeat(subject):
+    subject.hold()
+    for cents in (PRICE, 700):
+        subject.capture(cents)
+    subject.cancel()
+    await subject.system.advance(seconds=30)
+
+    assert (len(subject.published("capture_rejected")), subject.published("repeat_rejected")) == (2, [])
+
+
 @pytest.mark.parametrize("reason", ["expired", "automatic"])
 async def test_both_of_stripes_reasons_are_an_expiry(subject, reason):
     subject.stripe.expiry_reason = reason

@@ -329,6 +329,22 @@ async def test_a_statement_that_the_provider_rejects_is_parked(owing):
     assert "too much metadata" in str(await owing.letters())
 
 
+async def test_a_retry_needs_no_room_for_a_note(owing):
+    owing.stripe.intent["metadata"] |= {f"key_{n}": "x" for n in range(49)}
+    await owing.resolve("retry")
+
+    assert "metadata" not in str(await owing.letters())
+
+
+async def test_a_damaged_note_stops_refunds_with_a_dead_letter_that_names_it(paid, system):
+    paid.stripe.intent["metadata"][f"qs_note_{paid.id.hex}"] = "{"
+    paid.cancel()
+    await system.settle()
+
+    assert f"qs_note_{paid.id.hex}" in str(await paid.letters())
+    assert paid.stripe.total("succeeded") == 0
+
+
 async def test_a_gateway_without_notes_still_resolves(owing, system):
     gateway = AtStripe(owing.stripe)
     gateway.add_notes = partial(Gateway.add_notes, gateway)
