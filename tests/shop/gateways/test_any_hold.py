@@ -233,7 +233,7 @@ async def test_a_new_capture_does_not_overtake_a_waiting_one(subject):
 
 async def test_a_capture_that_waits_for_a_hold_that_ends_unpaid_is_no_repeat(subject):
     subject.hold()
-    for cents in (PRICE, 700):
+    for cents in (DEPOSIT, 700):
         subject.capture(cents)
     subject.cancel()
     await subject.system.advance(seconds=30)
