@@ -6,20 +6,20 @@ Performance:
   Maximum throughput:
     - command: quicksand bench --rounds 3 --orders 3600
       hardware: two cores of a 2.45 GHz AMD EPYC
-      commit: "a6e9d0e"
+      commit: "4e1eed0"
       results: |
         A closed loop of 64 concurrent orders, from the first POST to the last email. Medians of the rounds, with the range:
 
         | | orders/s | Quicksand relative to it, per round |
         |---|---:|---:|
-        | Quicksand | 335 (314–339) | |
-        | [minimal saga](../minimal/README.md) | 90 (81–91) | 3.8 (3.7–3.9) |
-        | [baseline](../concepts/alternatives.md#dual-write), with a dual write | 114 (114–128) | 2.8 (2.6–3.0) |
-        | the same SQL alone | 531 (494–605) | 0.63 (0.56–0.63) |
+        | Quicksand | 332 (311–355) | |
+        | [minimal saga](../minimal/README.md) | 103 (101–104) | 3.2 (3.1–3.5) |
+        | [baseline](../concepts/alternatives.md#dual-write), with a dual write | 135 (132–150) | 2.5 (2.1–2.7) |
+        | the same SQL alone | 615 (594–623) | 0.53 (0.52–0.58) |
   Latency:
     - command: quicksand bench --rounds 3 --orders 3600 --chart docs/latency.svg
       hardware: two cores of a 2.45 GHz AMD EPYC
-      commit: "a6e9d0e"
+      commit: "4e1eed0"
       results: |
         ![Latency against throughput, for the POST and for the whole saga](../latency.svg)
 
@@ -28,18 +28,21 @@ Performance:
 
         | orders/s | | orders | POST p50 | POST p99 | POST to email p50 | POST to email p99 |
         |---:|---|---:|---:|---:|---:|---:|
-        | 2 | Quicksand | 120 | 8 (7–8) | 26 (17–100) | 37 (33–38) | 81 (58–141) |
-        | | minimal saga | 120 | 7 (7–8) | 11 (9–13) | 33 (33–35) | 73 (41–77) |
-        | | baseline | 120 | 8 (8–9) | 11 (11–13) | 25 (24–25) | 30 (27–33) |
-        | 20 | Quicksand | 900 | 7 (7–7) | 36 (20–38) | 40 (37–40) | 76 (70–79) |
-        | | minimal saga | 900 | 7 (7–8) | 18 (15–21) | 40 (37–41) | 81 (80–91) |
-        | | baseline | 900 | 8 (8–9) | 14 (14–17) | 25 (24–28) | 38 (37–45) |
-        | 50 | Quicksand | 900 | 24 (18–28) | 71 (61–76) | 68 (64–76) | 130 (128–147) |
-        | | minimal saga | 900 | 12 (11–12) | 37 (34–48) | 67 (65–70) | 227 (177–238) |
-        | | baseline | 900 | 8 (7–10) | 26 (18–27) | 25 (24–33) | 63 (56–70) |
-        | 100 | Quicksand | 1,200 | 40 (37–40) | 92 (87–116) | 107 (103–108) | 214 (197–257) |
-        | | baseline | 1,200 | 20 (12–25) | 94 (40–107) | 62 (41–89) | 240 (142–289) |
-        | 200 | Quicksand | 2,400 | 58 (57–60) | 128 (125–149) | 178 (178–187) | 345 (317–354) |
+        | 2 | Quicksand | 120 | 7 (7–8) | 16 (12–34) | 34 (31–36) | 56 (49–71) |
+        | | minimal saga | 120 | 7 (7–7) | 10 (10–15) | 33 (31–34) | 41 (40–51) |
+        | | baseline | 120 | 8 (7–8) | 12 (11–21) | 23 (21–23) | 28 (27–40) |
+        | 20 | Quicksand | 900 | 7 (6–7) | 28 (18–39) | 37 (33–38) | 71 (53–79) |
+        | | minimal saga | 900 | 6 (5–7) | 14 (11–18) | 33 (28–37) | 77 (67–160) |
+        | | baseline | 900 | 7 (7–7) | 12 (11–14) | 22 (21–22) | 35 (32–38) |
+        | 50 | Quicksand | 900 | 12 (8–23) | 49 (41–71) | 51 (39–71) | 111 (91–134) |
+        | | minimal saga | 900 | 9 (7–11) | 27 (24–60) | 54 (43–61) | 119 (99–249) |
+        | | baseline | 900 | 7 (7–8) | 20 (18–29) | 25 (23–25) | 55 (53–62) |
+        | 100 | Quicksand | 1,200 | 27 (26–40) | 70 (61–92) | 75 (72–113) | 138 (130–214) |
+        | | minimal saga | 1,200 | 37 (32–51) | 130 (101–185) | 353 (284–810) | 499 (466–1040) |
+        | | baseline | 1,200 | 12 (10–13) | 51 (49–53) | 42 (36–45) | 152 (126–153) |
+        | 200 | Quicksand | 2,400 | 46 (44–59) | 105 (91–129) | 137 (136–187) | 260 (217–344) |
+
+        On an idle stack, a cancellation takes 34 ms until its last email, as the median of ten.
     - command: quicksand bench --no-edge --rounds 3 --orders 1800 --rates 20
       hardware: two cores of a 2.45 GHz AMD EPYC
       commit: "a6e9d0e"
@@ -53,34 +56,34 @@ Performance:
   CPU time per order:
     - command: quicksand bench --rounds 3 --orders 3600
       hardware: two cores of a 2.45 GHz AMD EPYC
-      commit: "a6e9d0e"
+      commit: "4e1eed0"
       results: |
         Milliseconds at saturation, with full batches and no browsing:
 
         | | Quicksand | minimal saga | baseline |
         |---|---:|---:|---:|
-        | order service | 1.4 | 6.0 | 4.6 |
-        | payment service | 0.8 | 3.7 | 2.3 |
-        | notification service | 0.9 | 3.2 | 2.0 |
-        | Postgres, both nodes | 1.0 | 3.2 | 3.1 |
-        | RabbitMQ | 0.2 | 1.4 | 1.0 |
-        | provider, mail server, edge, generator, the rest | 1.1 | 2.4 | 2.0 |
-        | all | 5.4 | 19.8 | 15.0 |
+        | order service | 1.4 | 5.2 | 4.0 |
+        | payment service | 0.9 | 3.0 | 1.9 |
+        | notification service | 1.0 | 2.8 | 1.8 |
+        | Postgres, both nodes | 1.0 | 2.7 | 2.5 |
+        | RabbitMQ | 0.2 | 1.1 | 1.1 |
+        | provider, mail server, edge, generator, the rest | 1.1 | 2.0 | 1.8 |
+        | all | 5.5 | 17.0 | 13.0 |
   One handler:
     - command: quicksand bench handlers
-      hardware: two cores of a 2.0 GHz Intel Xeon
-      commit: "374ca94"
+      hardware: two cores of a 2.45 GHz AMD EPYC
+      commit: "4e1eed0"
       results: |
         One process drains a backlog of 3,000 messages. For each event it locks one of 1,000 wallets, debits it, sets its `updated_at`, and writes a
-        child row, an inbox row and an outbox row. All three consumers keep each partition in order, acknowledge after a
-        replicated commit, and publish their outbox. Only the chassis records metrics. A session handler loses most by
-        running one event at a time, so add instances. The median of three rounds, on a busy host:
+        child row, an inbox row and an outbox row. All consumers keep each partition in order, acknowledge after a
+        replicated commit, and publish their outbox. Only the chassis records metrics. The median of three rounds:
 
         | consumer | its transactions | events/s | relative to plain, with the range |
         |---|---|---:|---:|
-        | chassis, `Changes` only | up to 100 events each, with set-wise statements | 772 | 5.58 (5.16 to 6.88) |
-        | chassis, SQLAlchemy session | one for each event | 76 | 0.57 (0.52 to 0.60) |
-        | plain consumer: aio-pika and SQLAlchemy | one for each event; the four partitions run concurrently | 133 | 1 |
+        | chassis, `Changes` only | up to 100 events each, with set-wise statements | 2,269 | 5.59 (5.42 to 5.64) |
+        | chassis, SQLAlchemy session | one for each event | 261 | 0.63 (0.63 to 0.65) |
+        | the same with `concurrency=4` | one for each event; the four partitions run concurrently | 365 | 0.90 (0.89 to 0.91) |
+        | plain consumer: aio-pika and SQLAlchemy | the same | 406 | 1 |
   Live verification:
     - command: .venv/bin/pytest -s tests/tools/verify/test_under_load.py -k million
       hardware: two cores of a 2.0 GHz Intel Xeon
