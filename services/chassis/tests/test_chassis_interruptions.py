@@ -326,7 +326,8 @@ class Sweep:
         await asyncio.wait([task], timeout=PATIENCE_SECONDS)
         self.loop.at_await = None
         assert task.done(), "the path hangs"
-        assert not left, "the path has ended before its tasks"
+        # The return of a connection to its pool is shielded, and so outlives a cancelled caller.
+        assert not [name for name in left if not name.endswith(" call_sync")], "the path has ended before its tasks"
         error = asyncio.CancelledError() if task.cancelled() else task.exception()
         if isinstance(error, Exception) and not (unavailable(error) or isinstance(error, TimeoutError)):
             raise error  # a request would get 500
