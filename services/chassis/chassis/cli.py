@@ -106,7 +106,7 @@ async def _run(arguments: argparse.Namespace, settings: ServiceSettings) -> None
             await _republish(arguments, settings, database)
     finally:
         if arguments.action in ("replay", "drop") and not arguments.dry_run:  # also after a failure of some subjects
-            await wake_instances(database)
+            await wake_instances(database.upkeep.fetch)
         await database.close()
         await tracing.stop()
 

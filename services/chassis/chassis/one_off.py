@@ -135,4 +135,4 @@ async def _with_database(service: Service, work: Work) -> None:
                 stack.push_async_callback(part.close)
                 await part.open()
         await in_own_context(work(database), context)
-        await wake_instances(database)
+        await wake_instances(database.upkeep.fetch)

@@ -97,5 +97,5 @@ def domain_words(source: str) -> Iterator[tuple[int, str]]:
     names = (token for token in tokenize.generate_tokens(io.StringIO(source).readline) if token.type == tokenize.NAME)
     yield from ((name.start[0], word) for name in names if (word := ORDER.first(repr(name.string))))
     for number, line in enumerate(source.splitlines(), 1):
-        if word := DOMAIN.first(line):
+        if word := DOMAIN.first(line.replace("__sqlalchemy_greenlet_provider__", "")):  # SQLAlchemy has named that
             yield number, word

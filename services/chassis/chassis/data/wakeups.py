@@ -7,28 +7,26 @@ lost notification only costs time, because the polls remain.
 import asyncio
 from collections.abc import Callable
 from contextlib import suppress
-from typing import TYPE_CHECKING, Any
+from typing import Any
 from weakref import WeakSet
 
 import asyncpg
 from sqlalchemy import text
 
 from chassis.data.errors import DRIVER_ERRORS
+from chassis.data.polls import Fetch
 from chassis.resilience.timer import FairTimer
-
-if TYPE_CHECKING:
-    from chassis.data.database import Database
 
 CHANNEL = "chassis_work"
 NOTIFY = text(f"SELECT pg_notify('{CHANNEL}', '')")
 NOTIFY_SECONDS = 2.0
 
 
-async def wake_instances(database: "Database") -> None:
+async def wake_instances(fetch: Fetch) -> None:
     """Notify the running instances. Errors are ignored, so that they do not hide the command's result."""
     with suppress(Exception):
         async with asyncio.timeout(NOTIFY_SECONDS):
-            await database.upkeep.fetch(NOTIFY, reset=False)
+            await fetch(NOTIFY, {})
 
 
 class Wakeups:
