@@ -194,15 +194,15 @@ Tools:
         | Compose | 27, 22 | 60, 84 | 9 | 17 |
   Explore:
     - command: pytest -s tests/projects/explore
-      hardware: two cores of a 2.0 GHz Intel Xeon
-      commit: "b9d5f0f"
+      hardware: two cores of an AMD EPYC
+      commit: "6895569"
       results: |
         | | starter | delivery (four services) | shop |
         |---|---:|---:|---:|
-        | paths; single faults | 3; 67 | 11; 776 | 13; 1,272 |
-        | CPU time of all single faults, with the start and Postgres | 11 s | 176 s | 494 s |
-        | CPU time of 300 further histories | 75 s | 151 s | 219 s |
-        | memory at the end | 158 MB | 200 MB | 235 MB |
+        | paths; single faults | 3; 67 | 11; 776 | 17; 1,686 |
+        | CPU time of all single faults, with the start and Postgres | 3 s | 43 s | 156 s |
+        | CPU time of 300 further histories | 16 s | 37 s | 71 s |
+        | memory at the end | 161 MB | 201 MB | 293 MB |
 
-        The host was overloaded. A model wrote 28 bugs without seeing the search. With `--further 150`, it finds the starter's
+        Other tests ran on the host. A model wrote 28 bugs without seeing the search. With `--further 150`, it finds the starter's
         five and the shop's seven. In a blind run, it found 15 of the delivery's 16.
