@@ -37,6 +37,7 @@ from payment.polling import Poll, Waiting
 from payment.published import PaymentCardSaved
 
 UNREADABLE = "the provider does not show the charge: check QS_PROVIDER, the API key and its account, then replay"
+WITHOUT_MONEY = ("declined", *GIVEN_BACK)  # no further call needs such a charge's id
 SUMS = (
     "refunded_cents",
     "refunding_cents",
@@ -88,7 +89,7 @@ class ProviderCall(Performer[EffectT, OutcomeT]):
             refunds = [*await changes.scalars(select(Refund).filter_by(payment_id=payment.id).order_by(Refund.key))]
         if isinstance(outcome, Charge) and payment.kind == "hold":
             payment.observe_hold(outcome)
-        if payment.status == "voiding" and isinstance(outcome, Charge) and outcome.status not in GIVEN_BACK:
+        if payment.status == "voiding" and isinstance(outcome, Charge) and outcome.status not in WITHOUT_MONEY:
             payment.provider_id = payment.provider_id or outcome.id  # after a restore, the void has searched for it
 
         # 1. Decide. For a capture, the move is `ChargeCaptured`, the event is `PaymentCaptured`, and nothing is next.
