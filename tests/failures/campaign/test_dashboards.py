@@ -12,7 +12,8 @@ LAG_SECONDS = RATE_SECONDS + SCRAPE_SECONDS  # for so long after a request a til
 MEASURED_SECONDS = RATE_SECONDS - SCRAPE_SECONDS  # between the first and the last sample of a rate
 SHARE_TOLERANCE = 0.1  # a tile's windows begin at scrapes, the client's at any second
 PROBE_REQUESTS = USUAL_SECONDS / POLL_SECONDS  # for the order that the drill follows; the load's record lacks them
-MOST_LABEL_VALUES, MOST_SERIES = 50, 2000
+# Order has about 2,070 series. Nearly all exist from its start, 64 for each route, so the bound follows its routes.
+MOST_LABEL_VALUES, MOST_SERIES = 50, 2200
 
 
 def tile(recording, title, result):
