@@ -9,9 +9,10 @@ the requested services. And `--no-deps` changes a container's configuration hash
 
 import json
 from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
-from contextlib import contextmanager
+from contextlib import contextmanager, suppress
 from dataclasses import dataclass
 from functools import cached_property, partial
+from urllib.parse import quote
 
 from quicksand.base import extras
 from quicksand.base.services import HOSTED, SERVICES, SIDECARS
@@ -32,6 +33,9 @@ CHECKS = {
     "prometheus": ("promtool", "check", "config", "--lint=none", "/etc/prometheus/prometheus.yml"),
 }
 BUNDLED = "postgres-1:5432,postgres-2:5432"
+QUERY_URL = "http://127.0.0.1:9090/api/v1/query?query="  # inside Prometheus' container
+SCRAPED = 'up{job="services"}'
+STALE_SECONDS = 40  # Prometheus needs a DNS refresh and then two scrape intervals to mark a target's series as stale
 WORKERS = ("cat", "/proc/1/task/1/children")  # lists the PIDs of HAProxy's workers
 
 
@@ -105,6 +109,8 @@ class Change:
         self._prepare_new_services()
         self._create_extensions()
         self._replace_services()
+        if (prometheus := self.stack.containers.get("prometheus")) and _with_newer_image([prometheus]):
+            _wait_for_stale_markers(prometheus)
 
     def restart_outdated(self, outdated: Sequence[Container]) -> None:
         """Restart the containers whose files have changed. A reload would not see a replaced bind-mounted file."""
@@ -114,6 +120,8 @@ class Change:
             self.report(f"{one.name} reads its configuration files again")
             if one.name == primary:
                 self.stack.failover()
+            elif one.service == "prometheus":
+                _wait_for_stale_markers(one)
             self.stack.restart(one.name)
         if any(one.service in SERVERS for one in outdated):
             for instance in (name for service in SERVICES for name in self.stack.instances(service)):
@@ -263,6 +271,20 @@ def _with_newer_image(found: Sequence[Container]) -> set[str]:
     ids = docker.combined_output("image", "inspect", "--format", "{{.Id}}", *names).splitlines()
     current = dict(zip(names, ids, strict=False))  # a missing image shifts the later ones, which then count as newer
     return {one.service for one in found if one.version[0] != current.get(one.image)}
+
+
+def _wait_for_stale_markers(prometheus: Container) -> None:
+    """Wait until Prometheus has noticed which instances are gone.
+
+    If it restarts before that, their last samples count as current for five minutes, and raise false alerts.
+    """
+
+    def query(expr: str) -> list[object]:
+        return [*json.loads(prometheus.execute("wget", "-qO-", QUERY_URL + quote(expr)))["data"]["result"]]
+
+    with suppress(StackError):  # a Prometheus that does not respond is restarted at once
+        now, _ = query("time()")
+        until(lambda: not query(f"{SCRAPED} == 0 or timestamp({SCRAPED}) < {now}"), STALE_SECONDS, poll_seconds=1)
 
 
 def _start(new: Container) -> None:
