@@ -68,7 +68,8 @@ class Host:
         variables["BUILD_CA"] = str(self.clone / ".build-secrets/ca")  # as the manual says for a proxy
         script = f'cd "$0" && PATH=$0/.venv/bin:$PATH && {command}'
         streams = {"stdin": subprocess.DEVNULL, "stdout": subprocess.PIPE, "stderr": subprocess.STDOUT}
-        argv = [*self.entering, "bash", "-c", script, self.clone]
+        # A suite that runs in the background would pass on an ignored SIGINT.
+        argv = ["env", "--default-signal=INT", *self.entering, "bash", "-c", script, self.clone]
         with subprocess.Popen(argv, env=variables, text=True, **streams, **options) as process:
             try:
                 yield process
