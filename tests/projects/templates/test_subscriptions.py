@@ -17,9 +17,11 @@ pytestmark = [pytest.mark.long, pytest.mark.timeout(3600)]
 
 TUTORIAL = (CHECKOUT / "docs" / "tutorials" / "subscriptions.md").read_text()
 MEMBERS = 150  # a batch and a half
+# Each member brings a card that the provider has saved. Ann's would be declined, because it pays only for her.
 IMPORT = f"""
     INSERT INTO memberships (id, partition, version, status, customer, created_at, tenant, email, card)
-    SELECT gen_random_uuid(), n % 4, 0, status, 'm' || n, '2020-01-01', 'gym' || n % 3, n || '@example.com', card
+    SELECT gen_random_uuid(), n % 4, 0, status, 'm' || n, '2020-01-01', 'gym' || n % 3, n || '@example.com',
+        'card_' || n || '.tok_ok'
     FROM memberships, generate_series(2, {MEMBERS}) AS n
 """  # noqa: S608  a constant
 STALL_SECOND_BATCH = """
