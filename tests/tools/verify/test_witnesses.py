@@ -123,6 +123,20 @@ async def test_the_templates_checks_compare_the_mailbox_in_both_directions(world
             await template["check_strays"](node, replace(world.addresses, simulators={"mailsink": ""}), since)
 
 
+@pytest.mark.parametrize("check", ["check_duplicates", "check_strays"])
+async def test_the_templates_checks_leave_open_what_a_restore_may_have_forgotten(world: World, check: str) -> None:
+    template = runpy.run_path(str(KIT / "services/notification/template/checks/emails.py"))
+    sent_as = confirmation(world.paid) if check == "check_duplicates" else f"{uuid5(world.paid, 'lost')}@mail.example"
+    backdate = "UPDATE mails SET received_at = ? WHERE message_id = ? AND sender = 'a@mail.example'"
+    async with primary(world.addresses) as node:
+        before = await node["notification"].fetchval("SELECT pg_postmaster_start_time() - interval '1 minute'")
+        with mail_copied(world.stack, sent_as, "somebody@mail.example"):
+            with simulator(world.stack, "mailsink", "mailbox.sqlite3") as mailbox:
+                assert mailbox.execute(backdate, (before.isoformat(), sent_as)).rowcount == 1
+            with pytest.raises(UncheckedError, match="a restore"):
+                await template[check]({"notifications": node["notification"]}, world.addresses, None)
+
+
 async def test_a_second_copy_is_explained_by_a_fault_before_it(world: World) -> None:
     record = client_record.read(world.record)
     began = min(placed.at for placed in record.placed)

@@ -39,6 +39,8 @@ HAS_EMAILS = """
     WHERE attrelid = to_regclass('notifications') AND attname IN ('id', 'order_id', 'email')
 """
 KNOWN = "SELECT id::text FROM notifications WHERE id = ANY($1)"
+# A restore forgets the emails and attempts of the time that it discards. That time lies before Postgres has started.
+STARTED = "SELECT pg_postmaster_start_time()"
 LEASE = timedelta(seconds=1)  # shorter than any lease on an effect
 MARGIN = timedelta(minutes=1)  # for clocks that differ
 
@@ -56,16 +58,21 @@ async def check_duplicates(databases: Node, addresses: Addresses, subjects: list
     rows = await databases[DATABASE].fetch(ATTEMPTED, subjects)
     arrived = defaultdict(list)
     for message in await _messages(addresses, rows, subjects):
-        arrived[_local_part(message["MessageID"])].append(datetime.fromisoformat(message["Created"]))
+        arrived[_local_part(message["MessageID"])].append(_arrived_at(message))
     repeated = [(row, sorted(times)) for row in rows if len(times := arrived[str(row["id"])]) > 1]
-    if wrong := [_name(row) for row, times in repeated if len(times) > row["attempts"]]:
+    started = await databases[DATABASE].fetchval(STARTED)
+    if wrong := [_name(row) for row, times in repeated if sum(at >= started for at in times) > row["attempts"]]:
         return wrong
     replies = await _replies(addresses, [row for row, _ in repeated])
     lost = Counter(_local_part(reply["message_id"]) for reply in replies if not reply["heard"])
-    left = [(row, rest[0]) for row, times in repeated if (rest := times[1 + lost[str(row["id"])] :])]
-    early = [_name(row) for row, at in left if row["requested_at"] <= at < row["requested_at"] + LEASE]
+    left = [(row, times) for row, times in repeated if len(times) > 1 + lost[str(row["id"])]]
+    early = [
+        _name(row)
+        for row, times in left
+        if sum(row["requested_at"] <= at < row["requested_at"] + LEASE for at in times) > 1 + lost[str(row["id"])]
+    ]
     if left and not early:
-        raise UncheckedError("the cause of duplicates without a lost reply, which may be a crash")
+        raise UncheckedError("the cause of duplicates without a lost reply, which may be a crash or a restore")
     return early
 
 
@@ -84,12 +91,17 @@ async def check_strays(databases: Node, addresses: Addresses, since: datetime | 
     """An email has the Message-ID of a notification that does not exist."""
     # Other copies of this service use the same mail server.
     senders = [connection for connection in databases.values() if await connection.fetchval(HAS_EMAILS)]
-    strays = set()
+    strays: dict[str, datetime] = {}
     async with session() as client:
         async for page in mailbox.arrivals(client, _simulator(addresses), since):
-            ids = {id_ for message in page if (id_ := _notification_id(message["MessageID"]))}
-            strays |= ids - {row[0] for connection in senders for row in await connection.fetch(KNOWN, [*ids])}
-    return sorted(strays)
+            ids = {id_: _arrived_at(message) for message in page if (id_ := _notification_id(message["MessageID"]))}
+            known = {row[0] for connection in senders for row in await connection.fetch(KNOWN, [*ids])}
+            strays |= {id_: at for id_, at in ids.items() if id_ not in known}
+    started = await databases[DATABASE].fetchval(STARTED)
+    wrong = sorted(id_ for id_, at in strays.items() if at >= started)
+    if strays and not wrong:
+        raise UncheckedError("emails from before Postgres started, whose notifications a restore may have lost")
+    return wrong
 
 
 async def check_fake_mailbox(databases: Node, fake: Callable[[type], Any]) -> list[str]:
@@ -130,6 +142,10 @@ async def _replies(addresses: Addresses, rows: Sequence[Any]) -> list[Any]:
             return [reply async for page in mailbox.replies(client, _simulator(addresses), since) for reply in page]
         except NotThereError:
             raise UncheckedError("rejections and duplicates, because the mail server keeps no log") from None
+
+
+def _arrived_at(message: dict[str, Any]) -> datetime:
+    return datetime.fromisoformat(message["Created"])
 
 
 def _local_part(message_id: str) -> str:
