@@ -99,6 +99,7 @@ def test_the_corrections_are_taken_as_the_page_says(version, old):
     copy = old.directory / "services" / "billing"
 
     shell(old).types(steps)
+    shell(old).types("git worktree remove ../billing-template")  # the other release's project is in the same folder
 
     if version == "1.3.0":
         complete_contract(copy / "billing" / "events.py")
