@@ -1,7 +1,4 @@
-"""The commands of docs/how-to/kubernetes.md, typed into a shell.
-
-These tests come before those of the fixture `stack`: two releases do not fit on two cores.
-"""
+"""The commands of docs/how-to/kubernetes.md, typed into a shell."""
 
 import os
 import re
@@ -17,7 +14,12 @@ from quicksand.runtimes import docker
 from quicksand.runtimes.kubernetes import images, lab
 from quicksand.runtimes.kubernetes.cluster import Cluster
 
-pytestmark = [pytest.mark.long, pytest.mark.timeout(3600), pytest.mark.usefixtures("cluster")]
+pytestmark = [
+    pytest.mark.long,
+    pytest.mark.timeout(3600),
+    pytest.mark.usefixtures("cluster"),
+    pytest.mark.phase("no_stack"),  # two releases do not fit on two cores
+]
 
 PAGE = (CHECKOUT / "docs" / "how-to" / "kubernetes.md").read_text()
 RELEASE = f"{NAME}-page"  # in place of `shop`, which may be the reader's own

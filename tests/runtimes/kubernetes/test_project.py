@@ -1,7 +1,4 @@
-"""The starter project of `quicksand init` deploys without an edit.
-
-This test comes before those of the fixture `stack`: two releases do not fit on two cores.
-"""
+"""The starter project of `quicksand init` deploys without an edit."""
 
 import json
 import os
@@ -16,7 +13,12 @@ from outside.project import made
 from quicksand.base.ports import free_base
 from quicksand.runtimes.kubernetes import lab
 
-pytestmark = [pytest.mark.long, pytest.mark.timeout(3600), pytest.mark.usefixtures("cluster")]
+pytestmark = [
+    pytest.mark.long,
+    pytest.mark.timeout(3600),
+    pytest.mark.usefixtures("cluster"),
+    pytest.mark.phase("no_stack"),  # two releases do not fit on two cores
+]
 
 # Every count and invariant, without the latency SLOs, which three nodes on two cores miss.
 PROFILE = "brief: {what: a test, phases: [[1, 30]], gates: {objectives: false, drops: true, backlog: 300}}\n"
