@@ -141,6 +141,9 @@ class StatefulSet:
     def close(self) -> None:
         """It has no services."""
 
+    def components(self) -> list[object]:
+        return []
+
     def control(self, *_: str) -> str:
         return "[]"
 
