@@ -30,9 +30,10 @@ class Secrets:
 
     def __init__(self, directory: Path) -> None:
         self.directory = directory
-        self._key = ec.generate_private_key(ec.SECP256R1())
+        key = ec.generate_private_key(ec.SECP256R1())
+        self._key = jwt.PyJWK(ECAlgorithm.to_jwk(key, as_dict=True))
         self._tokens: dict[bytes, str] = {}
-        public = ECAlgorithm.to_jwk(self._key.public_key(), as_dict=True) | {"kid": "system"}
+        public = ECAlgorithm.to_jwk(key.public_key(), as_dict=True) | {"kid": "system"}
         (directory / "token_keys.json").write_text(json.dumps({"keys": [public]}))
         for name in ("broker_password", "redis_password", "webhook_secret"):
             (directory / name).write_text(SECRET)

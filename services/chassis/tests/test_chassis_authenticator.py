@@ -25,8 +25,9 @@ class Issuer:
         self.rotate()
 
     def rotate(self) -> None:
-        self._key = ec.generate_private_key(ec.SECP256R1())
-        public: dict[str, Any] = ECAlgorithm.to_jwk(self._key.public_key(), as_dict=True)
+        key = ec.generate_private_key(ec.SECP256R1())
+        self._key = jwt.PyJWK(ECAlgorithm.to_jwk(key, as_dict=True))
+        public: dict[str, Any] = ECAlgorithm.to_jwk(key.public_key(), as_dict=True)
         self.file.with_suffix(".new").write_text(json.dumps({"keys": [{**public, "kid": "k"}]}))
         self.file.with_suffix(".new").replace(self.file)
 

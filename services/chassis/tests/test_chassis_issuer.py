@@ -67,7 +67,8 @@ class Provider:
     def header(self, kid="first", algorithm="RS256", **changes):
         claims = {"iss": self.url, "sub": "me", "aud": "quicksand", "exp": int(time.time()) + 600} | changes
         claims = {name: value for name, value in claims.items() if value is not None}
-        return "Bearer " + jwt.encode(claims, PRIVATE[algorithm], algorithm, {"kid": kid} if kid else None)
+        key = jwt.PyJWK(jwt.get_algorithm_by_name(algorithm).to_jwk(PRIVATE[algorithm], as_dict=True), algorithm)
+        return "Bearer " + jwt.encode(claims, key, algorithm, {"kid": kid} if kid else None)
 
 
 @pytest.fixture

@@ -112,7 +112,8 @@ def _bearer(
         "exp": int(time.time()) + 3600,
         **to_jsonable_python(more or {}),
     }
-    header = {"authorization": f"Bearer {jwt.encode(claims, key, ALGORITHM, headers={'kid': AUDIENCE})}"}
+    private = jwt.PyJWK(ECAlgorithm.to_jwk(key, as_dict=True))
+    header = {"authorization": f"Bearer {jwt.encode(claims, private, ALGORITHM, headers={'kid': AUDIENCE})}"}
     with TemporaryDirectory() as directory:
         keys = Path(directory, "keys.json")
         keys.write_bytes(to_json({"keys": [ECAlgorithm.to_jwk(key.public_key(), as_dict=True) | {"kid": AUDIENCE}]}))
