@@ -321,7 +321,8 @@ async def swap() -> str:
 async def test_no_context_variable_passes_to_the_next_request_of_a_connection(lone):
     async with site(lone, Http(routed(swap))) as client:
         reader, writer = await asyncio.open_connection("127.0.0.1", (await client.post("/")).url.port)
-        writer.write(b"POST / HTTP/1.1\r\n\r\n" * 2 + b"POST / HTTP/1.1\r\nConnection: close\r\n\r\n")
+        head = b"POST / HTTP/1.1\r\nHost: here\r\n"
+        writer.write((head + b"\r\n") * 2 + head + b"Connection: close\r\n\r\n")
         assert re.findall(rb'"(\w+)"', await reader.read()) == [b"unset"] * 3
         writer.close()
 
