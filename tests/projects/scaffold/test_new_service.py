@@ -205,7 +205,7 @@ def test_it_is_made_like_the_real_ones(copy: Path) -> None:
     real, made = (copy / "services" / name for name in ("payment", "shipping"))
     assert [*dependencies(made), "stripe"] == dependencies(real)
     of_the_page = {example.file.removeprefix("shipping/") for example in examples.of_page() if example.is_new}
-    assert names(made) - names(real) - of_the_page == {"client.py", "panels.yml", ".copier-answers.yml"}
+    assert names(made) - names(real) - of_the_page == {"client.py", ".copier-answers.yml"}
     assert parts(made) == [part for part in parts(real) if part in parts(made)]
     assert comments(made) == comments(real)
 
