@@ -98,16 +98,16 @@ Performance:
         | 1,000,000, from the tenth run on | 78 MB | 1.6 s | 1.6 s | 4.5 s |
   Sidecar:
     - command: infra/offline/compose .venv/bin/pytest -s tests/projects/sidecar/test_benchmark.py
-      hardware: two cores of a 2.0 GHz Intel Xeon
-      commit: "80e3837"
+      hardware: two cores of an AMD EPYC
+      commit: "5185be4"
       results: |
         Under Compose, with other tests running on the host:
 
         | | result |
         |---|---:|
-        | a transaction with one INSERT; with `emit_event`, too | 0.74 ms; 1.02 ms |
-        | from the commit to the subscriber, median and p95 | 68 ms, 115 ms |
-        | publishing a backlog of 10,000 events; of 100,000 | 3.4 s; 35.1 s |
+        | a transaction with one INSERT; with `emit_event`, too | 0.29 ms; 0.37 ms |
+        | from the commit to the subscriber, median and p95 | 64 ms, 115 ms |
+        | publishing a backlog of 10,000 events; of 100,000 | 1.7 s; 19.9 s |
 
 Recovery:
   Failover:
