@@ -44,15 +44,16 @@ Performance:
 
         On an idle stack, a cancellation takes 34 ms until its last email, as the median of ten.
     - command: quicksand bench --no-edge --rounds 3 --orders 1800 --rates 20
-      hardware: two cores of a 2.45 GHz AMD EPYC
-      commit: "a6e9d0e"
+      hardware: two cores of an AMD EPYC
+      commit: "48e6cf4"
       results: |
-        Without the edge, at 20 orders/s:
+        Without the edge, at 20 orders/s. This host is about half as fast: the same SQL alone reaches 346 orders/s.
 
         | | POST to email p50 | POST to email p99 |
         |---|---:|---:|
-        | Quicksand | 48 (43–50) | 91 (85–104) |
-        | minimal saga | 42 (36–43) | 81 (66–86) |
+        | Quicksand | 202 (174–209) | 386 (385–425) |
+        | minimal saga | 199 (188–232) | 719 (631–800) |
+        | baseline | 68 (64–71) | 187 (167–191) |
   CPU time per order:
     - command: quicksand bench --rounds 3 --orders 3600
       hardware: two cores of a 2.45 GHz AMD EPYC
@@ -151,10 +152,10 @@ Resources:
         | | | **sum** | **1,503** |
   Startup time:
     - command: quicksand up --runtime native
-      hardware: two cores of a 2.45 GHz AMD EPYC
-      commit: "a6e9d0e"
+      hardware: two cores of an AMD EPYC
+      commit: "48e6cf4"
       results: |
-        With all packages installed, the first start takes 19 s, and a later one 15 s.
+        With all packages installed, the first start takes 30 s, and a later one 23 s.
     - command: docker compose up --wait
       hardware: two cores of a 2.0 GHz Intel Xeon
       commit: "bb6dd1c"
@@ -164,19 +165,19 @@ Resources:
 Alternatives:
   Dual write:
     - command: quicksand contrast
-      hardware: two cores of a 2.45 GHz AMD EPYC
-      commit: "a6e9d0e"
+      hardware: two cores of an AMD EPYC
+      commit: "48e6cf4"
       results: |
-        1,600 orders, while order, payment and the broker are killed:
+        1,600 orders, while order, payment and the broker are killed. Other tests ran on the host.
 
         | | Quicksand | [minimal saga](../minimal/README.md) | dual write |
         |---|---:|---:|---:|
-        | orders accepted | 1,593 | 1,593 | 1,556 |
-        | neither confirmed nor cancelled | 0 | 0 | 454 |
-        | paid, but not confirmed | 0 | 0 | 45 |
-        | charged twice | 0 | 0 | 2 |
+        | orders accepted | 1,588 | 1,461 | 1,525 |
+        | neither confirmed nor cancelled | 0 | 0 | 558 |
+        | paid, but not confirmed | 0 | 0 | 41 |
+        | charged twice | 0 | 0 | 4 |
         | units oversold | 0 | 0 | 0 |
-        | finished without an email | 0 | 0 | 2 |
+        | finished without an email | 0 | 0 | 83 |
         | duplicate emails | 0 | 0 | 1 |
 
 Tools:
