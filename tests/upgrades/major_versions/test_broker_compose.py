@@ -72,7 +72,8 @@ async def test_a_jump_needs_confirmation_if_a_queue_may_hold_what_the_outbox_has
     token = quicksand(project, "token", "ann").strip()
     headers = {"Authorization": f"Bearer {token}", "Idempotency-Key": uuid4().hex}
     async with aiohttp.ClientSession(headers=headers, raise_for_status=True) as session:
-        await session.post(f"{stack.url('edge')}/bookings", json={"slot": "monday", "timeout_seconds": 3600})
+        answer = await session.post(f"{stack.url('edge')}/bookings", json={"slot": "monday", "timeout_seconds": 3600})
+        await answer.read()  # releases the connection
     await becomes("bookings", "SELECT count(published_at) FROM outbox", "1")
 
     said = quicksand(project, *UPGRADE, status=1)
