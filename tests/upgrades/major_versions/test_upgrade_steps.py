@@ -138,8 +138,10 @@ def test_an_interrupted_upgrade_can_be_repeated(node, moment, how):
         else:
             process.stdin.close()
         assert process.wait() != 0
-    send(left_in(node.place), signal.SIGTERM)  # as `quicksand down` does
+    # The command begins with `down`. That ends what is left, and removes the socket's lock, which a zombie would hold.
+    send(left_in(node.place), signal.SIGTERM)
     assert until(lambda: not left_in(node.place), 60)
+    (node.place / ".s.PGSQL.5432.lock").unlink(missing_ok=True)
     assert (shown(node).live, shown(node).kept) == (15, 0)
 
     step(node, "check")
