@@ -1,6 +1,8 @@
 """Orders flow with the page open: neither the page nor its server grows, and no alert fires.
 
-SOAK_MINUTES (20) says for how long. SOAK_RATE (20) orders come each second: about a third of what two cores carry.
+SOAK_MINUTES (20) says for how long. SOAK_RATE (5) orders come each second, as in the README's load test. The stack
+must meet its latency objective while the browser, which has no GPU, draws the page on the same two cores. On a slow
+host that takes half a core, and 10 orders a second take one.
 """
 
 import asyncio
@@ -20,7 +22,7 @@ SECONDS = 60 * float(os.environ.get("SOAK_MINUTES", "20"))
 
 pytestmark = [pytest.mark.long, pytest.mark.timeout(SECONDS + 1800)]
 
-RATE = int(os.environ.get("SOAK_RATE", "20"))
+RATE = int(os.environ.get("SOAK_RATE", "5"))
 LOOKS = 12
 # From the second quarter to the last: in the first, caches fill.
 MOST_GROWTH = {"server MB": 3.0, "page MB": 1.0, "elements": 300, "listeners": 30}
