@@ -5,8 +5,11 @@ from typing import Any
 
 import pytest
 
+from chassis.data.database import POOLS, RESERVE_CONNECTIONS
+from chassis.data.settings import DatabaseSettings
 from quicksand.base.checkout import INFRA
 from quicksand.base.errors import StackError
+from quicksand.dev.generate.sizing import SIZES
 from quicksand.ops.autoscale import engines
 from quicksand.ops.autoscale.__main__ import EDGE_SLOTS, parse
 from quicksand.ops.autoscale.decision import Backlog, Decision, Policy, Reading, decide, has_spare_capacity
@@ -69,6 +72,12 @@ def test_a_number_outside_the_bounds_is_brought_back() -> None:
 def test_all_services_share_the_servers_connections(orders: int, own_limit: int, more: int) -> None:
     counts = {"order": Count(orders, orders), "payment": Count(1, 1)}
     assert room("payment", counts, {"order": 31, "payment": 31}, {"order": 260, "payment": own_limit}) == more
+
+
+def test_the_smallest_server_has_connections_for_the_instances_that_it_is_sized_for() -> None:
+    needs = len(POOLS) * DatabaseSettings.model_fields["pool_size"].default + RESERVE_CONNECTIONS + 1
+    instances, limit = SIZES[0]
+    assert room("order", {"order": Count(1, 1)}, {"order": needs}, {"order": limit}) == instances - 1
 
 
 def test_plain_processes_are_refused() -> None:

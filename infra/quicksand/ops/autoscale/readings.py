@@ -8,7 +8,7 @@ from typing import NamedTuple
 from quicksand.clients.prometheus import Prometheus
 from quicksand.ops.autoscale.decision import Backlog, Reading
 
-SPARE_CONNECTIONS = 30  # for Postgres itself, migrations, exporters, verify and psql
+SPARE_CONNECTIONS = 20  # for Postgres itself, migrations, exporters, verify and psql
 
 # The share of slots in use in each instance's fullest bulkhead.
 FILLED = "max by (service, instance) (avg_over_time(bulkhead_in_use[20s]) / bulkhead_limit)"
