@@ -155,7 +155,8 @@ Resources:
       hardware: two cores of an AMD EPYC
       commit: "48e6cf4"
       results: |
-        With all packages installed, the first start takes 30 s, and a later one 23 s.
+        With all packages installed, the first start takes 30 s, and a later one 23 s, on the slower host of
+        [the latency without the edge](#latency).
     - command: docker compose up --wait
       hardware: two cores of a 2.0 GHz Intel Xeon
       commit: "bb6dd1c"
