@@ -24,8 +24,8 @@ types: dev  ## type-check the source with strict mypy
 	@$(PY) -m mypy --exclude /tests/ services infra loadtest docs/minimal
 	@MYPYPATH=$(starter)/services/booking:$(starter)/services/slot:$(starter)/loadtest $(PY) -m mypy \
 		$$(find $(starter) -name "*.py" -not -path "*/tests/*")
-compatibility: dev  ## report breaking changes against every release, or against RELEASE=
-	@$(PY) -m quicksand.dev.compatibility $(if $(value RELEASE),$(call typed,RELEASE))
+compatibility: dev  ## report breaking changes against the last release's manual
+	@$(PY) -m quicksand.dev.compatibility
 generate: dev  ## update the generated files after a change of events, metrics, settings, dashboards, suites or docstrings
 	@$(Q) generate
 	@$(PY) -m quicksand.dev.repository

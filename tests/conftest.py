@@ -65,9 +65,9 @@ def bus(stack: Stack) -> Bus:
     return Bus(stack)
 
 
-@pytest.fixture(params=[each for each in RELEASES if "chassis" not in each.without], ids=lambda each: each.name)
+@pytest.fixture(params=RELEASES[1:], ids=lambda each: each.name)
 def release(request: pytest.FixtureRequest, tmp_path: Path) -> Release:
-    """Each release whose services were written against the chassis' public API. It needs a clone with its history."""
+    """Each release but the first, whose chassis had no public API. It needs a clone with its history."""
     (tmp_path / "release").mkdir()
     return Release(tmp_path / "release", request.param.commit)
 

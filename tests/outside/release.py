@@ -14,7 +14,7 @@ class Release:
     """The files of a release, in this directory. Raises `StackError` if the clone does not have it."""
 
     def __init__(self, directory: Path, commit: str) -> None:
-        self.directory = directory
+        self.directory, self.commit = directory, commit
         release.unpack(commit, directory)
         package = directory / "infra" / "quicksand" / "__init__.py"
         if not package.exists():  # a namespace package would lose to today's, wherever it is on the path

@@ -1,16 +1,15 @@
-"""What would break a program written against a release is named, each kind of it, and nothing else is."""
+"""What would break a program that follows a release's manual is named, each kind of it, and nothing else is."""
 
 import shutil
 from pathlib import Path
-from pkgutil import resolve_name
 
 import pytest
 
 from quicksand.base.checkout import CHECKOUT
 from quicksand.base.errors import StackError
 from quicksand.contracts.schema import Schema
-from quicksand.dev.compatibility import commands, release
-from quicksand.dev.compatibility.__main__ import breaks, compare, unexpected_results
+from quicksand.dev.compatibility import release
+from quicksand.dev.compatibility.__main__ import breaks, errors
 from quicksand.dev.compatibility.schemas import request_breaks, response_breaks
 
 LEFT_OUT = ("tests", "__pycache__", "*.png", "node_modules", "runs")
@@ -21,7 +20,7 @@ CHANGES = (
         "services/chassis/chassis/http/__init__.py",
         '"anonymous",',
         '"public",',
-        ("chassis.http: anonymous: Public object was removed",),
+        ("chassis.http.anonymous is gone",),
     ),
     (
         "services/chassis/chassis/messaging/publishing/outbox.py",
@@ -47,19 +46,12 @@ CHANGES = (
         '"why"',
         ("GET /payments: 200.payments[].reason is gone",),
     ),
-    ("infra/quicksand/clients/command.py", '["CANNOT", ', "[", ()),  # the name still imports
-    ("infra/quicksand/cli/commands.py", "MISTAKE", "ERROR", ("quicksand.cli.commands.MISTAKE is gone",)),
-    (
-        "infra/quicksand/stack/stack.py",
-        "def fitness(",
-        "def fit(",
-        (
-            "quicksand.stack: Stack.fitness: Public object was removed",
-            *(
-                f"quicksand.runtimes: {name}Stack.fitness: Public object was removed"
-                for name in ("Compose", "Native", "Swarm")
-            ),
-        ),
+    ("infra/quicksand/cli/commands.py", "MISTAKE", "ERROR", ()),  # exported, but not in the manual
+    (  # only the copies of payment import this
+        "infra/quicksand/ops/as_service.py",
+        "module: str, *command",
+        "module: str, user: str, *command",
+        ("quicksand.ops: run_as(user): Parameter was added as required",),
     ),
     (  # only the manual names this class
         "infra/quicksand/drill/recovery.py",
@@ -69,7 +61,7 @@ CHANGES = (
     ),
     ("infra/quicksand/stack/stack.py", "*args: str", "*words: str", ()),
     ("infra/quicksand/ops/backup/restore.py", "def in_place(", "def over(", ()),  # neither exported nor in the manual
-    ("infra/make/aliases.mk", "\ndoctor:", "\nphysician:", ("make doctor: is gone",)),
+    ("infra/make/aliases.mk", "\ndemo:", "\nshow:", ("make demo: is gone",)),
     ("infra/quicksand/cli/commands.toml", "\nchaos =", "\nhavoc =", ("quicksand chaos: is gone",)),
     (
         "infra/quicksand/cli/commands.toml",
@@ -83,12 +75,12 @@ CHANGES = (
         'runs.add_argument("--on"',
         ("quicksand load: --stack is gone",),
     ),
-    ("infra/make/aliases.mk", "PROFILE", "KIND", ("make .. PROFILE=: is gone",)),
+    ("infra/make/aliases.mk", "REPLICAS", "COPIES", ("REPLICAS=: is gone",)),
     (
         "infra/quicksand/verify/__main__.py",
         '"--told"',
         '"--heard"',
-        ("python -m quicksand.verify: --told is gone", "quicksand verify: --told is gone"),
+        ("quicksand verify: --told is gone",),
     ),
     (
         "services/order/order/settings.py",
@@ -146,35 +138,10 @@ def test_each_kind_of_break_is_named_and_nothing_else(copy: Path) -> None:
     assert sorted(breaks(CHECKOUT, copy)) == sorted(sentence for *_, said in CHANGES for sentence in said)
 
 
-@pytest.mark.slow
-def test_a_command_and_an_option_of_a_release_without_a_tag_are_guarded(copy: Path) -> None:
-    for name, before, after in (
-        ("infra/quicksand/cli/commands.toml", "\nchaos =", "\nhavoc ="),
-        ("infra/quicksand/ops/lifecycle.py", '"--volumes"', '"--data"'),
-    ):
-        (copy / name).write_text((copy / name).read_text().replace(before, after))
-    listed = release.find("3ba0b57")
-    assert listed in release.RELEASES
-
-    found = compare([listed._replace(without=("chassis", "commands", "configuration", "contracts", "tools"))], copy)
-
-    assert {"quicksand chaos: is gone", "quicksand down: --volumes is gone"} <= {*found["3ba0b57"]}
-
-
-@pytest.mark.parametrize(
-    "name", ["clients.command:CANNOT", "cli.commands:MISTAKE", "cli.commands:MORE", "stack:Stack.fitness"]
-)
-def test_a_name_that_a_release_has_exported_can_be_imported(name: str) -> None:
-    assert resolve_name(f"quicksand.{name}") is not None
-
-
-def test_a_correction_counts_for_its_release_and_earlier_ones_only() -> None:
-    first, second, third = (each.name for each in release.RELEASES[:3])
-    found = {first: ["a"], second: ["a"], third: ["a"]}
-    assert [*unexpected_results(found, {second: {"a": "why", "b": "why"}, "v0": {}})] == [
-        "corrections.yml names v0, which is not in releases.toml",
-        f"is no break of {second}, remove it from corrections.yml: b",
-        f"breaks {third}: a",
+def test_only_the_intended_breaks_pass() -> None:
+    assert [*errors(found=["a", "b"], intended=["b", "c"])] == [
+        "breaks the last release: a",
+        "is no break, remove it from intended.yml: c",
     ]
 
 
@@ -238,13 +205,3 @@ def test_a_changed_schema_breaks_whoever_sends_or_reads_it(
     schemas = Schema({}, old), Schema({}, new)
     assert [*request_breaks("x", *schemas)] == asked
     assert [*response_breaks("x", *schemas)] == answered
-
-
-def test_only_a_new_subcommand_may_require_a_new_argument(tmp_path):
-    old = 'serve = sub.add_parser("serve")\nserve.add_argument("service")\n'
-    new = old + 'serve.add_argument("port")\nrun = sub.add_parser("run")\nrun.add_argument("file")\n'
-    for name, source in (("old", old), ("new", new)):
-        (table := tmp_path / name / commands.TABLES[0]).parent.mkdir(parents=True)
-        table.write_text("[group.up]")
-        (tmp_path / name / "infra/tool.py").write_text(source)
-    assert [*commands.breaks(tmp_path / "old", tmp_path / "new")] == ["python -m tool: port is required"]

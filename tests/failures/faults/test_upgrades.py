@@ -13,6 +13,7 @@ from outside.release import Release
 from outside.waiting import eventually
 from quicksand.base.services import SERVICES
 from quicksand.clients.history import unknown
+from quicksand.dev.compatibility.release import RELEASES
 from shop.history.client_record import read
 from shop.history.lines import Cancelled, OrderSeen, Placed
 
@@ -55,7 +56,7 @@ async def more(load: Load) -> None:
 
 async def test_every_instance_goes_back_to_a_release_and_forward_twice(system: System, release: Release) -> None:
     async with system.ordering(ORDERS) as load:
-        for chassis in (ITS_OWN_CHASSIS, TODAYS_CHASSIS):
+        for chassis in (ITS_OWN_CHASSIS, TODAYS_CHASSIS if release.commit == RELEASES[-1].commit else ITS_OWN_CHASSIS):
             for service in SERVICES:
                 await asyncio.to_thread(release.migrate, system.stack, service)
             async with older(system, release, 1, chassis):

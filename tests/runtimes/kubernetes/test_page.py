@@ -100,7 +100,7 @@ def test_from_production_secrets_to_the_uninstall(shell, tmp_path):
     upgrade, rollback = select("Upgrade and rollback", "helm upgrade", "helm rollback")
     image = f"kubectl --namespace {RELEASE} get deployment order --output jsonpath='{{..image}}'"
     shell(upgrade)
-    assert shell(image).endswith(":1.5.0")
+    assert shell(image).endswith(":2.0.0")
     shell(rollback)
     assert shell(image).endswith(":1.0.0")
 
@@ -129,7 +129,7 @@ def _load_images(tags):
 def _fill_in(file):
     """With bundled servers and simulators, because the lab has no others. As few of everything as can fail over."""
     values = yaml.safe_load(file.read_text())
-    built = _load_images(["1.0.0", "1.5.0"])
+    built = _load_images(["1.0.0", "2.0.0"])
     for line in ("redis", "simulators", "pod", "prometheusOperator"):
         del values[line]
     values |= {"postgres": {"members": 2}, "rabbitmq": {"members": 1}, "service": {"minReplicas": 1}}

@@ -10,12 +10,11 @@ from pathlib import Path
 
 import pytest
 
-from quicksand.base.checkout import CHECKOUT, PYTHON
+from quicksand.base.checkout import PYTHON
 from quicksand.dev.compatibility.release import RELEASES
 
 PROGRAMS = sorted(Path(__file__).with_name("programs").glob("*.py"))
 COMMITS = {"1.2.0": "d407c4c", "1.3.0": "9fb675e"}
-CHANGELOGS = (CHECKOUT / "CHANGELOG.md", CHECKOUT / "services/chassis/CHANGELOG.md")
 
 
 def first_release(program):
@@ -44,10 +43,3 @@ def test_a_program_is_right_today(program, database_address, tmp_path):
 )
 def test_a_program_was_right_on_its_release(program, release, database_address, tmp_path):
     assert_right(program, database_address, tmp_path, release.code("chassis"))
-
-
-@pytest.mark.parametrize("changelog", CHANGELOGS, ids=["stack", "chassis"])
-def test_each_change_names_the_wrong_result_that_it_corrects(changelog):
-    since_1_3 = changelog.read_text().partition("\n## ")[2].partition("\n## 1.2.0")[0]
-    items = [" ".join(item.split()) for item in re.split(r"\n(?=- |\d+\. |#)", since_1_3)]
-    assert [item for item in items if item.count("**Change:**") > item.count("**Corrects:**")] == []

@@ -17,7 +17,7 @@ from released.orders import ENDS
 
 pytestmark = [pytest.mark.long, pytest.mark.upgrade]
 
-WITH_CHASSIS = [each for each in RELEASES if "chassis" not in each.without]
+WITH_CHASSIS = RELEASES[1:]
 WITH_INIT = RELEASES[3:]
 WAIT_SECONDS = "120"
 ORDERS = "SELECT customer, status, reason FROM orders"

@@ -2,12 +2,11 @@
 
 import re
 from collections.abc import Iterator
-from functools import cache
 from pathlib import Path
 from typing import Any
 
 from quicksand.base.compose_files import below, merged
-from quicksand.dev.compatibility import scripts
+from quicksand.dev.compatibility import scripts, shown
 
 PORT = re.compile(r"([^:]+):(\d+)(?:/\w+)?$")  # matches a Compose port mapping: the host port and the container port
 METRIC = re.compile(r"^\| `(\w+)` \| (\w+) \| ([^|]*) \|", re.MULTILINE)
@@ -15,7 +14,7 @@ METRIC = re.compile(r"^\| `(\w+)` \| (\w+) \| ([^|]*) \|", re.MULTILINE)
 
 def breaks(old: Path, new: Path) -> Iterator[str]:
     """Yield each removed or changed name that a user's configuration, script or dashboard may rely on."""
-    yield from _settings(_variables(old), _variables(new))
+    yield from _settings(old, new)
     yield from _compose(merged(below(old)), merged(below(new)))
     before, now = ({name: rest for name, *rest in METRIC.findall(_metrics(tree))} for tree in (old, new))
     for name, (kind, labels) in before.items():
@@ -29,14 +28,9 @@ def breaks(old: Path, new: Path) -> Iterator[str]:
 
 
 def _metrics(tree: Path) -> str:
-    """Return the manual's metric tables. Their location differs between releases."""
-    for page in (tree / "docs" / "reference" / "metrics.md", tree / "docs" / "metrics.md"):
-        if page.exists():
-            return page.read_text()
-    return (tree / "docs" / "reference.md").read_text().split("\n## Metrics\n")[1]
+    return (tree / "docs" / "reference" / "metrics.md").read_text()
 
 
-@cache
 def _variables(tree: Path) -> dict[str, dict[str, bool]]:
     """Return, for each process, the variables that it reads and whether each is required."""
     services = {file.parent.name for file in (tree / "services").glob("*/*/settings.py")} - {"chassis"}
@@ -44,10 +38,12 @@ def _variables(tree: Path) -> dict[str, dict[str, bool]]:
     return found
 
 
-def _settings(old: dict[str, dict[str, bool]], new: dict[str, dict[str, bool]]) -> Iterator[str]:
-    for service, variables in old.items():
-        now = new.get(service, {})
-        yield from (f"{service}: the setting {name} is gone" for name in variables if name not in now)
+def _settings(old: Path, new: Path) -> Iterator[str]:
+    current = _variables(new)
+    for service, variables in _variables(old).items():
+        now = current.get(service, {})
+        gone = (name for name in variables if name not in now and shown.has(old, name))
+        yield from (f"{service}: the setting {name} is gone" for name in gone)
         needed = (name for name, required in now.items() if required and not variables.get(name))
         yield from (f"{service}: the setting {name} is required" for name in needed)
 

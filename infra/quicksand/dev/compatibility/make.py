@@ -1,8 +1,10 @@
-"""Compares the Makefile's targets and variables between two source trees."""
+"""Compares the Makefile's targets and variables that a release has shown."""
 
 import re
 from collections.abc import Iterator
 from pathlib import Path
+
+from quicksand.dev.compatibility import shown
 
 TARGET = re.compile(r"^([a-z][a-z0-9 -]*):(?! \|)", re.MULTILINE)  # skips `name: | ..`, which only adds prerequisites
 # A variable that a recipe reads, or that a target's help names.
@@ -18,9 +20,9 @@ def makefile(tree: Path) -> str:
 
 
 def breaks(old: Path, new: Path) -> Iterator[str]:
-    for what, pattern in (("make {}", TARGET), ("make .. {}=", VARIABLE)):
-        gone = _names(old, pattern) - _names(new, pattern)
-        yield from (f"{what.format(name)}: is gone" for name in sorted(gone))
+    for spelling, pattern in (("make {}", TARGET), ("{}=", VARIABLE)):
+        gone = map(spelling.format, sorted(_names(old, pattern) - _names(new, pattern)))
+        yield from (f"{typed}: is gone" for typed in gone if typed in shown.text(old))
 
 
 def _names(tree: Path, pattern: re.Pattern[str]) -> set[str]:

@@ -12,27 +12,29 @@ from quicksand.base.project import FILE
 
 SHORT = 7  # a release is named by this many digits of its commit id
 # The paths of a release that the comparison reads.
-OFFERED = ("Makefile", ".env", "docker-compose.yml", FILE, "docs", "grafana", "infra", "loadtest", "services")
-
-
-class Release(NamedTuple):
-    """A release. `without` names the checks to skip, because the release predates the interface that they compare."""
-
-    name: str
-    commit: str
-    without: tuple[str, ...] = ()
-
-
-RELEASES = tuple(  # oldest first
-    Release(row["commit"][:SHORT], row["commit"], tuple(row.get("without", ())))
-    for row in tomllib.loads(Path(__file__).with_name("releases.toml").read_text())["release"]
+OFFERED = (
+    "README.md",
+    "Makefile",
+    ".env",
+    "docker-compose.yml",
+    FILE,
+    "docs",
+    "grafana",
+    "infra",
+    "loadtest",
+    "services",
 )
 
 
-def find(name: str) -> Release:
-    """Return the release with this tag or commit. If releases.toml does not list it, no check is skipped."""
-    commit = _git("rev-parse", "--verify", "--quiet", f"{name}^{{commit}}").stdout.decode().strip()
-    return next((release for release in RELEASES if release.commit == commit), Release(name, name))
+class Release(NamedTuple):
+    name: str
+    commit: str
+
+
+RELEASES = tuple(  # oldest first
+    Release(row["commit"][:SHORT], row["commit"])
+    for row in tomllib.loads(Path(__file__).with_name("releases.toml").read_text())["release"]
+)
 
 
 def unpack(release: str, directory: Path, paths: Sequence[str] = ()) -> None:

@@ -2,7 +2,7 @@
 
 from prometheus_client import Gauge
 
-VERSION = "1.5.0"
+VERSION = "2.0.0"
 
 BUILD_INFO = Gauge("build_info", "Always 1; the labels are the versions that run.", ("version", "python"))
 SETTING = Gauge("setting_value", "Each setting that is a number or a switch (0 or 1), except ports.", ("setting",))
