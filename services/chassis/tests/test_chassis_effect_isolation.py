@@ -9,6 +9,7 @@ import pytest
 from chassis_kit import Thing, eventually, make
 from sqlalchemy import text
 
+from chassis.data.database import retrying
 from chassis.data.ids import uuid7
 from chassis.effects import (
     Attempt,
@@ -21,8 +22,9 @@ from chassis.effects import (
     request,
 )
 from chassis.effects.dependency import Dependency
-from chassis.effects.leases import Lane, Selection, lease
+from chassis.effects.leases import Lane, Selection, finish, lease
 from chassis.effects.runner import Runner
+from chassis.messaging.parked.parking import Parked, park
 from chassis.messaging.parked.replaying import drop, replay
 from chassis.resilience import Guard, State
 
@@ -217,15 +219,32 @@ async def test_later_effects_wait_behind_a_parked_one(lone, lone_sql, end, expec
     assert calls == expected
 
 
-async def test_a_parked_effect_that_was_superseded_is_not_performed_by_a_replay(lone, lone_sql):
+@pytest.mark.parametrize("others", [0, 1])
+async def test_a_superseded_effect_leaves_no_dead_letter(lone, lone_sql, others):
     async with running(lone):
         thing = await ask(lone, Book(word="parks"))
         await ended(lone_sql, 1, "parked")
+        async with lone.transaction("parking") as transaction:
+            for _ in range(others):
+                await park(transaction, Parked(uuid7(), "maker", "thing.made.v1", thing.id, b""), "impossible")
         await ask(lone, Unbook(), thing=thing, supersedes=Book)
         await ended(lone_sql, 1)
-    assert len(await replay(lone, None)) == 1
     assert await lone_sql.fetchval("SELECT array_agg(outcome ORDER BY seq) FROM effects") == ["superseded", "done"]
-    assert await lone_sql.fetchval("SELECT count(*) FROM quarantine") == 0
+    assert await lone_sql.fetchval("SELECT ARRAY(SELECT source FROM parked)") == ["maker"] * others
+    assert await lone_sql.fetchval("SELECT count(*) FROM quarantine") == others
+
+
+async def test_an_effect_that_is_superseded_while_it_is_being_parked_leaves_no_dead_letter(lone, lone_sql):
+    thing = await ask(lone, Book())
+    async with lone.query("primary") as query:
+        [leased] = await lease(query, ["book"], 1, 10)
+    async with lone.transaction("parking") as transaction:
+        await finish(transaction, [(leased, "parked")])
+        await park(transaction, Parked(leased.id, "effect", "book", thing.id, b""), "a bug")
+        superseding = asyncio.create_task(retrying()(ask, lone, Unbook(), thing=thing, supersedes=Book))
+        await eventually(lambda: lone_sql.fetchval("SELECT EXISTS (SELECT FROM pg_locks WHERE NOT granted)"))
+    await superseding
+    assert await lone_sql.fetch("SELECT subject FROM parked UNION SELECT subject FROM quarantine") == []
 
 
 @pytest.mark.parametrize("analyzed", ["before", "after"])

@@ -99,3 +99,19 @@ async def test_parked_rows_keep_their_state_and_the_tools_read_it_before_and_aft
         assert await sql.fetchval(states) == ["retrying", "waiting", "dead"]
         await sql.execute("UPDATE parked SET state = 'dead' WHERE retry_at <= now()")
         assert await sql.fetchval(states) == ["dead", "waiting", "dead"]
+
+
+async def test_the_dead_letters_of_effects_that_were_superseded_before_are_removed(deployment: Deployment) -> None:
+    async with connected(deployment.settings) as sql:
+        await sql.execute("""
+            INSERT INTO effects (id, kind, subject, aggregate_id, payload, partition, correlation_id, done_at, outcome)
+            SELECT id, outcome, id, id, '{}', 0, id, now(), outcome
+            FROM (SELECT gen_random_uuid() AS id, unnest(ARRAY['superseded', 'parked']) AS outcome) AS row;
+            INSERT INTO parked (id, source, type, subject, body, reason)
+            SELECT id, 'effect', kind, subject, '', 'a bug' FROM effects;
+            INSERT INTO quarantine SELECT subject FROM effects
+        """)
+        deployment.code = TODAY
+        await deployment.migrate()
+        left = await sql.fetch("SELECT type FROM parked FULL JOIN quarantine USING (subject)")
+    assert [type_ for [type_] in left] == ["parked"]

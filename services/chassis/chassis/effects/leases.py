@@ -87,6 +87,9 @@ OLDEST_FIRST = Selection()
 EARLY_RETRIES = 3
 CALLS = "attempt - untried"  # SQL for the number of an effect's calls so far
 DUE = "due_at <= now() AND (leased_until IS NULL OR leased_until < now())"
+# Whether the effect named `due` is the first of its subject that is open or has a dead letter.
+IS_NEXT = """seq = (SELECT min(seq) FROM effects WHERE subject = due.subject AND (
+    done_at IS NULL OR outcome = 'parked' AND (SELECT true FROM parked WHERE parked.id = effects.id)))"""
 INTERRUPTED = "interrupted by a shutdown"  # stored in the column `outcome` of an effect that is still open
 # Selects the subjects whose long job is making progress: the job is running or moving to another instance, and has been
 # repeated at most once. A running job is recognized by a lease and a future `due_at`, which only `RENEW` sets together.
@@ -112,7 +115,7 @@ IN_LANE = {
 #
 # 1. The LATERAL subquery runs once for each kind, because the index is by kind and `seq`. It takes the open effects
 #    that are due and in the lane (`condition`), without the ids and tenants that the `Selection` excludes.
-# 2. `seq = (SELECT min(seq) ..)` keeps only the first unfinished effect of each subject, which gives the order.
+# 2. `IS_NEXT` keeps only the first unfinished effect of each subject, which gives the order.
 # 3. `FOR UPDATE SKIP LOCKED` passes over the rows that another instance is leasing at this moment.
 # 4. The outer SELECT merges the kinds, and cuts the list to `:limit` again.
 # 5. The UPDATE begins the next attempt, whose number is the fencing token, and sets the lease's end. It also sets the
@@ -130,9 +133,7 @@ LEASE = """
             SELECT id, seq FROM effects AS due
             WHERE open AND kind = wanted.name AND seq < :before_seq AND (:with_background OR NOT background)
               AND {condition} AND id <> ALL(CAST(:without_ids AS uuid[]))
-              AND (tenant IS NULL OR tenant NOT IN (SELECT unnest(CAST(:without_tenants AS text[]))))
-              AND seq = (SELECT min(seq) FROM effects WHERE subject = due.subject AND (
-                  done_at IS NULL OR outcome = 'parked' AND (SELECT true FROM parked WHERE parked.id = effects.id)))
+              AND (tenant IS NULL OR tenant NOT IN (SELECT unnest(CAST(:without_tenants AS text[])))) AND {is_next}
             ORDER BY seq {direction} LIMIT :limit FOR UPDATE SKIP LOCKED) AS first
         ORDER BY seq {direction} LIMIT :limit))
     RETURNING id, kind, subject, aggregate_id, CAST(payload AS text) AS payload, partition, correlation_id,
@@ -259,7 +260,8 @@ async def lease(
 @cache
 def _lease_statement(lane: Lane | None, *, newest_first: bool) -> TextClause:
     due = "leased_until IS NULL" if lane is Lane.INTERRUPTED else DUE
-    return text(LEASE.format(condition=f"{due} AND {IN_LANE[lane]}", direction="DESC" if newest_first else "ASC"))
+    direction = "DESC" if newest_first else "ASC"
+    return text(LEASE.format(condition=f"{due} AND {IN_LANE[lane]}", is_next=IS_NEXT, direction=direction))
 
 
 async def finish(transaction: Transaction, outcomes: Sequence[tuple[Attempt, str]]) -> set[Token]:

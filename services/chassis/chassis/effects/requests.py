@@ -21,6 +21,7 @@ from chassis.messaging.publishing.outbox import columns
 from chassis.telemetry import tracing
 from chassis.values import printable
 
+# The trigger `chassis_superseded` deletes the dead letters of the parked effects among these.
 SUPERSEDE = text("""
     UPDATE effects SET done_at = now(), outcome = 'superseded'
     WHERE (done_at IS NULL OR outcome = 'parked') AND subject = ANY(CAST(:subject AS uuid[])) AND (subject, kind) IN (
@@ -102,8 +103,8 @@ def request(
 ) -> None:
     """Store an effect in `session`, the caller's `Changes`. After the commit, a subject's effects run in order.
 
-    `supersedes` cancels the subject's pending or parked (dead-lettered) effects of that class. `tenant` names whose
-    work this is, such as an account: if one tenant's calls keep failing, they do not delay other tenants' calls. A
+    `supersedes` cancels the subject's unfinished effects of that class, and deletes their dead letters. `tenant` names
+    whose work this is, such as an account: if one tenant's calls keep failing, they do not delay other tenants. A
     `background` effect, such as a poll, uses only the share of a rate limit that other effects leave.
 
     ```python

@@ -53,13 +53,9 @@ LIFT = text("""
     DELETE FROM quarantine WHERE subject = ANY(CAST(:subjects AS uuid[]))
       AND NOT EXISTS (SELECT FROM parked WHERE parked.subject = quarantine.subject)
 """)
-# Makes a parked effect due again, unless a newer effect has superseded it: performing the old one would undo the new.
 REVIVE = text("""
-    WITH revived AS (
-        UPDATE effects SET done_at = NULL, outcome = 'replayed', leased_until = NULL, due_at = now()
-        WHERE id = :id AND outcome IS DISTINCT FROM 'superseded'
-    )
-    SELECT id FROM effects WHERE id = :id
+    UPDATE effects SET done_at = NULL, outcome = 'replayed', leased_until = NULL, due_at = now() WHERE id = :id
+    RETURNING id
 """)
 
 

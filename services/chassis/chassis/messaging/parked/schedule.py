@@ -20,10 +20,12 @@ from chassis.messaging.consuming.processing import BATCH
 MIN_SUBJECTS = 2  # subjects in a batch while retries fail
 FIRST = UUID(int=0)
 NOT_FAILED = ""  # the kind of an event that has only waited behind another
+IS_FIRST = "id = (SELECT id FROM parked AS first WHERE first.subject = parked.subject ORDER BY position LIMIT 1)"
+IS_UNSCHEDULED = "state = 'waiting' AND retry_at IS NULL"  # such an event is due as soon as it is its subject's first
 
-# Finds the kinds of failure, with a skip scan of the index. `unblocked` lists the subjects whose failed event was
-# dropped or replayed, so that their next event can be scheduled.
-SURVEY = text("""
+# Finds the kinds of failure, with a skip scan of the index. `unblocked` lists the subjects whose first dead letter was
+# dropped, replayed or superseded, so that their next event can be scheduled.
+SURVEY = text(f"""
     WITH RECURSIVE kinds AS (
         (SELECT failure_kind, retry_at FROM parked WHERE retry_at IS NOT NULL ORDER BY 1, 2 LIMIT 1)
         UNION ALL
@@ -35,18 +37,17 @@ SURVEY = text("""
            ARRAY(SELECT failure_kind FROM kinds WHERE retry_at <= now() ORDER BY retry_at DESC) AS due,
            ARRAY(SELECT subject
                  FROM (SELECT subject FROM quarantine WHERE subject >= :start ORDER BY subject LIMIT :window) AS seen
-                 WHERE (SELECT state = 'waiting' AND retry_at IS NULL FROM parked
+                 WHERE (SELECT {IS_UNSCHEDULED} FROM parked
                         WHERE parked.subject = seen.subject ORDER BY position LIMIT 1)) AS unblocked,
            (SELECT subject FROM quarantine WHERE subject >= :start ORDER BY subject OFFSET :window LIMIT 1) AS start
-""")
-UNBLOCK = text("""
+""")  # noqa: S608  a constant of this module
+UNBLOCK = text(f"""
     UPDATE parked SET retry_at = now() WHERE id = ANY(ARRAY(
-        SELECT id FROM parked WHERE state = 'waiting' AND retry_at IS NULL AND id = ANY(ARRAY(
+        SELECT id FROM parked WHERE {IS_UNSCHEDULED} AND id = ANY(ARRAY(
             SELECT (SELECT id FROM parked WHERE parked.subject = given.subject ORDER BY position LIMIT 1)
             FROM unnest(CAST(:subjects AS uuid[])) AS given (subject)))
         FOR UPDATE SKIP LOCKED))
-""")
-IS_FIRST = "id = (SELECT id FROM parked AS first WHERE first.subject = parked.subject ORDER BY position LIMIT 1)"
+""")  # noqa: S608  a constant of this module
 # Selects the next batch of one kind. Locked rows are skipped, because another instance is retrying them. Each subject
 # gets an equal share of the batch. `IS TRUE` keeps the planner from reading all due rows through the index
 # `parked_due`, and sorting them.
