@@ -8,11 +8,14 @@ from uuid import UUID
 
 from pydantic import BaseModel
 
+from chassis.effects.leases import IS_NEXT
+from chassis.messaging.parked.schedule import IS_FIRST, IS_UNSCHEDULED
 from chassis.messaging.publishing.message import Stored
 
 Rows = dict[str, dict[str, Any]]  # a table's rows, keyed by primary key
 
-# This statement also stands in for the outbox relay: it marks the events that it returns as published.
+# This statement also stands in for the outbox relay: it marks the events that it returns as published. The conditions
+# that say which effect or event is next are those of the chassis' own statements.
 READ = """
     WITH published AS (
         UPDATE outbox SET published_at = now() WHERE published_at IS NULL
@@ -21,10 +24,13 @@ READ = """
     SELECT json_build_object(
         'published', ARRAY(SELECT stored FROM published ORDER BY seq),
         'effects', ARRAY(SELECT to_json(found) FROM (
-            SELECT seq, kind, subject, greatest(due_at, leased_until) AS due_at, give_up_at, outcome AS error
-            FROM effects WHERE open ORDER BY seq) AS found),
+            SELECT seq, kind, subject, greatest(due_at, leased_until) AS due_at, give_up_at, outcome AS error,
+                   {is_next} AS is_next
+            FROM effects AS due WHERE open ORDER BY seq) AS found),
         'parked', ARRAY(SELECT to_json(found) FROM (
-            SELECT source, type, subject, state, reason, retry_at FROM parked ORDER BY position) AS found),
+            SELECT source, type, subject, state, reason,
+                   CASE WHEN {is_first} THEN CASE WHEN {is_unscheduled} THEN parked_at ELSE retry_at END END AS retry_at
+            FROM parked ORDER BY position) AS found),
         'timers', {timers},
         'tables', jsonb_build_object(){tables})
 """
@@ -50,6 +56,7 @@ class OpenEffect:
     due_at: datetime  # when the effect's backoff or lease ends
     give_up_at: datetime | None
     error: str | None
+    is_next: bool  # whether no earlier effect of its subject holds it up
 
 
 @dataclass(frozen=True)
@@ -82,14 +89,6 @@ class State(BaseModel):
     timers: list[SetTimer] = []
     tables: dict[str, Rows] = {}  # the service's own tables, without the chassis' tables
 
-    def next_effects(self) -> Iterator[OpenEffect]:
-        """Yield the first open effect of each subject (aggregate id), unless the subject has a dead-lettered effect."""
-        blocked = {item.subject for item in self.parked if item.source == "effect"}
-        for effect in self.effects:
-            if effect.subject not in blocked:
-                blocked.add(effect.subject)
-                yield effect
-
     @property
     def retry_at(self) -> datetime | None:
         """The time of the next retry of a failed event."""
@@ -106,4 +105,10 @@ class State(BaseModel):
 def statement(watched: Mapping[str, Table], *, has_timers: bool) -> str:
     """Return the SQL that reads a `State` as JSON."""
     tables = (ROWS.format(name=table.name, key=", ".join(table.key or ["_row"])) for table in watched.values())
-    return READ.format(timers=TIMERS if has_timers else "json_build_array()", tables="".join(tables))
+    return READ.format(
+        is_next=IS_NEXT,
+        is_first=IS_FIRST,
+        is_unscheduled=IS_UNSCHEDULED,
+        timers=TIMERS if has_timers else "json_build_array()",
+        tables="".join(tables),
+    )

@@ -288,7 +288,8 @@ class Wait(Step):
 
 def effects(world: World, service: str) -> dict[str, OpenEffect]:
     """Return the effects that the service can attempt next, by label."""
-    found = (each for each in world.states[service].next_effects() if each.kind in world.instances[service].performers)
+    performers = world.instances[service].performers
+    found = (each for each in world.states[service].effects if each.is_next and each.kind in performers)
     return {world.names.label(each.kind, each.subject): each for each in found}
 
 
