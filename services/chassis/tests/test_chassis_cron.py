@@ -1,6 +1,7 @@
 """A scheduled job takes effect once for each due time, by the database's clock."""
 
 import asyncio
+from contextlib import asynccontextmanager
 from contextvars import ContextVar
 from datetime import UTC, datetime, timedelta
 
@@ -34,10 +35,10 @@ class Site:
     def __init__(self, database):
         self.database = database
 
-    def instance(self, schedule=NIGHTLY, then=None, cron=None, name="nightly", **options):
+    def instance(self, schedule=NIGHTLY, then=None, cron=None, name="nightly", missed="latest", **options):
         cron = cron or Cron()
 
-        @cron.job(name, schedule, **options)
+        @cron.job(name, schedule, missed=missed, **options)
         async def work(due, transaction):
             thing = transaction.create(Thing(id=uuid7(), partition=0, label=""))
             emit(transaction, thing, Noted(subject=thing.id, word=f"{due:%d %H:%M}"))
@@ -119,6 +120,30 @@ async def test_a_job_that_fails_or_hangs_is_rolled_back_and_retried_while_others
     assert await site.at("02 03:02:29", site.instance()) == []
     assert await site.at("02 03:02:30", site.instance()) == ["02 03:00"]
     assert await site.overdue_seconds() == 0
+
+
+@pytest.mark.parametrize(("missed", "days"), [("latest", [3, 6]), ("all", [2, 3, 4, 5, 6])])
+async def test_a_run_that_fails_past_the_next_time_is_not_dropped(site, missed, days):
+    broken = site.instance(then=lambda: 1 / 0, missed=missed)
+    for time in ("01 12:00", "03 12:00", "04 12:00"):
+        assert await site.at(time, broken) == []
+    assert await site.at("06 12:00", site.instance(missed=missed)) == [f"0{day} 03:00" for day in days]
+
+
+async def test_a_run_whose_commit_only_seems_to_fail_is_not_repeated(site, monkeypatch):
+    cron, transaction = site.instance(missed="all"), site.database.transaction
+
+    @asynccontextmanager
+    async def loses_the_reply(*arguments):
+        monkeypatch.undo()
+        async with transaction(*arguments) as opened:
+            yield opened
+        raise ConnectionResetError
+
+    await site.at("01 12:00", cron)
+    monkeypatch.setattr(site.database, "transaction", loses_the_reply)
+    assert await site.at("03 12:00", cron) == ["02 03:00"]
+    assert await site.at("03 12:01", cron) == ["03 03:00"]
 
 
 async def test_a_jobs_context_variable_does_not_reach_the_next_job(site):
@@ -216,7 +241,7 @@ async def test_the_schedule_of_a_version_that_is_gone_does_not_silence_a_job(sit
 async def test_a_job_may_be_idle_for_its_whole_timeout(site, database_address, limit, seconds, expected):
     setting, cron, seen = "idle_in_transaction_session_timeout", Cron(), []
 
-    @cron.job("idle", NIGHTLY, timeout_seconds=seconds)
+    @cron.job("idle", NIGHTLY, missed="latest", timeout_seconds=seconds)
     async def work(_due, transaction):
         seen.append((await transaction.execute(text(f"SELECT current_setting('{setting}')"))).scalar())
 
@@ -264,13 +289,18 @@ def test_daylight_saving_time(expression, day, expected):
         ("UTC", "0 0 */31 * MON#2", {}, "it is never due"),
         ("Europe", NIGHTLY, {}, "'Europe' is not a time zone"),
         ("", NIGHTLY, {}, "'' is not a time zone"),
-        ("UTC", NIGHTLY, {"missed": "none"}, "choose 'latest' or 'all'"),
+        ("UTC", NIGHTLY, {"missed": "none"}, "give it missed='all' if"),
         ("UTC", NIGHTLY, {"timeout_seconds": 0}, "a positive number"),
     ],
 )
 def test_a_mistake_is_named(timezone, schedule, options, message):
     with pytest.raises(ValueError, match=message):
-        Cron(timezone=timezone).job("nightly", schedule, **options)
+        Cron(timezone=timezone).job("nightly", schedule, **{"missed": "all"} | options)
+
+
+def test_a_job_must_say_what_runs_after_downtime():
+    with pytest.raises(ValueError, match="the job 'nightly' must say what runs after downtime"):
+        Cron().job("nightly", NIGHTLY)
 
 
 def test_a_name_is_used_once(site):

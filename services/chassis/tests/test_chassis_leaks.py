@@ -492,7 +492,7 @@ async def test_a_job_covers_all_tenants_or_one_or_is_warned(
         async with database.query("primary") if is_query else database.transaction("test") as reader:
             await bill(None, reader)
 
-    (cron := Cron()).job(name, "@daily")(bill)
+    (cron := Cron()).job(name, "@daily", missed="latest")(bill)
     with capture_logs() as lines:
         for _ in "12":
             job = cron.firing.jobs[f"cron:{name}"].run_now if part == "cron" else Every(1, periodic, name)._call
@@ -514,7 +514,7 @@ async def test_a_job_may_take_one_tenant_after_the_other(app, owner, listen):
     await owner.execute("INSERT INTO things SELECT gen_random_uuid(), 0, 0, unnest(ARRAY['a', 'b'])")
     await hide_things(owner, listen)
 
-    @(cron := Cron()).job("bill", "@daily")
+    @(cron := Cron()).job("bill", "@daily", missed="latest")
     async def bill(_, transaction):
         for tenant in "ab":
             TENANT.set(tenant)

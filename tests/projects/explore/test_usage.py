@@ -21,7 +21,7 @@ from chassis.cron import Cron
 
 cron = Cron(timezone="Europe/Berlin")
 
-@cron.job("nightly", "0 3 * * *")
+@cron.job("nightly", "0 3 * * *", missed="latest")
 async def mark(due, transaction):
     await transaction.execute(text("UPDATE bookings SET customer = customer || to_char(now(), ' DD HH24')"))
 
@@ -29,15 +29,15 @@ async def mark(due, transaction):
 async def idle(due, transaction): ...
 """
 RACING_JOB = """
-@cron.job("closing", "0 3 * * *")
+@cron.job("closing", "0 3 * * *", missed="latest")
 async def close(due, transaction):
     await transaction.execute(text("UPDATE bookings SET status = 'expired' WHERE status = 'pending'"))
 """
 IDLE_JOBS = """
-@cron.job("minutely", "* * * * *")
+@cron.job("minutely", "* * * * *", missed="latest")
 async def idle(due, transaction): ...
 
-@cron.job("monthly", "@monthly")
+@cron.job("monthly", "@monthly", missed="latest")
 async def mark(due, transaction):
     await transaction.execute(text("UPDATE bookings SET customer = to_char(now(), 'MM-DD HH24:MI')"))
 """
@@ -60,7 +60,7 @@ async def test_year(system):
 WARNING_JOB = """
 from chassis.telemetry import get_logger
 
-@cron.job("careless", "0 3 * * *")
+@cron.job("careless", "0 3 * * *", missed="latest")
 async def warn(due, transaction):
     get_logger().warning("a likely mistake")
 """

@@ -45,7 +45,7 @@ async def report_often(due: datetime, transaction: Transaction) -> None:
     transaction.session.add(Report(job="frequent", due=due))
 
 
-@cron.job("nightly", "0 {hour} * * *")
+@cron.job("nightly", "0 {hour} * * *", missed="latest")
 async def report_nightly(due: datetime, transaction: Transaction) -> None:
     transaction.session.add(Report(job="nightly", due=due))
 '''

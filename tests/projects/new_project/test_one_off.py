@@ -21,7 +21,7 @@ from chassis.messaging import emit
 
 cron = Cron()
 
-@cron.job("book", "@yearly")
+@cron.job("book", "@yearly", missed="latest")
 async def book(due, transaction):
     booking = Booking(id=uuid7(), partition=0, status="pending", customer="ann", slot="hall", hours=1, created_at=due)
     emit(transaction, transaction.create(booking), BookingRequested.of(booking))

@@ -39,7 +39,7 @@ from chassis.cron import Cron
 
 cron = Cron()
 
-@cron.job("report", "@yearly")
+@cron.job("report", "@yearly", missed="latest")
 async def report(due, transaction):
     print("as", (await transaction.execute(text("SELECT current_user"))).scalar())
 

@@ -50,9 +50,10 @@ STORE = text(f"""
     UPDATE timers SET payload = CAST(:run AS jsonb), next_attempt_at = :due, due_at = {NEVER}, error = NULL WHERE {THIS}
 """)  # noqa: S608  likewise
 # Back off for half of the time since the first failure. Skip the update if another instance holds the row, or has done
-# the run meanwhile.
+# the run meanwhile. The payload may also have changed by a commit whose reply was lost.
 POSTPONE = text(f"""
     UPDATE timers SET error = :error, due_at = least(due_at, now()),
+        payload = CASE WHEN payload = CAST(:read AS jsonb) THEN CAST(:failed AS jsonb) ELSE payload END,
         next_attempt_at = now() + least(greatest((now() - due_at) / 2, INTERVAL '1 second'), INTERVAL '1 minute')
     WHERE {THIS} AND (SELECT next_attempt_at FROM timers WHERE {THIS} FOR UPDATE SKIP LOCKED) <= now()
 """)  # noqa: S608  likewise
@@ -70,7 +71,7 @@ class Run(BaseModel):
 
     schedule: str
     due: datetime
-    begun: bool = False  # whether a batch of this run has committed
+    begun: bool = False  # whether the run keeps its due time, because it has failed or has committed a batch
 
 
 @dataclass(frozen=True)
@@ -110,16 +111,25 @@ class Job:
 
         A failure is logged, and postpones the job. Raises only if the table `timers` cannot be used.
         """
+        read = failed = None
         try:
             async with database.transaction("timers") as transaction:
-                due = await self._run(transaction)
+                rows = await transaction.access.fetch(LOCK, {"kind": self.kind})
+                if not rows or rows[0].next_attempt_at > rows[0].now:
+                    return False
+                read, transaction.now = rows[0].run, rows[0].now
+                run = self._begin(Run.model_validate_json(read), rows[0].now)
+                failed = run.model_dump_json()
+                more = await self._call(run.due, transaction)
+                following = run.due if more else self.schedule.after(run.due)
+                await transaction.access.fetch(STORE, self._row(following, begun=more))
         except Exception as error:  # noqa: BLE001  the service's own code may raise anything
             log_failure("a scheduled job failed, and will be retried", error, job=self.name, error=described(error))
-            await database.fetch(POSTPONE, {"kind": self.kind, "error": mask_rows(described(error))})
+            failure = {"error": mask_rows(described(error)), "read": failed and read, "failed": failed}
+            await database.fetch(POSTPONE, {"kind": self.kind, **failure})
             return False
-        if due:
-            get_logger().info("a scheduled job ran", job=self.name, due=due.isoformat())
-        return due is not None
+        get_logger().info("a scheduled job ran", job=self.name, due=run.due.isoformat())
+        return True
 
     async def run_now(self, database: Database, due: datetime | None = None) -> datetime:
         """Do an additional run with all its batches, and return its due time: by default, the database's time.
@@ -136,32 +146,27 @@ class Job:
             async with database.transaction("timers") as transaction:
                 if rows := await transaction.access.fetch(LOCK, {"kind": self.kind}):
                     transaction.now = rows[0].now
-                    await transaction.access.fetch(EXTEND_IDLE_TIMEOUT, {"seconds": self.timeout_seconds})
-                    more = await self._call(time, transaction) is True
+                    more = await self._call(time, transaction)
             if not rows:
                 get_logger().info("waiting for another run of the job", job=self.name)
                 await asyncio.sleep(WAIT_SECONDS)
         return time
 
-    async def _run(self, transaction: Transaction) -> datetime | None:
-        rows = await transaction.access.fetch(LOCK, {"kind": self.kind})
-        if not rows or rows[0].next_attempt_at > rows[0].now:
-            return None
-        run, transaction.now = Run.model_validate_json(rows[0].run), rows[0].now
-        due = run.due if run.begun or self.missed == "all" else self.schedule.latest(run.due, rows[0].now)
-        await transaction.access.fetch(EXTEND_IDLE_TIMEOUT, {"seconds": self.timeout_seconds})
-        more = await self._call(due, transaction) is True
+    def _begin(self, run: Run, now: datetime) -> Run:
+        """Choose among the due times from the stored one until `now`."""
+        due = run.due if run.begun or self.missed == "all" else self.schedule.latest(run.due, now)
         if due != run.due:
-            get_logger().warning("a scheduled job skipped runs", job=self.name, first_skipped=run.due.isoformat())
-        await transaction.access.fetch(STORE, self._row(due if more else self.schedule.after(due), begun=more))
-        return due
+            get_logger().info("a scheduled job skips runs", job=self.name, first_skipped=run.due.isoformat())
+        return run.model_copy(update={"due": due, "begun": True})
 
-    async def _call(self, due: datetime, transaction: Transaction) -> bool | None:
+    async def _call(self, due: datetime, transaction: Transaction) -> bool:
+        """Call the job's function. Returns whether it has more to do."""
+        await transaction.access.fetch(EXTEND_IDLE_TIMEOUT, {"seconds": self.timeout_seconds})
         current_job.set(self.name)
         with bound(job=self.name, correlation_id=transaction.cause.correlation_id), failing_on_foreign_cancellation():
             try:
                 async with asyncio.timeout(self.timeout_seconds) as timeout, transaction.atomic():
-                    return await self.work(due.astimezone(self.schedule.zone), transaction)
+                    return await self.work(due.astimezone(self.schedule.zone), transaction) is True
             except TimeoutError as error:
                 if timeout.expired():
                     raise TimeoutError(f"the job did not end within {self.timeout_seconds:g} s") from error

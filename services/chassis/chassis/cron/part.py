@@ -23,7 +23,7 @@ class Cron(TimerPart):
     ```python
     cron = Cron(timezone="Europe/Berlin")
 
-    @cron.job("purge", "30 3 * * *")
+    @cron.job("purge", "30 3 * * *", missed="latest")
     async def purge(due: datetime, transaction: Transaction) -> None:
         await transaction.execute(delete(Booking).where(Booking.created_at < due - timedelta(days=365)))
     ```
@@ -35,19 +35,23 @@ class Cron(TimerPart):
         self.firing = Firing(self._jobs)
 
     def job(
-        self, name: str, schedule: str, *, missed: Missed = "latest", timeout_seconds: float = 30.0
+        self, name: str, schedule: str, *, missed: Missed | None = None, timeout_seconds: float = 30.0
     ) -> Callable[[WorkT], WorkT]:
         """Register the decorated function as a job. `schedule` is a cron expression.
 
         The function takes the due time, in the time zone of this `Cron`, and a `Transaction`. A function that returns
         `True` has more to do, and is called again with the same due time, in a new transaction. If the function raises,
-        or exceeds `timeout_seconds`, its transaction is rolled back and retried.
+        or exceeds `timeout_seconds`, its transaction is rolled back, and retried with the same due time until it
+        succeeds.
 
-        If several times are due, as after downtime, `missed` selects the `"latest"` one, or `"all"` in order. Raises
-        `ValueError` for an invalid argument or time zone, or if the name is taken.
+        `missed` is required. If several times are due, as after downtime, it selects the `"latest"` one, or `"all"` in
+        order. Raises `ValueError` for a missing or invalid argument or time zone, or if the name is taken.
         """
-        if missed not in get_args(Missed):
-            raise ValueError(f"the job '{name}' has missed={missed!r}: choose 'latest' or 'all'")
+        if missed is None or missed not in get_args(Missed):
+            raise ValueError(
+                f"the job '{name}' must say what runs after downtime: give it missed='all' if each due time has its own"
+                " work, as a day's invoices do, or missed='latest' if one run catches up, as a purge does"
+            )
         if not timeout_seconds > 0:
             raise ValueError(f"the job '{name}' has timeout_seconds={timeout_seconds}: give it a positive number")
         times = Schedule(schedule, self._timezone)

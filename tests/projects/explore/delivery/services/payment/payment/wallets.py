@@ -34,7 +34,7 @@ async def return_credit(transaction: Transaction, payment: Payment) -> None:
     wallet.balance_cents += payment.credit_cents
 
 
-@cron.job("cashback", "0 3 1 * *")
+@cron.job("cashback", "0 3 1 * *", missed="latest")
 async def grant_cashback(_due: datetime, transaction: Transaction) -> None:
     earned = (await transaction.scalars(select(Payment).where(Payment.status == "captured", ~Payment.rewarded))).all()
     for payment in earned:
