@@ -93,6 +93,18 @@ async def test_a_token_is_worth_nothing_once_its_key_was_replaced(
         await authenticator.caller(header)
 
 
+async def test_emptying_the_key_file_revokes_known_tokens(
+    issuer: Issuer, authenticator: Authenticator, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(KeyFile, "check_seconds", 0)
+    header = issuer.header("me")
+    await authenticator.caller(header)
+    issuer.file.write_text("")
+    with pytest.raises(ProblemError) as raised:
+        await authenticator.caller(header)
+    assert raised.value.status == 503
+
+
 async def test_what_was_refused_is_checked_again(
     issuer: Issuer, authenticator: Authenticator, checks: list[str]
 ) -> None:

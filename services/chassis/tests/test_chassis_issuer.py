@@ -147,7 +147,7 @@ async def test_the_leeway_is_a_setting(provider, start):
 @pytest.mark.parametrize(
     ("settings", "claims"),
     [
-        ({}, {"scope": "read admin", "aud": ["account", "quicksand"]}),
+        ({"scope_claim": "scope"}, {"scope": "read admin", "aud": ["account", "quicksand"]}),
         ({"scope_claim": "scp"}, {"scp": "read admin", "scope": "other"}),
         ({"scope_claim": "roles"}, {"roles": ["read", "admin", 7]}),
         ({"scope_claim": "urn:roles"}, {"urn:roles": {"read": {"1": "a"}, "admin": {"1": "a"}, "revoked": {}}}),
@@ -161,6 +161,14 @@ async def test_the_leeway_is_a_setting(provider, start):
 )
 async def test_scopes_and_audience_are_read_where_the_settings_say(provider, start, settings, claims):
     assert (await start(**settings).caller(provider.header(**claims))).scopes == {"read", "admin"}
+
+
+async def test_a_scope_that_any_client_may_request_counts_for_nothing_until_its_claim_is_named(provider, start):
+    caller = await start().caller(provider.header(scope="openid admin"))
+    assert not caller.scopes
+    with pytest.raises(ProblemError, match="until QS_TOKEN_SCOPE_CLAIM names their claim") as raised:
+        caller.require("admin")
+    assert raised.value.status == 403
 
 
 @pytest.mark.parametrize("access", [None, "admin", {"roles": {"admin": False}}, {"roles": ["not admin"]}])
@@ -212,12 +220,19 @@ async def test_a_removed_key_ends_its_cached_tokens_at_the_next_refresh(provider
     await eventually(lambda: status(authenticator, header), lambda found: found == 401)
 
 
+async def test_an_issuer_revokes_its_only_key(provider, start):
+    authenticator, header = start(), provider.header()
+    await authenticator.caller(header)
+    provider.keys = []
+    await eventually(lambda: status(authenticator, provider.header("unknown")), lambda found: found == 503)
+    assert await status(authenticator, header) == 503
+
+
 GARBAGE = {
     "an error": ({"status": 500}, "responds with 500"),
     "a redirect": ({"status": 302, "headers": {"Location": f"{REALM}{DISCOVERY}"}}, "responds with 302"),
     "a page": ({"text": "<html>"}, "is no JWKS"),
     "deep JSON": ({"text": "[" * 100_000}, "is no JWKS"),
-    "no keys": ({"text": '{"keys": []}'}, "holds no usable key"),
     "a huge body": ({"text": " " * (MAX_DOCUMENT_BYTES + 1)}, "more than 262144 bytes"),
     "a huge compressed body": (
         {"body": gzip.compress(b" " * 10 * MAX_DOCUMENT_BYTES), "headers": {"Content-Encoding": "gzip"}},
@@ -282,7 +297,9 @@ async def test_keys_come_only_over_trusted_tls(tmp_path):
     await provider.start(authority.issue().serving())
 
     async def finding(**settings):
-        [found] = await check.check(TokenSettings(issuer=provider.url, **settings), production=True)
+        [found] = await check.check(
+            TokenSettings(issuer=provider.url, scope_claim="roles", **settings), production=True
+        )
         return found.ok, found.sentence
 
     try:

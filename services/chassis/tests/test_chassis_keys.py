@@ -45,14 +45,13 @@ def test_a_rotated_key_is_found_and_a_withdrawn_one_is_not_without_a_restart(fil
 
 
 @pytest.mark.parametrize("content", ["", "{", '{"keys": []}', None], ids=repr)
-def test_a_file_that_breaks_later_leaves_the_keys_as_they_are_until_it_is_whole_again(
-    file: Path, content: str | None
-) -> None:
+def test_a_file_that_breaks_later_has_no_keys_until_it_is_whole_again(file: Path, content: str | None) -> None:
     file.write_text(jwks(jwk("old")))
     keys = KeyFile(file)
     keys.check_seconds = 0
     file.unlink() if content is None else file.write_text(content)
-    assert keys.find("old") is not None
+    assert keys.find("old") is None
+    keys.check_seconds = 3600
     file.write_text(jwks(jwk("new"), jwk("newer")))
     assert (keys.find("old"), keys.find("newer") is None) == (None, False)
 
@@ -63,8 +62,7 @@ def test_a_read_that_fails_is_repeated_although_the_file_does_not_change_again(f
     keys.check_seconds = 0
     file.write_text(jwks(jwk("newer")))
     with mock.patch.object(Path, "read_bytes", side_effect=OSError(errno.EMFILE, "Too many open files")):
-        assert keys.find("old") is not None
-    assert keys.find("old") is None
+        assert keys.find("old") is None
     assert keys.find("newer") is not None
 
 

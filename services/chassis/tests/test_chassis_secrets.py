@@ -40,12 +40,25 @@ def test_a_new_secret_is_read_without_a_restart(file: Path) -> None:
     assert secret.get_secret_value() == "new"
 
 
-def test_a_file_that_is_just_being_written_changes_nothing(file: Path) -> None:
+@pytest.mark.parametrize("content", [b"", b" \n", b"\xff", None], ids=repr)
+def test_a_file_that_loses_its_secret_revokes_it(file: Path, content: bytes | None) -> None:
+    secret = SecretFile(file)
+    file.unlink() if content is None else file.write_bytes(content)
+    with pytest.raises(ConnectionError, match=f"the secret {file} is empty or cannot be read"):
+        secret.get_secret_value()
+    file.write_text("new")
+    assert secret.get_secret_value() == "new"
+
+
+def test_an_optional_secret_may_be_empty_from_the_start(file: Path) -> None:
+    file.write_text("")
+    assert SecretFile(file).get_secret_value() == ""
+
+
+def test_a_file_that_is_just_being_written_fails_no_connection(file: Path) -> None:
     secret = SecretFile(file)
     file.write_text("")
-    assert secret.get_secret_value() == "old"
-    file.unlink()
-    assert secret.get_secret_value() == "old"
+    assert asyncio.run(authenticated(secret, RefusedError, Server("old").connect)) == "old"
 
 
 @pytest.mark.parametrize(

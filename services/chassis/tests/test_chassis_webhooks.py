@@ -239,7 +239,7 @@ async def test_both_secrets_are_accepted_during_a_rotation(site: Site) -> None:
     assert await site.post(body, known) == (200, "duplicate")
 
 
-async def test_a_secret_file_is_rotated_without_a_restart(
+async def test_a_secret_file_is_rotated_and_revoked_without_a_restart(
     site: Site, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     class Settings(CheckedSettings):
@@ -249,9 +249,12 @@ async def test_a_secret_file_is_rotated_without_a_restart(
     file.write_text(SECRET)
     monkeypatch.setenv("QS_SECRETS_DIR", str(tmp_path))
     await site.serve(Settings.load().webhook)
-    for content, statuses in {SECRET: [200, 403], f"{OTHER}\n\n{SECRET}\n": [200, 200], OTHER: [403, 200]}.items():
+    steps = {SECRET: [200, 403], f"{OTHER}\n\n{SECRET}\n": [200, 200], "": [403, 403], OTHER: [403, 200]}
+    for content, statuses in steps.items():
         file.write_text(content)
         assert [(await site.post(body, signed(body, secret=each)))[0] for each in (SECRET, OTHER)] == statuses
+    file.unlink()
+    assert (await site.post(body, signed(body, secret=OTHER)))[0] == 403
 
 
 @pytest.mark.parametrize("limit", [1000, 3 * MAX_BODY_BYTES])

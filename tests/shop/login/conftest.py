@@ -49,6 +49,7 @@ def stack(origins, app_settings):
         with pytest.MonkeyPatch.context() as shell:
             shell.setenv("QS_TOKEN_ISSUER", app_settings["issuer"])
             shell.setenv("QS_TOKEN_AUDIENCE", f"{API}, https://second.shop.example")
+            shell.setenv("QS_TOKEN_SCOPE_CLAIM", "scope")
             shell.setenv("QS_CORS_ORIGINS", f"https://app.shop.example,{origins[0]}")
             shell.setenv("QS_LOGIN_CLIENT_ID", "tickets")
             shell.setenv("QS_LOGIN_SCOPE", "openid shop")

@@ -1,7 +1,6 @@
 """TLS to every kind of server: it works, and each way in which it fails has its sentence."""
 
 import asyncio
-import errno
 import shutil
 import ssl
 from collections.abc import AsyncIterator, Awaitable, Callable, Iterator
@@ -9,12 +8,10 @@ from contextlib import asynccontextmanager, suppress
 from dataclasses import dataclass
 from pathlib import Path
 from typing import Any
-from unittest import mock
 
 import pytest
 from aiosmtpd.smtp import SMTP, AuthResult, LoginPassword
 from pydantic import SecretStr
-from structlog.testing import capture_logs
 
 from chassis.cache import Redis, RedisSettings
 from chassis.check import collector
@@ -296,18 +293,17 @@ async def test_a_renewed_certificate_is_used_without_a_restart(authority: Author
             await redis.close()
 
 
-def test_a_renewal_that_fails_to_load_is_logged_and_loaded_again(authority: Authority, tmp_path: Path) -> None:
+@pytest.mark.parametrize("deleted", [False, True])
+def test_a_ca_that_is_taken_away_is_not_trusted(authority: Authority, tmp_path: Path, *, deleted: bool) -> None:
     file = shutil.copy(authority.file, tmp_path / "ca.crt")
     settings = TlsSettings(tls=True, ca_file=str(file))
-    first = settings.tls_context()
-    shutil.copy(authority.file, tmp_path / "new").replace(file)
-    failure = OSError(errno.EMFILE, "Too many open files")
+    file.unlink() if deleted else file.write_text("")
 
-    with mock.patch.object(ssl.SSLContext, "load_verify_locations", side_effect=failure), capture_logs() as logged:
-        assert settings.tls_context() is first
+    with pytest.raises(ConnectionError, match=f"has no certificate in '{file}'"):
+        settings.tls_context()
 
-    assert [(line["log_level"], str(file) in line["error"]) for line in logged] == [("warning", True)]
-    assert settings.tls_context() is not first
+    shutil.copy(authority.file, file)
+    assert settings.tls_context().get_ca_certs()
 
 
 def test_without_tls_there_is_no_context() -> None:

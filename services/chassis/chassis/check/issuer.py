@@ -12,4 +12,5 @@ async def check(settings: TokenSettings, *, production: bool) -> list[Finding]:
     except (IssuerError, SettingsError) as error:
         return [Finding(ok=False, sentence=f"the issuer of tokens cannot be used: {error}")]
     algorithms = ", ".join(sorted({key.algorithm_name for key in keys.values()}))
-    return [Finding(ok=True, sentence=f"the issuer {settings.issuer} publishes keys for {algorithms}")]
+    scopes = "" if settings.scope_claim else "; its tokens have no scopes until QS_TOKEN_SCOPE_CLAIM names their claim"
+    return [Finding(ok=True, sentence=f"the issuer {settings.issuer} publishes keys for {algorithms}{scopes}")]

@@ -14,7 +14,7 @@ from typing import Any, NamedTuple
 
 import jwt
 
-from chassis.http.issuer import Issuer
+from chassis.http.issuer import Issuer, unavailable
 from chassis.http.keys import ALGORITHMS, AUDIENCE, KeyFile, TokenSettings, listed
 from chassis.http.problems import ProblemError
 
@@ -32,6 +32,10 @@ ERROR_MESSAGES: dict[type[Exception], str] = {
     jwt.InvalidSignatureError: "has a wrong signature",
     jwt.exceptions.InvalidSubjectError: "has a subject that is no string",
 }
+
+
+class _NotRead(frozenset[str]):
+    """The scopes of an issuer's token while no claim is named: none. Many issuers grant any `scope` on request."""
 
 
 @dataclass(frozen=True)
@@ -61,9 +65,10 @@ class Caller:
         """Raise `ProblemError` (403) if the caller lacks this scope."""
         if scope not in self.scopes:
             challenge = f'Bearer realm="quicksand", error="insufficient_scope", scope="{scope}"'
-            raise ProblemError(
-                403, f"only a token with the scope '{scope}' may do this", headers={"WWW-Authenticate": challenge}
-            )
+            detail = f"only a token with the scope '{scope}' may do this"
+            if isinstance(self.scopes, _NotRead):
+                detail += ", and the issuer's tokens have no scopes until QS_TOKEN_SCOPE_CLAIM names their claim"
+            raise ProblemError(403, detail, headers={"WWW-Authenticate": challenge})
 
 
 class _Source(NamedTuple):
@@ -102,7 +107,7 @@ class Authenticator:
         self._file: _Source | None = None
         if self.issuer is None:
             keys = KeyFile(settings.keys_file, production=production, algorithms=self._algorithms)
-            self._file = _Source(keys, [settings.audience], settings.audience_claim, settings.scope_claim)
+            self._file = _Source(keys, [settings.audience], settings.audience_claim, settings.scope_claim or "scope")
         elif settings.accept_keys_file == "always" or (
             settings.accept_keys_file == "development" and not production and settings.keys_file.exists()
         ):
@@ -111,7 +116,7 @@ class Authenticator:
     async def caller(self, header: str | None) -> Caller:
         """Return the caller of an `Authorization` header. `claims` is left empty, as requests share cached callers.
 
-        Raises `ProblemError`: 401 with the cause, or 503 if the token's key is unknown and the issuer is unavailable.
+        Raises `ProblemError`: 401 with the cause, or 503 if the source of the token's key is unavailable.
         """
         scheme, _, token = (header or "").partition(" ")
         token = token.lstrip()  # RFC 9110, 11.4 allows several spaces after the scheme
@@ -153,6 +158,8 @@ class Authenticator:
                 settings = self._settings
                 source = _Source(self.issuer, listed(settings.audience), settings.audience_claim, settings.scope_claim)
                 return self._read(token, source, kid, key)
+        elif self._file and self._file.keys.failure:
+            raise unavailable()
         raise _rejected("has a signature by an unknown key")
 
     def _read(self, token: str, source: _Source, kid: str, key: jwt.PyJWK) -> _Checked:
@@ -168,7 +175,7 @@ class Authenticator:
             raise _unauthorized(
                 f"{HEADER}: the subject has control characters, or not 1 to {MAX_PRINCIPAL_LENGTH} characters"
             )
-        scopes = _scopes(_claim(claims, source.scope_claim))
+        scopes = _scopes(_claim(claims, source.scope_claim)) if source.scope_claim else _NotRead()
         return _Checked(Caller(claims["sub"], token, scopes, int(claims["exp"]) + leeway), source.keys, kid, key)
 
     def _other_algorithm(self) -> ProblemError:

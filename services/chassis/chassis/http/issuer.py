@@ -2,7 +2,7 @@
 
 Requests never call the issuer themselves: a single background loop does. A request whose token has an unknown `kid`
 (key id) wakes that loop, and waits for the fetch. While the issuer is down or responds with garbage, the last good keys
-stay valid.
+stay valid. A JWKS without a usable key revokes them.
 
 PyJWT's `PyJWKClient` is not used, because it would block the event loop, and has no discovery.
 """
@@ -17,7 +17,7 @@ import aiohttp
 import jwt
 
 from chassis.http import metrics
-from chassis.http.keys import Keys, KeySetError, TokenSettings, listed, parse
+from chassis.http.keys import Keys, KeySetError, NoKeyError, TokenSettings, listed, parse
 from chassis.http.problems import LATER, ProblemError, shortened
 from chassis.runtime import Loop, SettingsError
 from chassis.telemetry import get_logger
@@ -85,18 +85,18 @@ class Issuer:
             return self._keys[kid]
         self._loop.wake()
         if self.failure or self._waiting >= self.max_waiting:
-            raise _unavailable()
+            raise unavailable()
         next_fetch = self._begun + 1  # wait for a new fetch, as the running fetch may predate the key
         self._waiting += 1
         try:
             async with asyncio.timeout(self.wait_seconds), self._fetched:
                 await self._fetched.wait_for(lambda: kid in self._keys or self.failure or self._ended >= next_fetch)
         except TimeoutError:
-            raise _unavailable() from None
+            raise unavailable() from None
         finally:
             self._waiting -= 1
         if kid not in self._keys and self.failure:
-            raise _unavailable()
+            raise unavailable()
         return self._keys.get(kid)
 
     async def fetch(self) -> Keys:
@@ -111,6 +111,8 @@ class Issuer:
         except TimeoutError:
             raise IssuerError(f"{self.url} has not responded within {self.timeout_seconds:g} s") from None
         except KeySetError as error:
+            if isinstance(error, NoKeyError):
+                self._keys = {}
             raise IssuerError(f"{self._keys_url} {error}") from None
 
     async def _discover(self, session: aiohttp.ClientSession) -> str:
@@ -135,7 +137,7 @@ class Issuer:
         except IssuerError as error:
             metrics.TOKEN_KEY_FETCHES.labels("failed").inc()
             if str(error) != self.failure:
-                get_logger().warning("the issuer's keys cannot be fetched; known ones stay valid", error=str(error))
+                get_logger().warning("the issuer's keys cannot be fetched", error=str(error), valid=sorted(self._keys))
             self.failure = str(error)
             self._loop.wake_within(self.retry_seconds)
         else:
@@ -173,7 +175,7 @@ def _is_https(url: str) -> bool:
     return url.lower().startswith("https://")
 
 
-def _unavailable() -> ProblemError:
+def unavailable() -> ProblemError:
     return ProblemError(
         503, "the token cannot be checked, as its issuer's keys are unavailable; try again", headers=UNAVAILABLE
     )

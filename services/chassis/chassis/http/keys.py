@@ -46,7 +46,9 @@ class TokenSettings(SettingsGroup):
     )
     audience_claim: str = Field(default="aud", min_length=1, description="the claim that has the audience")
     scope_claim: str = Field(
-        default="scope", min_length=1, description="the claim that has the scopes; a dot leads into an object"
+        default="",
+        description="the claim that has the scopes; a dot leads into an object. Empty: an issuer's tokens have no"
+        " scopes, and the key file's have those in `scope`",
     )
     algorithms: str = Field(default=",".join(ALGORITHMS), description="the accepted signature algorithms")
     leeway_seconds: float = Field(
@@ -98,13 +100,18 @@ class KeySetError(ValueError):
     """A document is not a JWKS with a usable key. The message gives the reason."""
 
 
+class NoKeyError(KeySetError):
+    """A document is a JWKS, but has no usable key."""
+
+
 class KeyFile:
-    """The keys by `kid`. If the file becomes unreadable or invalid, the old keys stay valid, and an error is logged."""
+    """The keys by `kid`. While the file is missing, unreadable or invalid, there are none: it may have revoked any."""
 
     check_seconds = 1.0  # the interval between checks of the file for changes
 
     def __init__(self, path: Path, *, production: bool = False, algorithms: Sequence[str] = ALGORITHMS) -> None:
         """Read the file. Raises `SettingsError` if it cannot be used."""
+        self.failure = ""  # why the file has no keys now
         self._path = path
         self._production = production
         self._algorithms = algorithms
@@ -117,21 +124,22 @@ class KeyFile:
 
     def find(self, kid: object) -> jwt.PyJWK | None:
         """The key with this `kid`, or `None`. Checks the file for changes once a second."""
-        if time.monotonic() - self._checked_at >= self.check_seconds:
+        if self.failure or time.monotonic() - self._checked_at >= self.check_seconds:
             self._checked_at = time.monotonic()
             self._reload_if_changed()
         return self._keys.get(kid) if isinstance(kid, str) else None
 
     def _reload_if_changed(self) -> None:
         try:
-            if (stamp := self._stamp()) != self._loaded_stamp:
-                self._keys = self._read()
-                self._loaded_stamp = stamp  # only after a successful read, so that a failed read is retried
+            if (stamp := self._stamp()) != self._loaded_stamp or self.failure:
+                self._keys, self._loaded_stamp, self.failure = self._read(), stamp, ""
                 get_logger().info("reloaded the token keys", kids=sorted(self._keys))
         except (OSError, KeySetError) as error:
-            get_logger().error(
-                "the token keys cannot be read; the old ones stay valid", file=str(self._path), error=str(error)
-            )
+            if str(error) != self.failure:
+                get_logger().error(
+                    "the token keys cannot be read; none is valid", file=str(self._path), error=str(error)
+                )
+            self._keys, self.failure = {}, str(error)
 
     def _stamp(self) -> tuple[int, int, int]:
         stat = os.stat(self._path)  # noqa: PTH116  follows a secret mount's links, as reading does
@@ -157,7 +165,7 @@ def parse(text: str | bytes, algorithms: Sequence[str]) -> Keys:
         raise KeySetError("holds a private key; services get public keys only")
     keys = {document["kid"]: key for document in documents if (key := _usable(document, algorithms))}
     if not keys:
-        raise KeySetError(
+        raise NoKeyError(
             f"holds no usable key: it needs a signature key with a kid, for one of {', '.join(algorithms)}"
             " (RSA with at least 2048 bits)"
         )

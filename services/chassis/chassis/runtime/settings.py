@@ -40,8 +40,12 @@ def _read_secret(path: Path) -> str:
     return content.decode("utf-16" if is_utf_16 else "utf-8-sig").strip()
 
 
+class RevokedSecretError(ConnectionError):
+    """A secret's file has lost its secret. As a `ConnectionError`, it is retried like an outage of the server."""
+
+
 class SecretFile(SecretStr):
-    """A secret that is read from its file each time. If the file is empty or unreadable, the secret stays the same."""
+    """A secret that is read from its file each time. Emptying or deleting the file revokes the secret."""
 
     def __init__(self, path: Path) -> None:
         super().__init__(_read_secret(path))
@@ -49,22 +53,37 @@ class SecretFile(SecretStr):
         self.accepted = ""  # the last password that a server has accepted
 
     def get_secret_value(self) -> str:
-        return self._lines[0]
+        """Return the first line. Raises `RevokedSecretError` for a revoked secret, as "" would match an empty guess."""
+        if lines := self.lines:
+            return lines[0]
+        if self._secret_value:
+            raise RevokedSecretError(f"the secret {self._path} is empty or cannot be read: put a secret into that file")
+        return ""
 
     @property
-    def _lines(self) -> list[str]:
-        with suppress(OSError, UnicodeError):
-            self._secret_value = _read_secret(self._path) or self._secret_value
-        return [line.strip() for line in self._secret_value.splitlines()] or [""]
+    def lines(self) -> list[str]:
+        """The secrets that the file has now. A file that cannot be read has none."""
+        try:
+            text = _read_secret(self._path)
+        except (OSError, UnicodeError):
+            return []
+        self._secret_value = text or self._secret_value
+        return _lines(text)
 
     @property
     def candidates(self) -> list[str]:
         """The passwords to try, in order: the current one, the previous ones, and the current one again.
 
         The current password is tried again because the server may switch to the new password between two attempts.
+        Without a file, the last passwords are tried: only the server can revoke them.
         """
-        known = dict.fromkeys([*self._lines, *filter(None, [self.accepted])])
+        lines = self.lines or _lines(self._secret_value) or [""]
+        known = dict.fromkeys([*lines, *filter(None, [self.accepted])])
         return [*known, next(iter(known))] if len(known) > 1 else [*known]
+
+
+def _lines(text: str) -> list[str]:
+    return [line for line in map(str.strip, text.splitlines()) if line]
 
 
 async def authenticated(secret: SecretStr, refusal: type[Exception], connect: Callable[[str], Awaitable[T]]) -> T:

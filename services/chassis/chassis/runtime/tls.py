@@ -78,7 +78,10 @@ class TlsSettings(SettingsGroup):
         return self
 
     def tls_context(self) -> ssl.SSLContext | None:
-        """Return the SSL context for a new connection, or `None` if TLS is off. Changed files are reloaded."""
+        """Return the SSL context for a new connection, or `None` if TLS is off. Changed files are reloaded.
+
+        Raises `ConnectionError` while a changed `ca_file` cannot be loaded.
+        """
         return _files(self.ca_file, self.certificate_file, self.key_file).context() if self.tls else None
 
     @contextmanager
@@ -97,21 +100,28 @@ class _Files:
 
     def __init__(self, ca_file: str, certificate_file: str, key_file: str) -> None:
         self._paths = ca_file, certificate_file, key_file
-        self._loaded_stamps = self._stamps()
+        self._loaded_stamps = [*map(_stamp, self._paths)]
         self._context = _load(*self._paths)
 
     def context(self) -> ssl.SSLContext:
-        # A renewal replaces one file after the other. Until the files match again, keep the old context.
         try:
-            if (stamps := self._stamps()) != self._loaded_stamps:
+            if (stamps := [*map(_stamp, self._paths)]) != self._loaded_stamps:
                 self._context = _load(*self._paths)
                 self._loaded_stamps = stamps  # after the load, so that a failed load is retried
-        except (OSError, ValueError) as error:
-            get_logger().warning("the changed TLS files cannot be loaded; the old ones stay in use", error=str(error))
+        except ValueError as error:
+            if stamps[0] != self._loaded_stamps[0]:  # the old context may trust a CA that has been removed
+                raise TlsError(f"the changed TLS configuration {error}") from None
+            # A renewal replaces the certificate and its key one after the other.
+            get_logger().warning("the client certificate cannot be loaded; the old one stays in use", error=str(error))
         return self._context
 
-    def _stamps(self) -> list[tuple[int, int, int]]:
-        return [(one.st_ino, one.st_size, one.st_ctime_ns) for one in map(os.stat, filter(None, self._paths))]
+
+def _stamp(path: str) -> tuple[int, int, int] | None:
+    try:
+        status = os.stat(path)  # noqa: PTH116  `Path("")` would be the working directory
+    except OSError:
+        return None
+    return status.st_ino, status.st_size, status.st_ctime_ns
 
 
 _files = cache(_Files)

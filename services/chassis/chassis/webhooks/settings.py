@@ -27,5 +27,5 @@ class WebhookSettings(SettingsGroup):
         """Return the secrets that are accepted now. A secret's file is reread on each call, and has one per line."""
         found: list[str] = []
         for secret in (self.secret, self.previous_secret):
-            found += secret.candidates if isinstance(secret, SecretFile) else [secret.get_secret_value().strip()]
+            found += secret.lines if isinstance(secret, SecretFile) else [secret.get_secret_value().strip()]
         return [each for each in dict.fromkeys(found) if each]
