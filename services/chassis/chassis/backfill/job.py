@@ -99,7 +99,7 @@ class Backfill:
 
     async def pause(self) -> Pause:
         """Pause the consumers, or take over an unfinished backfill. Returns once no consumer is in a transaction."""
-        async for attempt in self._database.retrying():
+        async for attempt in self._database.retrying(idempotent=True):
             with attempt:
                 async with self._database.transaction("partitions", serializable=False) as transaction:
                     self._check_holder(before := await pause.current(transaction))

@@ -55,6 +55,7 @@ TransactionT = TypeVar("TransactionT", bound=Transaction)
 Pool = Literal["api", "primary", "replica", "reserve"]
 POOLS: dict[Pool, Role] = {"api": "primary", "primary": "primary", "replica": "replica"}  # each has `pool_size`
 RESERVE_CONNECTIONS = 3
+NOT_RETRIED = "not retried, as it may have been committed: if the block is safe to repeat, pass `idempotent=True`"
 # Matches maintenance and DDL, which need no tenant, unless they store a query's rows.
 NO_TENANT = re.compile(r"(?is)\s*(vacuum|reindex|cluster|alter|drop|create(?!.*\b(table|view)\b.*\bas\b))\b")
 # Unused. Earlier releases had this name here, and programs may still import it from this module.
@@ -82,6 +83,7 @@ class Database:
         self._serializable = settings.serializable
         # The rows on which a task had a conflict, kept for its retry.
         self._contended = WeakKeyDictionary[Any, Contended]()
+        self._commit_counts = WeakKeyDictionary[Any, int]()  # by task
         self.listeners: list[Listener] = [self._polls.forget]
         self.shared: dict[type, object] = {}  # the objects that `Changes.state` returns in every transaction, by class
         self._commits: set[asyncio.Future[None]] = set()  # running COMMITs
@@ -181,7 +183,14 @@ class Database:
                 self._contended[task] = transaction.contended
             raise
         finally:
+            if transaction.may_have_committed:
+                self._commit_counts[task] = self._commit_counts.get(task, 0) + 1
             await transaction.end()
+
+    @property
+    def commit_count(self) -> int:
+        """How many transactions of the current task have committed, or may have."""
+        return self._commit_counts.get(asyncio.current_task(), 0)
 
     async def fetch(
         self,
@@ -261,12 +270,13 @@ class Database:
         finally:
             await query.release()
 
-    def retrying(self, systemic_seconds: float = math.inf) -> AsyncRetrying:
+    def retrying(self, systemic_seconds: float = math.inf, *, idempotent: bool = False) -> AsyncRetrying:
         """Return a tenacity loop that retries a transaction after transient errors, for up to 30 s.
 
         A failover, a deadlock and a lost connection are transient; an exhausted pool is not. Errors that need an
         operator, such as a lock timeout or a full disk, are retried only for `systemic_seconds`. The last error is
-        raised. The block must be idempotent, because a commit may succeed although its connection is lost.
+        raised. A block that has committed, or has lost its connection during a commit, is not retried, unless you
+        declare it `idempotent`.
 
         ```python
         async for attempt in database.retrying():
@@ -275,9 +285,12 @@ class Database:
                     await transaction.execute(delete(Booking).where(Booking.status == "expired"))
         ```
         """
-        until = time.monotonic() + systemic_seconds
+        until, commits = time.monotonic() + systemic_seconds, self.commit_count
 
         def may_retry(error: BaseException) -> bool:
+            if transient(error) and not idempotent and self.commit_count != commits:
+                error.add_note(NOT_RETRIED)
+                return False
             return transient(error) and (time.monotonic() < until or not (systemic(error) or lock_timed_out(error)))
 
         return retrying(self.retry_seconds, when=may_retry)

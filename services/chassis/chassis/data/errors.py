@@ -134,6 +134,14 @@ def is_conflict(error: BaseException) -> bool:
     return isinstance(error, StaleDataError | ContentionError) or state == "40001"
 
 
+def rolled_back(error: BaseException) -> bool:
+    """Whether this error of a COMMIT proves that nothing was committed. A lost connection, for example, does not."""
+    cause = getattr(error, "orig", error)
+    if state := getattr(cause, "sqlstate", None):
+        return state in ("40001", "40P01", LOCK_NOT_AVAILABLE) or not retryable(cause)
+    return is_conflict(error)
+
+
 def retryable(error: BaseException | None) -> bool:
     """Whether this error of the server or the driver is transient."""
     if isinstance(error, InvalidCachedStatementError) or isinstance(

@@ -9,7 +9,7 @@ A member has no connection of its own. If its endpoint needs one, for example to
 """
 
 import asyncio
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Awaitable, Callable, Iterable, Mapping, Sequence
 from contextlib import suppress
 from typing import Any, NoReturn
 from uuid import UUID
@@ -32,6 +32,7 @@ class CommandTransaction(Transaction):
     """The transaction of one or several HTTP commands. `position` is the WAL position after its commit."""
 
     position: Position | None = None
+    before_commit: Callable[[], Awaitable[None]] | None = None  # runs before each commit, also the endpoint's own
     _members: Sequence[Changes] = ()
     _opened: Sequence[Changes] = ()
     _loader: "Loader"
@@ -92,6 +93,8 @@ class CommandTransaction(Transaction):
 
     async def commit(self) -> None:
         """Commit, and read the WAL position on the same connection, so that it comes from the same node."""
+        if self.before_commit:
+            await self.before_commit()
         await super().commit()
         if not self.is_atomic and (driver := self.access.driver):
             with suppress(*DRIVER_ERRORS):  # the command is committed in any case

@@ -167,10 +167,11 @@ class Reads:
 
     async def run(self, need: Position, query: Callable[[Reading], Awaitable[T]]) -> T:
         """Run a query and return its result. After a transient error it is retried as a whole on the primary."""
+        commits = self.database.commit_count  # the endpoint may open a transaction of its own
         try:
             return await self._attempt(need, self.replica.avoid if self.replica else "none", query)
         except Exception as error:
-            if not transient(error):
+            if not transient(error) or self.database.commit_count != commits:
                 raise
         return await self.database.retrying(self.database.systemic_seconds)(self._attempt, need, "failed", query)
 

@@ -17,7 +17,7 @@ from chassis.data import row_security
 from chassis.data.aggregate import Aggregate, Base
 from chassis.data.changes import AggregateT, Cause, Changes, Listener
 from chassis.data.driver.access import Access, DriverAccess
-from chassis.data.errors import NeedsOwnTransactionError
+from chassis.data.errors import NeedsOwnTransactionError, rolled_back
 from chassis.data.orm import rows
 from chassis.data.orm.session import Contended, TransactionSession
 from chassis.data.orm.unit_of_work import UnitOfWork
@@ -61,6 +61,7 @@ class Transaction(Changes, FormerSession):
         self.is_atomic = False  # whether only the chassis may commit, so that a handler's `commit` just flushes
         self._commit_asked = False  # whether the handler has called `commit` inside `atomic`
         self.has_committed = False
+        self.may_have_committed = False  # whether a COMMIT was sent, and is not known to have failed
         self.is_final = False  # whether the next commit is the chassis' own, which ends the transaction
         self.contended: Contended = {}
         self.spare_engine: AsyncEngine | None = None
@@ -283,6 +284,7 @@ class Transaction(Changes, FormerSession):
         return [self]
 
     async def _commit_uncancelled(self) -> None:
+        before, self.may_have_committed = self.may_have_committed, True
         commit = asyncio.ensure_future(self.rows.commit())
         self._commits.add(commit)
         commit.add_done_callback(self._commits.discard)
@@ -292,8 +294,9 @@ class Transaction(Changes, FormerSession):
                 await asyncio.wait([commit])
             except asyncio.CancelledError as error:
                 cancelled = error
+        if (failure := commit.exception()) and rolled_back(failure):
+            self.may_have_committed = before
         if cancelled is not None:
-            commit.exception()  # silences asyncio's "never retrieved" warning; the cancellation is raised instead
             raise cancelled
         commit.result()
 

@@ -210,7 +210,7 @@ async def _run_command(
     query, caller = parameters.canonical(request), request.scope["state"].get("caller")
     key = await Key.of(request, caller.principal, id_, query, caller.tenant) if is_idempotent else None
     database = shared.get(Database)
-    async for attempt in database.retrying(database.systemic_seconds):
+    async for attempt in database.retrying(database.systemic_seconds, idempotent=is_idempotent):
         with attempt:
             if attempt.retry_state.attempt_number > 1:
                 metrics.TRANSACTION_RETRIES.labels("http").inc()

@@ -148,7 +148,7 @@ class Receiver:
 
     async def _commit(self, request: Request, id_: UUID, delivery: Delivery) -> str:
         database, cause = shared_of(request).get(Database), Cause.new(request.state.correlation_id)
-        async for attempt in database.retrying(database.systemic_seconds):
+        async for attempt in database.retrying(database.systemic_seconds, idempotent=True):  # by the inbox
             with attempt:
                 if attempt.retry_state.attempt_number > 1:
                     TRANSACTION_RETRIES.labels("http").inc()

@@ -45,6 +45,7 @@ class Owner(Protocol):
 
     access: DriverAccess
     is_atomic: bool  # whether only the chassis may commit, and the handler may not
+    may_have_committed: bool
     contended: Contended  # the rows on which earlier attempts of the transaction had conflicts
     # Opens a second connection; `None` if no other transaction can see this one's rows.
     spare_engine: AsyncEngine | None
@@ -121,6 +122,8 @@ class TrackingSession(Session):
             if ending == "commit":
                 raise RuntimeError("a handler is one transaction, so it must not commit its connection: use `flush`")
             self.owner.rolled_back()
+        elif ending == "commit":
+            self.owner.may_have_committed = True
 
     def commit(self) -> None:
         await_only(self.owner.commit())
