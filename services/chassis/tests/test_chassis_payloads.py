@@ -199,16 +199,30 @@ def test_a_value_that_cannot_be_stored_is_rejected(base, kind, value):
     ],
 )
 @pytest.mark.parametrize("base", [Event, Effect, Timer])
-def test_a_value_that_would_change_is_named(base, kind, value):
-    with pytest.warns(RuntimeWarning, match=r"^Sent\.door (?!.*4711)"):
+def test_a_value_that_would_change_is_rejected(base, kind, value):
+    with pytest.raises(ValueError, match=r"^Sent\.door (?!.*4711)"):
         dump(make(define(base, {"door": kind}), door=value))
 
 
-def test_a_value_that_cannot_be_parsed_is_rejected_unless_other_classes_read_it():
+@pytest.mark.parametrize("base", [Event, Effect])
+def test_a_value_that_cannot_be_parsed_is_rejected(base):
     with pytest.raises(ValueError, match=r"^Sent\.door (?!.*4711)"):
-        dump(make(define(Effect, {"door": Json[str]}), door='"a4711"'))
-    with pytest.warns(RuntimeWarning, match=r"^Sent\.door (?!.*4711)"):
-        dump(make(define(Event, {"door": Json[str]}), door='"a4711"'))
+        dump(make(define(base, {"door": Json[str]}), door='"a4711"'))
+
+
+@pytest.mark.parametrize(
+    ("kind", "value"),
+    [
+        (Annotated[str, Field(exclude=True)], "a"),
+        (Annotated[str, pydantic.BeforeValidator(lambda cat: cat.name)], Cat()),
+    ],
+    ids=["excluded", "validator"],
+)
+def test_an_event_that_only_other_classes_read_drops_no_field_either(kind, value):
+    model = define(Event, {"other": kind, "door": list[Cat], "any": Any})
+    assert json.loads(dump(make(model, other=value, door=[Cat()], any=Kitten())))["door"] == [{"name": "4711"}]
+    with pytest.raises(ValueError, match=r"^Sent\.door is sent as Kitten.* without weeks"):
+        dump(make(model, other=value, door=[Kitten()], any=None))
 
 
 def test_only_an_events_validator_may_fail_on_its_own_json():

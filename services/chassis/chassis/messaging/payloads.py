@@ -7,7 +7,6 @@ skipped for a *plain* payload: one whose types and values are known to survive.
 
 import math
 import re
-import warnings
 from collections import deque
 from collections.abc import Callable, Iterable, Iterator, Mapping
 from dataclasses import fields, is_dataclass
@@ -20,7 +19,7 @@ from typing import Annotated, Any, Literal, TypeVar, Union, get_args, get_origin
 from uuid import UUID
 
 import pydantic
-from pydantic import AliasChoices, AliasPath, BaseModel, ConfigDict, RootModel, ValidationError
+from pydantic import AliasChoices, AliasPath, BaseModel, ConfigDict, RootModel, TypeAdapter, ValidationError
 from pydantic.fields import FieldInfo
 from pydantic_core import from_json, to_json, to_jsonable_python
 
@@ -37,6 +36,10 @@ STRING_OR_LARGE_FLOAT = re.compile(r'"(?:[^"\\]++|\\.)*+"|(\d[\d.]*+e\+?\d+)')
 
 ModelT = TypeVar("ModelT", bound=BaseModel)
 Check = Callable[[Any], bool]
+
+
+class ChangedValueError(ValueError):
+    """A field would not arrive as it was sent. The message names the field and the repair."""
 
 
 def written_keys(model: type[BaseModel]) -> list[str]:
@@ -58,8 +61,7 @@ def read_keys(name: str, field: FieldInfo) -> list[str]:
 def dump(payload: BaseModel) -> str:
     """Serialize the payload as JSON for a `jsonb` column, with secrets in clear text.
 
-    Raises `ValueError` that names a field which cannot be stored, or which an effect or a timer cannot parse. Issues a
-    `RuntimeWarning` if a field would be read back with a different value.
+    Raises `ValueError` that names a field which cannot be stored, or which would not arrive as it was sent.
     """
     model, plain = type(payload), _is_plain(payload)
     try:
@@ -74,7 +76,7 @@ def dump(payload: BaseModel) -> str:
                 ) from None
         raise
     if not plain and (loss := next(_read_back(payload, text), None)):
-        warnings.warn(loss, RuntimeWarning, stacklevel=3)
+        raise ChangedValueError(loss)
     return text
 
 
@@ -168,30 +170,49 @@ def _text(value: Any) -> str:
 
 
 def _read_back(payload: BaseModel, text: str) -> Iterator[str]:
-    """Yield a message for each field that changes when `text` is parsed. Raises `ValueError` as `dump` does."""
+    """Yield a message for each field that changes, or cannot be read, when `text` is parsed."""
     model, stored = type(payload), isinstance(payload, StoredPayload)
     try:
         got = parse(model, text if stored else {**from_json(text), "subject": vars(payload)["subject"]})
     except ValidationError as error:
         first = error.errors()[0]
-        path = ".".join(map(str, (model.__name__, *first["loc"][:1])))
-        unreadable = f"{path} cannot be read back from its JSON ({first['msg']}): change its type or its value"
-        if stored:
-            raise ValueError(unreadable) from None
-        # Consumers read an event with their own classes. So do not warn if a field is missing or has a custom
-        # serializer: the producer may have shaped the JSON for those classes.
-        if not (first["type"] == "missing" or any(map(_has_serializers, nested_models(model)))):
-            yield unreadable
-    except Exception as error:
+        # Consumers read an event with their own classes. If a field is missing or has a custom serializer, the producer
+        # may have shaped the JSON for those classes.
+        if stored or not (first["type"] == "missing" or any(map(_has_serializers, nested_models(model)))):
+            path = ".".join(map(str, (model.__name__, *first["loc"][:1])))
+            yield f"{path} cannot be read back from its JSON ({first['msg']}): change its type or its value"
+    except Exception as error:  # noqa: BLE001  a validator may raise anything
         if stored:  # events are exempt: the producer's validators never see the JSON
-            raise ValueError(
+            yield (
                 f"{model.__name__} cannot be read back from its JSON ({type(error).__name__}):"
                 " its validators must also accept what it writes"
-            ) from error
+            )
     else:
         sent = _own_values(payload)
         if not (_is_json(sent) and sent == _own_values(got)):  # equal plain values need no comparison by field
             yield from _losses(payload, got, model.__name__, None)
+        return
+    yield from _read_back_models(payload, from_json(text))
+
+
+def _read_back_models(event: BaseModel, data: dict[str, Any]) -> Iterator[str]:
+    """Check the models inside an event that its own class cannot parse as a whole."""
+    for name, field in type(event).model_fields.items():
+        key = name if name in data else field.serialization_alias
+        if key in data and (adapter := _adapter(type(event), name)):
+            try:
+                got = adapter.validate_json(to_json(data[key]), by_name=True)
+            except Exception:  # noqa: BLE001, S112  this field is the one that only the consumers' classes read
+                continue
+            yield from _losses(getattr(event, name), got, f"{type(event).__name__}.{name}", field.annotation)
+
+
+@cache
+def _adapter(model: type[BaseModel], name: str) -> TypeAdapter[Any] | None:
+    """Return a parser for a field that holds models and has no custom serializer."""
+    annotation: Any = model.model_fields[name].annotation
+    has_models = any(isinstance(each, type(BaseModel)) for each in _parts(annotation))
+    return TypeAdapter(annotation) if has_models and not _has_serializer(model, name) else None
 
 
 def _losses(sent: Any, got: Any, path: str, annotation: Any) -> Iterator[str]:  # noqa: C901  a branch for each shape

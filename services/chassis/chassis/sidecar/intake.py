@@ -16,7 +16,7 @@ from sqlalchemy import Row, text
 
 from chassis.data import Cause, Database, Transaction
 from chassis.messaging import Contract, Event, Partitions
-from chassis.messaging.payloads import dump, parse
+from chassis.messaging.payloads import ChangedValueError, dump, parse
 from chassis.messaging.publishing import invalid
 from chassis.messaging.publishing.outbox import append
 from chassis.runtime import Loop, Looping, Shared, Stage
@@ -193,6 +193,8 @@ def _checked(classes: Mapping[str, type[Event]], row: Row[Any]) -> tuple[Event |
         return event, dump(event)
     except ValidationError as error:
         reason = "; ".join(f"{'.'.join(map(str, each['loc'])) or 'data'}: {each['msg']}" for each in error.errors())
+    except ChangedValueError as error:
+        reason = str(error)
     except Exception as error:  # noqa: BLE001  a validator may raise anything, and must not stop the other subjects
         reason = f"parsing it raises {type(error).__name__}"
     return None, invalid.marked(row.data, reason[:MAX_REASON_LENGTH])
