@@ -81,10 +81,13 @@ class Collector(AbstractContextManager["Collector"]):
         """What makes Sentry's SDK send its events here."""
         return f"http://key@127.0.0.1:{self.port}/1"
 
+    def sentry_items(self) -> list[Any]:
+        """All envelopes, also of spans and logs, as far as they have come."""
+        return [[json.loads(line) for line in body.splitlines()] for body in list(self._bodies[SENTRY_PATH])]
+
     def sentry_events(self) -> list[Any]:
         """All error events, as far as they have come."""
-        envelopes = [[json.loads(line) for line in body.splitlines()] for body in list(self._bodies[SENTRY_PATH])]
-        return [payload for _, item, payload, *_ in envelopes if item["type"] == "event"]
+        return [payload for _, item, payload, *_ in self.sentry_items() if item["type"] == "event"]
 
     def lines(self) -> list[Line]:
         """All log lines, as far as they have come."""

@@ -18,6 +18,7 @@ import redis
 from chassis.effects import RetryableError
 from chassis.resilience.policy import OpenError
 from chassis.telemetry import failures, log_failure
+from chassis.telemetry.masking import mask_rows
 from chassis.telemetry.problems import _error_class
 from chassis.telemetry.transient import is_transient
 
@@ -116,3 +117,17 @@ async def test_a_listener_that_turns_off_batching_is_named_once(lone):
     with capture_logs() as lines:
         assert [lone.groups_commands, lone.groups_commands] == [False, False]
     assert [line["listener"].rpartition(".")[2] for line in lines] == ["comment"]
+
+
+@pytest.mark.parametrize(
+    ("detail", "kept"),
+    [
+        ("Key (phone)=(555) already exists.", "Key (phone)="),
+        ("Fehlgeschlagene Zeile enthält (1, 555).", "Fehlgeschlagene Zeile enthält "),
+        ("Schlüssel »(phone)=(555)« existiert bereits.", "Schlüssel »"),
+    ],
+)
+def test_a_quoted_row_is_masked_in_any_language(detail, kept):
+    assert (
+        mask_rows(f"violation\nDETAIL:  {detail}\n[SQL: INSERT]") == f"violation\nDETAIL:  {kept}(***).\n[SQL: INSERT]"
+    )

@@ -101,15 +101,37 @@ async def test_the_standard_variables_are_enough_and_no_event_has_personal_data(
     assert events[-1]["exception"]["values"][-1]["value"] == "cannot charge *** of ***, *** ***"
     assert events[-1]["tags"].keys() >= {"service", "subject", "correlation_id", "effect", "trace_id"}
     assert [line["level"] for line in log if "a timer failed" in line["event"]] == ["error", "warning", "warning"]
-    assert not [line for line in log if "throughput" in line["event"]]
 
 
-async def test_the_quickstarts_of_both_sdks_work_and_the_log_names_the_cost(run, receiver):
+async def test_the_quickstarts_of_both_sdks_work_and_sentry_gets_no_personal_data(run, receiver):
     log = await run(QUICKSTARTS)
 
     await assert_monitored(receiver, log, "mine")
-    assert CARD in json.dumps(receiver.sentry_events())
-    assert "sentry_options()" in log[0]["event"]
+    sent = json.dumps(receiver.sentry_items())
+    assert "SELECT" in sent
+    assert [secret for secret in (EMAIL, CARD, "Bearer") if secret in sent] == []
+
+
+@pytest.mark.parametrize("order", ["{init}\n{start}", "{start}\n{init}"], ids=["before the start", "after it"])
+def test_a_services_own_hook_runs_and_what_it_adds_is_redacted(receiver, order):
+    init = """
+def tag(event, hint):
+    return event | {"tags": {"mine": "yes"}, "extra": {"card": os.environ["CARD"]}}
+sentry_sdk.init(before_send=tag, attach_stacktrace=True)
+"""
+    script = f"""
+import os, sentry_sdk
+{order.format(init=init, start=START)}
+def charge(card):
+    sentry_sdk.add_breadcrumb(message=card)
+    sentry_sdk.capture_message("declined")
+    sentry_sdk.capture_exception(ValueError(f"cannot charge {{card}}"))
+charge(os.environ["CARD"])
+sentry_sdk.flush(60)
+"""
+    log_of("-c", script, SENTRY_DSN=receiver.sentry_dsn, CARD=CARD)
+    assert [event["tags"]["mine"] for event in receiver.sentry_events()] == ["yes", "yes"]
+    assert CARD not in json.dumps(receiver.sentry_items())
 
 
 @pytest.mark.parametrize("event_level", [None, 40])

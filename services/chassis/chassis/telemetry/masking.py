@@ -9,9 +9,10 @@ DOMAIN = r"(?:[\w-]{1,63}+\.){1,16}[^\W\d][\w-]{0,62}"
 # A match begins only at the start of a word, which keeps the search linear. In URLs, `%40` stands for `@`.
 ADDRESS = re.compile(rf'(?:"[^"\n]{{1,64}}+"|(?<!{LOCAL}){LOCAL}+)(?:@|%40)({DOMAIN})')
 # Postgres quotes a row or a key in the DETAIL of a constraint violation. The values may contain brackets and line
-# breaks, so a match extends to the next known text: SQLAlchemy's additions, or the next part of a traceback.
+# breaks, so a match extends to the next known text: SQLAlchemy's additions, or the next part of a traceback. The server
+# may speak any language. Only in English are the key's column names recognized, and kept.
 ROW_VALUES = re.compile(
-    r"(DETAIL: {1,2}(?:Failing row contains |(?:Partition k|K)ey [^\n=]{1,500}+= ?))\(.*?"
+    r"(DETAIL: {1,2}(?:(?:Partition k|K)ey [^\n=]{1,500}+= ?|[^\n(]*+))\(.*?"
     r"(?=\n\[SQL|\n\(Background on|\n\n(?:The above exception|During handling)|\Z)",
     re.DOTALL,
 )
