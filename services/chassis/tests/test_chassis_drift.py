@@ -1,4 +1,4 @@
-"""Code does not start, and its migration job changes nothing, if a migration was forgotten or would be skipped."""
+"""Code does not start, and its migration job changes nothing, if a migration was forgotten, edited or skipped."""
 
 import asyncio
 import importlib
@@ -7,7 +7,6 @@ import sys
 import pytest
 import sqlalchemy as sa
 from sqlalchemy.orm import registry
-from structlog.testing import capture_logs
 
 from chassis.data import Database
 from chassis.schema import branches, drift
@@ -49,20 +48,18 @@ class Lodge:
         )
 
     async def start(self):
-        """Returns the warnings."""
-        with capture_logs() as logs:
-            await check_migrated(self.database, "lodge")
-        return "".join(line.get("reason", "") for line in logs)
+        await check_migrated(self.database, "lodge")
 
     async def deploys(self):
         assert await self.migrate() is None
-        return await self.start()
+        await self.start()
 
     async def is_rejected(self, message):
         for step in (self.migrate, self.start):
             with pytest.raises(NotMigratedError, match=message) as raised:
                 await step()
             assert raised.type is NotMigratedError, "it does not wait"
+        return str(raised.value)
 
 
 @pytest.fixture
@@ -70,7 +67,7 @@ async def lodge(tmp_path, monkeypatch, database_address):
     lodge = Lodge(tmp_path / "lodge" / "migrations", database_address)
     lodge.folder.mkdir(parents=True)
     (tmp_path / "lodge" / "__init__.py").touch()
-    (lodge.folder / "__init__.py").write_text("CHECK_MODELS = True")
+    (lodge.folder / "__init__.py").touch()
     monkeypatch.syspath_prepend(tmp_path)
     monkeypatch.setattr("sys.dont_write_bytecode", True)
     monkeypatch.setattr(drift, "registry_of", lambda _: lodge.registry)
@@ -130,23 +127,21 @@ async def test_older_code_starts_on_a_schema_that_is_declared_compatible(lodge):
     await lodge.is_rejected("lacks the table guests, which")
 
 
-async def test_a_service_that_has_not_opted_in_is_only_warned(lodge, monkeypatch):
-    monkeypatch.delattr("lodge.migrations.CHECK_MODELS")
-    lodge.model("unused")
-    lodge.model("rooms", "view")
-    assert "lacks the column rooms.view, the table unused" in await lodge.deploys()
-
-
 async def test_a_job_that_commits_between_two_reads_is_no_conflict(lodge):
     lodge.migration("0002_one", "CREATE TABLE one ()")
     await lodge.deploys()
     check_branch("lodge", [], dict(map(tuple, await lodge.database.fetch(branches.FILES))))
 
 
-async def test_a_database_without_a_record_of_files_is_migrated(lodge):
-    await lodge.database.fetch(sa.text("ALTER TABLE applied_migrations DROP file, DROP checksum"))
-    await lodge.database.fetch(sa.text("DELETE FROM chassis_migrations WHERE name = '0005_migration_files'"))
-    assert await lodge.deploys() == ""
+@pytest.mark.parametrize("forgotten", ["", ", file = NULL, checksum = NULL"], ids=["1.5", "1.1"])
+async def test_a_database_without_fingerprints_adopts_todays_files(lodge, forgotten):
+    await lodge.database.fetch(sa.text(f"UPDATE applied_migrations SET revision = revision{forgotten}"))  # noqa: S608  constants
+    await lodge.database.fetch(sa.text("ALTER TABLE applied_migrations DROP fingerprint"))
+    await lodge.database.fetch(sa.text("DELETE FROM chassis_migrations WHERE name LIKE '%migration_fingerprints'"))
+    lodge.migration("0001_first", "CREATE TABLE edited_long_ago ()", after=None)
+    await lodge.deploys()
+    lodge.migration("0001_first", "CREATE TABLE edited_today ()", after=None)
+    await lodge.is_rejected("0001_first.py of 'lodge' has changed")
 
 
 async def test_the_same_number_from_another_branch_is_rejected_until_it_comes_last(lodge):
@@ -170,10 +165,27 @@ async def test_an_applied_migration_may_be_renamed_or_reformatted(lodge):
     file = lodge.folder / "0001_first.py"
     renamed = file.rename(file.with_name("0001_rooms.py"))
     await lodge.deploys()
-    renamed.rename(file).write_text(file.read_text() + "# a comment\n")
-    assert await lodge.deploys() == ""
+    tidied = renamed.read_text().replace("def upgrade():", 'import os\ndef upgrade() -> None:\n    """A docstring."""')
+    renamed.rename(file).write_text(tidied + "# a comment\n")
+    await lodge.deploys()
 
 
-async def test_another_migration_with_the_same_file_name_gets_a_warning(lodge):
-    lodge.migration("0001_first", "CREATE TABLE other ()", after=None)
-    assert "0001_first.py has changed since it was applied" in await lodge.deploys()
+async def test_an_edited_migration_is_rejected_unless_that_very_edit_is_called_harmless(lodge):
+    lodge.migration("0002_next", "CREATE TABLE next ()")
+    file = lodge.migration("0001_first", "CREATE TABLE other ()", after=None)
+    message = await lodge.is_rejected("0001_first.py of 'lodge' has changed since it was applied")
+    assert await lodge.database.fetch(sa.text("SELECT 1 WHERE to_regclass('next') IS NULL"))
+    file.write_text(file.read_text() + message.split("`")[-2])
+    await lodge.deploys()
+    file.write_text(file.read_text().replace("other", "third"))
+    await lodge.is_rejected("has changed since it was applied")
+
+
+def test_a_fingerprint_is_the_same_under_every_python():
+    source = b"""
+def upgrade(*names, limit=1.5):
+    for name in names:
+        op.execute(f"ALTER TABLE {name!r:>{limit}} ADD {'a'} text" " \\N{SNOWMAN}")
+        op.add_column(name, sa.Column("b", default=None), lambda: b"")
+"""
+    assert branches.fingerprint(source) == "2cc598d04229dffb58c6b7a25fa6995a2d73d38c9d51eb905e2aa95ce5637e7d"

@@ -264,11 +264,11 @@ class _Check:
         try:
             migrations.check_branch(self._service, dict(applied), files)
             waiting = migrations.waits_for(self._service, applied, of_chassis)
-            warnings = [] if waiting else migrations.check_drift(self._service, dict(applied), files, catalog)
         except migrations.NotMigratedError as error:
             return Finding(ok=False, sentence=str(error))
+        if not waiting and (problem := migrations.find_drift(self._service, dict(applied), catalog)):
+            return Finding(ok=False, sentence=problem)
         state = f"the migration job will bring it to {waiting}" if waiting else "it is migrated"
-        state += "".join(f"; warning: {each}" for each in warnings)
         return Finding(ok=True, sentence=f"both roles have their privileges in {self._settings.name}, and {state}")
 
     def _repairable(self, problem: str) -> Finding:

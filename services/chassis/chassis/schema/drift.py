@@ -27,20 +27,8 @@ MAX_NAMED = 3
 Catalog = Mapping[str, Sequence[str]]
 
 
-def is_enforced(service: str) -> bool:
-    """Whether drift is an error. This is opt-in, because drift in an unused model does no harm."""
-    return bool(_setting(service))
-
-
-def _setting(service: str) -> object:
-    """Return the service's `CHECK_MODELS`: `True` checks models of the chassis' `Base`, and "all" those of any base."""
-    return getattr(importlib.import_module(f"{service}.migrations"), "CHECK_MODELS", False)
-
-
 def import_models(service: str) -> None:
-    """Import the service's models if drift is enforced. Errors are ignored: the service checks again at startup."""
-    if not is_enforced(service):
-        return
+    """Import the service's models. Errors are ignored: the service checks again at startup."""
     with suppress(Exception, SystemExit), redirect_stdout(sys.stderr):  # stdout is reserved for the job's result
         importlib.import_module(f"{service}.models")
 
@@ -57,7 +45,8 @@ def find(service: str, catalog: Catalog, exempt_sql: str = "") -> str | None:
     named = ", ".join(missing[:MAX_NAMED]) + (f" and {len(missing) - MAX_NAMED} more" if missing[MAX_NAMED:] else "")
     return (
         f"the database of '{service}' lacks {named}, which its models have:"
-        f' run quicksand new-migration {service} "what has changed"'
+        f' run quicksand new-migration {service} "what has changed". Give the base of models for another database'
+        ' MetaData(info={"external": True})'
     )
 
 
@@ -66,7 +55,7 @@ def _missing(service: str, catalog: Catalog) -> Iterator[tuple[Table, str | None
     # Report a missing table only if the service declares it, or if it references a table that the service declares. A
     # library may declare tables that this service does not use.
     own = {each.local_table for each in registry.mappers if each.class_.__module__.partition(".")[0] == service}
-    others = {} if _setting(service) is True else other_bases.tables(service)
+    others = other_bases.tables(service)
     own_names = {table.fullname for table in own if isinstance(table, Table)} | others.keys()
     for name, table in sorted({**others, **registry.metadata.tables}.items()):
         if name in catalog:

@@ -35,7 +35,6 @@ from chassis.data.settings import DatabaseSettings, MigrationSettings
 from chassis.runtime import NotYetError
 from chassis.schema import branches, chassis_migrations, drift, first_format, sidecar
 from chassis.schema.namespace import is_sidecar, of_service, schema_of
-from chassis.telemetry import get_logger
 
 LOCK_NOT_AVAILABLE = "55P03"
 UNDEFINED_TABLE = "42P01"
@@ -198,7 +197,7 @@ def upgrade(service: str, database: Database, *, while_serving: bool = False, ch
     """
     if check_models:
         drift.import_models(service)
-    work = _migrate_checked if check_models and drift.is_enforced(service) else _migrate_in
+    work = _migrate_checked if check_models else _migrate_in
     return _run(service, database, partial(work, service=service, while_serving=while_serving))
 
 
@@ -291,6 +290,7 @@ def _apply_missing(connection: Any, service: str, *, while_serving: bool) -> str
     if list(code)[-1] in dict(applied):
         _require_compatible(service, list(code)[-1], applied)
         chassis_migrations.apply(connection, schema)
+        branches.record(connection, scripts.walk_revisions())
         return None
     migrations = MigrationContext.configure(connection, opts={"fn": lambda heads, _: _missing(scripts, heads)})
     found = migrations.get_current_heads()
@@ -305,7 +305,7 @@ def _apply_missing(connection: Any, service: str, *, while_serving: bool) -> str
     for revision, compatible_from in code.items():
         connection.execute(RECORD, {"revision": revision, "compatible_from": compatible_from})
     chassis_migrations.apply(connection, schema)
-    branches.record(connection, (each for each in scripts.walk_revisions() if each.revision not in dict(applied)))
+    branches.record(connection, scripts.walk_revisions())
     return None
 
 
@@ -332,7 +332,7 @@ def _revisions(scripts: ScriptDirectory) -> dict[str, str]:
 
 
 def check_branch(service: str, applied: Collection[str], files: branches.Files) -> None:
-    """Raise `NotMigratedError` if one of the code's migrations would be skipped."""
+    """Raise `NotMigratedError` if one of the code's migrations, or an edit of one, would be skipped."""
     if problem := branches.conflict(service, _scripts(service).walk_revisions(), applied, files):
         raise NotMigratedError(problem)
 
@@ -351,16 +351,6 @@ def find_drift(service: str, applied: Collection[str], catalog: drift.Catalog) -
     except Exception:  # noqa: BLE001  a migration cannot be rendered without a database
         return None
     return drift.find(service, catalog, own_sql)
-
-
-def check_drift(service: str, applied: Collection[str], files: branches.Files, catalog: drift.Catalog) -> list[str]:
-    """Return warnings about a migrated database. Drift raises `NotMigratedError` if the service sets `CHECK_MODELS`."""
-    warnings = branches.edited(_scripts(service).walk_revisions(), files)
-    if problem := find_drift(service, applied, catalog):
-        if drift.is_enforced(service):
-            raise NotMigratedError(problem)
-        warnings.append(f"{problem}. To reject such code, set CHECK_MODELS = 'all' in {service}/migrations/__init__.py")
-    return warnings
 
 
 def _reject_truncated(service: str, connection: Any) -> None:
@@ -430,8 +420,8 @@ async def check_migrated(database: Database, service: str) -> None:
         state = f"is at migration {applied[-1][0]}" if applied else "is not migrated"
         advice = f"run python -m chassis migrate {service}"
         raise MigrationPendingError(f"the database of '{service}' {state}, this service needs {wanted}: {advice}")
-    for warning in check_drift(service, dict(applied), files, catalog):
-        get_logger().warning("the schema may not match the code", reason=warning)
+    if problem := find_drift(service, dict(applied), catalog):
+        raise NotMigratedError(problem)
 
 
 def waits_for(service: str, applied: list[tuple[str, str]], of_chassis: chassis_migrations.Applied) -> str | None:

@@ -63,8 +63,6 @@ models = models_of("motel")
 assert {*models.tables} - {"chassis_erasures"} == {"stays", "hero", "review", "tags", "links"}, [*models.tables]
 catalog = {name: table.c.keys() for name, table in models.tables.items() if name != "tags"} | {"hero": ["id"]}
 assert "lacks the column hero.name, the table tags, which" in drift.find("motel", catalog)
-motel.migrations.CHECK_MODELS = True
-assert drift.find("motel", catalog) is None
 source = write("motel", "heroes", models, sys.argv[1])[0].read_text()
 assert "one_word" in source and "by_rank" in source and "sqlmodel" not in source, source
 
@@ -102,7 +100,7 @@ def errors_of(tmp_path, database_address):
     def run(script, models=MODELS):
         for name, source in {"motel": models, "bar": NEIGHBOUR}.items():
             (migrations := tmp_path / name / name / "migrations").mkdir(parents=True)
-            (migrations / "__init__.py").write_text('CHECK_MODELS = "all"')
+            (migrations / "__init__.py").touch()
             (migrations / "0001_first.py").write_text(FIRST)
             (migrations.parent / "__init__.py").touch()
             (migrations.parent / "models.py").write_text(source)

@@ -1,1 +1,1 @@
-CHECK_MODELS = "all"  # the service does not start if the database lacks a table or column of its models
+"""The changes to the service's tables. An applied migration is never edited."""
