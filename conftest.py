@@ -21,6 +21,7 @@ from quicksand.stack.settings import with_otlp_endpoints
 pytest_plugins = [
     "chassis.fixtures",  # listed by hand: the chassis is not installed here, so pytest finds no entry point
     "quicksand.dev.fixtures",
+    "outside.leaks",
     "outside.suites",
 ]
 

@@ -23,6 +23,22 @@ def test_slow(): pass
 @pytest.mark.long
 def test_long(request): assert request.node.get_closest_marker("timeout").args == (3600,)
 """
+LEAKING = """
+import asyncio, gc, pytest
+from outside import leaks
+leaks.GRACE_SECONDS = 0.1
+@pytest.fixture(scope="module")
+async def worker():
+    task = asyncio.create_task(asyncio.Event().wait())
+    yield task
+    task.cancel()
+async def test_leaks(worker):
+    asyncio.create_task(asyncio.Event().wait(), name="forgotten")
+    await asyncio.sleep(0)
+    gc.collect()
+async def test_next(worker):
+    assert asyncio.all_tasks() == {asyncio.current_task(), worker}
+"""
 
 
 @pytest.fixture
@@ -55,6 +71,13 @@ def test_plain_pytest_runs_the_core_and_a_named_path_runs_whole(run):
     assert "timeout: 300.0s" in plain
     assert "1 passed, 2 deselected" in plain
     assert " 3 passed in " in run(MARKED, "tests/test_more.py", "tests/runtimes/swarm").stdout
+
+
+def test_a_leaked_task_fails_the_test_that_leaks_it_and_no_other(run):
+    output = run(LEAKING, "-p", "outside.leaks", "tests/test_more.py").stdout
+    assert "ERROR at teardown of test_leaks" in output
+    assert "name='forgotten'" in output
+    assert "2 passed, 1 error" in output
 
 
 def test_a_test_that_hangs_in_the_event_loop_fails_alone(run):

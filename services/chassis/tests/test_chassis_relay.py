@@ -301,6 +301,7 @@ async def test_a_relay_that_is_frozen_with_its_lock_stops_nobody_once_its_connec
     frozen.cancel()
     await asyncio.gather(frozen, return_exceptions=True)
     await frozen_database.close()
+    await stuck.close()
 
 
 async def test_a_shard_that_another_relay_holds_does_not_hold_back_the_others(
@@ -338,9 +339,10 @@ async def test_draining_ends_in_time_when_the_broker_does_not_answer(
     database: Database, settings: SettingsOf, broker: Broker, sql: Sql
 ) -> None:
     await emitting(database, 1)
-    relay = Relay(contract_of(broker.name), database, Stuck(settings(), broker.name))
-    await asyncio.wait_for(relay.drain(0.1), 2)
+    stuck = Stuck(settings(), broker.name)
+    await asyncio.wait_for(Relay(contract_of(broker.name), database, stuck).drain(0.1), 2)
     assert await pending(sql) == 1
+    await stuck.close()
 
 
 def test_whoever_waits_for_others_in_a_transaction_gives_up_well_before_the_server_ends_it() -> None:

@@ -69,6 +69,7 @@ async def test_while_the_consumer_is_behind_one_goes_in_at_a_time_and_afterwards
     behind = False
     await crowd.go(1)
     assert crowd.inside == list(range(2, 2 + SLOTS))
+    await crowd.all_give_up()
 
 
 @pytest.mark.parametrize("seed", range(20))
@@ -90,6 +91,7 @@ async def test_no_place_is_lost_or_given_twice_whoever_gives_up_meanwhile(seed: 
     for number in list(crowd.inside):
         await crowd.go(number)
     assert crowd.entered[-SLOTS:] == list(range(100, 100 + SLOTS))
+    await crowd.all_give_up()
 
 
 async def test_who_is_cancelled_the_moment_a_place_becomes_free_passes_it_on() -> None:
@@ -99,6 +101,7 @@ async def test_who_is_cancelled_the_moment_a_place_becomes_free_passes_it_on() -
     await crowd._tasks[0]  # 1 has its place by now, and does not know it yet
     await crowd.give_up(1)
     assert crowd.inside == [2]
+    await crowd.all_give_up()
 
 
 async def test_when_all_are_cancelled_at_once_every_place_is_free_again() -> None:
@@ -109,3 +112,4 @@ async def test_when_all_are_cancelled_at_once_every_place_is_free_again() -> Non
     others = Crowd(places)
     await others.come(*range(2 * SLOTS))
     assert others.inside == list(range(SLOTS))
+    await others.all_give_up()
