@@ -23,7 +23,7 @@ FIELDS = {
 }
 # `subject` and `subjects` become command options (`logs --booking`), so they must differ from these built-in options.
 OPTIONS = {"faults", "follow", "help", "id", "lines", "rate", "runtime", "seed", "stack", "subject"}
-TABLES = ("explore", "receiver", "slos")  # each of these TOML tables is validated by the module that uses it
+TABLES = ("explore", "receiver", "slos")  # each is validated by the module that uses it; none uses [explore] of 1.5
 KEYS = (*FIELDS, *TABLES, "extras")  # `extras` is read by quicksand.base.extras
 
 

@@ -56,7 +56,7 @@ def main() -> None:
         parser.exit(EXIT_CANNOT_RUN, f"{error}\n")
     _status("")
     print(report.text(search, parser.prog))
-    unfinished = search.interrupted or (search.strict and not search.is_conclusive)
+    unfinished = search.interrupted or not search.is_conclusive
     sys.exit(1 if not search.ok else EXIT_CANNOT_RUN if unfinished else 0)
 
 

@@ -11,7 +11,7 @@ from typing import Any
 
 from quicksand.base.checkout import CHECKOUT, KIT
 from quicksand.base.errors import StackError
-from quicksand.base.project import FILE, PROJECT
+from quicksand.base.project import PROJECT
 from quicksand.base.services import SERVICES
 from quicksand.base.simulators import SIMULATORS
 from quicksand.load.script import script
@@ -93,10 +93,7 @@ class Workload:
     starts: Sequence[str] = ()  # the requests that start a saga (the load script's START)
     ends: Sequence[str] = ()  # the events that end a saga (the load script's ENDS)
     waits: Sequence[str] = ()  # events after which a saga may wait for a client for ever
-    strict: bool = False  # whether a failed built-in check or an inconclusive search is a failure, not just a warning
-    # The events that end a saga successfully (the load script's SUCCESSFUL_END). If this is empty, the checks for
-    # success only warn.
-    successful_ends: Sequence[str] = ()
+    successful_ends: Sequence[str] = ()  # the events that end a saga successfully (the load script's SUCCESSFUL_END)
     copies: Collection[str] = ()  # services copied from a template, whose faults are tried last
 
     def is_helper(self, name: str) -> bool:
@@ -110,25 +107,17 @@ def load() -> Workload:
     if (module := PROJECT.module("actions")) is None:
         raise StackError(f"{PLACE} is missing: name there what clients can do, as docs/reference/explore.md shows")
     functions = {name: each for name, each in vars(module).items() if inspect.isfunction(each)}
-    strict = _is_strict()
     waits = getattr(module, "WAITS", ())
-    is_valid = isinstance(waits, tuple | list) and all(isinstance(each, str) for each in waits)
-    if strict and not is_valid:
+    if not (isinstance(waits, tuple | list) and all(isinstance(each, str) for each in waits)):
         raise StackError(f'{PLACE}: WAITS must be a tuple of event types, such as ("request.submitted",)')
-    try:
-        journeys = script() if PROJECT.module("journeys") else None
-    except StackError:
-        if strict:
-            raise
-        journeys = None  # unless strict, the load script only serves for warnings
+    journeys = script() if PROJECT.module("journeys") else None
     return Workload(
         actions={each.name: each for each in vars(module).values() if isinstance(each, Action)},
         prepare=functions.get("prepare"),
         checks=[each for name, each in functions.items() if name.startswith("check_")],
         starts=journeys.starts if journeys else (),
         ends=journeys.ends if journeys else (),
-        waits=waits if is_valid else (),
-        strict=strict,
+        waits=waits,
         successful_ends=journeys.successful_ends if journeys else (),
         copies=_copies(),
     )
@@ -142,13 +131,6 @@ def _copies() -> set[str]:
         if (KIT / "services" / name).is_dir() and not (CHECKOUT / "services" / name / "pyproject.toml").exists()
     }
     return {name for name, service in SERVICES.items() if pinned & {*service.depends_on}}
-
-
-def _is_strict() -> bool:
-    table = dict(PROJECT.tables["explore"])
-    if not isinstance(strict := table.pop("strict", False), bool) or table:
-        raise StackError(f"{FILE}: [explore] has only one setting: write strict = true or strict = false")
-    return strict
 
 
 def _is_literal(value: object) -> bool:

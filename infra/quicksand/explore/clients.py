@@ -10,7 +10,6 @@ from typing import Any
 
 from quicksand.base.errors import StackError
 from quicksand.explore.actions import PLACE, Action, Workload
-from quicksand.explore.endings import UnsuccessfulError
 from quicksand.system import ResponseError, System, ViolationError, requests
 from quicksand.system.journal import OUTSIDE, Entry, Note
 from quicksand.system.logs import described
@@ -64,16 +63,6 @@ class Clients:
         self.commands: dict[tuple[str, str], tuple[Request, Any]] = {}
         self.tries: Counter[tuple[str, str]] = Counter()
         self.rejections: dict[str, str] = {}  # the last rejection of each action
-        self.warnings: dict[str, ViolationError] = {}  # by invariant
-
-    def report(self, violation: ViolationError) -> None:
-        """Raise a built-in check's violation, or keep it as a warning if the project has not opted in.
-
-        A project opts in to `UnsuccessfulError` by declaring a successful end, and to other violations with `strict`.
-        """
-        if self.workload.successful_ends if isinstance(violation, UnsuccessfulError) else self.workload.strict:
-            raise violation
-        self.warnings.setdefault(violation.invariant, violation)
 
     def possible(self) -> Iterator[tuple[Action, str]]:
         """Yield the actions that are possible now, each with its saga."""
@@ -156,7 +145,7 @@ class Clients:
         changes += [f"emits {event.type}" for event in after.published]
         changes += [f"requests {effect.kind}" for effect in after.effects if effect not in before.effects]
         if has_key and changes:
-            self.report(ViolationError(invariant, [f"the retry {', '.join(changes)}: {advice}"]))
+            raise ViolationError(invariant, [f"the retry {', '.join(changes)}: {advice}"])
         return True
 
     def _arguments(self, action: Action, saga: str) -> list[Any]:

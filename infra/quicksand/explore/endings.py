@@ -5,17 +5,13 @@ A history is one simulated execution, and a path is a history without faults. Th
 """
 
 import re
-from collections.abc import Collection, Iterator, Sequence
+from collections.abc import Collection, Sequence
 
 from quicksand.base.project import PROJECT
 from quicksand.explore.actions import PLACE, Workload
 from quicksand.load.script import FILE, unversioned
 from quicksand.system import ViolationError
 from quicksand.system.world import World
-
-
-class UnsuccessfulError(ViolationError):
-    """No saga can succeed, even if all end cleanly. It is only a warning unless `SUCCESSFUL_END` is declared."""
 
 
 def is_among(event: str, names: Sequence[str]) -> bool:
@@ -46,7 +42,7 @@ def check_performers(world: World) -> ViolationError | None:
     for (service, kind), error in world.performer_bugs.items():
         advice = "correct it, or raise RetryableError if the call should be retried"
         invariant = f"The performer of {kind} in {service} raises an unexpected exception"
-        return UnsuccessfulError(invariant, [world.names.within(error), advice])
+        return ViolationError(invariant, [world.names.within(error), advice])
     return None
 
 
@@ -56,14 +52,14 @@ def check_reached(wanted: Sequence[str], emitted: Collection[str]) -> ViolationE
         return None
     seen = f"the only events were {', '.join(sorted(map(unversioned, emitted)))}" if emitted else "there was no event"
     advice = f"correct the services, or let an action in {PLACE} lead there"
-    return UnsuccessfulError(f"No path reaches {' or '.join(wanted)}", [seen, advice])
+    return ViolationError(f"No path reaches {' or '.join(wanted)}", [seen, advice])
 
 
-def never_reached(ends: Sequence[str], emitted: Collection[str]) -> Iterator[ViolationError]:
-    """Yield a warning for each end event that was never emitted, because it might be the successful end."""
-    for end in ends:
-        if not any(is_among(event, [end]) for event in emitted):
-            yield UnsuccessfulError(f"No history reaches {end}", ["that is a bug if it is the successful end"])
+def check_all_reached(ends: Sequence[str], emitted: Collection[str]) -> ViolationError | None:
+    """Return a violation if an end event was never emitted. Without a `SUCCESSFUL_END`, it might be that one."""
+    missed = [end for end in ends if not any(is_among(event, [end]) for event in emitted)]
+    advice = f"if that is no success, name the SUCCESSFUL_END in {FILE}"
+    return ViolationError(f"No history reaches {' or '.join(missed)}", [advice]) if missed else None
 
 
 def statuses(world: World) -> set[tuple[str, str, str]]:

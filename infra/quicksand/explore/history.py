@@ -36,7 +36,6 @@ class History:
     ran: set[tuple[str, str, str]] = field(default_factory=set)
     ended: set[tuple[str, str, str]] = field(default_factory=set)  # a service, a table, and the last status of a row
     emitted: set[str] = field(default_factory=set)  # event types
-    warnings: dict[str, ViolationError] = field(default_factory=dict)
     logged: Warnings = field(default_factory=Warnings)  # in the process that played this history, so far
     reached: set[Transition] = field(default_factory=set)
     succeeded: set[str] = field(default_factory=set)  # the names of the actions that succeeded

@@ -62,7 +62,7 @@ class Playback:
         self._clients = Clients(system, workload)
         self._history = History()
         self._is_scheduled = True  # true while the plan's steps run, false while the history finishes by itself
-        self._world.skips_idle_crons = workload.strict
+        self._world.skips_idle_crons = True
         self._checked = -1  # the number of changes at the last run of the services' checks
 
     async def play(self, plans: deque[Plan]) -> History:
@@ -82,13 +82,13 @@ class Playback:
                 await self._finish()
                 await _check(self._system, self._workload)
             if unended := endings.check(world, self._workload):
-                self._clients.report(unended)
+                raise unended
         except ViolationError as violation:
             history.violation = violation
         history.entries = condensed(world.journal[prepared:])
         history.reached, history.ran, history.ended = world.reached, world.ran, endings.statuses(world)
         history.emitted = {event.type for event in world.broker.published}
-        history.rejections, history.warnings = self._clients.rejections, self._clients.warnings
+        history.rejections = self._clients.rejections
         history.logged = world.host.warnings
         history.succeeded = {action for action, _ in self._clients.results}
         return history
@@ -146,10 +146,7 @@ class Playback:
             if self._is_scheduled:
                 history.steps.append(step)
             if isinstance(step, Act) and self._clients.sagas and not point.due:
-                try:
-                    await self._check_if_quiescent()  # check first, because the action may hide a violation
-                except ViolationError as violation:
-                    self._clients.report(violation)
+                await self._check_if_quiescent()  # check first, because the action may hide a violation
             if await (self._clients.run(step) if isinstance(step, Act | Resend) else step.run(world)):
                 point.record(world.journal[known:])
                 history.points.append(point)
@@ -158,7 +155,7 @@ class Playback:
             if self._is_scheduled:
                 history.scheduled_until = world.clock.now
             if bug := endings.check_performers(world):
-                self._clients.report(bug)
+                raise bug
             invariants.check_safety(world)
 
     async def _check_if_quiescent(self) -> None:

@@ -6,16 +6,11 @@ A history is one simulated execution, and a path is a history without faults.
 import math
 from collections.abc import Iterator
 
-from quicksand.base.project import FILE
 from quicksand.explore.divergence import Divergence
-from quicksand.explore.endings import UnsuccessfulError
 from quicksand.explore.history import History
 from quicksand.explore.search import Search
-from quicksand.load import script
 from quicksand.system import ViolationError, story
 
-SWITCH = f"To make this a failure, write strict = true below [explore] in {FILE}."
-NAME_THE_END = f"To make this a failure, name the SUCCESSFUL_END in {script.FILE}."
 MAX_DETAILS = 5
 
 
@@ -45,12 +40,6 @@ def failure(history: History) -> Iterator[str]:
     yield from _violation(history.violation)
     if history.entries:
         yield from ("", *story.steps(history.story), "", *story.diagram(history.story))
-
-
-def warning(violation: ViolationError) -> Iterator[str]:
-    yield f"WARNING: {violation.invariant}"
-    switch = NAME_THE_END if isinstance(violation, UnsuccessfulError) else SWITCH
-    yield from (f"         {line}" for line in (*violation.details[:MAX_DETAILS], switch))
 
 
 def _violation(violation: ViolationError) -> Iterator[str]:
@@ -100,10 +89,9 @@ def _nondeterminism(divergence: Divergence, failed: History | None) -> Iterator[
 def _passed(search: Search) -> Iterator[str]:
     """Yield the report of a search that found no violation, even if it was interrupted or inconclusive."""
     verdict = "INTERRUPTED" if search.interrupted else "PASSED" if search.is_conclusive else "INCONCLUSIVE"
-    only_warns = verdict == "INCONCLUSIVE" and not search.strict
     effort = f"{search.steps:,} steps, {search.seconds:.0f} s, seed {search.seed}"
     histories = _counted(search.histories, "history", "histories")
-    yield f"{'PASSED' if only_warns else verdict}: no violation in {histories} ({effort})"
+    yield f"{verdict}: no violation in {histories} ({effort})"
     singles = f"{search.singles:,} single faults of {_counted(search.paths, 'path', 'paths')} were tried"
     if search.is_conclusive:
         random = _counted(search.tried["random histories"], "random history", "random histories")
@@ -111,12 +99,8 @@ def _passed(search: Search) -> Iterator[str]:
     elif search.histories:
         tried, is_known = search.tried["single faults"], search.has_all_paths
         seconds = math.ceil(search.seconds * (1 + (search.singles - tried) / search.tried.total()))
-        lead = "WARNING: the search is inconclusive. " if only_warns else ""
-        yield f"{lead}Only {tried:,} of {singles}{'' if is_known else ', and there may be more paths'}."
+        yield f"Only {tried:,} of {singles}{'' if is_known else ', and there may be more paths'}."
         yield f"All would take about {seconds:,} s{'' if is_known else ', or more'}: ask for them with --further 0."
-        yield from [SWITCH] if only_warns else []
-    for violation in search.warnings.values():
-        yield from ("", *warning(violation))
     yield from search.coverage.lines()
 
 

@@ -50,7 +50,6 @@ class Search:
     progress: Callable[["Search"], None] = lambda _: None
     interrupted: bool = False
 
-    strict: bool = False
     phase: Phase = "paths"
     tried: Counter[Phase] = field(default_factory=Counter)  # the number of plans tried in each phase
     paths: int = 0
@@ -60,7 +59,6 @@ class Search:
     steps: int = 0
     seconds: float = 0  # the search's duration, not counting the shrinking
     coverage: Coverage = field(default_factory=Coverage)
-    warnings: dict[str, ViolationError] = field(default_factory=dict)  # the first warning for each invariant
     logged: Warnings = field(default_factory=Warnings)
     found: History | None = None  # the first failing history
     shrunk: History | None = None
@@ -83,7 +81,6 @@ class Search:
         self._began, self._player, self._play = time.monotonic(), player, play or partial(_play_in_process, player)
         self._paths = Paths(player.workload)
         self._frontier = Frontier(self._paths, self.seed)
-        self.strict = player.workload.strict
         self.coverage.declare(player.host, player.workload)
         await self._systematic()
         await self._further()
@@ -92,9 +89,8 @@ class Search:
         unused = self.coverage.unused
         if (self.ok or self.unreached) and len(unused) == len(player.workload.actions) and any(unused.values()):
             raise StackError(f"no action has succeeded ({max(unused.values())}): correct {PLACE}")
-        if self.is_conclusive and not player.workload.successful_ends:
-            missed = endings.never_reached(player.workload.ends, self.coverage.emitted)
-            self.warnings |= {each.invariant: each for each in missed}
+        if self.ok and self.is_conclusive and not player.workload.successful_ends:
+            self.unreached = endings.check_all_reached(player.workload.ends, self.coverage.emitted)
 
     async def _systematic(self) -> None:
         """Play the paths and their single faults: first the plain paths, where most bugs show, then the combined ones.
@@ -146,7 +142,6 @@ class Search:
         self.tried[self.phase] += history.plans
         self.steps += len(history.entries)
         self.coverage.add(history, is_path=self.phase == "paths")
-        self.warnings = history.warnings | self.warnings
         self.logged.include(history.logged)
         if history.violation:
             self.found = history

@@ -13,18 +13,14 @@ from quicksand.system import System
 async def explore(system: System, *, histories: int = 50, seed: int = 0, further: int | None = None) -> None:
     """Search as `quicksand explore` does, in this process. Raises `AssertionError` with a shrunk failing history.
 
-    With `further`, the search tries all single faults, and then that many more histories, chosen by `seed`. Without
-    `further`, the search stops after `histories` in total. If the project sets `strict = true` under `[explore]`,
-    `further` defaults to `histories`.
+    The search tries all single faults, and then `further` more histories, chosen by `seed`. `further` defaults to
+    `histories`.
 
     Each history resets the databases and the fakes, so the test cannot use `system` before or afterwards.
     """
     __tracebackhide__ = True
-    workload = actions.load()
-    if further is None and workload.strict:
-        further = histories
-    search = Search(seed, max_histories=histories) if further is None else Search(seed, max_further=further)
-    await search.run(Player(system.world.host, workload))
+    search = Search(seed, max_further=histories if further is None else further)
+    await search.run(Player(system.world.host, actions.load()))
     if not search.ok:
         raise AssertionError(report.text(search))
     print(report.text(search))
@@ -41,5 +37,3 @@ async def replay(system: System, *steps: AnyStep) -> None:
         print(f"skipped, because it was not possible: {step}")
     if history.violation:
         raise AssertionError("\n".join(report.failure(history)))
-    for violation in history.warnings.values():
-        print("\n".join(report.warning(violation)))

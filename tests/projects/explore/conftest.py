@@ -17,8 +17,6 @@ def starter(tmp_path_factory):
 @pytest.fixture(scope="session")
 def shop(tmp_path_factory):
     with copied(tmp_path_factory.mktemp("shop")) as checkout:
-        settings = checkout / "quicksand.toml"
-        settings.write_text(settings.read_text().replace("strict = false", "strict = true"))
         yield checkout
 
 

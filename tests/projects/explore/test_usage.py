@@ -149,15 +149,6 @@ def test_an_idle_month_takes_few_steps(project):
     assert "1 passed" in python(project, "-m", "pytest", "tests/test_month.py")
 
 
-def test_a_project_without_the_setting_is_only_warned(project):
-    settings, script = project / "quicksand.toml", project / "loadtest" / "scenarios" / "journeys.py"
-    settings.write_text(settings.read_text().partition("[explore]")[0])
-    script.write_text(script.read_text().replace('"booking.confirmed", ', "").replace("SUCCESSFUL_END =", "#"))
-    said = quicksand(project, "explore", "--histories", "3", "--workers", "2")
-    assert "WARNING: the search is inconclusive" in said
-    assert "WARNING: A booking comes to rest in a state that is not final" in said
-
-
 def test_a_system_in_which_no_booking_succeeds_does_not_pass(project):
     handlers = project / "services" / "slot" / "slot" / "handlers.py"
     handlers.write_text(handlers.read_text().replace("hold.hours <= slot", "hold.hours > slot"))
@@ -165,7 +156,7 @@ def test_a_system_in_which_no_booking_succeeds_does_not_pass(project):
 
     script = project / "loadtest" / "scenarios" / "journeys.py"
     script.write_text(script.read_text().replace("SUCCESSFUL_END =", "#"))
-    assert "WARNING: No history reaches booking.confirmed" in quicksand(project, "explore", "--further", "0")
+    assert "No history reaches booking.confirmed" in quicksand(project, "explore", "--further", "0", status=1)
 
 
 def test_a_nightly_job_meets_a_pending_saga(project):

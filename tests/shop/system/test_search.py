@@ -14,8 +14,7 @@ from order.models import Order
 from payment.inputs import CancelRequested
 from payment.models import TRANSITIONS
 from quicksand.base.errors import StackError
-from quicksand.base.project import PROJECT
-from quicksand.explore import Act, Deliver, Redeliver, Wait, action, actions, explore, replay, report
+from quicksand.explore import Act, Deliver, Redeliver, Wait, action, actions, replay, report
 from quicksand.explore.actions import Workload
 from quicksand.explore.history import Plan
 from quicksand.explore.player import Player
@@ -35,12 +34,6 @@ async def searched(host, only):
 async def test_any_interleaving_ends_well(system_host, histories):
     plans = [Plan(seed=histories + number) for number in range(histories)]
     assert [each.violation async for each in Player(system_host, actions.load()).play(plans)] == [None] * histories
-
-
-async def test_a_test_of_an_older_project_keeps_its_budget(system, monkeypatch, capsys):
-    monkeypatch.setitem(PROJECT.tables, "explore", {})
-    await explore(system, histories=1)
-    assert capsys.readouterr().out.startswith("PASSED: no violation in 1 history")
 
 
 async def test_a_failure_is_shrunk_to_its_cause(system_host, monkeypatch):
@@ -104,7 +97,7 @@ async def test_a_random_code_in_a_path_is_no_nondeterminism(system_host):
     async def look(system):
         await system.user("ann").get(f"/products/ticket?code={time.monotonic_ns()}")
 
-    assert (await searched(system_host, look)).startswith("PASSED")
+    assert (await searched(system_host, look)).startswith("INCONCLUSIVE: no violation")
 
 
 async def test_a_missing_column_is_a_violation_each_time(system_host, monkeypatch):

@@ -4,11 +4,7 @@ import os
 import secrets
 from uuid import uuid4
 
-import pytest
-
-from quicksand.base.errors import StackError
-from quicksand.base.project import PROJECT
-from quicksand.explore import Act, Call, Deliver, Redeliver, Resend, action, actions, deviations, report
+from quicksand.explore import Act, Call, Deliver, Redeliver, Resend, action, deviations, report
 from quicksand.explore.actions import Workload
 from quicksand.explore.history import Plan
 from quicksand.explore.paths import Paths, distinct
@@ -63,7 +59,7 @@ async def test_only_faults_that_change_nothing_share_a_history(system_host):
 
 async def test_a_pass_says_what_was_tried_and_what_never_ran(system_host):
     search = Search(0, max_further=2)
-    await search.run(player(system_host, stock, strict=True))
+    await search.run(player(system_host, stock))
     said = report.text(search)
     assert said.startswith("PASSED")
     assert f"All {search.singles} single faults of 1 path were tried, then " in said
@@ -71,33 +67,27 @@ async def test_a_pass_says_what_was_tried_and_what_never_ran(system_host):
     assert all(name in said.partition("Never ran:")[2] for name in ("order.placed.v1", "charge", "poll"))
 
 
-@pytest.mark.parametrize(("strict", "verdict"), [(True, "INCONCLUSIVE"), (False, "PASSED")])
-async def test_a_search_that_leaves_single_faults_is_inconclusive(system_host, strict, verdict):
+async def test_a_search_that_leaves_single_faults_is_inconclusive(system_host):
     search = Search(0, max_histories=2)
-    await search.run(player(system_host, buy, strict=strict))
+    await search.run(player(system_host, buy))
     said = report.text(search)
-    assert said.startswith(verdict)
+    assert said.startswith("INCONCLUSIVE")
     assert f"Only 1 of {search.singles} single faults" in said
-    assert ("WARNING: the search is inconclusive" in said) != strict
     assert "confirmed" in said.partition("States at the end:")[2].partition("\n\n")[0]
 
 
 async def test_a_retried_request_must_change_no_row(system_host):
     steps = [Act("stock", "#1", stocked=5), Act("stock", "#2", stocked=6), Resend("stock", "#1")]
-    failed = await player(system_host, stock, strict=True).replay(steps)
+    failed = await player(system_host, stock).replay(steps)
     assert failed.violation.invariant == "A retried request of stock takes effect twice"
-    warned = await player(system_host, stock).replay(steps)
-    assert (warned.violation, [*warned.warnings]) == (None, [failed.violation.invariant])
 
 
 async def test_a_saga_must_rest_in_a_final_state(system_host):
     ends = {"starts": ["POST /orders"], "ends": ["order.confirmed"]}
     steps = [Act("place", "#1", card="tok_ok"), Act("place", "#2", card="tok_declined")]
-    failed = await player(system_host, place, strict=True, **ends).replay(steps)
+    failed = await player(system_host, place, **ends).replay(steps)
     assert [detail.partition(" after ")[0] for detail in failed.violation.details[:-1]] == ["#2 stops"]
-    warned = await player(system_host, place, **ends).replay(steps)
-    assert (warned.violation, [*warned.warnings]) == (None, ["An order comes to rest in a state that is not final"])
-    assert not (await player(system_host, place, waits=["notification.sent"], **ends).replay(steps)).warnings
+    assert not (await player(system_host, place, waits=["notification.sent"], **ends).replay(steps)).violation
 
 
 async def test_the_last_round_of_a_poll_gets_its_faults(system_host):
@@ -123,13 +113,6 @@ async def test_a_saga_that_needs_other_actions_first_has_a_path(system_host):
     async for history in shop.play(plan for group in paths.candidates(combined=True) for plan in group):
         paths.consider(history)
     assert any(("payment", "effect", "charge") in path.ran for path in paths.found)
-
-
-@pytest.mark.parametrize("table", [{"strict": "yes"}, {"strikt": True}])
-def test_a_wrong_setting_gets_a_sentence(monkeypatch, table):
-    monkeypatch.setitem(PROJECT.tables, "explore", table)
-    with pytest.raises(StackError, match="write strict = true or strict = false"):
-        actions.load()
 
 
 async def test_ids_differ_within_a_history_and_repeat_in_the_next(system_host):

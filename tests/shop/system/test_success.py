@@ -38,13 +38,9 @@ def charges_raise(monkeypatch, error):
 
 async def test_a_bug_in_a_performer_fails_although_the_saga_compensates(system_host, monkeypatch):
     charges_raise(monkeypatch, TypeError("a typo"))
-    failed = await player(system_host, buy, successful_ends=CONFIRMED).replay([BUY])
+    failed = await player(system_host, buy).replay([BUY])
     assert failed.violation.invariant == BUG
     assert failed.violation.details[0].startswith("TypeError: a typo (tests/shop/system/test_success.py:")
-
-    warned = await player(system_host, buy, strict=True).replay([BUY])
-    assert warned.violation is None
-    assert "name the SUCCESSFUL_END" in [*report.warning(warned.warnings[BUG])][-1]
 
 
 async def test_a_typo_is_a_bug_although_the_client_asks_for_a_retry(system_host, monkeypatch):
@@ -75,3 +71,13 @@ async def test_a_path_must_reach_the_successful_end_before_any_fault_is_tried(sy
     assert not search.ok
     assert report.text(search).startswith("FAILED: No path reaches order.confirmed\n")
     assert [*search.tried] == ["paths"]
+
+
+async def test_without_a_successful_end_every_end_must_be_reached(system_host):
+    @action()
+    async def browse(system):
+        await system.user("ann").get("/products/ticket")
+
+    search = Search(0, max_further=0)
+    await search.run(player(system_host, browse, ends=CONFIRMED))
+    assert report.text(search).startswith("FAILED: No history reaches order.confirmed\n")

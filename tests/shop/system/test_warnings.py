@@ -29,7 +29,7 @@ def _no_earlier_warnings(system_host, monkeypatch):
     monkeypatch.setattr(system_host, "warnings", Warnings())
 
 
-@pytest.mark.parametrize(("fails", "result"), [(False, "PASSED"), (True, "FAILED")])
+@pytest.mark.parametrize(("fails", "result"), [(False, "INCONCLUSIVE"), (True, "FAILED")])
 async def test_explore_shows_a_warning_that_was_logged_only_once(system_host, monkeypatch, fails, result):
     to_request, unwarned = handlers.to_request, ["nightly"]
 
