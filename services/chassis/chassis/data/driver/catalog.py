@@ -4,11 +4,12 @@ from typing import NamedTuple
 
 # Returns the three fields of `Catalog`. A trigger is ignored if its function has no SQL statement and calls nothing but
 # the clock, because such a trigger can only change the row that fired it. OIDs below 16384 are Postgres' built-in
-# objects.
+# objects. The triggers of `chassis.personal.deletions` write only a table that no handler reads.
 CATALOG = r"""
     SELECT ARRAY(SELECT CAST(relname AS text) FROM pg_class WHERE oid = ANY(ARRAY(
         SELECT ev_class FROM pg_rewrite WHERE oid >= 16384
-        UNION SELECT tgrelid FROM pg_trigger WHERE oid >= 16384 AND NOT tgisinternal AND NOT EXISTS (
+        UNION SELECT tgrelid FROM pg_trigger WHERE oid >= 16384 AND NOT tgisinternal
+          AND tgname !~ '^chassis_deleted_' AND NOT EXISTS (
             SELECT FROM pg_proc WHERE oid = tgfoid AND prosrc ~* 'return new'
               AND regexp_replace(prosrc, '\m(now|clock_timestamp)\(\)', '', 'gi')
                   !~* '\(|\m(select|insert|update|delete|merge|truncate|execute|perform|from)\M')))),
