@@ -170,6 +170,7 @@ class Query(FormerQuery):
         mapper: Any = inspect(model)
         session = self._session.sync_session
         is_simple = not options and mapper.is_mapper and is_loadable(mapper.class_) and not self._has_listeners
+        is_simple = is_simple and not session.dispatch.loaded_as_persistent
         if not (statement := is_simple and _by_key(mapper.class_, key.__class__)):
             loaded = len(session.identity_map)
             found = await self._session.get(model, key, **options)
