@@ -21,7 +21,7 @@ middle:
 AS_USER = """
 first middle:
 last:
-\t@{ id -un; echo "$$PATH"; cat *.txt "$$PIP_CERT"; git status --short; } > "$$TEST_REPORTS/seen"
+\t@{ id -un; echo "$$PATH"; locale decimal_point; cat *.txt "$$PIP_CERT"; git status --short; } > "$$TEST_REPORTS/seen"
 \t@if [ "$$TEST_HANGS" ]; then echo hanging; exec sleep 600; fi; test ! -e new.txt
 """
 PARTS = ("first", "middle", "last")
@@ -161,13 +161,13 @@ def closed(repository, monkeypatch):
 def test_the_ordinary_user_tests_the_files_as_they_are_now(closed):
     seen = closed / ".reports" / "last" / "seen"
     assert run(closed)[0] == 0
-    user, path, *texts = seen.read_text().splitlines()
-    assert (user, "sbin" in path, texts) == ("qs-test", False, ["old", "certificate"])
+    user, path, decimal_point, *texts = seen.read_text().splitlines()
+    assert (user, "sbin" in path, decimal_point, texts) == ("qs-test", False, ",", ["old", "certificate"])
 
     (closed / "old.txt").unlink()
     (closed / "new.txt").write_text("new\n")
     assert run(closed) == (1, [], ["passed", "passed", "failed"])
-    assert seen.read_text().splitlines()[2:] == ["new", "certificate", " D old.txt", "?? new.txt"]
+    assert seen.read_text().splitlines()[3:] == ["new", "certificate", " D old.txt", "?? new.txt"]
 
 
 @pytest.mark.slow

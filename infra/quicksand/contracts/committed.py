@@ -72,10 +72,13 @@ def baselines(root: Path = CHECKOUT) -> list[Snapshot]:
     """Return the contracts to compare with: those of HEAD and, during a merge, of MERGE_HEAD.
 
     If neither commit has the file, use the last committed version, or else the file in the working tree. Raises
-    `StackError` for a damaged file, because falling back to another version would let some breaking changes pass.
+    `StackError` for a damaged file, or a repository that git cannot read, because falling back to another version would
+    let some breaking changes pass.
     """
     parents = [_snapshot_at(commit, root) for commit in ("HEAD", "MERGE_HEAD")]
-    if not any(parents) and (deletion := _git(root, "rev-list", "-1", "HEAD", "--", FILE).decode().strip()):
+    if not any(parents) and (
+        deletion := _git(root, "rev-list", "-1", "--ignore-missing", "HEAD", "--", FILE).decode().strip()
+    ):
         parents = [_snapshot_at(f"{deletion}^", root)]
     return [*filter(None, parents if any(parents) else [intact(root)])]
 
@@ -109,8 +112,13 @@ def _parse(content: bytes) -> Snapshot | None:
 
 
 def _git(root: Path, *arguments: str) -> bytes:
+    """Return git's output. It is empty without git, without a repository, and for a commit that does not exist."""
+    place, untranslated = os.environ.get(ORIGINAL, root), {**os.environ, "LC_ALL": "C"}
     try:
-        done = subprocess.run(["git", *arguments], cwd=os.environ.get(ORIGINAL, root), capture_output=True, check=False)  # noqa: S603, S607  no shell; the user's git
+        done = subprocess.run(["git", *arguments], cwd=place, env=untranslated, capture_output=True, check=False)  # noqa: S603, S607  no shell; the user's git
     except OSError:
         return b""
+    reason = " ".join(done.stderr.decode(errors="replace").split())
+    if done.returncode > 1 and "not a git repository" not in reason:
+        raise StackError(f"git cannot read the committed {FILE} ({reason}): correct that, until git log works here")
     return done.stdout

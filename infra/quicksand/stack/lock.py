@@ -20,18 +20,22 @@ from quicksand.stack.stack import LockSite, Stack
 
 # Names the stack whose lock a parent command holds. Its child commands would otherwise be rejected because of it.
 INHERITED = "QUICKSAND_LOCKED"
-GRACE_SECONDS = 2.0  # how long to wait for the lock: a command that has just ended may not have released it yet
+# How long to wait for the lock: a command that has just ended may not have released it yet. It is a whole number,
+# because flock reads a fraction by the locale.
+GRACE_SECONDS = 2
 RESPONSE_SECONDS = 15.0  # a frozen container never responds
 RELEASE_SECONDS = 2.0
-LOCKED, BUSY = "locked", "busy: "
+LOCKED, BUSY, FAILED = "locked", "busy: ", "failed: "
 # Arguments: the directory, the option of flock, the seconds to wait, and the operation's description, if any.
+# Only the exit status 1 of flock means that another process holds the lock.
 HOLD = f"""
 command -v flock > /dev/null && exec 9< "$1" || exit
-if flock "$2" -w "$3" 9; then
+if error=$(flock "$2" -w "$3" 9 2>&1); then
     [ -z "$4" ] || {{ rm -f "$1/operation"; echo "$4" > "$1/operation"; }}
     echo {LOCKED}; read -r _
+elif [ $? != 1 ]; then echo "{FAILED}$error"
 elif flock -s -n 9; then echo "{BUSY}a command that changes it, such as up or a drill"
-else echo "{BUSY}$(cat "$1/operation" || echo another operation)"
+else echo "{BUSY}$(grep . "$1/operation" || echo another operation)"
 fi
 """
 
@@ -47,7 +51,8 @@ class BusyError(StackError):
 def held(stack: Stack, operation: str = "") -> Iterator[None]:
     """Hold the lock during the block: exclusively for an `operation`, such as "a restore", and otherwise shared.
 
-    Raises `BusyError`, which names the holder, and `StackError` if none of an operation's sites responds.
+    Raises `BusyError`, which names the holder, and `StackError` if flock fails, or if none of an operation's sites
+    responds.
     """
     if os.environ.get(INHERITED) == stack.name:
         yield
@@ -64,6 +69,8 @@ def held(stack: Stack, operation: str = "") -> Iterator[None]:
         responses = [_response(shell) for shell in shells]
         if busy := next((line for line in responses if line.startswith(BUSY)), None):
             raise BusyError(stack.name, busy.removeprefix(BUSY))
+        if failed := next((line.removeprefix(FAILED) for line in responses if line.startswith(FAILED)), None):
+            raise StackError(f"'{stack.name}' cannot be locked ({failed}): it needs a file system that supports flock")
         if operation and sites and LOCKED not in responses:
             raise StackError(f"'{stack.name}' cannot be locked for {operation}: see quicksand status, then repeat it")
         yield

@@ -248,6 +248,18 @@ def test_deleting_the_file_does_not_skip_the_check(repository):
     repository.rejects(BONUS, "tip is no longer written")
 
 
+def test_a_repository_that_git_cannot_read_does_not_skip_the_check(repository):
+    repository.commit(TIP)
+    repository.file.unlink()
+    (repository.root / ".git" / "config").write_text("[damaged")
+    repository.rejects(BONUS, "git cannot read the committed .*bad config")
+
+
+def test_a_repository_without_a_commit_has_no_baseline(repository):
+    repository.git("checkout", "--orphan", "new")
+    assert committed.baselines(repository.root) == []
+
+
 def test_a_merge_keeps_the_history_of_both_branches(repository):
     repository.commit(TIP)
     repository.git("branch", "other")

@@ -225,3 +225,12 @@ def test_a_site_that_fails_or_hangs_is_skipped_but_an_operation_needs_one(stack,
     wholly = SimpleNamespace(name="locked", lock_sites=lambda **_: broken[:1])
     with lock.held(wholly), pytest.raises(StackError, match="cannot be locked"), lock.held(wholly, "a restore"):
         pass
+
+
+def test_a_failure_of_flock_is_named_and_not_taken_for_a_holder(stack, tmp_path):
+    (flock := tmp_path / "flock").write_text("#!/bin/sh\necho 'flock: 9: No locks available' >&2; exit 71")
+    flock.chmod(0o755)
+    site = LockSite(["env", f"PATH={tmp_path}", "/bin/sh"], str(stack.layout.root))
+    failing = SimpleNamespace(name="locked", lock_sites=lambda **_: [site])
+    with pytest.raises(StackError, match=r"cannot be locked \(flock: 9: No locks available\)"), lock.held(failing):
+        pass

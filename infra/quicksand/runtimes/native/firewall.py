@@ -35,9 +35,10 @@ def cut(group: int, ports: Iterable[int]) -> AbstractContextManager[None]:
     """Drop all packets between the group's processes and these ports during the `with` block. Raises `StackError`."""
     if (nft := shutil.which("nft", path=SEARCH_PATH)) is None:
         raise StackError("connections are cut by nft, which is not installed: apt-get install nftables")
-    error = subprocess.run([nft, "list", "tables"], capture_output=True, text=True, check=False).stderr  # noqa: S603  no shell
-    if error:
-        raise StackError(f"connections are cut by nft, which takes root for that: {error.splitlines()[0]}")
+    done = subprocess.run([nft, "list", "tables"], capture_output=True, text=True, check=False)  # noqa: S603  no shell
+    if done.returncode:
+        reason = done.stderr.partition("\n")[0]
+        raise StackError(f"connections are cut by nft, which takes root for that: {reason}")
     return _cut([installed("stdbuf"), "--output=L", nft, "--interactive"], group, ", ".join(map(str, ports)))
 
 

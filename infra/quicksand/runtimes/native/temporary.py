@@ -17,8 +17,8 @@ from quicksand.stack import READY_SECONDS
 
 INITDB = ("--username=postgres", "--auth=trust", "--encoding=UTF8", "--locale=C.UTF-8", "--no-sync")
 # Listen only on a Unix socket in a private directory, because every client is a superuser. The data need not be
-# durable.
-OPTIONS = ("--listen_addresses=", "--fsync=off")
+# durable. The messages are those of a stack's server, whatever the caller's language is.
+OPTIONS = ("--listen_addresses=", "--fsync=off", "--lc_messages=C")
 DIE_WITH_PARENT = ("setpriv", "--pdeathsig", "QUIT")  # stops the server if the test run is killed
 
 
