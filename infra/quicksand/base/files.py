@@ -1,9 +1,18 @@
-"""Atomic file writes, for state that another process reads concurrently or that a later command depends on."""
+"""Writes files atomically, and explains why a file cannot be written."""
 
+import errno
 import os
 import stat
 from contextlib import suppress
 from pathlib import Path
+
+FULL = "make room on that disk, then repeat the command"
+REMEDIES = {
+    errno.ENOSPC: FULL,
+    errno.EDQUOT: FULL,
+    errno.EROFS: "mount its file system for writing, or work in another place",
+    errno.EACCES: "run this as its owner, or change its permissions",
+}
 
 
 def write_atomically(file: Path, text: str, *, mode: int | None = None) -> None:
@@ -42,3 +51,23 @@ def _replace(file: Path, content: bytes, mode: int | None) -> None:
         temporary.replace(file)
     finally:
         temporary.unlink(missing_ok=True)
+
+
+def can_create(path: Path) -> bool:
+    """Whether this user may write to the directory, or else to the nearest one above it that exists."""
+    return os.access(next(filter(os.path.exists, (path, *path.parents)), path), os.W_OK)
+
+
+def explained(error: OSError) -> str:
+    """Return a sentence with the remedy for a full disk or a protected file, and "" for any other error."""
+    if str(error.strerror).startswith("No usable temporary directory"):  # `tempfile` hides the cause
+        return "no temporary file can be written: make room in /tmp, or set TMPDIR to another directory"
+    remedy = REMEDIES.get(error.errno or 0)
+    if remedy == FULL or (remedy and error.filename):  # without a name, a socket may have been refused
+        return f"{error.filename or 'a file'} cannot be used ({error.strerror}): {remedy}"
+    return ""
+
+
+def mentions_full_disk(output: str) -> bool:
+    """Whether the output of pip or uv reports a full disk. Neither translates these messages."""
+    return os.strerror(errno.ENOSPC) in output or os.strerror(errno.EDQUOT) in output

@@ -9,12 +9,13 @@ from collections.abc import Iterable, Mapping
 from functools import cache
 from pathlib import Path
 
-from quicksand.base import workspace
+from quicksand.base import files, workspace
 from quicksand.base.checkout import CHECKOUT, PYTHON, VENV
 from quicksand.base.errors import StackError
 
 # Finds the default index in uv.lock. Every lock has the package pip, which always comes from the default index.
 DEFAULT_INDEX = re.compile(r'^name = "pip"\n.*?^source = \{ registry = "(.+?)"', re.MULTILINE | re.DOTALL)
+PIP_ERROR = 2  # the exit status for a damaged pip.conf; a Python without pip exits with 1
 # The user's variables that are not passed on to uv.
 IGNORED = ("PYTHONHOME", "PYTHONPATH", "VIRTUAL_ENV", "UV_FROZEN", "UV_LOCKED", "UV_NO_DEV", "UV_NO_SOURCES")
 
@@ -32,12 +33,14 @@ def run(*arguments: str, advice: str, variables: Mapping[str, str] | None = None
     """Run uv and return its output. On failure, raises `StackError` with uv's message, followed by `advice`."""
     environment = {name: value for name, value in os.environ.items() if name not in IGNORED}
     environment |= {"UV_PROJECT_ENVIRONMENT": str(VENV), **(variables or {})}
+    if "UV_CACHE_DIR" not in environment and not files.can_create(_user_directory("XDG_CACHE_HOME", "~/.cache") / "uv"):
+        environment["UV_NO_CACHE"] = "1"
     command = [program() or "uv", "--no-progress", "--color=never", *arguments]
     done = subprocess.run(  # noqa: S603  no shell
         command, input=stdin, cwd=CHECKOUT, env=environment, capture_output=True, encoding="utf-8", check=False
     )
     if done.returncode:
-        raise StackError(f"{done.stderr.strip()}\n{advice}")
+        raise StackError(f"{done.stderr.strip()}\n{files.FULL if files.mentions_full_disk(done.stderr) else advice}")
     return done.stdout
 
 
@@ -93,10 +96,14 @@ def _pip_index() -> str:
     return re.sub(r"//[^/]*@", "//", pip_settings().get("index-url", workspace.PYPI)).rstrip("/")
 
 
+def _user_directory(variable: str, default: str) -> Path:
+    return Path(os.environ.get(variable) or os.path.expanduser(default))  # noqa: PTH111  `Path` raises without a home
+
+
 def _has_default_index() -> bool:
-    user = Path(os.environ.get("XDG_CONFIG_HOME") or os.path.expanduser("~/.config"))  # noqa: PTH111  `Path` raises without a home
-    files = (workspace.ROOT, CHECKOUT / "uv.toml", user / "uv/uv.toml", Path("/etc/uv/uv.toml"))
-    lines = (line for file in files if os.access(file, os.R_OK) for line in workspace.content(file).splitlines())
+    user = _user_directory("XDG_CONFIG_HOME", "~/.config")
+    places = (workspace.ROOT, CHECKOUT / "uv.toml", user / "uv/uv.toml", Path("/etc/uv/uv.toml"))
+    lines = (line for file in places if os.access(file, os.R_OK) for line in workspace.content(file).splitlines())
     configured = any(line.replace(" ", "").startswith(("default=true", "index-url=")) for line in lines)
     return configured or bool({"UV_DEFAULT_INDEX", "UV_INDEX_URL", "UV_CONFIG_FILE"} & os.environ.keys())
 
@@ -105,8 +112,10 @@ def _has_default_index() -> bool:
 def pip_settings() -> dict[str, str]:
     """Return the options that `pip install` takes from configuration files and variables. Empty if pip is missing."""
     command = [str(PYTHON), "-I", "-m", "pip", "config", "list"]
-    listed = subprocess.run(command, capture_output=True, text=True, check=False).stdout  # noqa: S603  no shell
-    pairs = [line.split("=", 1) for line in listed.splitlines() if "=" in line]
+    done = subprocess.run(command, capture_output=True, text=True, check=False)  # noqa: S603  no shell
+    if done.returncode == PIP_ERROR:  # going on would take packages from PyPI instead of the configured index
+        raise StackError(f"pip cannot read its configuration: {' '.join((done.stdout + done.stderr).split())}")
+    pairs = [line.split("=", 1) for line in done.stdout.splitlines() if "=" in line]
     return {
         key.removeprefix(section): ast.literal_eval(value)
         for section in ("global.", "install.", ":env:.")

@@ -24,7 +24,7 @@ from pathlib import Path
 from threading import Event, Thread
 from typing import NoReturn
 
-from quicksand.base import uv, workspace
+from quicksand.base import files, uv, workspace
 from quicksand.base.checkout import CHASSIS, CHECKOUT, KIT, PACKAGE, PYTHON, UNPACKED, VENV
 from quicksand.base.errors import StackError
 from quicksand.base.locks import try_lock
@@ -146,6 +146,7 @@ def make(libraries: str) -> bool:
         write_pth_and_script()
     except OSError as error:
         advice = f"call this as the owner of {CHECKOUT}" if isinstance(error, PermissionError) else "correct that"
+        advice = files.FULL if files.mentions_full_disk(str(error)) else advice
         raise StackError(f"{VENV} cannot be made ({error}): {advice}") from None
     return missing
 
@@ -157,8 +158,8 @@ def _can_resolve_merge() -> bool:
 
 def _has_conflict() -> bool:
     names = ("uv.lock", "pyproject.toml", f"{workspace.PINNED}/tools/pyproject.toml")
-    files = (CHECKOUT / name for name in (names if workspace.exists() else LOCKS["dev"]))
-    return KIT != CHECKOUT and any(workspace.CONFLICT.search(workspace.content(file)) for file in files)
+    locks = (CHECKOUT / name for name in (names if workspace.exists() else LOCKS["dev"]))
+    return KIT != CHECKOUT and any(workspace.CONFLICT.search(workspace.content(file)) for file in locks)
 
 
 def provide_uv() -> None:
@@ -250,7 +251,8 @@ def _pip(requirements: str, what: str) -> None:
         )
     if done.returncode:
         output = "\n".join((done.stdout + done.stderr).splitlines()[-SHOWN_LINES:])
-        raise StackError(f"{output}\npip could not install {what}: correct what it says, or check the network")
+        advice = files.FULL if files.mentions_full_disk(output) else "correct what it says, or check the network"
+        raise StackError(f"{output}\npip could not install {what}: {advice}")
 
 
 def _provided() -> Iterator[str]:
@@ -334,8 +336,8 @@ def _damaged_packages(lock: str) -> list[str]:
 
 def _library_directories() -> list[Path]:
     """Return `.venv`'s site-packages, and the other environments' directories that its `libraries.pth` lists."""
-    files = (site / "libraries.pth" for site in _sites())
-    borrowed = (Path(line) for file in files if file.exists() for line in file.read_text().splitlines())
+    lists = (site / "libraries.pth" for site in _sites())
+    borrowed = (Path(line) for file in lists if file.exists() for line in file.read_text().splitlines())
     return [*_sites(), *filter(Path.is_dir, borrowed)]
 
 

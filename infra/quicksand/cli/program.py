@@ -8,7 +8,7 @@ from contextlib import contextmanager
 from importlib.util import find_spec
 from pathlib import Path
 
-from quicksand.base import output
+from quicksand.base import files, output
 from quicksand.base.checkout import CHECKOUT, version
 from quicksand.base.errors import DeclarationError, StackError
 from quicksand.base.parser import EXIT_CANNOT_RUN, Parser
@@ -25,7 +25,7 @@ FIRST_COMMANDS = {"up", "demo"}  # a new user's first commands; they print a hin
 def main(*, in_container: bool = False) -> None:
     """Run the command and exit with its status, or with 2 if it does not exist or cannot run here."""
     try:
-        with output.may_close(), _explain_unreadable_directory():
+        with output.may_close(), _explain_file_errors():
             _dispatch(sys.argv[1:] or ["help"], in_container=in_container)
     except StackError as error:
         print(error, file=sys.stderr)
@@ -98,17 +98,19 @@ def _require_working_directory() -> None:
 
 
 @contextmanager
-def _explain_unreadable_directory() -> Iterator[None]:
-    """Explain a `PermissionError` that an unreadable working directory causes, as after `sudo -u`.
+def _explain_file_errors() -> Iterator[None]:
+    """Explain a full disk, a protected file, or an unreadable working directory, as after `sudo -u`.
 
     The directory is not checked in advance, because most commands work without reading it.
     """
     try:
         yield
-    except PermissionError as error:
-        if os.access(Path.cwd(), os.R_OK | os.X_OK):
-            raise
-        raise StackError(UNREADABLE.format(error)) from None
+    except OSError as error:
+        if isinstance(error, PermissionError) and not os.access(Path.cwd(), os.R_OK | os.X_OK):
+            raise StackError(UNREADABLE.format(error)) from None
+        if message := files.explained(error):
+            raise StackError(message) from None
+        raise
 
 
 def run_module(command: Command, arguments: Sequence[str], program: str = hints.PROGRAM) -> None:

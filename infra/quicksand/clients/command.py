@@ -8,7 +8,7 @@ from contextlib import contextmanager
 
 import asyncpg
 
-from quicksand.base import output
+from quicksand.base import files, output
 from quicksand.base.errors import StackError
 from quicksand.base.parser import EXIT_CANNOT_RUN, Parser
 from quicksand.topology.management import ManagementError
@@ -35,7 +35,8 @@ def sentences() -> Iterator[None]:
     except ManagementError as error:
         message = f"RabbitMQ's management API cannot be used: {error}; see quicksand status"
     except (asyncpg.PostgresError, asyncpg.InterfaceError, asyncpg.InternalClientError, OSError) as error:
-        message = f"the stack cannot be queried: {str(error) or type(error).__name__}; see quicksand status"
+        message = files.explained(error) if isinstance(error, OSError) else ""
+        message = message or f"the stack cannot be queried: {str(error) or type(error).__name__}; see quicksand status"
     except KeyboardInterrupt:
         message = "interrupted: faults are removed, and started sagas continue; see quicksand verify"
     else:

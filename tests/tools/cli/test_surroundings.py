@@ -1,17 +1,23 @@
-"""A closed pipe, a deleted working directory or a user without a home is silence or one sentence."""
+"""A closed pipe, a deleted working directory a full disk or a user without a usable home is silence or one sentence."""
 
+import errno
 import os
 import pwd
 import subprocess
+from contextlib import nullcontext
 from pathlib import Path
 
 import pytest
 
 import launcher
-from quicksand.base import own_servers
-from quicksand.base.checkout import PYTHON
+from quicksand.base import own_servers, uv
+from quicksand.base.checkout import KIT, PYTHON
 from quicksand.base.errors import StackError
+from quicksand.cli import program
+from quicksand.clients.command import sentences
 from quicksand.runtimes.native import layout
+
+UNPRIVILEGED = ["setpriv", "--bounding-set=-all", "--inh-caps=-all"] if os.geteuid() == 0 else []
 
 
 @pytest.mark.parametrize("words", ["help", "up --help", "completion bash", "drill list"])
@@ -31,10 +37,10 @@ def test_a_closed_output_is_silent():
     assert (done.returncode, done.stderr) == (0, "")
 
 
-@pytest.mark.parametrize("program", [["-m", "quicksand"], [launcher.__file__]])
-def test_a_deleted_working_directory_is_one_sentence(tmp_path, program):
+@pytest.mark.parametrize("entry", [["-m", "quicksand"], [launcher.__file__]])
+def test_a_deleted_working_directory_is_one_sentence(tmp_path, entry):
     (gone := tmp_path / "gone").mkdir()
-    command = [PYTHON, *program, "secrets", "relative"]
+    command = [PYTHON, *entry, "secrets", "relative"]
     done = subprocess.run(command, cwd=gone, preexec_fn=gone.rmdir, capture_output=True, text=True, check=False)
     assert done.stderr == "the working directory has been deleted: change to another one\n"
     assert done.returncode
@@ -67,13 +73,59 @@ def test_a_user_without_a_home_is_told_what_to_set(monkeypatch):
 def test_an_unreadable_working_directory_is_one_sentence(tmp_path, closed, code):
     (here := tmp_path / "above" / "here").mkdir(parents=True)
     directory = (here / closed).resolve()
-    unprivileged = ["setpriv", "--bounding-set=-all", "--inh-caps=-all"] if os.geteuid() == 0 else []
-    command = [*unprivileged, PYTHON, "-P", "-c", code, "init", "hotel"]
+    command = [*UNPRIVILEGED, PYTHON, "-P", "-c", code, "init", "hotel"]
     done = subprocess.run(
         command, cwd=here, preexec_fn=lambda: directory.chmod(0), capture_output=True, text=True, check=False
     )
     directory.chmod(0o700)
     assert done.stderr == "the working directory cannot be read (Permission denied): change to another one\n"
+
+
+@pytest.mark.parametrize("command", [[KIT / "infra/native/bootstrap"], [PYTHON, "-m", "quicksand", "down"]])
+def test_a_state_directory_that_cannot_be_written_is_one_sentence(tmp_path_factory, command):
+    (home := tmp_path_factory.mktemp("h")).chmod(0o555)
+    variables = os.environ | {"QUICKSAND_STATE": str(home / "s"), "RUNTIME": "native", "STACK": "a", "LC_ALL": "C"}
+    done = subprocess.run([*UNPRIVILEGED, *command], env=variables, capture_output=True, text=True, check=False)
+    assert done.returncode
+    assert done.stderr == (
+        f"the state directory {home}/s cannot be written (Permission denied): correct that, or set QUICKSAND_STATE to"
+        " another one\n"
+    )
+
+
+def test_uv_works_without_a_cache_that_it_can_write(tmp_path):
+    tmp_path.chmod(0o555)
+    code = "from quicksand.base import uv; uv.run('pip', 'list', advice='')"
+    variables = {name: value for name, value in os.environ.items() if not name.startswith("UV_")}
+    subprocess.run([*UNPRIVILEGED, PYTHON, "-c", code], env=variables | {"XDG_CACHE_HOME": str(tmp_path)}, check=True)
+
+
+def test_a_damaged_pip_conf_is_not_taken_for_none(tmp_path, monkeypatch):
+    (tmp_path / "pip.conf").write_text("index-url = https://mirror.example\n")
+    monkeypatch.setenv("PIP_CONFIG_FILE", str(tmp_path / "pip.conf"))
+    with pytest.raises(StackError, match=r"pip cannot read its configuration: .*pip.conf"):
+        uv.pip_settings.__wrapped__()
+
+
+@pytest.mark.parametrize("handler", [nullcontext, sentences])
+@pytest.mark.parametrize(
+    ("error", "remedy"),
+    [
+        (OSError(errno.ENOSPC, "No space left on device"), "make room on that disk"),
+        (OSError(errno.EDQUOT, "Disk quota exceeded", "run.csv"), "make room on that disk"),
+        (OSError(errno.EROFS, "Read-only file system", "run.csv"), "mount its file system for writing"),
+        (OSError(errno.EACCES, "Permission denied", "run.csv"), "run this as its owner"),
+    ],
+)
+def test_any_command_names_the_remedy_for_a_file_that_it_cannot_write(monkeypatch, capsys, handler, error, remedy):
+    def command(*_, **__):
+        with handler():
+            raise error
+
+    monkeypatch.setattr(program, "_dispatch", command)
+    with pytest.raises(SystemExit, match="2"):
+        program.main()
+    assert f"({error.strerror}): {remedy}" in capsys.readouterr().err
 
 
 def test_external_servers_are_found_in_a_new_shell(tmp_path, monkeypatch):

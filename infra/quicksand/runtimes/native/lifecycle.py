@@ -42,12 +42,22 @@ FULL_MB = 100  # below this much free space, the disk counts as full, because et
 
 @contextmanager
 def locked(layout: Layout, report: Report = lambda _: None) -> Iterator[None]:
-    """Hold the lock that serialises a stack's `up` and `down`. Reports if it has to wait."""
+    """Hold the lock that serialises a stack's `up` and `down`. Reports if it has to wait.
+
+    Raises `StackError` if the state directory cannot be written.
+    """
     states = layout.root.parent
-    if not states.exists():
-        states.mkdir(parents=True)
-        states.chmod(0o755)  # regardless of the umask: PostgreSQL may run as another user
-    with (states / f".{layout.root.name}.lock").open("w") as lock:
+    try:
+        if not states.exists():
+            states.mkdir(parents=True, exist_ok=True)
+            states.chmod(0o755)  # regardless of the umask: PostgreSQL may run as another user
+        lock = (states / f".{layout.root.name}.lock").open("w")
+    except OSError as error:
+        raise StackError(
+            f"the state directory {states} cannot be written ({error.strerror}): correct that, or set QUICKSAND_STATE"
+            " to another one"
+        ) from None
+    with lock:
         try:
             fcntl.flock(lock, fcntl.LOCK_EX | fcntl.LOCK_NB)
         except BlockingIOError:

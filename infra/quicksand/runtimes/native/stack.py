@@ -76,7 +76,7 @@ class NativeStack(stack.Stack):
         """Start or update the stack. Without `patroni`, the Postgres nodes have fixed roles and other names."""
         _require_development_shell()
         self.layout.require_stack_directory()
-        with lifecycle.diagnose_full_disk(self.layout), lifecycle.locked(self.layout, self._report):
+        with lifecycle.locked(self.layout, self._report), lifecycle.diagnose_full_disk(self.layout):
             last = plans.read(self.layout)
             base = self._base_port or (last.base_port if last else DEFAULT_BASE)
             chosen = with_otlp_endpoints(
