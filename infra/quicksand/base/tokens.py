@@ -49,11 +49,13 @@ class Signer:
         return {"Authorization": f"Bearer {self.of(subject, scope or (ADMIN if subject == ADMIN else ''), claims)}"}
 
     def sign(self, claims: Mapping[str, Any], lifetime_seconds: float = LIFETIME_SECONDS) -> str:
-        """Sign arbitrary claims. They override the standard ones: `iat`, `nbf`, `exp` and `aud`."""
+        """Sign arbitrary claims. They override the standard ones, `exp` and `aud`.
+
+        A token has no `iat` or `nbf`, which would make it invalid after the clock is set back.
+        """
         import jwt  # noqa: PLC0415  imported late, as in `__init__`
 
-        now = time.time()
-        standard = {"iat": int(now), "nbf": int(now), "exp": int(now + lifetime_seconds), "aud": AUDIENCE}
+        standard = {"exp": int(time.time() + lifetime_seconds), "aud": AUDIENCE}
         return jwt.encode({**standard, **claims}, self._key, ALGORITHM, headers={"kid": self._kid})
 
 

@@ -72,6 +72,7 @@ async def run(
         await see_all_rows(databases)
         now, services = datetime.now(UTC), own.load(databases)
         widened = datetime.fromtimestamp(carryover.since(earlier, since.timestamp()), UTC)
+        until = await sagas.window_end(databases, now)
         outside = {"addresses": addresses, "since": widened}
         window = Window(
             databases=databases,
@@ -81,10 +82,11 @@ async def run(
             explained=frozenset(explained),
             bounds=bounds,
             since=widened,
+            until=until,
             now=now,
             broker=await stack.enter_async_context(broker.connect(addresses)),
             overdue=timedelta(seconds=overdue_seconds),
-            subjects=await sagas.in_window(databases, since, now) | carryover.subjects(earlier),
+            subjects=await sagas.in_window(databases, since, until) | carryover.subjects(earlier),
             services_checks=partial(_check_subjects, services, outside),
             reader=sagas.Reader(
                 databases, await database.kept_since(databases), await database.joined(databases), explained

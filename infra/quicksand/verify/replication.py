@@ -18,6 +18,12 @@ TABLES = """
     ORDER BY relname
 """
 POSITION = "SELECT pg_current_wal_lsn() - CAST('0/0' AS pg_lsn)"
+# A standby is sent only flushed WAL. The primary flushes asynchronous commits by the wall clock, so after that was set
+# back they wait for the next synchronous commit.
+IS_UNFLUSHED = """
+    SELECT flushed - CAST('0/0' AS pg_lsn) <= $1 AND flushed < pg_current_wal_lsn()
+    FROM pg_current_wal_flush_lsn() AS flushed
+"""
 REPLAYED = "SELECT pg_last_wal_replay_lsn() - CAST('0/0' AS pg_lsn)"
 
 Sums = dict[str, tuple[int, int]]  # maps a table to its row count and the sum of its rows' hashes
@@ -32,11 +38,13 @@ async def check_replica(databases: Databases) -> Result:
     results = await asyncio.gather(
         *(_compare(databases.primary[service], replica) for service, replica in databases.replica.items())
     )
-    for service, (on_primary, on_replica) in zip(databases.replica, results, strict=True):
+    for service, (on_primary, on_replica, is_unflushed) in zip(databases.replica, results, strict=True):
         name = DATABASES[service]
         result.counts["tables"] += len(on_primary)
         result.counts["rows compared"] += sum(rows for rows, _ in on_primary.values())
-        if on_replica is None:
+        if is_unflushed:
+            result.unchecked.add(f"the database {name}, whose last commits the primary has not flushed")
+        elif on_replica is None:
             result.counts["behind"] += 1
             result.blame(f"the replica has not replayed what was written {REPLAY_SECONDS:g} s ago", [name])
         else:
@@ -57,8 +65,10 @@ def differences(database: str, ours: Sums, theirs: Sums) -> list[str]:
     return found
 
 
-async def _compare(primary: Connection, replica: Connection) -> tuple[Sums, Sums | None]:
-    """Return the sums of the primary and of the standby. The standby's sums are `None` if it does not catch up.
+async def _compare(primary: Connection, replica: Connection) -> tuple[Sums, Sums | None, bool]:
+    """Return the sums of the primary and of the standby, and whether unflushed commits prevent a comparison.
+
+    The standby's sums are `None` if it does not catch up.
 
     Differences are rechecked for `REPLAY_SECONDS`, because even a quiescent stack writes: it rebalances queue
     partitions, and drops expired table partitions. Those commits are asynchronous, so the primary shows them before its
@@ -68,14 +78,17 @@ async def _compare(primary: Connection, replica: Connection) -> tuple[Sums, Sums
     on_replica: Sums = {}
     deadline = None
     while True:
-        caught_up = await _caught_up(replica, await primary.fetchval(POSITION))
+        caught_up = await _caught_up(replica, position := await primary.fetchval(POSITION))
+        is_unflushed = not caught_up and await primary.fetchval(IS_UNFLUSHED, position)
         agreed = {name: sums for name, sums in on_primary.items() if on_replica.get(name) == sums}
         others = await asyncio.gather(_sums(primary, agreed), _sums(replica, agreed))
         on_primary, on_replica = agreed | others[0], agreed | others[1]
-        if not caught_up:
-            return on_primary, None
+        if not (caught_up or is_unflushed):
+            return on_primary, None, False
+        if is_unflushed:
+            return on_primary, on_replica, on_primary != on_replica
         if on_primary == on_replica or (deadline is not None and time.monotonic() > deadline):
-            return on_primary, on_replica
+            return on_primary, on_replica, False
         deadline = deadline or time.monotonic() + REPLAY_SECONDS
         await asyncio.sleep(RECHECK_SECONDS)
 

@@ -5,7 +5,7 @@ A saga is identified by its subject, the id of its aggregate.
 
 from collections.abc import AsyncIterator, Collection, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
-from datetime import datetime, timedelta
+from datetime import UTC, datetime, timedelta
 from typing import NamedTuple
 from uuid import UUID
 
@@ -22,6 +22,8 @@ PERIOD = timedelta(minutes=5)  # the part of the window that one query reads
 ACTIVE = (
     "SELECT subject FROM outbox WHERE id >= $1 AND id < $2 UNION SELECT subject FROM inbox WHERE id >= $1 AND id < $2"
 )
+NEWEST = "SELECT id FROM outbox WHERE id < $1 ORDER BY id DESC LIMIT 1"
+MAX_AHEAD = timedelta(days=1)  # limits the periods to read if a clock was far off
 PARKED_SUBJECTS = "SELECT subject FROM parked WHERE subject IS NOT NULL UNION SELECT subject FROM quarantine"
 POLLING = "SELECT aggregate_id FROM timers WHERE kind = ANY($1)"
 
@@ -83,11 +85,18 @@ def periods(start: datetime, end: datetime) -> Iterator[tuple[datetime, datetime
         yield start, (start := start + PERIOD)
 
 
-async def in_window(primary: Node, start: datetime, now: datetime) -> set[UUID]:
-    """Return the subjects with an event since `start`, and all unfinished ones."""
+async def window_end(primary: Node, now: datetime) -> datetime:
+    """Return `now`, or the newest event's time if that is later, as it is after a clock was set back."""
+    found = await from_each(primary, NEWEST, first_id(now + MAX_AHEAD))
+    newest = (datetime.fromtimestamp((row[0].int >> 80) / 1000, UTC) for rows in found.values() for row in rows)
+    return max([now, *newest])
+
+
+async def in_window(primary: Node, start: datetime, end: datetime) -> set[UUID]:
+    """Return the subjects with an event from `start` to `end`, and all unfinished ones."""
     found = await unfinished(primary)
     found |= await _subjects(await with_timers(primary), POLLING, project.invariants().polls)
-    for period in periods(start, now):
+    for period in periods(start, end):
         found |= await _subjects(primary, ACTIVE, *map(first_id, period))
     return found
 

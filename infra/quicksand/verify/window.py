@@ -86,6 +86,7 @@ class Window:
     explained: frozenset[str]
     bounds: Bounds
     since: datetime
+    until: datetime  # the newest event's time, if that is later than `now`
     now: datetime
     unseen: list[str] = field(default_factory=list)
     timeless: set[int] = field(default_factory=lambda: {6})  # invariants whose findings do not depend on `since`

@@ -145,7 +145,7 @@ async def reading(window: Window) -> AsyncIterator[Reading]:
     """Preload the data that has no index by order. The window's orders are already chosen, so no key is missed."""
     async with session() as client:
         with spooling() as keys:
-            for period in periods(window.since - KEY_MARGIN, window.now):
+            for period in periods(window.since - KEY_MARGIN, window.until):
                 facts.spool_keys(await window.databases["order"].fetch(KEYS, *period), keys, window.history)
             keys.sort()
             window.history.spool.sort()

@@ -92,6 +92,18 @@ async def test_a_damaged_row_is_named(world: World, name: str) -> None:
     assert str(damage.names(world)) in found
 
 
+async def test_sagas_from_before_the_clock_was_set_back_are_checked(world, monkeypatch):
+    class SetBack(datetime):
+        @classmethod
+        def now(cls, zone):
+            return datetime.now(zone) - timedelta(hours=1)
+
+    monkeypatch.setattr(live, "datetime", SetBack)
+    damage = DAMAGES["mail lost"]
+    with damage.harm(world):
+        assert red(await check(world, record=client_record.read(world.record))) == damage.breaks
+
+
 async def test_an_email_that_nobody_requested_is_named_in_its_window(world: World) -> None:
     with mail_copied(world.stack, "stray@elsewhere.example", "somebody@mail.example"):
         later, found = await check(world, since=datetime.now(UTC) + timedelta(seconds=1)), await check(world)

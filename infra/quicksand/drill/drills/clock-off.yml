@@ -12,6 +12,6 @@ recovery: 45
 stand_in: true
 holds: >-
   Leases, deadlines and retries use the database's clock. Only the metrics are wrong: events seem to be ten minutes old.
-  Tokens are the exception. A service whose clock is more than 5 seconds behind rejects new ones (401), and one that is
-  an hour ahead rejects all.
+  Tokens are the exception. A service whose clock is more than 5 seconds behind rejects an issuer's new ones (401),
+  and one that is an hour ahead rejects all.
 without: The service would treat every deadline as passed, and take over work that other instances have leased.
