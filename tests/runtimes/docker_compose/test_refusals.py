@@ -184,6 +184,13 @@ def test_up_pulls_the_pinned_images_that_the_project_uses(docker: Path) -> None:
         (FULL_DISK, r"disk is full \(failed to register layer.* limit in Docker Desktop's Settings"),
         ("tls: failed to verify certificate: x509: unknown authority", "your system's trusted certificates"),
         ("toomanyrequests: You have reached your pull rate limit", "rate limit is reached .* docker login"),
+        ("error from registry: You have reached your unauthenticated pull rate limit.", "reached .* docker login"),
+        ('Get "https://registry.example/v2/": Forbidden', "have the proxy allow the registry"),
+        ('failed to do request: Head "https://registry.example/v2/": Proxy Authentication Required', "engine's proxy"),
+        ('Get "https://registry.example/v2/": Bad Gateway', "engine's proxy"),
+        ("error parsing HTTP 403 response body: invalid character '<'", "have the proxy allow the registry"),
+        ("no matching manifest for windows/amd64 in the manifest list entries", "use Linux containers"),
+        ("no matching manifest for linux/386: no match for platform in manifest: not found", "use Linux containers"),
         ("unauthorized: incorrect username or password", r"\(unauthorized: .* until docker pull redis:8 works"),
     ],
 )

@@ -31,7 +31,8 @@ RUN mkdir -p /www/api && echo ok > /www/api/health
 ENTRYPOINT ["busybox", "httpd", "-f", "-p", "3000", "-h", "/www"]
 """
 PLACEHOLDER = "quicksand-test/grafana:placeholder"
-RATE_LIMIT = {"errors": [{"code": "TOOMANYREQUESTS", "message": "the pull rate limit is reached"}]}
+LIMIT_REACHED = "You have reached your unauthenticated pull rate limit. https://www.docker.com/increase-rate-limit"
+RATE_LIMIT = {"errors": [{"code": "TOOMANYREQUESTS", "message": LIMIT_REACHED}]}
 
 
 @contextmanager
@@ -124,10 +125,10 @@ class _Handler(BaseHTTPRequestHandler):
     def do_GET(self):
         self.server.requests.append(self.path)
         time.sleep(LATENCY_SECONDS)
-        if self.server.is_rate_limited and "/manifests/" in self.path:
+        if self.server.is_rate_limited and self.command == "GET" and "/manifests/" in self.path:  # a HEAD is no pull
             body = json.dumps(RATE_LIMIT).encode()
             self._respond(429, [("Content-Type", "application/json"), ("Content-Length", str(len(body)))])
-            self.wfile.write(body if self.command == "GET" else b"")
+            self.wfile.write(body)
             return
         if "/blobs/" in self.path:
             self.server.sends_layers.wait()

@@ -27,6 +27,12 @@ UNREACHABLE = (
     r"dial tcp|proxyconnect|time(d )?out|deadline exceeded|connection reset|\bEOF\b|HTTP status: 5\d\d|: 5\d\d "
 )
 
+# The containerd image store prints only the registry's own sentence, without the code `toomanyrequests`.
+RATE_LIMIT = r"too ?many ?requests|rate limit|rate exceeded"
+# Of a proxy's refusal to connect, the engine prints only the request and the status text. A proxy that inspects TLS
+# responds 403 itself.
+REFUSED = r'\b(Get|Head) "?https://\S+: [A-Za-z ]+$|\b403\b|Forbidden|Proxy Authentication Required'
+
 
 class RegistryError(StackError):
     """The engine cannot get images from a registry. The native runtime may still work."""
@@ -90,9 +96,18 @@ def _error(image: str, output: str) -> StackError:
     if "no space left" in reason.lower():
         more = "raise the disk limit in Docker Desktop's Settings, Resources" if is_desktop else "enlarge its disk"
         return StackError(f"the Docker engine's disk is full ({reason}): free space (docker system df), or {more}")
-    if re.search(r"manifest unknown|no matching manifest|repository does not exist|: not found$", reason):
+    if re.search(r"no matching manifest|no match for platform", reason):
+        return RegistryError(
+            f"{image} is not built for the Docker engine's platform ({reason}): use Linux containers on amd64 or arm64,"
+            " and unset DOCKER_DEFAULT_PLATFORM"
+        )
+    if re.search(r"manifest unknown|repository does not exist|: not found$", reason):
         return StackError(f"the registry does not have {image} ({reason}): correct its name in .env or the shell")
-    if re.search(r"toomanyrequests|429 Too Many Requests", reason):
+    return _registry_error(image, reason, is_desktop=is_desktop)
+
+
+def _registry_error(image: str, reason: str, *, is_desktop: bool) -> RegistryError:
+    if re.search(RATE_LIMIT, reason, re.IGNORECASE):
         return RegistryError(
             f"the registry's rate limit is reached ({reason}): raise it with docker login, or try again later"
         )
@@ -102,11 +117,16 @@ def _error(image: str, output: str) -> StackError:
             f"the Docker engine rejects the registry's certificate ({reason}): if a proxy inspects TLS, add its CA to"
             f" {store} trusted certificates, restart Docker, and set BUILD_CA to it"
         )
+    proxy = "in Docker Desktop's Settings, Resources" if is_desktop else "settings, which are not the shell's"
+    offline = f", or build the images without a registry: {script(images.BUILD)}" if _is_debian() else ""
     if re.search(UNREACHABLE, reason, re.IGNORECASE):
-        proxy = "in Docker Desktop's Settings, Resources" if is_desktop else "settings, which are not the shell's"
-        offline = f", or build the images without a registry: {script(images.BUILD)}" if _is_debian() else ""
         return RegistryError(
             f"the Docker engine cannot reach the registry ({reason}): check the network and its proxy {proxy}{offline}"
+        )
+    if re.search(REFUSED, reason):
+        return RegistryError(
+            f"a proxy or the registry refuses the Docker engine ({reason}): have the proxy allow the registry, or check"
+            f" the login in the engine's proxy {proxy}{offline}"
         )
     return RegistryError(f"an image could not be pulled ({reason}): correct that, until docker pull {image} works")
 
