@@ -16,6 +16,7 @@ from quicksand.base.errors import StackError
 
 T = TypeVar("T")
 REWORDED = dict.fromkeys(("extra_forbidden", "unexpected_keyword_argument"), "unknown field")
+NO_NUMBER = "write a number, or null to switch an optional limit off: false, off, no and their opposites are no numbers"
 _adapter = lru_cache(TypeAdapter)  # cached, because building an adapter takes far longer than a validation
 
 
@@ -60,12 +61,46 @@ def validated(model: type[T], document: object, file: Path, *, within: str = "",
         document = document | given
     adapter: TypeAdapter[T] = _adapter(cast("Hashable", model))
     try:
-        return adapter.validate_python(document)
+        result = adapter.validate_python(document)
     except ValidationError as error:
         path, problem = _likeliest_error(error.errors(include_url=False), document)
-        field = ".".join(filter(None, [within, *path]))
         reason = REWORDED.get(problem["type"], problem["msg"].removeprefix("Value error, "))
-        raise StackError(": ".join(filter(None, [str(file), field, reason]))) from None
+    else:
+        path, reason = _boolean_for_number(adapter, document), NO_NUMBER
+        if not path:
+            return result
+    field = ".".join(filter(None, [within, *path]))
+    raise StackError(": ".join(filter(None, [str(file), field, reason])))
+
+
+def _boolean_for_number(adapter: TypeAdapter[Any], document: object) -> list[str]:
+    """Return the path of a boolean that pydantic has taken for 0 or 1, or an empty list.
+
+    Strict mode would also reject a list for a tuple, and a mapping for a dataclass. So the document is validated again
+    with a placeholder for each boolean, and the errors show which type each of those fields has.
+    """
+    expected: dict[tuple[str, ...], set[str]] = defaultdict(set)
+    try:
+        if (probe := _without_booleans(document)) != document:
+            adapter.validate_python(probe)
+    except ValidationError as error:
+        for problem in error.errors(include_url=False):
+            if problem["input"] is ...:
+                expected[tuple(_split_location(problem, document)[0])].add(problem["type"])
+    except (TypeError, AttributeError):  # a project's validator cannot take the placeholder
+        return []
+    for path, types in expected.items():
+        if types & {"int_type", "float_type"} and not types & {"bool_type", "literal_error"}:
+            return list(path)
+    return []
+
+
+def _without_booleans(value: object) -> object:
+    if isinstance(value, dict):
+        return {key: _without_booleans(each) for key, each in value.items()}
+    if isinstance(value, list):
+        return list(map(_without_booleans, value))
+    return ... if isinstance(value, bool) else value
 
 
 def _likeliest_error(problems: list[ErrorDetails], document: object) -> tuple[list[str], ErrorDetails]:

@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING, Self
 
 from pydantic import Field
 
-from quicksand.base import declarations
+from quicksand.base import declarations, yaml_files
 from quicksand.base.errors import StackError
 from quicksand.base.services import SERVICES
 from quicksand.drill.broker import Closed, Unbound, Wiped
@@ -161,7 +161,7 @@ def read(name: str, source: Source) -> Drill:
 
     Raises `StackError` naming what is wrong in a file, or `InapplicableError`.
     """
-    own = declarations.load(source.own) if source.own else {}
+    own = declarations.load(yaml_files.checked(source.own)) if source.own else {}
     file = source.own or source.template
     assert file is not None
     if source.template and isinstance(own, dict) and not own.keys() >= REQUIRED:

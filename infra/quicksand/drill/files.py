@@ -4,6 +4,7 @@ from collections.abc import Iterable
 from pathlib import Path
 from typing import NamedTuple
 
+from quicksand.base import yaml_files
 from quicksand.base.checkout import CHECKOUT, KIT
 
 TEMPLATES = Path(__file__).with_name("drills")
@@ -37,5 +38,6 @@ def sources(services: Iterable[str]) -> dict[str, Source]:
         for file in TEMPLATES.glob(f"{EACH}-*.yml")
     }
     found |= {file.stem: Source(file) for file in TEMPLATES.glob("*.yml") if EACH not in file.stem}
-    found |= {file.stem: found.get(file.stem, Source())._replace(own=file) for file in OWN.glob("*.yml")}
+    own = yaml_files.candidates(OWN, "*.yml")  # a misnamed file is rejected when it is read, like an invalid one
+    found |= {file.stem: found.get(file.stem, Source())._replace(own=file) for file in own}
     return dict(sorted(found.items()))

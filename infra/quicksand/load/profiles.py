@@ -9,7 +9,7 @@ from typing import Annotated, Any
 from pydantic import ConfigDict, Field, field_validator, model_validator
 from pydantic.dataclasses import dataclass
 
-from quicksand.base import declarations
+from quicksand.base import declarations, yaml_files
 from quicksand.base.checkout import CHECKOUT
 from quicksand.load.arrivals import Phase
 from quicksand.load.script import options_model
@@ -84,7 +84,7 @@ class Profiles(Mapping[str, Profile]):
         return {
             name: (file, profile)
             for file in self._files
-            if file.exists()
+            if yaml_files.exists(file)
             for name, profile in declarations.validated(dict[str, object], declarations.load(file) or {}, file).items()
         }
 

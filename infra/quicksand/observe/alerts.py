@@ -7,7 +7,7 @@ from typing import Annotated
 import yaml
 from pydantic import BaseModel, ConfigDict, Field, StringConstraints, model_validator
 
-from quicksand.base import declarations
+from quicksand.base import declarations, yaml_files
 from quicksand.base.checkout import CHECKOUT
 from quicksand.base.services import DECLARED
 
@@ -52,7 +52,7 @@ def links(alert: str, board: str) -> dict[str, str]:
 
 def own_rules(file: Path) -> list[Rule]:
     """Load a service's rules, if the file exists. Raises `StackError` naming the file and the field that is wrong."""
-    return declarations.validated(list[Rule], declarations.load(file) or [], file) if file.is_file() else []
+    return declarations.validated(list[Rule], declarations.load(file) or [], file) if yaml_files.exists(file) else []
 
 
 def by_service() -> dict[str, list[Rule]]:

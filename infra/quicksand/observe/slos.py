@@ -14,7 +14,7 @@ from typing import Annotated
 
 from pydantic import BaseModel, ConfigDict, Field, StringConstraints, model_validator
 
-from quicksand.base import declarations
+from quicksand.base import declarations, yaml_files
 from quicksand.base.checkout import CHECKOUT
 from quicksand.base.errors import StackError
 from quicksand.base.project import FILE, PROJECT
@@ -125,7 +125,7 @@ AVAILABILITY = Objective(
 def read(files: Iterable[Path]) -> tuple[Objective, ...]:
     """Return the availability SLO and those in the existing files. Raises `StackError` naming a wrong field."""
     objectives = [AVAILABILITY]
-    for file in filter(Path.is_file, files):
+    for file in filter(yaml_files.exists, files):
         entries = declarations.validated(list[Declared], declarations.load(file) or [], file)
         objectives += [entry.objective() for entry in entries]
         if shared := [name for name, times in Counter(slo.name for slo in objectives).items() if times > 1]:

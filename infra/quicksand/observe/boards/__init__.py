@@ -11,7 +11,7 @@ from pathlib import Path
 
 from pydantic import with_config
 
-from quicksand.base import declarations
+from quicksand.base import declarations, yaml_files
 from quicksand.base.checkout import CHECKOUT
 from quicksand.base.errors import StackError
 from quicksand.base.project import PROJECT
@@ -68,11 +68,12 @@ def boards(project: Path = CHECKOUT) -> tuple[Board, ...]:
     """
     built_in = [_board(file, declarations.load(file, VARIABLES), {}) for file in sorted(BUILT_IN.glob("*.yml"))]
     known = {panel.title: panel for board in built_in for panel in board.panels}
-    own = {file: _board(file, declarations.load(file), known) for file in project.glob("grafana/boards/*.yml")}
+    files = yaml_files.find(project, "grafana/boards/*.yml")
+    own = {file: _board(file, declarations.load(file), known) for file in files}
     found = {board.uid: board for board in (*built_in, *own.values())}
     for file, board in own.items():
         _check_uids([uid for panel in board.panels for uid in panel.links.values()], found, file)
-    for file in sorted(project.glob("services/*/panels.yml")):
+    for file in yaml_files.find(project, "services/*/panels.yml"):
         for panel in own_panels(file):
             _check_uids([panel.board, *panel.links.values()], found, file)
             found[panel.board] = _with_panel(found[panel.board], panel, file)

@@ -9,6 +9,8 @@ from quicksand.runtimes.docker import images, preflight
 from quicksand.runtimes.docker.containers import Row
 
 OVERRIDE = "docker-compose.override.yml"
+# Without COMPOSE_FILE, Compose reads the first of these that exists.
+OVERRIDES = ("compose.override.yml", "compose.override.yaml", OVERRIDE, "docker-compose.override.yaml")
 DURABLE = ("ENVIRONMENT", "SECRETS", "COMPOSE_FILE", "BACKUP_CONF")  # production must set these in .env
 
 
@@ -28,8 +30,13 @@ def warnings(project: Row, shell: Mapping[str, str]) -> Iterator[str]:
             f"no container gets {', '.join(ignored)} from .env: add the file that passes it on to COMPOSE_FILE,"
             f" or set it in {OVERRIDE}"
         )
-    if given.get("COMPOSE_FILE") and (CHECKOUT / OVERRIDE).exists() and not lists(given, OVERRIDE):
-        yield f"{OVERRIDE} is ignored: add it to COMPOSE_FILE"
+    if given.get("COMPOSE_FILE"):
+        yield from (f"{name} is ignored: add it to COMPOSE_FILE" for name in overrides() if not lists(given, name))
+
+
+def overrides() -> list[str]:
+    """Return the names of the project's override files, in Compose's order of preference."""
+    return [name for name in OVERRIDES if (CHECKOUT / name).exists()]
 
 
 def lists(variables: Mapping[str, str], file: str) -> bool:

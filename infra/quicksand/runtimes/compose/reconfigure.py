@@ -4,10 +4,9 @@ import json
 from collections.abc import Iterator, Mapping, Sequence
 from contextlib import contextmanager
 
-from quicksand.base.checkout import CHECKOUT
 from quicksand.runtimes import docker
+from quicksand.runtimes.compose import pitfalls
 
-DEFAULT_FILES = ("docker-compose.yml", "docker-compose.override.yml")
 START_SECONDS = 180
 
 
@@ -37,8 +36,7 @@ def configured(
 
 def overriding() -> list[str]:
     """Return options that make Compose read its default files, and then an override from standard input."""
-    existing = [name for name in DEFAULT_FILES if (CHECKOUT / name).exists()]
-    return [arg for name in (*existing, "-") for arg in ("--file", name)]
+    return [arg for name in ("docker-compose.yml", *pitfalls.overrides()[:1], "-") for arg in ("--file", name)]
 
 
 def override(service: str, settings: Mapping[str, str]) -> str:
