@@ -26,7 +26,11 @@ OPENAPI = INFRA / "edge" / "pages" / "openapi.json"
 BATCH_SIZE = 1_000  # commands per query
 KEY_REUSED = 422  # the status for an idempotency key that belongs to another command
 
-ROUTES = "SELECT DISTINCT route FROM idempotency WHERE $1::timestamptz IS NULL OR created_at >= $1"
+# A key that its route does not require is stored as a line break and a hash, and cannot be compared.
+ROUTES = """
+    SELECT DISTINCT route FROM idempotency
+    WHERE ($1::timestamptz IS NULL OR created_at >= $1) AND NOT starts_with(key, chr(10))
+"""
 # The lateral join makes Postgres use the primary key, whatever the statistics say.
 STORED = """
     SELECT caller, route, key, status, body

@@ -10,10 +10,8 @@ import pytest
 from chassis_kit import Thing, make
 from chassis_site import site
 from fastapi import APIRouter, Body, Cookie, Depends, Form, Header, HTTPException, Request, Response, Security
-from prometheus_client import REGISTRY
-from pydantic import AfterValidator
+from pydantic import AfterValidator, BaseModel
 from sqlalchemy import func, select, text
-from structlog.testing import capture_logs
 
 from chassis.cache import Redis
 from chassis.data.ids import uuid7
@@ -33,8 +31,10 @@ from chassis.http import (
     anonymous,
     authenticated_by,
     idempotent,
+    provided,
     require_scopes,
 )
+from chassis.messaging import Partitions
 from chassis.overload import RateLimit, RateSettings
 from chassis.testing import call
 
@@ -197,7 +197,8 @@ async def test_a_replay_needs_the_scopes_again(send):
         ([[HTTPException(401)]], 401),
         ([[LookupError()]], 403),
         ([[ProblemError(409, "quota")]], None),
-        ([[HTTPException(404)], [ProblemError(403, "no")]], 403),
+        ([[HTTPException(404)]], 404),
+        ([[HTTPException(409)], [ProblemError(403, "no")]], 403),
         ([[ConnectionError()]], None),
         ([[ConnectionError(), HTTPException(403)]], 403),
         ([[ZeroDivisionError()]], 503),
@@ -209,6 +210,40 @@ async def test_only_a_denial_replaces_the_stored_response(lone, endpoint, errors
         first = await post(client)
         assert await post(client) == (f"status {status}" if status else first)
         assert await post(client) == first == next(numbers) - 1
+
+
+@pytest.mark.parametrize("mark", [idempotent, lambda endpoint: endpoint])
+@pytest.mark.parametrize("status", [403, 404])
+async def test_a_replay_passes_the_checks_of_parameters_and_repeats_no_other_dependency(send, mark, status):
+    members, calls = {"ann"}, []
+
+    async def member(caller: CallerId):
+        if caller not in members:
+            raise HTTPException(status)
+
+    async def ticket(_: Annotated[Partitions, provided(Partitions)]):
+        calls.append("outside")
+
+    @mark
+    async def endpoint(_: Annotated[None, Depends(member)], __: Annotated[None, Depends(ticket)]):
+        return "confidential"
+
+    assert [(await send(routed(endpoint), caller="ann", headers=KEY)).json for _ in "12"] == ["confidential"] * 2
+    members.clear()
+    denied = await send(routed(endpoint), caller="ann", headers=KEY)
+    assert (denied.status, b"confidential" in denied.body, calls) == (status, False, ["outside"])
+
+
+def test_a_parameter_that_may_be_a_check_or_act_on_the_outside_must_say_which():
+    async def ask(caller: CallerId, _: Annotated[Partitions, provided(Partitions)]): ...
+
+    @idempotent
+    async def endpoint(answer: Annotated[None, Depends(ask)]): ...
+
+    router = APIRouter(route_class=ServiceRoute)
+    with pytest.raises(TypeError, match=r"dependency of `answer` takes a `provided\(\)` client: add it to"):
+        router.post("/")(endpoint)
+    router.post("/", dependencies=[Depends(ask)])(endpoint)
 
 
 async def test_a_replay_whose_body_has_become_invalid_is_not_reported_as_rejected(send):
@@ -279,15 +314,45 @@ async def test_a_rejected_command_releases_only_its_own_tenants_key(lone, endpoi
 
 @both
 @pytest.mark.parametrize("attempts", [({}, {"org": "a"}), ({"org": "a"}, {})], ids=["old first", "new first"])
-async def test_a_retry_takes_effect_once_while_tenants_are_rolled_out(lone, lone_sql, endpoint, attempts):
+async def test_a_key_is_neither_replayed_nor_run_again_between_a_tenant_and_none(lone, lone_sql, endpoint, attempts):
     async with site(lone, Http(routed(endpoint, authenticated_by(of_tenant)))) as client:
-        before = REGISTRY.get_sample_value("idempotency_unscoped_replays_total")
-        with capture_logs() as lines:
-            assert {await post(client, **headers) for headers in attempts * 2} == {next(numbers) - 1}
-    assert [line["route"] for line in lines if "between a tenant and none" in line["event"]] == ["POST /"] * 2
-    assert REGISTRY.get_sample_value("idempotency_unscoped_replays_total") - before == 2
+        assert [await post(client, **headers) for headers in attempts * 2] == [next(numbers) - 1, "status 422"] * 2
     rows = await lone_sql.fetch(r"SELECT caller, route, key, request_hash = sha256('/\000') FROM idempotency")
     assert [*map(tuple, rows)] == [("ann", "POST /", "key", True)]
+
+
+@pytest.mark.parametrize("mark", [idempotent, lambda endpoint: endpoint])
+async def test_a_key_is_replayed_for_a_renewed_token_but_not_for_other_claims(send, mark):
+    @mark
+    async def of_claims(caller: CurrentCaller):
+        return [caller.claims.get("org"), next(numbers)]
+
+    tokens = [{"org": "a", "jti": "1"}, {"org": "a", "jti": "2", "iat": 2}, {"org": "b"}, {}]
+    first, renewed, *others = [await send(routed(of_claims), caller="ann", headers=KEY, claims=each) for each in tokens]
+    assert (renewed.json, [each.status for each in others]) == (first.json, [422, 422])
+    assert [name for name in renewed.headers if "scope" in name] == []
+
+
+async def test_a_route_that_cannot_see_the_claims_ignores_them(send):
+    router, options = (
+        routed(shared, Admin, require_scopes("admin")),
+        {"caller": "ann", "scope": "admin", "headers": KEY},
+    )
+    assert len({(await send(router, claims={"email": each}, **options)).json for each in "ab"}) == 1
+
+
+class Organization(BaseModel):
+    x_org: str = ""
+    user_agent: str = ""
+
+
+@pytest.mark.parametrize(("name", "status"), [("X-Org", 422), ("Cookie", 422), ("User-Agent", 200), ("Other", 200)])
+async def test_a_key_is_not_replayed_for_another_declared_header_or_cookie(send, name, status):
+    @idempotent
+    async def endpoint(headers: Annotated[Organization, Header()], org: Annotated[str, Cookie()] = ""): ...
+
+    responses = [await send(routed(endpoint), caller="ann", headers=KEY | {name: f"org={each}"}) for each in "aab"]
+    assert [each.status for each in responses] == [200, 200, status]
 
 
 async def test_one_dependency_reads_for_a_query_and_in_a_commands_transaction(lone):
@@ -334,10 +399,32 @@ async def test_no_context_variable_passes_from_a_call_to_the_test_or_the_next_ca
     variable.reset(token)
 
 
-async def test_the_start_names_plain_routes_that_are_not_marked_as_public(lone):
-    plain = APIRouter()
-    plain.get("/forgotten")(lambda: None)
-    plain.get("/public")(anonymous(lambda: None))
-    with capture_logs() as lines:
-        async with site(lone, Http(plain, routed(whoami))):
-            assert [line["routes"] for line in lines if "routes" in line] == [["GET /forgotten"]]
+def included(router, mark):
+    (plain := APIRouter()).get("/")(mark(lambda: "salaries"))
+    router.include_router(plain, prefix="/reports")
+
+
+UNPROTECTED = {
+    "included": included,
+    "starlette": lambda router, mark: router.add_route("/reports/", mark(lambda _: Response("salaries"))),
+    "mount": lambda router, mark: router.mount("/reports", mark(Response("salaries"))),
+}
+
+
+@pytest.mark.parametrize("kind", UNPROTECTED)
+async def test_a_route_that_checks_no_token_is_rejected_unless_it_is_anonymous(lone, kind):
+    forgotten, public = APIRouter(route_class=ServiceRoute), APIRouter(route_class=ServiceRoute)
+    UNPROTECTED[kind](forgotten, lambda each: each)
+    with pytest.raises(TypeError, match=r"/reports/? would be served without a token"):
+        Http(forgotten)
+    UNPROTECTED[kind](public, anonymous)
+    async with site(lone, Http(public)) as client:
+        assert "salaries" in await (await client.get("/reports/")).text()
+
+
+def test_a_frontend_is_rejected(tmp_path):
+    inner, outer = APIRouter(), APIRouter()
+    inner.frontend("/", directory=tmp_path)
+    outer.include_router(inner)
+    with pytest.raises(TypeError, match="without a token"):
+        Http(outer)

@@ -248,11 +248,11 @@ router.get("/file")(lambda: FileResponse(HERE))
 router.delete("/nothing", status_code=204)(lambda: None)
 router.get("/detail")(lambda: fail(HTTPException(419, {"a": 1})))
 router.get("/unmodified")(lambda: fail(HTTPException(304)))
-plain.get("/plain")(lambda: "plain")
+plain.get("/plain")(anonymous(lambda: "plain"))
 mounted.get("/route")(lambda: "mounted")
 router.include_router(inner, prefix="/nested", dependencies=[Depends(with_sql)])
-router.mount("/static", StaticFiles(directory=HERE.parent))
-router.mount("/mounted", mounted)
+router.mount("/static", anonymous(StaticFiles(directory=HERE.parent)))
+router.mount("/mounted", anonymous(mounted))
 
 
 async def stamp(request, call_next):

@@ -11,7 +11,7 @@ from fastapi.responses import StreamingResponse
 from prometheus_client import REGISTRY
 from starlette.middleware import Middleware
 
-from chassis.http import Http
+from chassis.http import Http, anonymous
 from chassis.runtime import HeadAsGet, Server
 from outside.waiting import until
 
@@ -21,6 +21,7 @@ calls = []
 
 @router.post("/plain")
 @router.post("/command")
+@anonymous
 async def command() -> None:
     calls.append("command")
 
@@ -28,17 +29,20 @@ async def command() -> None:
 @router.get("/plain")
 @router.get("/own")
 @mounted.get("/plain")
+@anonymous
 async def plain() -> str:
     calls.append("plain")
     return "text"
 
 
 @router.head("/own")
+@anonymous
 async def own() -> Response:
     return Response(status_code=204)
 
 
 @router.get("/endless")
+@anonymous
 async def endless(idle: int) -> StreamingResponse:
     async def lines():
         if idle:
@@ -49,7 +53,7 @@ async def endless(idle: int) -> StreamingResponse:
     return StreamingResponse(lines())
 
 
-router.mount("/mounted", mounted)
+router.mount("/mounted", anonymous(mounted))
 
 
 @asynccontextmanager

@@ -18,6 +18,7 @@ from chassis.cache.redis import Redis
 from chassis.data import Changes, Query
 from chassis.data.database import Database
 from chassis.data.ids import age_of, uuid7
+from chassis.http import anonymous
 from chassis.http import metrics as http
 from chassis.http.part import Http
 from chassis.messaging import metrics, saga
@@ -50,7 +51,7 @@ async def no_keys(_: Query) -> list[str]:
 
 def test_every_label_set_begins_at_zero(settings: SettingsOf, database: Database) -> None:
     router = APIRouter()
-    router.add_api_route("/fields/{id}", lambda: None, methods=["POST"], status_code=201)
+    router.add_api_route("/fields/{id}", anonymous(lambda: None), methods=["POST"], status_code=201)
     consumer = Consumer(CONTRACT, Thing)
     consumer.on(Reaped)(nothing)
     rows = CachedRows("field", nothing, no_keys)

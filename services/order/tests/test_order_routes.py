@@ -62,7 +62,10 @@ async def test_wrong_expected_total_is_rejected_but_a_retry_is_replayed(admin, p
 async def test_request_hash_without_an_expected_total_matches_earlier_releases(transaction, place):
     await place()
     stored = b"/orders\0" + json.dumps(ORDER, sort_keys=True, separators=(",", ":")).encode()
-    assert await transaction.scalar(text("SELECT request_hash FROM idempotency")) == hashlib.sha256(stored).digest()
+    assert (
+        await transaction.scalar(text("SELECT request_hash FROM idempotency WHERE route = 'POST /orders'"))
+        == hashlib.sha256(stored).digest()
+    )
 
 
 async def test_quota_rejection_names_the_limit(place):

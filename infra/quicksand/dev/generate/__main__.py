@@ -107,10 +107,10 @@ def _branched_migrations() -> Iterator[str]:
 
 def _check_contracts(accept: list[str]) -> None:
     """Check the contracts before any file is written, so that a breaking change leaves the tree as it is."""
-    from quicksand.dev.generate import contracts, openapi  # noqa: PLC0415  see `main`
+    from quicksand.dev.generate import contracts  # noqa: PLC0415  see `main`
 
     snapshot, warnings = contracts.checked(accept)
-    for warning in (*warnings, *openapi.warnings()):
+    for warning in warnings:
         print(warning)
     if accept:
         _update(CHECKOUT / committed.FILE, snapshot.dump().encode())

@@ -3,7 +3,7 @@
 import importlib
 import inspect
 import json
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterator
 from functools import cache
 from pathlib import Path
 from typing import Any
@@ -12,7 +12,6 @@ from fastapi import APIRouter, Depends
 from fastapi.openapi.utils import get_openapi
 from fastapi.routing import APIRoute, RouteContext, iter_route_contexts
 
-from chassis.http.checks import UNAUTHENTICATED, unauthenticated
 from chassis.http.decorators import ANONYMOUS
 from chassis.http.dependencies import authentication_of
 from chassis.http.middleware import OWN_BODY_LIMIT
@@ -58,13 +57,6 @@ def files() -> dict[str, str]:
         **{f"docs/openapi/{name}.json": _text(found) for name, found in documents.items()},
         f"{PAGES}/openapi.json": _text(merged(documents)),
     }
-
-
-def warnings(services: Iterable[str] = SERVICES) -> Iterator[str]:
-    """Yield a warning for each service with unauthenticated routes that are not marked as public."""
-    for name in services:
-        if routes := unauthenticated(routes_of(name)):
-            yield f"warning: {name} serves {', '.join(routes)} to everybody, because {UNAUTHENTICATED}"
 
 
 def merged(documents: dict[str, Document]) -> Document:

@@ -109,11 +109,6 @@ rows:
       normal: 0, except in a failover, when each command waits for the new primary.
       unit: suffix:/s
       queries: sum by (service) (rate(transaction_retries_total{service=~"$service",instance=~"$instance"}[$__rate_interval]))
-    - title: Replays between a tenant and none
-      normal: 0, except while tenants are rolled out.
-      unit: suffix:/s
-      queries: >-
-        sum by (service) (rate(idempotency_unscoped_replays_total{service=~"$service",instance=~"$instance"}[$__rate_interval]))
   Resources:
     - title: CPU
       normal: Below one core for each instance, because a process has one event loop.

@@ -19,6 +19,7 @@ from chassis.data.reading import Reading, Reads
 from chassis.http.bodies import JsonRequest
 from chassis.http.dependencies import FUNCTION_STACK, REQUEST_STACK, identity_of, shared_of
 from chassis.http.idempotency import Key, once
+from chassis.http.optional_keys import OptionalKey
 
 SERVED_BY_HEADER = "X-Served-By"
 # The ASGI scope's keys for an attempt's transient error, and for the error that a dependency has raised instead.
@@ -26,7 +27,6 @@ TRANSIENT, TRANSLATED = "quicksand.transient", "quicksand.translated"
 SWALLOWED = "a dependency with `yield` has caught the endpoint's error, so there is no response: raise it again"
 
 Endpoint = Callable[[Request], Coroutine[Any, Any, Response]]
-Attempts = Callable[[JsonRequest], Coroutine[Any, Any, Response]]
 
 
 @asynccontextmanager
@@ -63,15 +63,10 @@ async def record_transient(endpoint: Endpoint, request: Request) -> Response:
         raise
 
 
-async def translate_last_error(attempts: Attempts, request: JsonRequest) -> Response:
-    """Run the attempts. If the last attempt fails, raise the error that a dependency raised in its place, if any."""
-    try:
-        return await attempts(request)
-    except Exception as error:
-        original, translated = request.scope.pop(TRANSLATED, (None, None))
-        if error is original:
-            raise translated from error
-        raise
+def translation_of(request: Request, error: Exception) -> Exception | None:
+    """Return the error that a dependency has raised in place of this error of the last attempt, if any."""
+    original, translated = request.scope.pop(TRANSLATED, (None, None))
+    return translated if error is original else None
 
 
 async def run_command(request: JsonRequest, endpoint: Endpoint, changes: Changes) -> Response:
@@ -89,7 +84,12 @@ async def run_alone(request: JsonRequest, endpoint: Endpoint, cause: Cause, key:
     database = shared_of(request).get(Database)
     async with database.command(cause) as transaction:
         run = partial(run_command, request, endpoint, transaction)
-        response = await (run() if key is None else once(transaction, key, run))
+        if key is None:
+            response = await run()
+        elif isinstance(key, OptionalKey):
+            response = await key.run(transaction, run)
+        else:
+            response = await once(transaction, key, run)
     response.headers[consistency.HEADER] = database.token(transaction)
     return response
 

@@ -69,7 +69,13 @@ def authentication_for(route: Dependant) -> Callable[[JsonRequest], Awaitable[Ca
     """Return the function that authenticates this route's requests. It parses claims only if the route needs them."""
     if own := authentication_of(route):
         return _as_query(own, route.path or "")
-    return bearer_caller if any(isinstance(each.call, Scopes) for each in walk(route)) else _without_claims
+    return bearer_caller if sees_claims(route) else _without_claims
+
+
+def sees_claims(route: Dependant) -> bool:
+    """Whether the route's own code gets a `Caller`."""
+    takes_caller = any(each.name and isinstance(each.call, Scopes) for each in walk(route))
+    return takes_caller or depends_on(route, bearer_caller) or authentication_of(route) is not None
 
 
 def _as_query(authenticate: Callable[..., Any], path: str) -> Callable[[JsonRequest], Awaitable[Caller]]:

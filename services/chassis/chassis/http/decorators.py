@@ -28,11 +28,8 @@ def idempotent(
     body or declared query parameter gets 422. `meaning` is a function that normalizes each string of the JSON body for
     that comparison. Keys are scoped to the caller, the caller's tenant and the route.
 
-    A retry is authenticated again, and must pass the required scopes and the `dependencies` of the route and its
-    routers. A 401 or 403 from these checks replaces the stored response, any other 4xx is ignored, and a server error
-    gives 503. Whatever the checks write is rolled back. The endpoint and its parameters' other dependencies do not run.
-    **So a retry skips a permission check that is a parameter of the endpoint**: list the check in `dependencies=[..]`,
-    too.
+    A retry is authenticated again, and the route's dependencies may deny it with 401, 403 or 404. What they write is
+    rolled back, and the endpoint does not run. docs/reference/http-api.md has the rules.
 
     Concurrent commands share a commit, unless they take a `CurrentTransaction` or a query, lock a row, or have a
     dependency with `yield`. `alone` is deprecated: take a `CurrentTransaction`.
@@ -52,8 +49,8 @@ def idempotent(
 def anonymous(endpoint: EndpointT) -> EndpointT:
     """Decorate an endpoint that needs no bearer token. Put it below the router's decorator.
 
-    The endpoint has no caller, so it cannot use `idempotent()`, `CallerId` or scopes. A plain `APIRouter` checks no
-    token anyway. There, this decorator only silences the startup warning about unauthenticated routes.
+    The endpoint has no caller, so it cannot use `idempotent()`, `CallerId` or scopes. `Http` accepts a route of a plain
+    `APIRouter`, or a mount, only with this mark: `router.mount("/static", anonymous(StaticFiles(directory="static")))`.
     """
     setattr(endpoint, ANONYMOUS, True)
     return endpoint

@@ -15,11 +15,13 @@ from chassis.http import authentication
 from chassis.http.authentication import Caller
 from chassis.http.command_query import CommandQuery
 from chassis.http.decorators import KEYED
+from chassis.http.read_only import reject_writes
 from chassis.runtime import Shared
 
 # The ASGI scope's keys for FastAPI's exit stacks, which close the dependencies that use `yield`.
 FUNCTION_STACK, REQUEST_STACK = "fastapi_function_astack", "fastapi_inner_astack"
 OUTER_STACK = "fastapi_middleware_astack"  # this stack closes last, after the exception handlers
+REJECTS_WRITES = "quicksand.rejects_writes"  # set in the scope of a query that is not a GET
 
 T = TypeVar("T")
 
@@ -29,17 +31,21 @@ def shared_of(request: Request) -> Shared:
     return shared
 
 
+@dataclass(eq=False)
+class Provider:
+    kind: type
+
+    async def __call__(self, request: Request) -> object:
+        return shared_of(request).get(self.kind)
+
+
 def provided(kind: type[T]) -> Any:
     """Return a FastAPI dependency for the service's object of this type, such as its settings or a client.
 
     Declare the parameter as `settings: Annotated[Settings, provided(Settings)]`. If the service's registry of objects
     (`Shared`) has no such object, the request fails with 500.
     """
-
-    async def find(request: Request) -> T:
-        return shared_of(request).get(kind)
-
-    return Depends(find)
+    return Depends(Provider(kind))
 
 
 def identity_of(request: Request) -> str | None:
@@ -65,6 +71,8 @@ def _query_of(opener: Opener) -> Callable[[Request], Any]:
         reading: Reading = request.state.reading
         query = await stack.enter_async_context(opener(reading))
         reading.extend(query, opener)
+        if request.scope.get(REJECTS_WRITES):
+            reject_writes(query, stack)
         return query
 
     return find
@@ -185,7 +193,7 @@ CurrentQuery = Annotated[Query, Depends(_query)]
 """A parameter type: a `Query` that the replica may serve, once the replica has the client's earlier writes.
 
 In a command, this query and `FreshQuery` read in the command's transaction, and changes to the loaded rows are
-committed.
+committed. A POST that takes only a query is no command: if it changes a row, it fails with 500.
 """
 FreshQuery = Annotated[Query, Depends(_fresh_query)]
 """A parameter type: a `Query` on the primary, for data that must be current."""

@@ -7,15 +7,14 @@ with the same key. This follows the IETF draft *The Idempotency-Key HTTP Header 
 A duplicate also updates the row (`seen`). The duplicate's commit then waits for the standby, so a response is never
 replayed before the first commit has been replicated.
 
-A key is also scoped to the caller's tenant. During a rollout, the first request or its retry may reach an older
-instance that knows no tenants. So the first tenant that uses a key gets the same row as that instance would use, and
-the row is marked with the tenant. Any other tenant's key is *qualified*: the tenant is appended to the key. The lock on
-the unqualified row also protects the qualified rows.
+A key is also scoped to the caller's tenant. The first tenant that uses a key gets the same row as a caller without a
+tenant, and the row is marked with the tenant. So a retry never runs twice while a service introduces tenants. Any other
+tenant's key is *qualified*: the tenant is appended to the key. The lock on the unqualified row also protects the
+qualified rows.
 """
 
-import hashlib
-from collections.abc import Awaitable, Callable, Collection, Sequence
-from dataclasses import dataclass, replace
+from collections.abc import Awaitable, Callable, Collection, Mapping, Sequence
+from dataclasses import dataclass, field, replace
 from typing import Any
 from uuid import UUID
 
@@ -25,14 +24,13 @@ from starlette.requests import Request
 from starlette.responses import Response
 
 from chassis.data import Changes, Transaction, Write
-from chassis.http import metrics
-from chassis.http.fingerprints import fingerprints
+from chassis.http.fingerprints import fingerprints, short_hash
 from chassis.http.problems import ProblemError
-from chassis.telemetry import get_logger
 
 HEADER = "Idempotency-Key"
 REPLAYED = "Idempotent-Replayed"
-# The stored header that marks a row's tenant. The value is a hash, because earlier releases replay it to clients.
+# The stored header that marks a row's tenant, and the prefix of those for its context. The values are hashes, because
+# earlier releases replay them to clients.
 TENANT = "x-idempotency-scope"
 MEANING = "__meaning__"  # the endpoint's attribute for the function that normalizes the body's strings
 MAX_LENGTH = 255
@@ -50,12 +48,16 @@ CLAIM = text(f"""
     ON CONFLICT (caller, route, key) DO UPDATE SET seen = idempotency.seen + 1
     RETURNING caller, route, key, command_id, request_hash, status, headers, body, now() AS now
 """)  # noqa: S608  a constant of this module
+# The row exists. Unlike an UPDATE, an upsert takes no predicate lock, on which unrelated commands would conflict.
 STORE = """
-    UPDATE idempotency SET status = answer.status, headers = CAST(answer.headers AS jsonb), body = answer.body
+    INSERT INTO idempotency (caller, route, key, command_id, request_hash, status, headers, body)
+    SELECT caller, route, key, command_id, request_hash, status, CAST(headers AS jsonb), body
     FROM unnest(CAST(:answer_caller AS text[]), CAST(:answer_route AS text[]), CAST(:answer_key AS text[]),
+                CAST(:answer_command_id AS uuid[]), CAST(:answer_request_hash AS bytea[]),
                 CAST(:answer_status AS int[]), CAST(:answer_headers AS text[]), CAST(:answer_body AS bytea[]))
-        AS answer (caller, route, key, status, headers, body)
-    WHERE (idempotency.caller, idempotency.route, idempotency.key) = (answer.caller, answer.route, answer.key)
+        AS answer (caller, route, key, command_id, request_hash, status, headers, body)
+    ON CONFLICT (caller, route, key) DO UPDATE SET status = excluded.status, headers = excluded.headers,
+                                                   body = excluded.body
 """
 RELEASE = text("""
     DELETE FROM idempotency USING unnest(CAST(:caller AS text[]), CAST(:route AS text[]), CAST(:key AS text[]))
@@ -70,6 +72,7 @@ EXISTING = text("""
 """)
 
 Rows = dict[tuple[str, str, str], Row[Any]]
+Content = tuple[dict[str, str], bytes]  # a response's headers and body, as they are stored
 
 
 class KeyReusedError(ProblemError):
@@ -87,6 +90,7 @@ class Key:
     request_hash: bytes
     other_hashes: Collection[bytes] = ()  # the hashes that earlier releases would store for the same request
     tenant: str | None = None  # a hash of the tenant
+    context: Mapping[str, str] = field(default_factory=dict)  # see `fingerprints.RequestContext`
 
     @classmethod
     async def of(
@@ -105,7 +109,7 @@ class Key:
             raise ProblemError(400, f"{HEADER}: at most {MAX_LENGTH} characters are allowed")
         route = request.scope["route"]
         request_hash, *others = await fingerprints(request, query, getattr(route.endpoint, MEANING, None))
-        mark = tenant and hashlib.blake2b(tenant.encode(), digest_size=16).hexdigest()
+        mark = tenant and short_hash(tenant)
         return cls(caller, f"{request.method} {route.path}", key, command_id, request_hash, others, mark)
 
     @property
@@ -128,27 +132,49 @@ class Key:
         if claimed.request_hash not in (self.request_hash, *self.other_hashes):
             raise KeyReusedError(422, f"{HEADER}: this key was used before, for another request")
         if (TENANT in claimed.headers) != bool(self.tenant):
-            metrics.UNSCOPED_REPLAYS.inc()
-            get_logger().warning(
-                "replayed a response between a tenant and none: give every caller one", route=self.route
-            )
-        return _response_of(claimed, replayed=claimed.command_id != self.command_id)
+            raise KeyReusedError(422, f"{HEADER}: this key was used before, with another tenant")
+        for name, value in self.context.items():
+            if claimed.headers.get(f"{TENANT}-{name}", value) != value:
+                raise KeyReusedError(422, f"{HEADER}: this key was used before, with another value of {name}")
+        response = self.unpack(claimed)
+        if claimed.command_id != self.command_id:
+            response.headers[REPLAYED] = "true"
+        return response
 
     def store(self, changes: Changes, response: Response, claimed: Row[Any]) -> None:
         """Store the response in the claimed row, with these changes. Raises `TypeError` for a stream or a file."""
-        if not hasattr(response, "body"):
-            raise TypeError(STREAMED)
+        headers, body = self.pack(response)
+        if self.tenant:
+            headers[TENANT] = self.tenant
+        for name, value in self.context.items():
+            headers[f"{TENANT}-{name}"] = value
         answer = {
+            "command_id": [claimed.command_id],
+            "request_hash": [claimed.request_hash],
             "status": [response.status_code],
-            "headers": [to_json(_headers(response) | ({TENANT: self.tenant} if self.tenant else {})).decode()],
-            "body": [bytes(response.body)],
+            "headers": [to_json(headers).decode()],
+            "body": [body],
         }
-        write = Write("answer", STORE, {**_columns([claimed]), **answer})
+        write = Write("answer", STORE, {**columns_of([claimed]), **answer})
 
         async def stored(_: Changes) -> Write:
             return write
 
         changes.enqueue(stored, undo=lambda: None)
+
+    def pack(self, response: Response) -> Content:
+        """Return what is stored of a response. Repeated headers are joined (RFC 9110, 5.3)."""
+        if not hasattr(response, "body"):
+            raise TypeError(STREAMED)
+        headers: dict[str, str] = {}
+        for name, value in response.headers.items():
+            if name not in NOT_STORED:
+                headers[name] = f"{headers[name]}, {value}" if name in headers else value
+        return headers, bytes(response.body)
+
+    def unpack(self, row: Row[Any]) -> Response:
+        headers = {name: value for name, value in row.headers.items() if not name.startswith(TENANT)}
+        return Response(row.body, row.status, headers)
 
 
 async def once(transaction: Transaction, key: Key, command: Callable[[], Awaitable[Response]]) -> Response:
@@ -166,9 +192,12 @@ async def once(transaction: Transaction, key: Key, command: Callable[[], Awaitab
     return response
 
 
-async def claim(transaction: Transaction, key: Key) -> Row[Any]:
+async def claim(transaction: Transaction, key: Key, *, sets_time: bool = True) -> Row[Any]:
     """Insert this key in the transaction, and return its row. Waits while another transaction holds the key."""
-    return (await _claim(transaction, [key], waits=True))[key.identity]
+    row = (await _claim(transaction, [key], waits=True))[key.identity]
+    if sets_time:
+        transaction.now = row.now
+    return row
 
 
 async def claim_free(transaction: Transaction, keys: Sequence[Key]) -> list[Row[Any] | None]:
@@ -176,7 +205,8 @@ async def claim_free(transaction: Transaction, keys: Sequence[Key]) -> list[Row[
 
     The keys must be distinct. An advisory lock on each key detects other transactions without waiting.
     """
-    rows = await _claim(transaction, keys, waits=False)
+    if rows := await _claim(transaction, keys, waits=False):
+        transaction.now = next(iter(rows.values())).now
     return [rows.get(key.identity) for key in keys]
 
 
@@ -188,7 +218,7 @@ async def _claim(transaction: Transaction, keys: Sequence[Key], *, waits: bool) 
     # An unmarked row may be new only because the first tenant's row has expired. So prefer a qualified row that still
     # exists.
     if unmarked := [key for key, row in scoped if TENANT not in (row.headers or {})]:
-        found = await transaction.access.fetch(EXISTING, _columns([key.qualified for key in unmarked]))
+        found = await transaction.access.fetch(EXISTING, columns_of([key.qualified for key in unmarked]))
         existing = {(row.caller, row.route, row.key) for row in found}
         outliving = [key for key in unmarked if key.qualified.identity in existing]
         await release(transaction, [row for key, row in scoped if key in outliving and row.status is None])
@@ -200,39 +230,17 @@ async def _claim(transaction: Transaction, keys: Sequence[Key], *, waits: bool) 
 
 
 async def _insert(transaction: Transaction, keys: Sequence[Key], *, waits: bool) -> Rows:
-    """Insert the keys, and return their rows. Also sets the transaction's time."""
     ids, hashes = [key.command_id for key in keys], [key.request_hash for key in keys]
-    values = {**_columns(keys), "command_id": ids, "request_hash": hashes, "waits": waits}
+    values = {**columns_of(keys), "command_id": ids, "request_hash": hashes, "waits": waits}
     rows = await transaction.access.fetch(CLAIM, values)
-    if rows:
-        transaction.now = rows[0].now
     return {(row.caller, row.route, row.key): row for row in rows}
 
 
 async def release(transaction: Transaction, keys: Sequence[Row[Any]]) -> None:
     """Delete claimed keys whose commands were rejected, so that they can be used again."""
     if keys:
-        await transaction.access.fetch(RELEASE, _columns(keys))
+        await transaction.access.fetch(RELEASE, columns_of(keys))
 
 
-def _columns(keys: Sequence[Key | Row[Any]]) -> dict[str, list[Any]]:
+def columns_of(keys: Sequence[Key | Row[Any]]) -> dict[str, list[Any]]:
     return {name: [getattr(key, name) for key in keys] for name in ("caller", "route", "key")}
-
-
-def _headers(response: Response) -> dict[str, str]:
-    """Return the headers to store, as a mapping of strings, which instances of every release can replay.
-
-    Repeated headers are joined (RFC 9110, 5.3).
-    """
-    headers: dict[str, str] = {}
-    for name, value in response.headers.items():
-        if name not in NOT_STORED:
-            headers[name] = f"{headers[name]}, {value}" if name in headers else value
-    return headers
-
-
-def _response_of(row: Row[Any], *, replayed: bool) -> Response:
-    headers = {name: value for name, value in row.headers.items() if name != TENANT}
-    if replayed:
-        headers[REPLAYED] = "true"
-    return Response(row.body, row.status, headers)

@@ -31,10 +31,6 @@ TOKEN_KEY_FETCHES = Counter(
     "Fetches of the OpenID Connect issuer's keys, by outcome: `ok` or `failed`.",
     ("outcome",),
 )
-UNSCOPED_REPLAYS = Counter(
-    "idempotency_unscoped_replays_total",
-    "Replays in which only one of the two requests had a tenant. They are expected only while tenants are rolled out.",
-)
 TRANSACTION_RETRIES = Counter(
     "transaction_retries_total",
     "Transactions retried after a lost connection or a conflict, by boundary; for HTTP, counted for each command.",

@@ -14,7 +14,7 @@ from chassis.data.metrics import QUERIES_TOTAL
 from chassis.http import metrics, problems
 from chassis.http.admission import Admission
 from chassis.http.authentication import Authenticator
-from chassis.http.checks import UNAUTHENTICATED, check_handlers, check_routes, unauthenticated
+from chassis.http.checks import check_handlers, check_routers
 from chassis.http.commands import Commands
 from chassis.http.failures import Failures
 from chassis.http.keys import TokenSettings
@@ -22,7 +22,6 @@ from chassis.http.middleware import OWN_BODY_LIMIT, BodyLimit, LifespanState, Ou
 from chassis.http.streams import MAX_STREAMS, Streaming, Streams
 from chassis.runtime import BaseProcessSettings, HeadAsGet, Part, Server, Shared, Stage
 from chassis.runtime.health import Health
-from chassis.telemetry import get_logger
 from chassis.telemetry.metrics import preset
 
 ERROR_STATUSES = (429, 500, 503)  # each route's metric starts at 0 for these statuses, and for its success status
@@ -31,7 +30,7 @@ Handlers = Mapping[Any, Callable[..., Any]]  # keyed by exception class or by st
 
 
 class Http(Part):
-    """The part that serves FastAPI routers. Each route is a `ServiceRoute`, or comes from `webhook_router()`.
+    """The part that serves FastAPI routers. Each route is a `ServiceRoute`, is `anonymous()`, or is a webhook.
 
     `middleware` and `exception_handlers` work as in `FastAPI(..)`. The middleware runs after load shedding, and before
     authentication. `max_streams` limits the open streamed responses of an instance, and one caller may use a quarter of
@@ -48,8 +47,8 @@ class Http(Part):
         exception_handlers: Handlers | None = None,
         max_streams: int = MAX_STREAMS,
     ) -> None:
-        """Raises `TypeError` for a route or a handler that cannot work, and `ValueError` for a limit below 1."""
-        check_routes([route for router in routers for route in router.routes])
+        """Raises `TypeError` for an unsafe or unusable route or handler, and `ValueError` for a limit below 1."""
+        check_routers(routers)
         check_handlers(exception_handlers or {})
         if max_streams < 1:
             raise ValueError(f"`max_streams` is {max_streams}: it must be at least 1")
@@ -76,8 +75,6 @@ class Http(Part):
     async def open(self) -> None:
         """Create the application. This runs after every part's `join`, so all checks and middleware are registered."""
         settings = self._shared.get(BaseProcessSettings)
-        if routes := unauthenticated(_routes(self._routers)):
-            get_logger().warning(UNAUTHENTICATED, routes=routes)
         api = await self._lifespan.enter_async_context(self.application())
         api.add_middleware(StartContext, self._shared.new_context)
         self._server = Server(api, settings.http_host, settings.http_port)

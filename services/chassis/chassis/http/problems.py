@@ -23,6 +23,8 @@ from chassis.telemetry import get_logger
 MEDIA_TYPE = "application/problem+json"
 LATER = {"Retry-After": "2"}  # the headers of a response after which the same request may succeed
 SYSTEMIC_ERROR = "systemic_error"  # the key in a request's state under which `chassis.http.failures` finds the error
+MAY_HAVE_COMMITTED = "quicksand.may_have_committed"  # set in the scope of a failed request that has sent a COMMIT
+UNKNOWN = "the request may have taken effect: read the result, or retry with the same Idempotency-Key if it had one"
 JSON = "application/json"
 MAX_ERRORS = 20  # the most validation errors that one response lists
 MAX_MESSAGE = 500  # the most characters of one error message
@@ -151,7 +153,7 @@ async def _handle_unavailable(request: Request, error: Exception) -> JSONRespons
     if systemic(error):
         return _systemic_response(request, error)
     get_logger().warning("unavailable", error=repr(error))
-    return _unavailable()
+    return _unavailable(request)
 
 
 async def unexpected_error_response(request: Request, error: Exception) -> JSONResponse:
@@ -159,17 +161,20 @@ async def unexpected_error_response(request: Request, error: Exception) -> JSONR
     if systemic(error):
         return _systemic_response(request, error)
     if lock_timed_out(error):
-        return problem(503, "a row or table is locked by another transaction; try again", headers=LATER)
+        return _unavailable(request, "a row or table is locked by another transaction")
     if transient(error):
-        return _unavailable()
+        return _unavailable(request)
     get_logger().error("a request failed", exc_info=error)
-    return problem(500, "the service has an internal error; nothing was changed")
+    outcome = UNKNOWN if MAY_HAVE_COMMITTED in request.scope else "nothing was changed"
+    return problem(500, f"the service has an internal error; {outcome}")
 
 
 def _systemic_response(request: Request, error: Exception) -> JSONResponse:
     request.scope.setdefault("state", {})[SYSTEMIC_ERROR] = error
-    return _unavailable()
+    return _unavailable(request)
 
 
-def _unavailable() -> JSONResponse:
-    return problem(503, "the service is unavailable at the moment; try again", headers=LATER)
+def _unavailable(request: Request, cause: str = "the service is unavailable at the moment") -> JSONResponse:
+    if MAY_HAVE_COMMITTED in request.scope:  # without `Retry-After`, on which some clients retry by themselves
+        return problem(503, f"{cause}; {UNKNOWN}")
+    return problem(503, f"{cause}; try again", headers=LATER)

@@ -1,11 +1,16 @@
 """Authorizes a retry before the stored response is replayed, because the caller may have lost a permission.
 
-The route's *checks* are its required scopes, and the `dependencies=[..]` of the route and its routers. The checks run
-before the stored response is sent, in a transaction that is rolled back. A check's 401 or 403 replaces the response.
-Any other 4xx, such as for a quota that the first request has used up, is ignored, because that status would make a
-committed command look failed.
+The route's *checks* are the `dependencies=[..]` of the route and its routers, and each dependency of the endpoint's
+parameters that can tell callers apart: it takes the caller, the request, a header, a cookie or the database. The checks
+run before the stored response is sent, in a transaction that is rolled back. After a check's 401, 403 or 404, the
+response is withheld. Any other 4xx, such as for a quota that the first request has used up, is ignored, because that
+status would make a committed command look failed.
+
+A parameter's dependency that also takes a `provided()` client may be a check, or may act on the outside. Running it
+again and skipping it are both unsafe, so such a route replays nothing.
 """
 
+from collections.abc import Awaitable
 from contextlib import AsyncExitStack, suppress
 from inspect import isawaitable
 from typing import Any
@@ -13,19 +18,35 @@ from typing import Any
 from fastapi.dependencies.models import Dependant
 from fastapi.dependencies.utils import solve_dependencies
 from fastapi.params import Form
+from pydantic import BaseModel
 from starlette.responses import Response
 
 from chassis.data import Cause, Database
 from chassis.data.database import transient
-from chassis.http.attempts import SWALLOWED, Attempts
+from chassis.http.attempts import SWALLOWED
 from chassis.http.bodies import JsonRequest, UnreadableError
-from chassis.http.dependencies import FUNCTION_STACK, REQUEST_STACK, Authentication, scopes_of, shared_of, walk
+from chassis.http.callers import bearer_caller
+from chassis.http.dependencies import (
+    FUNCTION_STACK,
+    READING,
+    REQUEST_STACK,
+    WRITING,
+    Authentication,
+    Provider,
+    depends_on,
+    needs_caller,
+    scopes_of,
+    shared_of,
+    walk,
+)
 from chassis.http.idempotency import REPLAYED, KeyReusedError
+from chassis.http.optional_keys import NOT_REPLAYED
 from chassis.http.problems import LATER, ProblemError, shortened
 from chassis.telemetry import get_logger
 
 DENIED = (401, 403)
 UNDECIDED = "the request was processed before, but this retry could not be authorized"
+NOT_FOUND = "a request with this key was processed before, but its subject is gone or no longer yours"
 
 
 class _UndecidedError(ProblemError):
@@ -41,15 +62,18 @@ class Replays:
 
     def __init__(self, route: Any) -> None:
         self._route = route
-        listed = [each for each in route.dependant.dependencies if each.name is None]
-        scoped = [each for each in walk(route.dependant) if scopes_of(each) or each.own_oauth_scopes]
-        checks = listed + [each for each in scoped if each.name is not None]
-        self.checks: list[Dependant] = [each for each in checks if not isinstance(each.call, Authentication)]
+        dependencies = [each for each in route.dependant.dependencies if not isinstance(each.call, Authentication)]
+        listed = [each for each in dependencies if each.name is None]
+        known = [each.call for one in listed for each in walk(one)]
+        named = [each for one in dependencies for each in walk(one) if each.name is not None and _is_check(each)]
+        # Inner checks are listed too, because an ignored 4xx skips the rest of the outer one.
+        self._checks = listed + named
+        self.ambiguous = [each for each in named if each.call not in known and _takes_client(each)]
 
-    async def authorized(self, attempts: Attempts, request: JsonRequest) -> Response:
-        """Run the command, and return its response. If the idempotency key is not new, the checks must pass, too."""
+    async def authorized(self, request: JsonRequest, command: Awaitable[Response]) -> Response:
+        """Await the command, and return its response. If the idempotency key is not new, the checks must pass, too."""
         try:
-            response = await attempts(request)
+            response = await command
         except KeyReusedError:
             with suppress(_UndecidedError):
                 await self._authorize(request)
@@ -59,8 +83,10 @@ class Replays:
         return response
 
     async def _authorize(self, request: JsonRequest) -> None:
-        """Raises a check's 401 or 403, or `ProblemError` (503) if a check has failed without a decision."""
-        database, checks = shared_of(request).get(Database), list(self.checks)
+        """Raises a check's 401 or 403, or `ProblemError`: 404, or 409 or 503 if the checks give no decision."""
+        if self.ambiguous:
+            raise _UndecidedError(409, NOT_REPLAYED)
+        database, checks = shared_of(request).get(Database), list(self._checks)
         while checks:
             started: list[Dependant] = []
             try:
@@ -69,6 +95,8 @@ class Replays:
                 status = 503 if transient(error) or not started else await _status(request, error)
                 if status in DENIED or isinstance(error, _UndecidedError):
                     raise
+                if status == 404:  # "not yours", or the command itself has deleted the row
+                    raise ProblemError(404, NOT_FOUND) from error
                 if status >= 500:
                     get_logger().error("a replay could not be authorized", exc_info=error)
                     raise _UndecidedError(503, f"{UNDECIDED}; try again with the same key", headers=LATER) from error
@@ -118,7 +146,7 @@ class Replays:
 
     async def _body(self, request: JsonRequest) -> dict[str, Any]:
         """The argument `body` of `solve_dependencies`, if a check takes the body and the request has one."""
-        if not any(each.body_params for check in self.checks for each in walk(check)):
+        if not any(each.body_params for check in self._checks for each in walk(check)):
             return {}
         if isinstance(self._route.body_field.field_info, Form):
             return {"body": await request.scope[REQUEST_STACK].enter_async_context(request.form())}
@@ -126,6 +154,29 @@ class Replays:
             with suppress(ValueError, UnreadableError):
                 return {"body": await request.json()}
         return {"body": content} if (content := await request.body()) else {}
+
+
+def _is_check(dependency: Dependant) -> bool:
+    """Whether this dependency may deny a caller. Of the chassis' own dependencies, only the scopes do."""
+    if scopes_of(dependency) or dependency.own_oauth_scopes:
+        return True
+    if not _is_services(dependency):
+        return False
+    reads_request = any(
+        each.request_param_name or each.http_connection_param_name or each.header_params or each.cookie_params
+        for each in filter(_is_services, walk(dependency))
+    )
+    return reads_request or needs_caller(dependency) or depends_on(dependency, bearer_caller, *READING, *WRITING)
+
+
+def _is_services(dependency: Dependant) -> bool:
+    return not str(getattr(dependency.call, "__module__", "")).startswith("chassis.")
+
+
+def _takes_client(dependency: Dependant) -> bool:
+    """Whether the dependency takes a `provided()` object other than settings."""
+    kinds = (each.call.kind for each in walk(dependency) if isinstance(each.call, Provider))
+    return not all(isinstance(kind, type) and issubclass(kind, BaseModel) for kind in kinds)
 
 
 async def _status(request: JsonRequest, error: Exception) -> int:

@@ -1,19 +1,23 @@
 """The route class: an HTTP command is one transaction, which is committed before the response is sent.
 
-An endpoint never commits. A request takes these steps:
+`Handler.handle` authenticates the caller, applies rate limits and load shedding, and then takes one of these ways:
 
-1. `handle`, in `ServiceRoute.get_route_handler`, authenticates the caller, and applies rate limits and load shedding.
-2. `_run_command` gives the command its transaction, and retries both after a transient error.
-3. An idempotent command shares its transaction with those that arrive at the same time:
-   `commands.py` calls their endpoints, and commits. For any other command, `run_alone` in `attempts.py` does both.
+| route | way |
+|---|---|
+| a query | `run_query` in `attempts.py` |
+| an `@idempotent` command | `_transact`, then `commands.py`: commands that arrive together share a transaction |
+| such a command that needs a connection, or any other command | `_transact`, then `run_alone` in `attempts.py` |
 
-A query takes `run_query` instead of steps 2 and 3. If it fails on the replica, it is retried on the primary. The
-response to a command has a consistency token, and a query with this token sees at least the command's changes
-(`chassis.data.consistency`). This separation of commands from queries is CQRS, with the same tables for both.
+`_transact` retries a command after a transient error, but never one that may have committed without an idempotency key.
+
+If a query fails on the replica, it is retried on the primary. The response to a command has a consistency token, and a
+query with this token sees at least the command's changes (`chassis.data.consistency`). This separation of commands from
+queries is CQRS, with the same tables for both.
 """
 
 from collections.abc import AsyncGenerator, Callable, Collection
 from contextlib import nullcontext, suppress
+from dataclasses import replace
 from functools import partial
 from typing import Any
 
@@ -24,27 +28,29 @@ from fastapi.routing import APIRoute, _effective_route_context_var
 from starlette.responses import FileResponse, Response, StreamingResponse
 
 from chassis.data import Cause, Database
+from chassis.data.database import unavailable
 from chassis.data.errors import NeedsOwnTransactionError
 from chassis.data.ids import uuid7
 from chassis.http import metrics
 from chassis.http.admission import Admission
 from chassis.http.attempts import (
-    Attempts,
     Endpoint,
     own_dependencies,
     record_transient,
     run_alone,
     run_command,
     run_query,
-    translate_last_error,
+    translation_of,
 )
+from chassis.http.authentication import Caller
 from chassis.http.bodies import JsonRequest
-from chassis.http.callers import authentication_for
+from chassis.http.callers import authentication_for, sees_claims
 from chassis.http.commands import Command, Commands
 from chassis.http.decorators import ALONE, ANONYMOUS, KEYED
 from chassis.http.dependencies import (
     OUTER_STACK,
     READING,
+    REJECTS_WRITES,
     REQUEST_STACK,
     WRITING,
     command_id_of,
@@ -57,9 +63,14 @@ from chassis.http.dependencies import (
     reading_of,
     shared_of,
     transaction_of,
+    walk,
 )
+from chassis.http.fingerprints import RequestContext
+from chassis.http.idempotency import HEADER as KEY_HEADER
 from chassis.http.idempotency import STREAMED, Key
+from chassis.http.optional_keys import OptionalKey
 from chassis.http.parameters import Parameters
+from chassis.http.problems import MAY_HAVE_COMMITTED
 from chassis.http.replays import Replays
 from chassis.http.spool import Spool
 from chassis.http.streams import COMMITTED, Streams
@@ -70,7 +81,10 @@ class ServiceRoute(APIRoute):
 
     A route is a query if it serves GET or takes only a `Query`, and otherwise a command. A command is one transaction,
     which is committed before the response is sent. After a transient error the whole endpoint runs again, so it must
-    change nothing outside the database.
+    change nothing outside the database. A command that may have committed is not run again, and gets 503.
+
+    An authenticated command takes effect once for each `Idempotency-Key` that a client sends. `idempotent()` makes the
+    key required.
 
     A request needs a bearer token, unless the route has `authenticated_by()` or `anonymous()`. Raises `TypeError` for
     an endpoint that cannot work, such as a GET that takes `CurrentChanges`.
@@ -93,72 +107,9 @@ class ServiceRoute(APIRoute):
 
     def get_route_handler(self) -> Endpoint:
         """Wrap the endpoint in authentication, admission, the transaction and retries."""
-        endpoint, included = super().get_route_handler(), self._included()
-        dependant: Dependant = included.dependant
-        self._check(dependant)
-        is_idempotent = getattr(self.endpoint, KEYED, False)
-        is_anonymous = getattr(self.endpoint, ANONYMOUS, False)
-        authenticate = authentication_for(dependant)
-        reads_only = is_query(self.methods, dependant)
-        parameters = Parameters(dependant, self.response_model if reads_only else None)
-        run = self._runner(endpoint, included, parameters)  # for a command, this is `_run_command`
-        # A subclass may read or decode the body of any request, so the body is then always received into memory.
-        subclassed = type(self) is not ServiceRoute
-
-        async def handle(received: Request) -> Response:
-            spool = Spool(received, None if subclassed else included.max_body_size)
-            received.scope[OUTER_STACK].callback(spool.close)
-            request = JsonRequest(received.scope, received.receive, spool)
-            if not is_anonymous:
-                request.state.caller = caller = await authenticate(request)
-                await shared_of(request).get(Admission).admit(caller, begins_work=is_idempotent)
-            if request.scope["query_string"]:
-                request.parameters = parameters.checked(request.query_params)
-            if subclassed or request.method != "GET":
-                # Receive the whole body now, so that every attempt can read it, and no attempt holds a database
-                # connection while the body arrives.
-                await spool.fill()
-            response = await run(request)
-            if isinstance(response, StreamingResponse):
-                _prepare_stream(request, response, committed=not reads_only)
-            return response
-
-        return handle
-
-    def _runner(self, endpoint: Endpoint, included: Any, parameters: Parameters) -> Attempts:
-        """Return the function that runs a request. It is chosen once, when the route is declared."""
-        dependant: Dependant = included.dependant
-        yields = has_yield(dependant)  # whether a FastAPI dependency uses `yield`, and so must end with each attempt
-        if yields:
-            endpoint = partial(record_transient, endpoint)
-        reads_only = is_query(self.methods, dependant)
-        run: Attempts
-        if reads_only:
-            run = partial(run_query, endpoint, yields=yields)
-        else:
-            run = self._command_runner(endpoint, dependant, parameters, yields=yields)
-
-        # An ordinary route needs none of these three wrappers. Each takes `run` as its first argument, and calls it.
-        if yields:
-            run = partial(translate_last_error, run)
-        if is_generator(dependant) and not reads_only:
-            run = partial(_limit_streams, run)
-        replays = Replays(included)
-        if getattr(self.endpoint, KEYED, False) and replays.checks:
-            run = partial(replays.authorized, run)  # a retry must pass these checks before it gets the stored response
-        return run
-
-    def _command_runner(
-        self, endpoint: Endpoint, dependant: Dependant, parameters: Parameters, *, yields: bool
-    ) -> Attempts:
-        """Return `_run_command` with all its arguments but the request."""
-        is_idempotent = getattr(self.endpoint, KEYED, False)
-        needs_connection = getattr(self.endpoint, ALONE, False) or depends_on(dependant, transaction_of, *READING)
-        # Shared commands run in another task, and a dependency with `yield` must end in the task that began it.
-        may_share = not (needs_connection or yields)
-        return partial(
-            _run_command, endpoint, parameters, is_idempotent=is_idempotent, may_share=may_share, yields=yields
-        )
+        included = self._included()
+        self._check(included.dependant)
+        return Handler(self, included, super().get_route_handler()).handle
 
     def _included(self) -> Any:
         """Return this route with the prefix and the dependencies that `include_router` adds."""
@@ -194,43 +145,115 @@ class ServiceRoute(APIRoute):
             )
 
 
-async def _run_command(
-    endpoint: Endpoint,
-    parameters: Parameters,
-    request: JsonRequest,
-    *,
-    is_idempotent: bool,
-    may_share: bool,
-    yields: bool,
-) -> Response:
-    """Run a command in a transaction, and return its response after the commit. Retries after a transient error."""
-    shared = shared_of(request)
-    request.state.command_id = id_ = uuid7()
-    cause = Cause.new(request.state.correlation_id)
-    query, caller = parameters.canonical(request), request.scope["state"].get("caller")
-    key = await Key.of(request, caller.principal, id_, query, caller.tenant) if is_idempotent else None
-    database = shared.get(Database)
-    async for attempt in database.retrying(database.systemic_seconds, idempotent=is_idempotent):
-        with attempt:
-            if attempt.retry_state.attempt_number > 1:
-                metrics.TRANSACTION_RETRIES.labels("http").inc()
-            if key is not None and may_share:  # the usual way of an idempotent command: see `commands.py`
-                command = Command(key, cause, partial(run_command, request, endpoint))
-                with suppress(NeedsOwnTransactionError):  # the endpoint has turned out to need a connection
-                    return await shared.get(Commands).answer(command)
-            slots = shared.get(Admission).slots if is_idempotent else nullcontext()
-            async with own_dependencies(request) if yields else nullcontext(), slots:
-                return await run_alone(request, endpoint, cause, key)
-    raise AssertionError("retrying() returns or raises")
+class Handler:
+    """Serves the requests of one route. `included` is the route with what its outer routers add."""
 
+    def __init__(self, route: ServiceRoute, included: Any, endpoint: Endpoint) -> None:
+        dependant: Dependant = included.dependant
+        self._is_idempotent = getattr(route.endpoint, KEYED, False)
+        self._is_anonymous = getattr(route.endpoint, ANONYMOUS, False)
+        self._is_query = is_query(route.methods, dependant)
+        self._is_generator = is_generator(dependant)
+        self._yields = has_yield(dependant)  # whether a dependency uses `yield`, and so must end with each attempt
+        self._endpoint = partial(record_transient, endpoint) if self._yields else endpoint
+        self._authenticate = authentication_for(dependant)
+        self._parameters = Parameters(dependant, route.response_model if self._is_query else None)
+        self._context = RequestContext(walk(dependant), sees_claims=sees_claims(dependant))
+        self._replays = Replays(included)
+        # A subclass may read or decode the body of any request, so the body is then always received into memory.
+        self._is_subclassed = type(route) is not ServiceRoute
+        self._max_body_bytes = None if self._is_subclassed else included.max_body_size
+        needs_connection = getattr(route.endpoint, ALONE, False) or depends_on(dependant, transaction_of, *READING)
+        # Shared commands run in another task, and a dependency with `yield` must end in the task that began it.
+        self._may_share = self._is_idempotent and not (needs_connection or self._yields)
+        if self._is_idempotent and not self._is_query and self._replays.ambiguous:
+            raise TypeError(
+                f"{route.name} is `@idempotent`, and the dependency of `{self._replays.ambiguous[0].name}` takes a"
+                " `provided()` client: add it to `dependencies=[..]` if a replay may run it again, as a permission"
+                " check, or else call it from the endpoint"
+            )
 
-async def _limit_streams(attempts: Attempts, request: JsonRequest) -> Response:
-    """Check the stream limit before a streaming command runs, as the command cannot be rejected after its commit."""
-    streams: Streams = request.app.state.streams
-    if rejection := streams.rejection(identity_of(request)):
-        metrics.STREAMS_TOTAL.labels("rejected").inc()
-        return rejection
-    return await attempts(request)
+    async def handle(self, received: Request) -> Response:
+        request = await self._admit(received)
+        database = shared_of(request).get(Database)
+        commits = database.commit_count
+        try:
+            response = await (self._query(request) if self._is_query else self._command(request, database))
+        except Exception as error:
+            if database.commit_count != commits and not self._is_idempotent:
+                request.scope[MAY_HAVE_COMMITTED] = True
+            if translated := translation_of(request, error):
+                raise translated from error
+            raise
+        if isinstance(response, StreamingResponse):
+            _prepare_stream(request, response, committed=not self._is_query)
+        return response
+
+    async def _admit(self, received: Request) -> JsonRequest:
+        """Authenticate the caller, apply the limits, and receive the request."""
+        spool = Spool(received, self._max_body_bytes)
+        received.scope[OUTER_STACK].callback(spool.close)
+        request = JsonRequest(received.scope, received.receive, spool)
+        if not self._is_anonymous:
+            request.state.caller = caller = await self._authenticate(request)
+            await shared_of(request).get(Admission).admit(caller, begins_work=self._is_idempotent)
+        if request.scope["query_string"]:
+            request.parameters = self._parameters.checked(request.query_params)
+        if self._is_subclassed or request.method != "GET":
+            # Receive the whole body now, so that every attempt can read it, and no attempt holds a database connection
+            # while the body arrives.
+            await spool.fill()
+        return request
+
+    async def _query(self, request: JsonRequest) -> Response:
+        request.scope[REJECTS_WRITES] = request.method not in ("GET", "HEAD")
+        return await run_query(self._endpoint, request, yields=self._yields)
+
+    async def _command(self, request: JsonRequest, database: Database) -> Response:
+        # Check the limit of streams first, as a command cannot be rejected after its commit.
+        streams: Streams = request.app.state.streams
+        if self._is_generator and (rejection := streams.rejection(identity_of(request))):
+            metrics.STREAMS_TOTAL.labels("rejected").inc()
+            return rejection
+        request.state.command_id = id_ = uuid7()
+        if not self._is_idempotent and (self._is_anonymous or not request.headers.get(KEY_HEADER)):
+            return await self._transact(request, database, None)
+        caller: Caller = request.state.caller
+        key = await Key.of(request, caller.principal, id_, self._parameters.canonical(request), caller.tenant)
+        if context := self._context.hashes(request, caller):
+            key = replace(key, context=context)
+        if self._is_idempotent:
+            return await self._replays.authorized(request, self._transact(request, database, key))
+        return await self._replays.authorized(request, self._once(request, database, OptionalKey.hashing(key)))
+
+    async def _once(self, request: JsonRequest, database: Database, key: OptionalKey) -> Response:
+        """Run a command that does not require a key, unless the key that the client has sent is stored."""
+        if stored := await key.replay(database):
+            return stored
+        commits = database.commit_count
+        try:
+            return await self._transact(request, database, key)
+        except Exception as error:
+            # A concurrent duplicate may have committed first, and so have caused this error.
+            if not unavailable(error) and database.commit_count == commits and (stored := await key.replay(database)):
+                return stored
+            raise
+
+    async def _transact(self, request: JsonRequest, database: Database, key: Key | None) -> Response:
+        """Run a command in a transaction, and return its response after the commit. Retries after a transient error."""
+        shared, cause = shared_of(request), Cause.new(request.state.correlation_id)
+        async for attempt in database.retrying(database.systemic_seconds, idempotent=self._is_idempotent):
+            with attempt:
+                if attempt.retry_state.attempt_number > 1:
+                    metrics.TRANSACTION_RETRIES.labels("http").inc()
+                if key is not None and self._may_share:
+                    command = Command(key, cause, partial(run_command, request, self._endpoint))
+                    with suppress(NeedsOwnTransactionError):  # the endpoint has turned out to need a connection
+                        return await shared.get(Commands).answer(command)
+                slots = shared.get(Admission).slots if self._is_idempotent else nullcontext()
+                async with own_dependencies(request) if self._yields else nullcontext(), slots:
+                    return await run_alone(request, self._endpoint, cause, key)
+        raise AssertionError("retrying() returns or raises")
 
 
 def _prepare_stream(request: Request, response: StreamingResponse, *, committed: bool) -> None:

@@ -40,7 +40,7 @@ def test_a_wrong_claim_is_explained(issue, capsys, claim, advice):
     assert advice in f"{capsys.readouterr().err}{stopped.value}"
 
 
-def test_generate_describes_own_authentication_and_names_routes_without_any(monkeypatch):
+def test_generate_describes_own_authentication(monkeypatch):
     async def cookie(query: FreshQuery, session: str = COOKIE): ...
     async def either(request: Request, session: str = COOKIE): ...
     async def first(): ...
@@ -51,12 +51,9 @@ def test_generate_describes_own_authentication_and_names_routes_without_any(monk
     router.get("/either", dependencies=[authenticated_by(either), require_scopes("read")])(second)
     router.get("/free", name="free")(anonymous(lambda: None))
     plain.get("/public", name="public")(anonymous(lambda: None))
-    plain.put("/forgotten")(lambda: None)
     monkeypatch.setattr(openapi, "members", lambda _: [router, plain])
 
     paths = openapi.document("json")["paths"]  # any package that is no service
     assert paths["/cookie"]["get"]["security"] == [{"APIKeyCookie": []}]
     assert paths["/either"]["get"]["security"] == [{"bearer": ["read"]}, {"APIKeyCookie": ["read"]}]
     assert "security" not in paths["/free"]["get"]
-    [warning] = openapi.warnings(["json"])
-    assert "serves PUT /forgotten to everybody" in warning

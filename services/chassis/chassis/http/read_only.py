@@ -1,0 +1,39 @@
+"""Rejects the writes of a route that is not a GET but takes only a query, as it has no transaction to store them."""
+
+import re
+from contextlib import AsyncExitStack
+from typing import Any
+
+from sqlalchemy import event
+from sqlalchemy.orm import ORMExecuteState
+
+from chassis.data import Query
+
+WRITING_SQL = re.compile(r"\s*(insert|update|delete|merge)\b", re.IGNORECASE)
+ONLY_READS = (
+    "this route takes only a query, so it cannot {what}: add a parameter `CurrentTransaction` to write,"
+    " or build the response from a copy"
+)
+
+
+def reject_writes(query: Query, stack: AsyncExitStack) -> None:
+    """Raise `RuntimeError` for a statement that writes, and at the stack's end if a loaded row was changed."""
+    session = query.expose().sync_session
+    containers: list[tuple[object, object, str]] = []  # SQLAlchemy does not notice a change inside a dict or list
+
+    @event.listens_for(session, "do_orm_execute")
+    def check_statement(execution: ORMExecuteState) -> None:
+        statement: Any = execution.statement
+        if statement.is_dml or WRITING_SQL.match(getattr(statement, "text", "")):
+            raise RuntimeError(ONLY_READS.format(what="run a statement that writes"))
+
+    @event.listens_for(session, "loaded_as_persistent")
+    def remember(_: object, row: object) -> None:
+        containers.extend((row, value, repr(value)) for value in vars(row).values() if type(value) in (dict, list))
+
+    @stack.push
+    def check_rows(failure: type[BaseException] | None, *_: object) -> None:
+        changed = [row for row in session.dirty if session.is_modified(row)]
+        changed += [row for row, value, before in containers if repr(value) != before]
+        if changed and failure is None:
+            raise RuntimeError(ONLY_READS.format(what=f"store its change of a {type(changed[0]).__name__}"))
