@@ -135,7 +135,7 @@ class Clients:
         (request, first), world = command, self._system.world
         service = world.host.owner(request.path)
         before, invariant = world.states[service], f"A retried request of {step.action} takes effect twice"
-        advice = "make the route @idempotent, or give the action retried=False"
+        advice = "only an authenticated route has idempotency keys: remove @anonymous, or give the action retried=False"
         with suppress(ResponseError):
             second = await requests.send(world, request, again=True)
             if isinstance(first, dict) and isinstance(second, dict) and first.get("id") != second.get("id"):

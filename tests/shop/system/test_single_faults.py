@@ -2,8 +2,10 @@
 
 import os
 import secrets
+from dataclasses import replace
 from uuid import uuid4
 
+from chassis.http.optional_keys import OptionalKey
 from quicksand.explore import Act, Call, Deliver, Redeliver, Resend, action, deviations, report
 from quicksand.explore.actions import Workload
 from quicksand.explore.history import Plan
@@ -76,8 +78,11 @@ async def test_a_search_that_leaves_single_faults_is_inconclusive(system_host):
     assert "confirmed" in said.partition("States at the end:")[2].partition("\n\n")[0]
 
 
-async def test_a_retried_request_must_change_no_row(system_host):
+async def test_a_retried_request_must_change_no_row(system_host, monkeypatch):
     steps = [Act("stock", "#1", stocked=5), Act("stock", "#2", stocked=6), Resend("stock", "#1")]
+    assert not (await player(system_host, stock).replay(steps)).violation
+    hashing = OptionalKey.hashing
+    monkeypatch.setattr(OptionalKey, "hashing", lambda key: hashing(replace(key, key=str(uuid4()))))
     failed = await player(system_host, stock).replay(steps)
     assert failed.violation.invariant == "A retried request of stock takes effect twice"
 
