@@ -69,7 +69,8 @@ class SmtpSettings(TlsSettings):
 class Settings(ServiceSettings):
     """The accounts at Postgres, RabbitMQ and Redis, the mail server, and the emails' sender and templates."""
 
-    database: DatabaseSettings = DatabaseSettings.of(name="notifications", user="notification_app")
+    # READ COMMITTED suffices, because a row changes only under its lock.
+    database: DatabaseSettings = DatabaseSettings.of(name="notifications", user="notification_app", serializable=False)
     broker: BrokerSettings = BrokerSettings.of(user="notification")
     redis: RedisSettings = RedisSettings.of(user="notification")
     rate: RateSettings = RateSettings()

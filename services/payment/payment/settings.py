@@ -51,7 +51,8 @@ class StripeSettings(SettingsGroup):
 class Settings(ServiceSettings):
     """The accounts at Postgres, RabbitMQ and Redis, the payment provider's address, and the timeouts."""
 
-    database: DatabaseSettings = DatabaseSettings.of(name="payments", user="payment_app")
+    # READ COMMITTED suffices, because a payment changes only under its lock.
+    database: DatabaseSettings = DatabaseSettings.of(name="payments", user="payment_app", serializable=False)
     broker: BrokerSettings = BrokerSettings.of(user="payment")
     redis: RedisSettings = RedisSettings.of(user="payment")
     rate: RateSettings = RateSettings()
