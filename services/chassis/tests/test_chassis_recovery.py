@@ -165,11 +165,12 @@ async def test_events_that_an_inbox_may_have_forgotten_are_not_republished(site:
     assert await site.subjects() == [recent]
 
 
-async def test_a_broker_whose_topology_has_no_marker_queue_yet_is_used(site: Site) -> None:
+async def test_nothing_is_published_while_a_loss_would_not_be_noticed(site: Site) -> None:
     await site.broker.channel.queue_delete(MARKER)
-    subjects = await emitting(site.database, 1)
-    await finish(await site.started())
-    assert await site.subjects() == subjects
+    await emitting(site.database, 1)
+    with pytest.raises(MissingError, match=r"^queue 'maker\.marker' is missing"):
+        await finish(await site.started())
+    assert await site.subjects() == []
 
 
 async def test_nothing_is_published_until_the_topology_is_complete(site: Site) -> None:

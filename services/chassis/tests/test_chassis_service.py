@@ -69,6 +69,7 @@ async def settings_of_maker(
     name = await asyncio.to_thread(new_database, "maker")
     await asyncio.to_thread(stack.sql, f"{APPLIED_TABLE}; {AT_HEAD}", database=name)
     queues = {f"maker.p{partition:02d}": f"p{partition:02d}.#" for partition in range(PARTITIONS)}
+    queues["maker.marker"] = "maker.p99.#"
     for queue, key in queues.items():
         await broker.listener(queue, key, arguments={"x-queue-type": "quorum"})
     await broker.partition("maker.dead")

@@ -124,10 +124,10 @@ async def test_resetting_a_session_gains_no_privilege(diary):
                     await connection.execute(statement)
 
 
-async def test_a_user_who_may_only_create_databases_runs_the_tests_as_the_owner(diary):
+async def test_a_user_who_may_only_create_databases_gets_no_tests_with_roles(diary):
     assert await notes(await diary("", "plain")) == 2
-    with pytest.warns(UserWarning, match="plain may not create or grant the roles of diary"):
-        assert await notes(await diary(ROLES, "plain")) == 2
+    with pytest.raises(pytest.fail.Exception, match="plain may not create or grant the roles of diary"):
+        await diary(ROLES, "plain")
 
 
 async def test_only_the_manifest_gets_an_extension_that_needs_a_superuser(diary):

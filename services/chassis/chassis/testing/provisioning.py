@@ -7,7 +7,6 @@ they connect.
 
 import importlib
 import secrets
-import warnings
 from collections.abc import AsyncIterator, Iterable
 from contextlib import asynccontextmanager
 from pathlib import Path
@@ -73,7 +72,7 @@ async def connected(settings: DatabaseSettings, database: str = "") -> "AsyncIte
 async def provision(admin: DatabaseSettings, service: str, extensions: Iterable[str], *, roles: bool) -> Logins:
     """Prepare the empty database that `admin` has created. Raises `ProvisioningError`.
 
-    Both logins are `admin` if `roles` is false, or, with a warning, if `admin` may not create roles.
+    Both logins are `admin` if `roles` is false.
     """
     if is_sidecar(service):
         return await _provision_sidecar(admin, service, extensions)
@@ -84,12 +83,10 @@ async def provision(admin: DatabaseSettings, service: str, extensions: Iterable[
     try:
         logins = await _create_roles(admin, service)
     except asyncpg.InsufficientPrivilegeError:
-        warnings.warn(
-            f"user {admin.user} may not create or grant the roles of {service}, so its tests run as the tables' owner,"
-            " without row-level security: name a user with CREATEROLE in TEST_DATABASE_URL",
-            stacklevel=1,
-        )
-        return Logins(admin, admin)
+        raise ProvisioningError(
+            f"user {admin.user} may not create or grant the roles of {service}: name a user with CREATEROLE in"
+            " TEST_DATABASE_URL, or set test_with_roles = false in its service.toml to test without row-level security"
+        ) from None
     try:
         async with connected(admin) as connection:
             await connection.execute(PRIVILEGES.format(database=admin.name, service=service))

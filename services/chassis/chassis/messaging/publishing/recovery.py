@@ -22,7 +22,6 @@ from sqlalchemy import Row, text
 from sqlalchemy.ext.asyncio import AsyncConnection
 
 from chassis.data import Database
-from chassis.messaging.broker import MissingError
 from chassis.messaging.events import Contract
 from chassis.messaging.publishing import recovery_state
 from chassis.messaging.publishing.locks import AWAIT_PASSES, BATCH_LOCK, LOCK_CLASS
@@ -86,13 +85,7 @@ class Recovery:
             return
         # The recovery's state row shows that a marker was once written. The row is written after the marker and read
         # before the marker, so that instances that start together do not report a false loss.
-        known = await self._state() is not None
-        try:
-            await self._keep_marker(known=known)
-        except MissingError as error:
-            if known:
-                raise
-            get_logger().warning("a loss of the broker's data would not be noticed", reason=str(error))
+        await self._keep_marker(known=await self._state() is not None)
         state = await self._state()
         self._lost_at = state.lost_at if state and state.cursor else None
         if self.active:
