@@ -26,6 +26,7 @@ from chassis.http import (
     CurrentTransaction,
     FreshQuery,
     Http,
+    Peer,
     ProblemError,
     ServiceRoute,
     anonymous,
@@ -245,6 +246,12 @@ def test_a_parameter_that_may_be_a_check_or_act_on_the_outside_must_say_which():
         router.post("/")(endpoint)
     router.post("/", dependencies=[Depends(ask)])(endpoint)
 
+    async def read(caller: CallerId, _: Annotated[Peer, provided(Peer)]): ...
+
+    @router.post("/peer")
+    @idempotent
+    async def through_a_peer(_: Annotated[None, Depends(read)]): ...
+
 
 async def test_a_replay_whose_body_has_become_invalid_is_not_reported_as_rejected(send):
     unused = ["coupon"]
@@ -339,6 +346,15 @@ async def test_a_route_that_cannot_see_the_claims_ignores_them(send):
         {"caller": "ann", "scope": "admin", "headers": KEY},
     )
     assert len({(await send(router, claims={"email": each}, **options)).json for each in "ab"}) == 1
+
+
+@pytest.mark.parametrize(("tenant", "status"), [(None, 422), ("acme", 200)])
+async def test_the_inputs_of_an_authentication_are_compared_unless_it_names_a_tenant(send, tenant, status):
+    async def authenticate(org: Annotated[str, Header()]):
+        return Caller("ann", tenant=tenant)
+
+    router = routed(shared, authenticated_by(authenticate))
+    assert [(await send(router, headers=KEY | {"org": each})).status for each in "aab"] == [200, 200, status]
 
 
 class Organization(BaseModel):

@@ -54,8 +54,9 @@ async def send(lone, lone_sql):
 
     await lone_sql.execute("CREATE TABLE read_pages AS SELECT 1 AS id, text 'old' AS title, ARRAY['old'] AS tags")
     yield send
-    assert await lone_sql.fetchval("SELECT title FROM read_pages") == "old"
+    title = await lone_sql.fetchval("SELECT title FROM read_pages")
     await lone_sql.execute("DROP TABLE read_pages")
+    assert title == "old"
 
 
 @pytest.mark.parametrize("endpoint", [assigns, appends, updates, updates_in_sql])

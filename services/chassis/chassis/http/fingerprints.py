@@ -8,62 +8,11 @@ from collections.abc import Callable, Iterable
 from contextlib import suppress
 from typing import Any
 
-from fastapi.dependencies.models import Dependant
-from fastapi.dependencies.utils import _get_flat_fields_from_params
-from pydantic_core import to_jsonable_python
 from starlette.requests import Request
 
-from chassis.http.authentication import Caller
 from chassis.http.bodies import JsonRequest, UnreadableError
 
 BOUNDARY = re.compile(r'multipart/.*;\s*boundary="?([^";]+)', re.IGNORECASE)
-# The claims that differ when an issuer renews a token: those of JWT and OpenID Connect, then of Keycloak, Entra ID,
-# Cognito and Clerk. A replay checks the scopes anew.
-PER_TOKEN = re.compile(
-    "exp|iat|nbf|jti|auth_time|sid|nonce|at_hash|c_hash|acr|amr|scope|scp|session_state|uti|aio|rh|origin_jti|event_id|fva"
-)
-# The headers that may differ between a request and its retry.
-PER_ATTEMPT = re.compile(
-    "authorization|date|user-agent|trace.*|baggage|(x-)?(request|correlation)-id|x-forwarded-.*|x-real-ip|content-.*"
-    "|x-consistency-token|.*(signature|timestamp|nonce|[cx]srf).*"
-)
-
-
-class RequestContext:
-    """The inputs of a route that may name an organization: the caller's claims, and declared headers and cookies.
-
-    A key is not replayed if one of them has changed. Nor does the command run again: the request may still be a retry.
-    """
-
-    def __init__(self, dependants: Iterable[Dependant], *, sees_claims: bool) -> None:
-        self._sees_claims = sees_claims
-        self._headers: list[str] = []
-        self._cookies: list[str] = []
-        for each in dependants:
-            headers = (one.validation_alias or one.alias for one in _get_flat_fields_from_params(each.header_params))
-            self._headers += (name.lower().replace("_", "-") for name in headers)
-            self._cookies += (
-                one.validation_alias or one.alias for one in _get_flat_fields_from_params(each.cookie_params)
-            )
-
-    def hashes(self, request: Request, caller: Caller) -> dict[str, str]:
-        """Return a hash of each input, by name. A caller with a tenant needs none of its claims."""
-        values: dict[str, object] = {}
-        for name in self._headers:
-            values[name] = [value for sent, value in request.headers.items() if sent.replace("_", "-") == name]
-        for name in self._cookies:
-            values[f"cookie-{name.lower()}"] = request.cookies.get(name)
-        if self._sees_claims and caller.tenant is None:
-            values["claims"] = {name: value for name, value in caller.claims.items() if not PER_TOKEN.fullmatch(name)}
-        return {
-            name: short_hash(_canonical(to_jsonable_python(value, serialize_unknown=True)).decode())
-            for name, value in values.items()
-            if not PER_ATTEMPT.fullmatch(name)
-        }
-
-
-def short_hash(text: str) -> str:
-    return hashlib.blake2b(text.encode(), digest_size=16).hexdigest()
 
 
 async def fingerprints(request: Request, query: str | None, meaning: Callable[[str], str] | None) -> list[bytes]:

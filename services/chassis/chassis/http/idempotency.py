@@ -13,6 +13,7 @@ tenant's key is *qualified*: the tenant is appended to the key. The lock on the 
 qualified rows.
 """
 
+import hashlib
 from collections.abc import Awaitable, Callable, Collection, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from typing import Any
@@ -24,7 +25,7 @@ from starlette.requests import Request
 from starlette.responses import Response
 
 from chassis.data import Changes, Transaction, Write
-from chassis.http.fingerprints import fingerprints, short_hash
+from chassis.http.fingerprints import fingerprints
 from chassis.http.problems import ProblemError
 
 HEADER = "Idempotency-Key"
@@ -90,7 +91,7 @@ class Key:
     request_hash: bytes
     other_hashes: Collection[bytes] = ()  # the hashes that earlier releases would store for the same request
     tenant: str | None = None  # a hash of the tenant
-    context: Mapping[str, str] = field(default_factory=dict)  # see `fingerprints.RequestContext`
+    context: Mapping[str, str] = field(default_factory=dict)  # hashes by name: see `key_context.py`
 
     @classmethod
     async def of(
@@ -135,7 +136,7 @@ class Key:
             raise KeyReusedError(422, f"{HEADER}: this key was used before, with another tenant")
         for name, value in self.context.items():
             if claimed.headers.get(f"{TENANT}-{name}", value) != value:
-                raise KeyReusedError(422, f"{HEADER}: this key was used before, with another value of {name}")
+                raise KeyReusedError(422, f"{HEADER}: this key was used before, and this request differs in: {name}")
         response = self.unpack(claimed)
         if claimed.command_id != self.command_id:
             response.headers[REPLAYED] = "true"
@@ -240,6 +241,10 @@ async def release(transaction: Transaction, keys: Sequence[Row[Any]]) -> None:
     """Delete claimed keys whose commands were rejected, so that they can be used again."""
     if keys:
         await transaction.access.fetch(RELEASE, columns_of(keys))
+
+
+def short_hash(value: str) -> str:
+    return hashlib.blake2b(value.encode(), digest_size=16).hexdigest()
 
 
 def columns_of(keys: Sequence[Key | Row[Any]]) -> dict[str, list[Any]]:

@@ -41,6 +41,7 @@ from chassis.http.dependencies import (
 )
 from chassis.http.idempotency import REPLAYED, KeyReusedError
 from chassis.http.optional_keys import NOT_REPLAYED
+from chassis.http.peers import Peer
 from chassis.http.problems import LATER, ProblemError, shortened
 from chassis.telemetry import get_logger
 
@@ -174,9 +175,9 @@ def _is_services(dependency: Dependant) -> bool:
 
 
 def _takes_client(dependency: Dependant) -> bool:
-    """Whether the dependency takes a `provided()` object other than settings."""
+    """Whether the dependency takes a `provided()` object other than settings or a `Peer`, which only reads."""
     kinds = (each.call.kind for each in walk(dependency) if isinstance(each.call, Provider))
-    return not all(isinstance(kind, type) and issubclass(kind, BaseModel) for kind in kinds)
+    return not all(isinstance(kind, type) and issubclass(kind, BaseModel | Peer) for kind in kinds)
 
 
 async def _status(request: JsonRequest, error: Exception) -> int:

@@ -44,7 +44,7 @@ from chassis.http.attempts import (
 )
 from chassis.http.authentication import Caller
 from chassis.http.bodies import JsonRequest
-from chassis.http.callers import authentication_for, sees_claims
+from chassis.http.callers import authentication_for
 from chassis.http.commands import Command, Commands
 from chassis.http.decorators import ALONE, ANONYMOUS, KEYED
 from chassis.http.dependencies import (
@@ -63,11 +63,10 @@ from chassis.http.dependencies import (
     reading_of,
     shared_of,
     transaction_of,
-    walk,
 )
-from chassis.http.fingerprints import RequestContext
 from chassis.http.idempotency import HEADER as KEY_HEADER
 from chassis.http.idempotency import STREAMED, Key
+from chassis.http.key_context import KeyContext
 from chassis.http.optional_keys import OptionalKey
 from chassis.http.parameters import Parameters
 from chassis.http.problems import MAY_HAVE_COMMITTED
@@ -158,7 +157,7 @@ class Handler:
         self._endpoint = partial(record_transient, endpoint) if self._yields else endpoint
         self._authenticate = authentication_for(dependant)
         self._parameters = Parameters(dependant, route.response_model if self._is_query else None)
-        self._context = RequestContext(walk(dependant), sees_claims=sees_claims(dependant))
+        self._context = KeyContext(dependant)
         self._replays = Replays(included)
         # A subclass may read or decode the body of any request, so the body is then always received into memory.
         self._is_subclassed = type(route) is not ServiceRoute
