@@ -28,7 +28,8 @@ SUPERSEDE = text("""
         SELECT * FROM unnest(CAST(:subject AS uuid[]), CAST(:supersedes AS text[])))
 """)
 # A row is inserted with a lease if this process wants to perform it at once (`hand_over`), and if the subject has no
-# earlier effect that is unfinished, in the table or in this statement.
+# earlier effect that is unfinished, in the table or in this statement. Under SERIALIZABLE, that search would conflict
+# with unrelated effects on the same index page, so all effects are left to polling.
 INSERT = """
     INSERT INTO effects (id, kind, subject, aggregate_id, payload, partition, correlation_id, causation_id, traceparent,
                          tenant, background, give_up_at, attempt, leased_until)
@@ -36,7 +37,8 @@ INSERT = """
            traceparent, tenant, background, now() + make_interval(secs => give_up),
            CASE WHEN leased THEN 1 ELSE 0 END,
            CASE WHEN leased THEN clock_timestamp() + make_interval(secs => :effects_lease) END
-    FROM (SELECT row.*, hand_over AND row_number() OVER (PARTITION BY row.subject ORDER BY row.n) = 1 AND NOT EXISTS (
+    FROM (SELECT row.*, hand_over AND current_setting('transaction_isolation') <> 'serializable'
+              AND row_number() OVER (PARTITION BY row.subject ORDER BY row.n) = 1 AND NOT EXISTS (
               SELECT FROM effects AS earlier
               WHERE earlier.subject = row.subject AND (done_at IS NULL OR outcome = 'parked')) AS leased
           FROM unnest(CAST(:effects_id AS uuid[]), CAST(:effects_kind AS text[]), CAST(:effects_subject AS uuid[]),
