@@ -32,7 +32,8 @@ from chassis.timers import Timer, schedule
 from quicksand.base.checkout import CHECKOUT
 
 CONTRACT = Contract("reader", "own", (Whispered,), {"a": (Noted,), "b": (Lost,)}, owners={"a": "maker", "b": "loser"})
-REBUILD = {"rebuild": True, "yes": True, "force": True}
+RESUME = {"rebuild": True, "empty": "things,notes", "yes": False}
+REBUILD = RESUME | {"yes": True, "force": True}
 LONG_AGO = datetime(2020, 1, 1, tzinfo=UTC)
 PUBLISH = """
     INSERT INTO outbox (id, shard, type, subject, sequence, data, correlation_id, published_at)
@@ -93,7 +94,9 @@ class Reader:
             for database in databases:
                 stack.push_async_callback(database.close)
             publishers = {"maker": maker, "loser": loser}
-            job = Backfill(own, self.consumer, publishers, Options(**options), self.said.append, routes=writing)
+            job = Backfill(
+                own, self.consumer, publishers, Options(**{"yes": True} | options), self.said.append, routes=writing
+            )
             return await action(job)
 
     async def operate(self, action, *arguments):
@@ -147,6 +150,43 @@ async def test_events_of_two_publishers_are_handled_once_and_in_sequence(reader)
     assert "use --rebuild" in reader.said[-2]
     await reader.live(*events[-5:])
     assert (await reader.labels(), await reader.outputs(), await reader.is_paused()) == (["ab-!" * 70], (70, 70), False)
+
+
+async def test_a_backfill_counts_and_asks_first(reader):
+    await reader.published("!!")
+    with pytest.raises(BackfillError, match=r"effects and timers are real.*confirm with --yes"):
+        await reader.backfill(yes=False)
+    assert reader.said == ["2 past events: 2 missing, 0 handled, 0 parked, 0 overtaken"]
+    assert (await reader.outputs(), await reader.is_paused()) == ((0, 0), False)
+
+
+async def test_a_rebuild_keeps_the_tables_that_are_not_named(reader):
+    await reader.live(*await reader.published("ab"))
+    await reader.sql.execute("INSERT INTO notes (subject, word) VALUES (gen_random_uuid(), 'seeded')")
+    await reader.backfill(**REBUILD | {"empty": "things"})
+    assert (await reader.labels(), await reader.sql.fetchval("SELECT word FROM notes")) == (["ab"], "seeded")
+
+
+async def test_a_rebuild_writes_no_row_twice_into_a_table_that_is_kept(reader):
+    await reader.live(*await reader.published("ab"))
+    with pytest.raises(BackfillError, match=r"^a rebuild would also change things: add that to --empty"):
+        await reader.backfill(**REBUILD | {"empty": "notes"})
+    assert await reader.labels() == ["ab"]
+    await reader.backfill(**REBUILD)
+    assert (await reader.labels(), await reader.is_paused()) == (["ab"], False)
+
+
+async def test_a_rebuild_deletes_no_kept_row_through_a_foreign_key(reader):
+    await reader.live(*await reader.published("a"))
+    await reader.sql.execute("""
+        CREATE TABLE ratings (thing uuid REFERENCES things ON DELETE CASCADE);
+        INSERT INTO ratings SELECT id FROM things""")
+    try:
+        with pytest.raises(BackfillError, match="would also change ratings"):
+            await reader.backfill(**REBUILD)
+        assert (len(await reader.sql.fetch("TABLE ratings")), await reader.is_paused()) == (1, False)
+    finally:
+        await reader.sql.execute("DROP TABLE ratings")
 
 
 async def test_a_publishers_clock_does_not_decide_the_sequence(reader):
@@ -247,6 +287,8 @@ async def test_a_rebuild_repeats_no_event_effect_or_timer(reader):
     [
         ({"force": False}, "not only a read model.*effects"),
         ({"yes": False}, "--yes"),
+        ({"empty": ""}, r"has the tables notes \(0 rows\), things \(1 rows\): name those"),
+        ({"empty": "things,inbox"}, "name those"),
         ({"since": LONG_AGO}, "sequences go backwards"),
     ],
 )
@@ -263,13 +305,13 @@ async def test_a_rebuild_loses_older_rows_only_by_force(reader):
         await reader.backfill(rebuild=True, yes=True, since=LONG_AGO)
 
 
-@pytest.mark.parametrize("options", [{"rebuild": True}, REBUILD | {"since": LONG_AGO}])
+@pytest.mark.parametrize("options", [RESUME, REBUILD | {"since": LONG_AGO}])
 async def test_a_rebuild_stops_at_a_bad_event_and_resumes_or_starts_over(reader, options):
     await reader.live(*await reader.published("abc"))
     reader.failing = "b"
     with pytest.raises(BackfillError, match="not this one"):
         await reader.backfill(**REBUILD)
-    with pytest.raises(BackfillError, match="--rebuild is unfinished"):
+    with pytest.raises(BackfillError, match="--rebuild --empty notes,things is unfinished"):
         await reader.backfill()
     reader.failing = ""
     await reader.backfill(**options)
@@ -286,7 +328,7 @@ async def test_a_rebuild_resumes_after_ctrl_c_in_a_handler(reader):
     command = asyncio.create_task(reader.backfill(**REBUILD))
     with pytest.raises(asyncio.CancelledError):
         await command
-    await reader.backfill(rebuild=True)
+    await reader.backfill(**RESUME)
     assert await reader.labels() == ["abc"]
 
 
@@ -308,7 +350,7 @@ async def test_a_rebuild_waits_for_parked_effects_and_timers_and_keeps_the_chass
                 await reader.backfill(**REBUILD)
             await reader.sql.execute(f"DELETE FROM {rows}")  # noqa: S608  constants
         await reader.backfill(**REBUILD)
-        assert "a rebuild deletes all rows of: notes, things" in reader.said
+        assert "a rebuild deletes all rows of: notes (0 rows), things (0 rows)" in reader.said
         assert await reader.sql.fetchval("TABLE timers") == "cron:nightly"
     finally:
         await reader.sql.execute("DROP TABLE timers")

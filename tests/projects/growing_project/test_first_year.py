@@ -181,9 +181,11 @@ def test_a_service_joins_later_and_is_rebuilt(project):
         project.run("up", "--set", "room.QS_AWAIT_BACKFILL=true")
         assert "exited: control-room" not in (project.stack.layout.logs / "supervisord.log").read_text()
         assert project.count("rooms", "rooms") == 0
-        assert re.search(r"[1-9]\d* missing, 0 handled, 0 parked, 0 overtaken", project.run("backfill", "room"))
+        assert re.search(
+            r"[1-9]\d* missing, 0 handled, 0 parked, 0 overtaken", project.run("backfill", "room", "--yes")
+        )
         project.wait_for("rooms", "rooms")
-        project.run("backfill", "room", "--rebuild", "--yes", "--force")
+        project.run("backfill", "room", "--rebuild", "--empty=rooms", "--yes", "--force")
 
     for condition in ("true", "status = 'cancelled'"):
         assert project.count("rooms", f"rooms WHERE {condition}") == project.count(

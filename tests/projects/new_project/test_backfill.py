@@ -84,15 +84,17 @@ def test_a_read_model_joins_and_is_rebuilt_while_sagas_run(tmp_path):
             quicksand(project, "up", "--set", "report.QS_AWAIT_BACKFILL=true")
             for booking in earlier:
                 post(f"/bookings/{booking}/cancel")
-            assert " missing, 0 handled, 0 parked, 0 overtaken" in quicksand(project, "backfill", "report")
+            assert " missing, 0 handled, 0 parked, 0 overtaken" in quicksand(project, "backfill", "report", "--yes")
         each_booking_is_listed_once()
 
         assert "POST /entries" in quicksand(project, "backfill", "report", "--rebuild", "--yes", status=1)
-        assert "all rows of: entries\n" in quicksand(project, "backfill", "report", "--rebuild", "--force", status=1)
+        assert "has the tables entries (" in quicksand(project, "backfill", "report", "--rebuild", "--force", status=1)
         assert "not only a read model" in quicksand(project, "backfill", "booking", "--rebuild", "--yes", status=1)
         with traffic():
             marker.touch()
-            said = quicksand(project, "backfill", "report", "--rebuild", "--yes", "--force", status=1)
+            said = quicksand(
+                project, "backfill", "report", "--rebuild", "--empty=entries", "--yes", "--force", status=1
+            )
             assert "interrupted\nreport stays paused" in said
             [resume] = re.findall("quicksand (backfill .*report)", quicksand(project, "doctor", status=1))
             assert re.search(r"replayed; suppressed: [1-9]", quicksand(project, *resume.split()))

@@ -145,7 +145,7 @@ async def test_a_shipment_can_be_read_and_is_counted_and_verify_misses_the_one_t
 
 async def test_a_backfill_ships_the_lost_order_while_orders_flow(checkout: Path, reader: dict[str, str]) -> None:
     async with open_shop():
-        await asyncio.to_thread(run, checkout, ".venv/bin/quicksand", "backfill", "shipping", variables=reader)
+        await asyncio.to_thread(run, checkout, ".venv/bin/quicksand", "backfill", "shipping", "--yes", variables=reader)
     run(checkout, "make", "verify", variables=reader)
 
 

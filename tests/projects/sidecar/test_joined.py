@@ -132,7 +132,7 @@ def test_a_row_that_the_application_has_locked_delays_only_its_reply(joined):
 
 
 def test_a_subscriber_is_rebuilt_from_the_applications_events_but_the_sidecar_is_not(joined):
-    joined.shell("quicksand backfill approval --rebuild --force --yes")
+    joined.shell("quicksand backfill approval --rebuild --empty approvals --force --yes")
     rows = joined.shell("quicksand admin primary -d approvals -Atc 'SELECT count(*) FROM approvals'")
     assert rows.strip() == joined.server.sql("SELECT count(*) FROM loans_loan")
     assert "cannot be rebuilt" in joined.shell("! quicksand backfill library --rebuild --force --yes")

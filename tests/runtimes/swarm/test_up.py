@@ -35,7 +35,7 @@ async def test_parked_events_can_be_listed(swarm: Stack) -> None:
 
 
 async def test_a_subscriber_can_be_backfilled(swarm: Stack) -> None:
-    done = await run(swarm, "quicksand backfill notification")
+    done = await run(swarm, "quicksand backfill notification --yes")
     assert done.status == 0, done.said
     assert "notification consumes again" in done.said
 

@@ -1,9 +1,10 @@
 """Runs a backfill, in which a subscriber handles past events from the publishers' outboxes.
 
 The steps are: check, pause the consumers, count the events, rebuild if requested, handle the missing events, resume.
-A rebuild empties the subscriber's tables and replays all events. A pause's `holder` is the command that took it.
+A rebuild empties the named tables and replays all events. A pause's `holder` is the command that took it.
 """
 
+import shlex
 import time
 from collections import Counter
 from collections.abc import AsyncIterator, Callable, Iterable, Mapping, Sequence
@@ -33,6 +34,10 @@ from chassis.timers.scheduling import Schedule
 
 AWAIT_CONSUMERS = "LOCK TABLE inbox IN SHARE MODE"  # this lock waits for all running consumer transactions
 COUNT_PARKED = text("SELECT count(*) FROM parked WHERE id = ANY(CAST(:ids AS uuid[]))")
+UNCONFIRMED = (
+    "nothing was changed. For each missing event, the handler's events, effects and timers are real, such as an email:"
+    " confirm with --yes"
+)
 
 
 class Backfill:
@@ -58,7 +63,9 @@ class Backfill:
         self._options, self._say, self._routes = options, say, routes
         self._service = consumer.contract.service
         since = f" --since {format_time(options.since)}" if options.since else ""
-        self._name = f"{BACKFILL} --rebuild{since}" if options.rebuild else BACKFILL
+        self._tables = sorted({*filter(None, options.empty.split(","))})
+        empty = f" --empty {shlex.quote(','.join(self._tables))}" if self._tables else ""
+        self._name = f"{BACKFILL} --rebuild{empty}{since}" if options.rebuild else BACKFILL
         self._outputs: Counter[str] = Counter()
         self.has_paused = False  # whether this run may have left the consumers paused
         database.shared[Declared] = Declared(consumer.contract)
@@ -76,15 +83,19 @@ class Backfill:
         self._check_since(before)
         await self._check_retention()
         must_empty = self._options.rebuild and not (before and before.held.holder == self._name)
-        tables = await self._check_rebuild(before) if must_empty else []
-        paused = None if self._options.dry_run else await self.pause()
+        if must_empty:
+            await self._check_rebuild(before)
+        is_confirmed = self._options.yes or (self._options.rebuild and not must_empty)
+        paused = await self.pause() if is_confirmed and not self._options.dry_run else None
         async with history.opened(self._consumer.contract, self._publishers, self._options.since) as events:
             try:
                 await self._check_retention()  # retention may have dropped a day of events meanwhile
                 survey = await self._survey(events, must_read=must_empty)
-                if paused is None:
+                if self._options.dry_run:
                     return 0
-                paused = await self._prepare(paused, survey, tables)
+                if paused is None:
+                    raise BackfillError(UNCONFIRMED)  # noqa: TRY301  no pause was taken
+                paused = await self._prepare(paused, survey, self._tables if must_empty else [])
             except BackfillError:
                 if paused and not before:
                     await self._release(paused)
@@ -159,8 +170,8 @@ class Backfill:
                 f" {format_time(start)}, or let the publisher emit its current state (manual: how-to/backfill.md)"
             )
 
-    async def _check_rebuild(self, paused: Pause | None) -> list[str]:
-        """Raise `BackfillError` unless a rebuild is safe and confirmed. Returns the tables to empty."""
+    async def _check_rebuild(self, paused: Pause | None) -> None:
+        """Raise `BackfillError` unless a rebuild is safe, and its tables are named."""
         contract, options = self._consumer.contract, self._options
         if options.since:
             loss = f"what the events before {format_time(options.since)} have written is lost for good"
@@ -183,11 +194,12 @@ class Backfill:
                 f"{self._service} is not only a read model: a rebuild loses what its {', '.join(others)} have written."
                 " Add --force if they write none of its tables"
             )
-        async with self._database.transaction("parking") as transaction, rebuild.deletable(transaction, tables):
-            self._say(f"a rebuild deletes all rows of: {', '.join(tables)}")
-        if not (options.yes or options.dry_run):
-            raise BackfillError("nothing was changed: confirm with --yes if only event handlers have filled them")
-        return tables
+        if not self._tables or not {*self._tables} <= {*tables}:
+            raise BackfillError(
+                f"{self._service} has the tables {await rebuild.sizes(self._database, tables)}: name those that only"
+                " event handlers fill, as in --empty a,b. Rows from a migration, a script or a job would not come back"
+            )
+        self._say(f"a rebuild deletes all rows of: {await rebuild.sizes(self._database, self._tables)}")
 
     def _check_overtaken(self, event: Row[Any] | None) -> None:
         """Raise `BackfillError` for a missing event whose successor was handled, unless the options allow that."""
@@ -224,6 +236,7 @@ class Backfill:
             if not tables:
                 return paused
             await rebuild.empty(transaction, tables)
+            await rebuild.check_kept(transaction, tables)
             await pause.release(transaction, paused)
             return await pause.take(transaction, self._name)
 
@@ -232,7 +245,7 @@ class Backfill:
         complete_from, count = await self._inbox_complete_from(), 0
         async for batch in self._scan(events, "replaying", survey):
             due = await self._envelopes(_to_replay(batch, complete_from, paused.since))
-            await rebuild.replay(self._database, self._consumer, due, paused.since)
+            await rebuild.replay(self._database, self._consumer, due, paused.since, self._tables)
             count += len(due)
         self._say(f"{count} events replayed; suppressed: {self._take_outputs()}")
 

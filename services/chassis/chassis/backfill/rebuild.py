@@ -35,13 +35,34 @@ IS_SIDECAR = text("SELECT true FROM pg_class WHERE relname = 'chassis_intake'")
 PENDING_TIMER = text("SELECT kind FROM timers WHERE NOT kind ^@ 'cron:' LIMIT 1")
 # Deletes the inbox rows from before the rebuild, so that their events no longer count as duplicates.
 FORGET = text("DELETE FROM inbox WHERE id = ANY(CAST(:ids AS uuid[])) AND handled_at < :emptied_at")
+# Every INSERT, UPDATE and DELETE takes this lock, also that of a trigger or a foreign key's action.
+WRITTEN = text(f"""
+    SELECT name FROM ({ALL_TABLES.text}) AS tables
+    JOIN pg_locks ON oid = coalesce(pg_partition_root(relation), relation)
+    WHERE pid = pg_backend_pid() AND mode = 'RowExclusiveLock'
+""")  # noqa: S608  a constant of the chassis
 
 
 async def tables_of(database: Database) -> list[str]:
-    """Return all tables of the service but the chassis'. None may be kept, or a replay would write its rows twice."""
+    """Return all tables of the service but the chassis'."""
     if await database.fetch(IS_SIDECAR):
         raise BackfillError("a sidecar cannot be rebuilt, because the tables are its application's: omit --rebuild")
     return [row.name for row in await database.fetch(ALL_TABLES) if row.name not in CHASSIS_TABLES]
+
+
+async def sizes(database: Database, tables: Sequence[str]) -> str:
+    """List the tables with their numbers of rows. Raises as `deletable` does."""
+    async with database.transaction("parking") as transaction, deletable(transaction, tables) as connection:
+        counts = [await connection.scalar(text(f"SELECT count(*) FROM {table}")) for table in tables]  # noqa: S608  quoted by Postgres
+    return ", ".join(f"{table} ({count} rows)" for table, count in zip(tables, counts, strict=True))
+
+
+async def check_kept(transaction: Transaction, tables: Sequence[str]) -> None:
+    """Raise `BackfillError` if the transaction has changed a table that is kept: a replay would change it twice."""
+    await transaction.write()
+    written = {row.name for row in await transaction.access.fetch(WRITTEN, {})}
+    if kept := sorted(written - {*tables, *CHASSIS_TABLES}):
+        raise BackfillError(f"a rebuild would also change {', '.join(kept)}: add that to --empty")
 
 
 async def other_writers(database: Database) -> list[str]:
@@ -92,7 +113,9 @@ async def deletable(transaction: Transaction, tables: Sequence[str]) -> AsyncIte
         raise BackfillError(str(error)) from None
 
 
-async def replay(database: Database, consumer: Consumer, envelopes: Sequence[Envelope], emptied_at: datetime) -> None:
+async def replay(
+    database: Database, consumer: Consumer, envelopes: Sequence[Envelope], emptied_at: datetime, tables: Sequence[str]
+) -> None:
     """Handle each event exactly once after `emptied_at`. Each gets a new inbox row, so redeliveries are still ignored.
 
     Raises `BackfillError` at the first failure. The event is not parked, because a retry would not suppress effects.
@@ -105,8 +128,11 @@ async def replay(database: Database, consumer: Consumer, envelopes: Sequence[Env
             due = (await inbox.record(transaction, batch)).fresh
             events = {position: each for position, each in enumerate(batch) if each.id in due}
             await rehandle(consumer, transaction, events, progress, spans.NO_BATCH)
+            await check_kept(transaction, tables)
 
     async def stop(event: Envelope, error: Exception) -> None:
+        if isinstance(error, BackfillError):
+            raise error
         reason = described(error).partition("\n")[0]
         raise BackfillError(
             f"{event.type} of {event.subject} has failed ({reason}): make its handler accept or ignore it"

@@ -171,7 +171,7 @@ def test_what_was_told_a_subscriber_can_be_sent_again(project: Stack, typed: Cal
     words = f"outbox republish order --to payment --since {since} --dry-run"
     done = compose(project, "run", "--rm", "tools", *words.split())
     assert re.fullmatch(r"[1-9]\d* events would be republished to payment\s*", done.stdout), done.stderr
-    done = compose(project, "run", "--rm", "tools", "backfill", "notification")
+    done = compose(project, "run", "--rm", "tools", "backfill", "notification", "--yes")
     assert done.returncode == 0, done.stdout + done.stderr
     assert "notification consumes again" in done.stdout
 
