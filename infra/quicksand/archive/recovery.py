@@ -51,12 +51,13 @@ class Recovered:
     """The result of a recovery.
 
     `backup_ended`: the UNIX time at which the base backup ended. `last_commit`: the time of the last replayed commit in
-    ISO 8601, or empty. `dropped`: databases whose files are missing.
+    ISO 8601, or empty. `dropped`: databases whose files are missing. `output`: what the script has printed.
     """
 
     backup_ended: int
     last_commit: str
     dropped: list[str]
+    output: str
 
 
 def recover(
@@ -188,9 +189,8 @@ def _recover(replay: _Replay, moment: str, script: str) -> Recovered:
 
 
 def _finish(backup: Backup, socket: Path, log: str, script: str) -> Recovered:
-    node.sql(script, socket)
-    last = _last_commit(log)
-    return Recovered(backup.ended, last.isoformat() if last else "", node.sql(DROPPED, socket).splitlines())
+    output, last = node.sql(script, socket), _last_commit(log)
+    return Recovered(backup.ended, last.isoformat() if last else "", node.sql(DROPPED, socket).splitlines(), output)
 
 
 def _last_commit(log: str) -> datetime | None:

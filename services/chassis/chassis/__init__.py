@@ -17,6 +17,7 @@ cache        optional: cache-aside in Redis
 timers       optional: durable timers
 cron         optional: scheduled jobs
 personal     optional: erasure of personal data
+restores     optional: rows that outlive a restore
 webhooks     optional: signed webhooks from other systems
 sidecar      optional: events from an existing application's transactions
 overload     optional: rate limit, load shedding

@@ -60,7 +60,8 @@ class Site:
         self.code = code
         await self.sql.execute("""
             DROP SCHEMA IF EXISTS other CASCADE; DROP TABLE IF EXISTS rides, fares, contacts;
-            DELETE FROM outbox; DELETE FROM inbox; DELETE FROM idempotency; DELETE FROM chassis_erasures""")
+            DELETE FROM outbox; DELETE FROM inbox; DELETE FROM idempotency; DELETE FROM chassis_erasures;
+            DELETE FROM chassis_deleted""")
         for model in vars(code).values():
             if hasattr(model, "__table__"):
                 await self.sql.execute(str(CreateTable(model.__table__).compile(dialect=DIALECT)))
@@ -81,6 +82,7 @@ async def site_at(settings):
             DROP ROLE IF EXISTS {role}; CREATE ROLE {role} LOGIN PASSWORD 'test';
             GRANT SELECT, INSERT, UPDATE, DELETE ON ALL TABLES IN SCHEMA public TO {role};
             GRANT USAGE ON ALL SEQUENCES IN SCHEMA public TO {role};
+            GRANT EXECUTE ON ALL FUNCTIONS IN SCHEMA public TO {role};
             ALTER DEFAULT PRIVILEGES GRANT SELECT, INSERT, UPDATE, DELETE ON TABLES TO {role}""")
         limited = settings.model_copy(update={"user": role, "password": SecretStr("test")})
         database = Database(limited)

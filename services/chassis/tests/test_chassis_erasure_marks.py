@@ -4,16 +4,22 @@ import json
 import re
 from ast import literal_eval
 from dataclasses import dataclass, replace
+from pathlib import Path
 
+import asyncpg
 import chassis_erasures
 import pytest
 from chassis_erasures import deliver, erase, module_of, resume, site_at
 from hypothesis import Phase, example, given, settings
 from hypothesis import strategies as st
 from prometheus_client import REGISTRY
+from sqlalchemy import text
 
+from chassis.data.driver.catalog import CATALOG
 from chassis.data.ids import uuid7
-from chassis.personal import ERASED
+from chassis.personal import ERASED, KeepsPersonalData
+from chassis.reads.caches import CacheLifetimes
+from chassis.runtime import Shared
 from quicksand.base.errors import StackError
 from quicksand.contracts.snapshot import Snapshot
 from quicksand.dev.generate import erasures
@@ -56,6 +62,29 @@ erasures = ErasureParticipant(consumer, subjects=[Fare.id], {arguments})
 @consumer.on(Booked)
 async def add(event, changes):
     changes.create(Fare(id=event.subject, partition=0)).{name} = getattr(event, "contact", event).{name}
+"""
+RECEIPTS = """
+from chassis.data import uuid7
+
+class Booked(Event, type="ride.booked.v1"):
+    phone: str
+
+class Billed(Event, type="fare.billed.v1"):
+    phone: str
+
+class Fare(Aggregate):
+    __tablename__ = "fares"
+    ride: Mapped[UUID]
+    phone: Mapped[str]
+
+PUBLISHED, EVENTS = (Billed, erasure_report("fare")), {"rides": (Booked, ErasureRequested)}
+consumer = Consumer(Contract("fare", "fares", PUBLISHED, EVENTS, owners={"rides": "ride"}), Fare)
+erasures = ErasureParticipant(consumer, subjects=[Fare.ride])
+
+@consumer.on(Booked)
+async def add(event, changes):
+    fare = changes.create(Fare(id=uuid7(), partition=0, ride=event.subject, phone=event.phone))
+    emit(changes, fare, Billed.of(fare))
 """
 
 
@@ -126,6 +155,15 @@ async def deploy(sites, code):
         for rider, phone in (("ann", ANN), ("bob", BOB)):
             code[0].book(transaction, uuid7(), rider, phone)
     await deliver(*sites)
+
+
+async def track(sites):
+    """Do what the start of both services does."""
+    (shared := Shared()).put(sites[0].database)
+    sites[0].code.erasures.join(shared)
+    await sites[0].code.erasures.open()
+    for prepare in sites[1].code.consumer.preparations:
+        await prepare(sites[1].database)
 
 
 async def places(sites, value):
@@ -202,14 +240,77 @@ def test_a_mark_does_not_reach_the_publisher_of_a_field_that_is_kept():
     assert generate(project.code()).personal == {"fare": ["phone"]}
 
 
-@pytest.mark.parametrize(("absent", "warning"), [(0, "ride publishes"), (1, "fare stores")])
-def test_generate_warns_of_a_service_that_takes_no_part(absent, warning):
-    code = Project(Side(column=None), Side(marked=True)).code()
+def test_generate_stops_at_a_service_that_neither_takes_part_nor_says_why():
+    code = Project().code()
     code[0].erasures.participants.clear()
-    del code[absent].erasures
-    defined = {"ride": vars(code[0]).values(), "fare": vars(code[1]).values()}
-    _, warnings = erasures.check([each.consumer.contract for each in code], defined, [])
-    assert f"{warning} personal data (phone)" in " ".join(warnings)
+    del code[1].erasures
+    with pytest.raises(StackError, match=r"fare reads personal data \(phone\).*KeepsPersonalData"):
+        generate(code)
+    code[1].erasures = KeepsPersonalData("the law requires it")
+    generate(code)
+
+
+def test_a_mark_needs_no_participant_in_a_project_without_erasures():
+    code = Project().code()
+    del code[0].erasures, code[1].erasures
+    assert generate(code).personal == {}
+
+
+async def test_the_copies_of_a_deleted_row_are_erased_and_a_new_owners_stay(sites):
+    await deploy(sites, Project().code())
+    await track(sites)
+    await sites[0].sql.execute("UPDATE rides SET rider = 'ann'; DELETE FROM rides WHERE phone = '555-0100'")
+    await sites[0].sql.execute(
+        "WITH gone AS (DELETE FROM rides RETURNING id) SELECT id INTO TEMPORARY reused FROM gone"
+    )
+    await sites[0].sql.execute("INSERT INTO rides (id, partition, version, rider) SELECT id, 0, 1, 'bob' FROM reused")
+
+    assert (await erase("ann", *sites)).status == "complete"
+
+    assert (await places(sites, ANN), await places(sites, BOB)) == (set(), {"fares", "outbox"})
+    assert "rides" not in (await sites[0].database.fetch(text(CATALOG)))[0][0], "the trigger must allow batches"
+
+
+async def test_the_events_of_a_participants_deleted_row_are_erased(sites):
+    code = Project().code()
+    code[1] = module_of(RECEIPTS)
+    await deploy(sites, code)
+    await track(sites)
+    await sites[1].sql.execute("DELETE FROM fares")
+    assert await sites[1].places(ANN) == {"outbox"}
+
+    assert (await erase("ann", *sites)).status == "complete"
+
+    assert (await places(sites, ANN), await sites[1].places(BOB)) == (set(), {"outbox"})
+
+
+async def test_it_is_complete_only_when_the_caches_have_expired(sites, monkeypatch):
+    await deploy(sites, Project(fare=Side(arguments="keep=['cache:prices']")).code())
+    monkeypatch.setitem(sites[1].database.shared, CacheLifetimes, CacheLifetimes(fares=100, prices=1000))
+
+    erasure = await erase("ann", *sites)
+
+    assert (erasure.status, await places(sites, ANN)) == ("pending", set())
+    assert [reason.partition(" until")[0] for reason in erasure.waiting_for] == [
+        "fare: the cache fares may have copies"
+    ]
+    await sites[1].sql.execute("UPDATE chassis_erasures SET erased_at = erased_at - interval '100 s'")
+    assert (await resume(erasure.id, *sites)).status == "complete"
+
+
+async def test_an_erasure_that_a_restore_has_carried_over_runs_again(sites):
+    ride = sites[0]
+    await deploy(sites, Project().code())
+    await ride.sql.execute("DELETE FROM rides")  # the mistake that the restore undoes
+    erasure = await erase("ann", *sites)
+    carried = await ride.sql.fetchval("SELECT to_jsonb(chassis_erasures) FROM chassis_erasures")
+    await deploy(sites, Project().code())
+    await ride.sql.execute("INSERT INTO chassis_carried (name, record) VALUES ('chassis_erasures', $1)", carried)
+
+    await track(sites)
+
+    assert (await resume(erasure.id, *sites)).status == "complete"
+    assert (await places(sites, ANN), await places(sites, BOB)) == (set(), {"rides", "fares", "outbox"})
 
 
 async def test_a_stored_response_loses_the_field_under_its_alias(sites):
@@ -262,10 +363,10 @@ async def test_erasing_the_driver_keeps_the_phone_of_the_rider(sites, project):
     assert await places(sites, ANN) == {"rides", "fares", "outbox"}
 
 
-def test_generate_warns_of_a_row_with_two_subjects():
+def test_generate_rejects_a_row_with_two_subjects():
     ride, _ = Project(Side(marked=True, arguments="subjects=[Ride.rider, Ride.driver]"), users="").code()
-    _, [warning] = erasures.check([ride.consumer.contract], {"ride": vars(ride).values()}, [])
-    assert "rides has several columns in `subjects`" in warning
+    with pytest.raises(StackError, match="rides has several columns in `subjects`"):
+        generate([ride])
 
 
 async def test_a_kept_path_stays_under_its_alias(sites):
@@ -284,3 +385,12 @@ async def test_a_mark_that_is_deployed_during_an_erasure_covers_its_earlier_batc
     sites[0].code, sites[1].code = Project().code()
     assert (await resume(erasure.id, *sites)).status == "complete"
     assert not await places(sites, ANN)
+
+
+async def test_the_servers_log_has_no_row_that_violates_a_constraint(sites):
+    await deploy(sites, Project().code())
+    with pytest.raises(asyncpg.NotNullViolationError):
+        await sites[0].sql.execute("UPDATE rides SET rider = NULL WHERE rider = 'ann'")
+    log = (Path(sites[0].settings.hosts.partition(":")[0]) / "log").read_text()
+    assert "violates not-null constraint" in log
+    assert ANN not in log

@@ -50,4 +50,6 @@ async def record_fact(event: Event, changes: Changes) -> None:
 
 
 # Leads the erasure of a customer's personal data in all services, once the customer has no pending order.
-erasures = ErasureCoordinator(consumer, users=[Order.customer], unfinished=[Order.status == "pending"])
+erasures = ErasureCoordinator(
+    consumer, users=[Order.customer], keep=["cache:products"], unfinished=[Order.status == "pending"]
+)

@@ -75,6 +75,10 @@ class Shop:
         self.step()
         self.stopped.discard(node)
 
+    def sql(self, *_):
+        self.step()
+        return ""
+
     def migrate(self, service):
         self.step()
 

@@ -15,6 +15,7 @@ import pytest
 
 from quicksand.base.checkout import PACKAGE
 from quicksand.base.passwords import POSTGRES_ROLES
+from quicksand.base.services import HOSTED
 from quicksand.base.waiting import until
 from quicksand.failover import Node
 from quicksand.ops.backup import restore
@@ -229,7 +230,7 @@ def test_a_restore_replaces_the_databases_of_nodes_that_are_held(cluster: Statef
     moment = old.sql("SELECT clock_timestamp() FROM pg_sleep(1.1)")
     old.sql("DROP TABLE notes")
 
-    restore.in_place(cluster, restore.Target(datetime.fromisoformat(moment)), print)
+    restore.in_place(cluster, restore.Target(datetime.fromisoformat(moment), may_lose=HOSTED), print)
 
     cluster.primary()
     assert [pod.sql("TABLE notes") for pod in cluster.pods.values()] == ["kept"] * 5

@@ -3,10 +3,11 @@
 from collections import Counter
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from contextlib import contextmanager
+from itertools import chain
 from typing import Any
 
 from chassis.messaging import Contract
-from chassis.personal import ErasureCoordinator, ErasureParticipant
+from chassis.personal import ErasureCoordinator, ErasureParticipant, KeepsPersonalData
 from chassis.personal.aliases import fields_of
 from chassis.personal.inventory import Inventory, column_of, entity_of, published_fields, read_fields
 from chassis.personal.marks import MARK
@@ -45,7 +46,12 @@ def check(
     for name, member in participants.items():  # check this last, because the errors above are more specific
         with _errors_of_service(name):
             remembered[name] = _still_erased(member.inventory, fields, remembered[name])
-    warnings = [*_warnings(contracts, code, participants, fields)]
+    coordinators = {name: each for name, each in participants.items() if isinstance(each, ErasureCoordinator)}
+    covered = {*coordinators, *(name for each in coordinators.values() for name in each.participants)}
+    for problem in chain(_misdirected(participants, fields), _left_out(contracts, code, covered, fields)):
+        raise StackError(problem)
+    unmarked = f"warning: no field is marked as personal, so an erasure changes no row: see {PAGE}"
+    warnings = [unmarked] if coordinators and not fields else []
     return {name: sorted(names) for name, names in sorted(remembered.items()) if names}, warnings
 
 
@@ -72,37 +78,41 @@ def _still_erased(inventory: Inventory, fields: Mapping[str, Any], before: set[s
     return now
 
 
-def _warnings(
-    contracts: Sequence[Contract], code: Code, participants: Mapping[str, Member], fields: Mapping[str, Any]
-) -> Iterator[str]:
-    coordinators = {name: each for name, each in participants.items() if isinstance(each, ErasureCoordinator)}
-    covered = {*coordinators, *(name for each in coordinators.values() for name in each.participants)}
-    if coordinators and not fields:
-        yield f"warning: no field is marked as personal, so an erasure changes no row: see {PAGE}"
+def _misdirected(participants: Mapping[str, Member], fields: Mapping[str, Any]) -> Iterator[str]:
+    """Yield a message for each table whose rows an erasure would miss, or would erase for the wrong user."""
     for service, member in participants.items():
         for entity in sorted(_unlisted_entities(member.inventory, fields)):
             yield (
-                f"warning: {service}: the events of {entity} have personal data, which is erased only in the sagas"
-                f' that a subscriber knows: give their table a model with `__entity__ = "{entity}"`, as {PAGE} shows'
+                f"{service}: the events of {entity} have personal data, and an erasure cannot find them:"
+                f' give their table a model with `__entity__ = "{entity}"`, as {PAGE} shows'
             )
         links = Counter(each.table for each in map(column_of, member.inventory.subjects) if each.name != "id")
         for table in sorted(
             {each.table.name for each in member.inventory.replacements(fields) if links[each.table] > 1}
         ):
             yield (
-                f"warning: {service}: {table} has several columns in `subjects`, and each erases all personal data of"
+                f"{service}: {table} has several columns in `subjects`, and each erases all personal data of"
                 " a row: list only one, of the user whose data the row has"
             )
-    for contract in (each for each in contracts if each.service not in covered):
+
+
+def _left_out(
+    contracts: Sequence[Contract], code: Code, covered: Collection[str], fields: Mapping[str, Any]
+) -> Iterator[str]:
+    """Yield a message for each service that would still have personal data when an erasure is complete."""
+    for contract in (each for each in contracts if covered and each.service not in covered):
+        defined = code.get(contract.service, ())
+        if any(isinstance(each, KeepsPersonalData) for each in defined):
+            continue
         uses = {
             "reads": {*read_fields(contract, fields), *read_fields(contract, fields, nested=True)},
             "publishes": {*published_fields(contract, fields)},
-            "stores": _marked(code.get(contract.service, ())),
+            "stores": _marked(defined),
         }
         if verb := next((verb for verb, names in uses.items() if names), None):
             yield (
-                f"warning: {contract.service} {verb} personal data ({', '.join(sorted(uses[verb]))}), and erasures do"
-                f" not reach it: let it take part, as {PAGE} shows"
+                f"{contract.service} {verb} personal data ({', '.join(sorted(uses[verb]))}), and erasures do not reach"
+                f' it: let it take part as {PAGE} shows, or declare `KeepsPersonalData("why")` in its handlers.py'
             )
 
 

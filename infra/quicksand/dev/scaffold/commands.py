@@ -16,7 +16,7 @@ from quicksand.cli.environment import write_pth_and_script
 from quicksand.dev.git import git
 from quicksand.dev.scaffold import dependency, template
 from quicksand.dev.scaffold.answers import Answers
-from quicksand.dev.scaffold.copies import writing
+from quicksand.dev.scaffold.copies import erasures, writing
 from quicksand.dev.scaffold.copies.plan import Plan
 from quicksand.dev.scaffold.trial import Changes, Trial, apply, files
 from quicksand.topology.contracts import load
@@ -40,8 +40,15 @@ def new(answers: Answers, *, dry_run: bool) -> None:
 def copy(plan: Plan, *, dry_run: bool) -> None:
     """Create a service by copying one of Quicksand's own services. Raises `StackError`."""
     _print(f"making services/{plan.name} from Quicksand's {plan.recipe.name}, in a copy of the repository")
+
+    def write(trial: Trial) -> None:
+        writing.make(trial.root, trial.python, plan)
+        if coordinator := erasures.coordinator():
+            _print(f"adding it to the erasures of {coordinator.service}, in that service's events.py")
+            erasures.join(trial.root, trial.python, plan.name, coordinator)
+
     try:
-        add(plan.name, lambda trial: writing.make(trial.root, trial.python, plan), dry_run=dry_run, page="templates")
+        add(plan.name, write, dry_run=dry_run, page="templates")
     except StackError as error:
         if f"{plan.name} cannot read what" not in str(error):
             raise

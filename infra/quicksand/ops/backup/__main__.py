@@ -4,6 +4,7 @@ import argparse
 import os
 import sys
 import time
+from dataclasses import replace
 from datetime import datetime
 
 from quicksand import runtimes
@@ -11,7 +12,7 @@ from quicksand.base.parser import Parser
 from quicksand.base.ports import free_base
 from quicksand.base.project import PROJECT
 from quicksand.base.services import HOSTED
-from quicksand.ops.backup import jobs, restore
+from quicksand.ops.backup import carried, jobs, restore
 from quicksand.ops.backup.catalog import Survey, survey
 from quicksand.ops.backup.nodes import run_on_node
 from quicksand.ops.backup.times import format_time, parse_moment
@@ -121,6 +122,7 @@ def _restore(arguments: argparse.Namespace) -> None:
             )
         for line in jobs.warnings(stack, moment):
             _print_line(line)
+        target = replace(target, may_lose=carried.unreadable(stack, _print_line))
         _confirm(stack, moment, arguments.confirm)
         began = time.monotonic()
         with lock.held(stack, "a restore"):

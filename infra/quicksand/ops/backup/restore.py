@@ -2,7 +2,7 @@
 
 import json
 import subprocess
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Collection, Iterable, Iterator
 from contextlib import suppress
 from dataclasses import dataclass
 from datetime import UTC, datetime
@@ -10,6 +10,7 @@ from datetime import UTC, datetime
 from quicksand.base.ports import split_instance
 from quicksand.base.services import HOSTED, SERVICES, SIDECARS
 from quicksand.clients.broker import subscriptions
+from quicksand.ops.backup import carried
 from quicksand.ops.backup.catalog import survey
 from quicksand.ops.backup.nodes import RestoreLock, attached, run_on_node
 from quicksand.ops.backup.signals import Cancelled, Signals
@@ -63,16 +64,21 @@ FORGET_RECOVERY = """
 """
 MIGRATED_SINCE = "SELECT max(applied_at) > '{moment}' FROM {table}"
 ON_ONE_DISK = ("native", "compose")  # the runtimes whose Postgres nodes share one disk
+OTHER_CLUSTER = "that cluster is not running: the erasures and other carried rows that it has recorded later are lost"
 UNCHANGED = "the databases are as they were"
 RESUME = "start the Postgres nodes that quicksand status shows as stopped, and repeat the restore"
 
 
 @dataclass(frozen=True)
 class Target:
-    """The point to restore. `moment` is `None` for the end of the archived WAL. `cluster` is a system identifier."""
+    """The point to restore. `moment` is `None` for the end of the archived WAL. `cluster` is a system identifier.
+
+    `may_lose` names the services whose carried rows the user has given up, because they cannot be read.
+    """
 
     moment: datetime | None
     cluster: int | None = None
+    may_lose: Collection[str] = ()
 
 
 def beside(stack: Stack, copy: Stack, target: Target, report: Report) -> None:
@@ -123,9 +129,11 @@ def in_place(stack: Stack, target: Target, report: Report, *, migrate: bool = Fa
         with signals.handled(), RestoreLock(stack) as lock:
             with signals.cancellable():
                 found = survey(stack)
-                found.base(target.moment, target.cluster)  # fail now, before stopping anything, if no backup fits
+                base = found.base(target.moment, target.cluster)  # fail before stopping anything if no backup fits
                 if found.failures:  # a node that is down now would come back with the newer data
                     raise StackError(found.failures[0])
+                if base.cluster != found.running:
+                    report(f"warning: {OTHER_CLUSTER}")
                 for each in stack.postgres_nodes:  # cancel an abandoned restore, which the next start would apply
                     run_on_node(stack, each, "stay")
                 reopen = stack.reopening()
@@ -161,7 +169,8 @@ def _stop_and_recover(
         signals.complete(stack.close)
         with signals.cancellable():
             last_start = max((one.started for one in _instances(stack)), default=0.0)
-            node, leader = _recover(stack, target, report), survey(stack).leader
+            node = _recover(stack, target, report, carried.scripts(stack, target.may_lose))
+            leader = survey(stack).leader
             _require_never_started(stack, last_start)
             return node, leader, last_start
     except (StackError, OSError, Cancelled) as error:
@@ -209,8 +218,8 @@ def _start_services(reopen: Callable[[], None], state: str, signals: Signals, re
         raise StackError(f"{state}, but the services have not started ({error}): quicksand up") from None
 
 
-def _recover(stack: Stack, target: Target, report: Report) -> str:
-    """Recover the backup next to the live data, and return the node that has the recovered cluster."""
+def _recover(stack: Stack, target: Target, report: Report, scripts: Iterable[str] = ()) -> str:
+    """Recover the backup next to the live data, and run `scripts` there. Returns the node that has the result."""
     found = survey(stack)
     base = found.base(target.moment, target.cluster)
     if found.leader:
@@ -226,7 +235,7 @@ def _recover(stack: Stack, target: Target, report: Report) -> str:
         "moment": target.moment.isoformat(" ") if target.moment else "",
         "timelines": found.timelines(base, target.moment),
         "newest": found.newest_timeline(base),
-        "script": "".join(_republish_scripts()),
+        "script": "".join([*_republish_scripts(), *scripts]),
         "copies": len(stack.postgres_nodes) if stack.runtime in ON_ONE_DISK else 1,
     }
     with attached(stack, base.node, "recover") as recovery:
@@ -235,6 +244,8 @@ def _recover(stack: Stack, target: Target, report: Report) -> str:
         report(f"an earlier restore has undone that backup's timeline: the backup of {format_time(used)} was used")
     if last := recovered["last_commit"]:
         report(f"the last recovered commit is of {format_time(datetime.fromisoformat(last))}")
+    for line in recovered.get("output", "").splitlines():
+        report(line)
     for database in recovered["dropped"]:
         report(f"warning: the database {database} is lost, because it was being dropped: to get it, go further back")
     return base.node

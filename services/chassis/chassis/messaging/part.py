@@ -105,6 +105,8 @@ class Consumers(Part):
 
     async def open(self) -> None:
         """Connect. Raises `NoBrokerError`, or `TopologyError` if a queue is missing."""
+        for prepare in self._consumer.preparations:
+            await prepare(self._database)
         view = await ownership.read(self._database)
         for receiver in self._receivers[self._opened :]:
             with starting(self._settings):

@@ -7,13 +7,14 @@ from chassis.personal.api import erasure_router
 from chassis.personal.coordinator import ErasureCoordinator
 from chassis.personal.events import ErasureRequested, erasure_report
 from chassis.personal.marks import ERASED, personal
-from chassis.personal.participant import ErasureParticipant
+from chassis.personal.participant import ErasureParticipant, KeepsPersonalData
 
 __all__ = [
     "ERASED",
     "ErasureCoordinator",
     "ErasureParticipant",
     "ErasureRequested",
+    "KeepsPersonalData",
     "erasure_report",
     "erasure_router",
     "personal",

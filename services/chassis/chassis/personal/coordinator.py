@@ -22,12 +22,13 @@ from chassis.data import Database, Transaction
 from chassis.data.ids import first_id, uuid7
 from chassis.messaging import Consumer, emit
 from chassis.messaging.parked.parking import described
-from chassis.personal import activity, metrics
+from chassis.personal import activity, deletions, metrics
 from chassis.personal import subjects as sagas
 from chassis.personal.events import ErasureReported, ErasureRequested, Report
 from chassis.personal.inventory import Columns, Inventory
 from chassis.personal.participant import run_round
 from chassis.personal.table import StoredErasure
+from chassis.restores import CarriedOver
 from chassis.runtime import Loop, Looping, Shared, Stage
 from chassis.schema.tables import OUTBOX_RETENTION_DAYS
 from chassis.telemetry import get_logger, log_failure
@@ -84,6 +85,8 @@ class ErasureCoordinator(Looping):
         contract = consumer.contract
         self._service = contract.service
         self.inventory = Inventory(consumer, subjects, users, also, keep, unfinished)
+        # An erasure that the restored database knows continues from its restored state.
+        self._carried = CarriedOver(StoredErasure, self._begin, replace=False)
         self.participants: list[str] = []
         for vhost, events in contract.consumes.items():
             for event in (each for each in events if issubclass(each, ErasureReported)):
@@ -94,20 +97,32 @@ class ErasureCoordinator(Looping):
 
     def join(self, shared: Shared) -> None:
         shared.put(self)
-        self.loops = [Loop("erasures", partial(self._run_due, shared.get(Database)), POLL_SECONDS)]
+        self._database = shared.get(Database)
+        self._carried.join(shared)
+        self.loops = [Loop("erasures", partial(self._run_due, self._database), POLL_SECONDS)]
+
+    async def open(self) -> None:
+        await deletions.track(self.inventory, self._database)
+        await self._carried.open()
 
     async def start(self, transaction: Transaction, user: str, *, requested_by: str) -> UUID:
-        """Request a user's erasure in this transaction, and return the erasure's id. The erasure survives crashes.
+        """Request a user's erasure in this transaction, and return the erasure's id.
 
-        The erasure covers the sagas that exist now. It is safe to erase a user again, or to erase an unknown user.
+        The erasure covers the sagas that exist now, and survives crashes and restores. It is safe to erase a user
+        again, or to erase an unknown user.
         """
-        erasure = StoredErasure(id=uuid7(), partition=0, user_id=user, requested_by=requested_by, waiting_for=[])
-        erasure.requested_at = erasure.due_at = transaction.now
-        erasure.reports = dict.fromkeys([self._service, *self.participants])
-        erasure.last_subject = await sagas.highest(transaction, self.inventory, user)
-        erasure.batch = self._first_batch(transaction.now, found=False)
+        erasure = StoredErasure(id=uuid7(), partition=0, user_id=user, requested_by=requested_by)
+        erasure.requested_at = transaction.now
+        await self._begin(erasure, transaction)
         get_logger().info("an erasure is requested", subject=erasure.id, user=user)
         return transaction.create(erasure).id
+
+    async def _begin(self, erasure: StoredErasure, transaction: Transaction) -> None:
+        """Put a new erasure, or one that a restore has carried over, at its first batch."""
+        erasure.last_subject = await sagas.highest(transaction, self.inventory, erasure.user_id)
+        erasure.due_at, erasure.completed_at, erasure.waiting_for = transaction.now, None, []
+        erasure.reports = dict.fromkeys([self._service, *self.participants])
+        erasure.batch = self._first_batch(transaction.now, found=False)
 
     def _first_batch(self, now: datetime, *, found: bool | None) -> dict[str, Any]:
         return Batch(before=now, fields=self.inventory.reported({}), found=found).model_dump(mode="json")
@@ -140,7 +155,7 @@ class ErasureCoordinator(Looping):
         since = first_id(transaction.now - WINDOW)
         request = ErasureRequested.of(erasure, user=erasure.user_id, since=since, **erasure.batch)
         erasure.batch = {**erasure.batch, "erase": False}
-        report = await run_round(transaction, self.inventory, request, erasure.last_subject or UUID(int=0))
+        report = await run_round(transaction, self.inventory, erasure, request, erasure.last_subject or UUID(int=0))
         if self.participants:
             emit(transaction, erasure, request)
         await self._store(transaction, erasure, self._service, report)

@@ -6,6 +6,9 @@ each request, a participant runs one transaction that examines the data, perhaps
 
 from collections.abc import Mapping, Sequence
 from contextlib import AsyncExitStack
+from dataclasses import dataclass
+from datetime import timedelta
+from functools import partial
 from typing import Any
 from uuid import UUID
 
@@ -15,12 +18,13 @@ from sqlalchemy.orm import QueryableAttribute
 
 from chassis.data import Transaction
 from chassis.messaging import Consumer, emit
-from chassis.personal import activity, copies, rows, unmapped
+from chassis.personal import activity, copies, deletions, rows, unmapped
 from chassis.personal.events import ErasureRequested, Report, erasure_report
 from chassis.personal.inventory import Columns, Inventory
 from chassis.personal.redaction import Redaction
 from chassis.personal.subjects import ANY_ID, upcoming
 from chassis.personal.table import StoredErasure
+from chassis.reads.caches import CacheLifetimes
 from chassis.schema.row_security import all_rows
 
 
@@ -36,8 +40,8 @@ class ErasureParticipant:
 
     `also` lists further names under which the service publishes or stores personal text, or did so earlier. `keep`
     lists what is not personal: columns, paths in events such as `"doctor.name"`, `"table.column"` where there is no
-    model, and the `id` of an aggregate that belongs to no user. The erasure waits while a row meets a condition in
-    `unfinished`, such as `Booking.status == "pending"`.
+    model, the `id` of an aggregate that belongs to no user, and `"cache:NAME"`. The erasure waits until the entries of
+    other caches have expired, and while a row meets a condition in `unfinished`, such as `Booking.status == "pending"`.
 
     Raises `ValueError` unless the contract consumes `ErasureRequested` and publishes the service's `erasure_report`.
     """
@@ -58,18 +62,37 @@ class ErasureParticipant:
         if self._reported not in consumer.contract.publishes:
             raise ValueError(f'{service} takes part in erasures: add erasure_report("{service}") to CONTRACT.publishes')
         consumer.on(ErasureRequested)(self._handle_request)
+        consumer.preparations.append(partial(deletions.track, self.inventory))
 
     async def _handle_request(self, request: ErasureRequested, transaction: Transaction) -> None:
         erasure = await transaction.locked_or_draft(StoredErasure, request.subject, user_id=request.user, round=0)
         if not transaction.has(erasure):
             transaction.create(erasure)
-        report = await run_round(transaction, self.inventory, request)
+        report = await run_round(transaction, self.inventory, erasure, request)
         erasure.round = request.round
         emit(transaction, erasure, self._reported(subject=erasure.id, round=request.round, report=report))
 
 
+@dataclass(frozen=True)
+class KeepsPersonalData:
+    """Declares that erasures leave out this service, although it has personal data. `reason` is for the reader.
+
+    Assign an instance to a variable in `handlers.py`. Without it, `quicksand generate` stops at such a service.
+
+    ```python
+    erasures = KeepsPersonalData("the law requires invoices for ten years")
+    ```
+    """
+
+    reason: str
+
+
 async def run_round(
-    transaction: Transaction, inventory: Inventory, request: ErasureRequested, until: UUID = ANY_ID
+    transaction: Transaction,
+    inventory: Inventory,
+    erasure: StoredErasure,
+    request: ErasureRequested,
+    until: UUID = ANY_ID,
 ) -> Report:
     """Examine the batch. Erase its data if the request says so and this service has no unfinished work on the batch."""
     fields: dict[str, Any] = {}
@@ -84,6 +107,16 @@ async def run_round(
         report = await _examine(transaction, connection, inventory, request, extra)
         report.upcoming = await upcoming(connection, inventory, request, until)
     report.fields = fields
+    if request.erase and report.found:
+        erasure.erased_at = transaction.now
+    elif request.last and erasure.erased_at and not report.found:
+        # Wait for the expiry, because nothing tells which keys of a cache belong to a user.
+        for name, seconds in transaction.state(CacheLifetimes).items():
+            expiry = erasure.erased_at + timedelta(seconds=seconds)
+            if f"cache:{name}" not in inventory.kept_paths and transaction.now < expiry:
+                report.unfinished.append(
+                    f"the cache {name} may have copies until {expiry.isoformat(timespec='seconds')}"
+                )
     return report
 
 
@@ -98,7 +131,10 @@ async def _examine(
     earlier = await rows.read(connection, inventory, request, extra)
     report = await activity.read(transaction, request)
     tables = await rows.read(connection, inventory, request, extra)  # events may have been handled meanwhile
-    report.related = sorted({id_ for table in tables for id_ in table.ids} - {*ids})
+    related = {id_ for table in tables for id_ in table.ids}
+    for query in deletions.linked_to(inventory.subjects, ids):
+        related.update(await connection.scalars(query))
+    report.related = sorted(related - {*ids})
     report.unfinished += sorted({each for table in (*earlier, *tables) for each in table.unfinished})
     report.consumes = sorted(inventory.consumer.contract.homes)
 

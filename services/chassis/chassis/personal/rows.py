@@ -130,14 +130,14 @@ def _of_table(attributes: Columns, table: Table) -> list[Column[Any]]:
 
 
 def has_id(column: Column[Any], *ids: UUID | str) -> ColumnElement[bool]:
-    return column.in_([_stored(column, each) for each in ids])
+    return column.in_([stored_id(column, each) for each in ids])
 
 
 def _is_another(owner: Column[Any], user: str) -> ColumnElement[bool]:
-    return owner.is_not(None) & owner.is_distinct_from(_stored(owner, user))
+    return owner.is_not(None) & owner.is_distinct_from(stored_id(owner, user))
 
 
-def _stored(column: Column[Any], id_: UUID | str) -> Any:
+def stored_id(column: Column[Any], id_: UUID | str) -> Any:
     """Convert an id to the column's type: text, a UUID or a number. Returns `None` if the id does not fit that type."""
     try:
         return column.type.python_type(str(id_))

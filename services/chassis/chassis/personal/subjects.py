@@ -9,6 +9,7 @@ from sqlalchemy import Select, select, text
 from sqlalchemy.ext.asyncio import AsyncConnection
 
 from chassis.data import Transaction
+from chassis.personal import deletions
 from chassis.personal.events import ErasureRequested
 from chassis.personal.inventory import Inventory, column_of, subject_of
 from chassis.personal.rows import has_id
@@ -17,8 +18,8 @@ from chassis.schema.row_security import HiddenRowsError, all_rows
 ANY_ID = UUID(int=2**128 - 1)
 BATCH = 25  # subjects per batch; few enough for a service to erase them within one handler's timeout
 
-# Finds aggregates whose rows were deleted, through the user's stored HTTP commands: a command's id is usually also the
-# id of the aggregate that the command has created.
+# Finds aggregates whose rows went without a trace in `chassis_deleted`, as by TRUNCATE, through the user's stored HTTP
+# commands: a command's id is usually also the id of the aggregate that the command has created.
 CREATED = text("""
     SELECT command_id FROM idempotency WHERE caller = :user AND command_id > :after AND command_id < :erasure
        AND EXISTS (SELECT FROM outbox, unnest(CAST(:owners AS text[])) AS owner
@@ -48,6 +49,9 @@ async def upcoming(
         names = [*inventory.under_all_names({owner: None})]
         known = {"user": request.user, "after": request.after, "erasure": request.subject, "owners": names}
         ids.update(await connection.scalars(CREATED, {**known, "batch": BATCH}))
+    for query in deletions.linked_to(inventory.users, [request.user]):
+        id_ = query.selected_columns.id
+        ids.update(await connection.scalars(query.where(id_ > request.after).order_by(id_).limit(BATCH)))
     return sorted(ids)[:BATCH]
 
 

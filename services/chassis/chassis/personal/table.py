@@ -2,7 +2,7 @@
 
 An erasure runs in *rounds*: the coordinating service sends a request about a `batch` of the user's sagas, and each
 other service reports. Only the coordinator fills all columns. The other services record the last round that they
-answered.
+answered, and `erased_at`.
 """
 
 from datetime import datetime
@@ -24,6 +24,7 @@ class StoredErasure(Aggregate):
     requested_at: Mapped[datetime | None]
     completed_at: Mapped[datetime | None]
     due_at: Mapped[datetime | None]  # when the next round begins
+    erased_at: Mapped[datetime | None]  # when this service last erased something
     last_subject: Mapped[UUID | None]  # the highest saga id that the erasure covers; newer sagas are left out
     batch: Mapped[dict[str, Any]] = mapped_column(JSONB, default=dict)
     # Keyed by service; a value is null until that service has reported.

@@ -5,6 +5,7 @@ tests/projects/templates has the whole way.
 
 import os
 import re
+import shutil
 import sys
 from datetime import date
 from decimal import Decimal
@@ -15,11 +16,11 @@ from uuid import UUID
 
 import pytest
 
-from chassis.messaging import Event
+from chassis.messaging import Contract, Event
 from launcher import write
 from outside.checkout import run
 from quicksand.base.checkout import KIT
-from quicksand.dev.scaffold.copies import origins, renaming, writing
+from quicksand.dev.scaffold.copies import erasures, origins, renaming, writing
 from quicksand.dev.scaffold.copies.events import consumed
 from quicksand.dev.scaffold.copies.plan import Plan
 from quicksand.dev.scaffold.copies.recipe import Recipe
@@ -31,6 +32,17 @@ import pathlib, runpy
 def test_the_checks_and_the_commands_can_be_imported():
     files = [file for folder in ("checks", "*_ops") for file in pathlib.Path("services").glob(f"*/{folder}/*.py")]
     assert {"main", "check_ledger", "check_mailbox"} <= {name for file in files for name in runpy.run_path(str(file))}
+"""
+JOINED = """
+import sys, billing.handlers, mail.handlers
+from chassis.personal import ErasureRequested
+from plans.events import CONTRACT
+
+assert CONTRACT.publishes == (ErasureRequested,)
+for name, copy in (("billing", billing.handlers), ("mail", mail.handlers)):
+    assert copy.erasures and copy.CONTRACT.homes[ErasureRequested.type] == sys.argv[1]
+    assert copy.CONTRACT.owner(sys.argv[1]) == "plans"
+    assert CONTRACT.owner(CONTRACT.homes[f"{name}.erasure_reported.v1"]) == name
 """
 
 
@@ -194,3 +206,34 @@ def test_an_older_copy_is_told_the_later_corrections(tmp_path, files, source, ve
     assert source in first
     assert {*re.findall(r"^  (\S+): ", "\n".join(lines), re.MULTILINE)} == versions
     assert not [line for line in lines if line.startswith("warning")]
+
+
+@pytest.mark.parametrize(
+    ("vhost", "contract"),
+    [
+        ("plans", 'Contract("plans", "plans", (), {})  # é'),
+        (
+            "club",
+            """Contract(
+                service="plans",  # é
+                vhost="club",
+                publishes=(ErasureRequested,),
+                consumes=dict(slots=(erasure_report("slot"),)),
+                owners={"slots": "slot"},
+            )""",
+        ),
+    ],
+    ids=["alone", "with a participant"],
+)
+def test_a_copy_takes_part_in_the_projects_erasures(project, tmp_path, vhost, contract):
+    root = shutil.copytree(project, tmp_path / "club", symlinks=True)
+    (events := root / "services/plans/plans/events.py").parent.mkdir(parents=True)
+    imports = "from chassis.messaging import Contract\nfrom chassis.personal import ErasureRequested, erasure_report"
+    events.write_text(f"{imports}\n\nCONTRACT = {contract}\n", encoding="utf-8")
+
+    for name in ("billing", "mail"):
+        erasures.join(root, partial(python, root), name, Contract("plans", vhost, (), {}))
+
+    python(root, "-m", "ruff", "check", "services")
+    python(root, "-c", JOINED, vhost)
+    assert "# é" in events.read_text(encoding="utf-8")

@@ -15,7 +15,7 @@ from uuid import UUID
 
 from sqlalchemy import text
 
-from chassis.data import Transaction
+from chassis.data import Database, Transaction
 from chassis.data.aggregate import Aggregate
 from chassis.data.isolation import Progress, run_batch
 from chassis.messaging import spans
@@ -80,6 +80,7 @@ class Consumer:
         self.contract = contract
         self.aggregate = aggregate
         self.key = key
+        self.preparations: list[Callable[[Database], Awaitable[None]]] = []  # awaited at the start, perhaps repeatedly
         self._handlers: dict[str, tuple[type[Event], Handler[Any]]] = {}
         self._skips_history: dict[str, bool] = {}  # by event type
 
