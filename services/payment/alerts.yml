@@ -32,7 +32,7 @@
   expr: sum(increase(payment_excesses_total[1d])) > 0
   labels: {severity: ticket}
   annotations:
-    summary: a customer has got back more than was charged, within the last day
+    summary: a customer has got back more than was due, within the last day
 - alert: DisputesUnknown
   expr: sum by (missing) (increase(payment_disputes_unknown_total[1h])) > 0
   labels: {severity: ticket}

@@ -4,9 +4,9 @@ from typing import Any, Literal, Self
 from uuid import UUID
 
 from chassis.effects import Effect
-from payment.gateway import Charge, Note, Part
+from payment.gateway import Note
 from payment.inputs import Kind
-from payment.models import MAX_FAILED_REFUNDS, Payment, Refund
+from payment.models import Payment
 
 
 class ChargeCard(Effect, kind="charge"):
@@ -42,47 +42,19 @@ class VoidCharge(Effect, kind="void"):
 
 
 class RefundCharge(Effect, kind="refund"):
-    """Refund what is left of the charge. With `read_only`, only read it, so that `decide` can plan the refund."""
+    """Refund what is left of the charge."""
 
     provider_id: str | None = None
-    read_only: bool = False
+    read_only: bool = False  # 1.5.0 has requested it only to read the charge
 
 
 class RefundPart(Effect, kind="refund_part"):
-    """Make a partial refund, if a fresh read of the charge still allows it.
-
-    All refunds and chargebacks of the charge, including this refund, must stay within `limit_cents`.
-    """
+    """Make a partial refund, if the charge still has the digest `seen`. Otherwise return it, for a new decision."""
 
     provider_id: str | None
     refund_id: UUID
     amount_cents: int
-    limit_cents: int | None = None  # `None`: the charge's amount
-    max_failures: int = MAX_FAILED_REFUNDS
-
-    @classmethod
-    def of(cls, payment: Payment, refund: Refund) -> Self:
-        limit_cents = payment.amount_cents - payment.repaid_cents - payment.owed_cents
-        return cls(
-            provider_id=payment.provider_id,
-            refund_id=refund.id,
-            amount_cents=refund.amount_cents,
-            limit_cents=limit_cents,
-        )
-
-    def may_start(self, charge: Charge) -> bool:
-        """Whether the part is new or has failed, has an attempt left, is not paid by hand, and fits into the charge."""
-        part = charge.parts.get(self.refund_id) or Part(status="failed", amount_cents=self.amount_cents)
-        if part.status != "failed" or part.failures >= self.max_failures or part.amount_cents != self.amount_cents:
-            return False
-        if any(each.blocks_refunds for each in charge.disputes or ()):
-            return False
-        if (note := charge.notes.get(self.refund_id)) and note.how != "retry":
-            return False
-        limit_cents = charge.amount_cents - charge.repaid_cents
-        limit_cents = limit_cents if self.limit_cents is None else min(limit_cents, self.limit_cents)
-        limit_cents -= sum(each.amount_cents for each in charge.disputes or () if each.status == "lost")
-        return charge.is_kept and charge.returned_cents + charge.returning_cents + self.amount_cents <= limit_cents
+    seen: str = ""
 
 
 class AddNotes(Effect, kind="note"):
@@ -100,10 +72,11 @@ class CheckCharge(Effect, kind="check"):
     polls: int = 0
     is_unpaid: bool = False  # the payment waits for its customer, so asking for disputes would waste a request
     rejection: str = ""  # why the provider has just rejected a partial refund, for the dead letter
+    is_final: bool = False  # if it finds no change, it becomes the dead letter
 
     @classmethod
     def of(cls, payment: Payment, trigger: Literal["webhook", "poll"] = "poll", polls: int = 0) -> Self:
-        is_unpaid = payment.waiting_for == "customer"
+        is_unpaid = payment.waiting_for == "customer" and not payment.has_news
         return cls(provider_id=payment.provider_id, trigger=trigger, polls=polls, is_unpaid=is_unpaid)
 
 

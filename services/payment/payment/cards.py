@@ -6,8 +6,9 @@ from uuid import UUID
 from sqlalchemy import select
 from sqlalchemy.orm import Mapped, mapped_column
 
-from chassis.data import Base, Transaction
+from chassis.data import Base, ParkError, Transaction
 from chassis.personal import ERASED
+from payment.inputs import ChargeRequested
 from payment.published import PaymentCardSaved
 
 
@@ -21,15 +22,22 @@ class SavedCard(Base):
     card_owner: Mapped[str]
 
 
-def record_owner(saved: PaymentCardSaved, transaction: Transaction) -> None:
+def record_owner(saved: PaymentCardSaved, changes: Transaction) -> None:
     card = SavedCard(payment_id=saved.subject, token_hash=_hash(saved.payment_token), card_owner=saved.customer)
-    transaction.session.add(card)
+    changes.session.add(card)
 
 
-async def may_charge(customer: str, payment_token: str, transaction: Transaction) -> bool:
-    """Whether the card is this customer's, or has no known owner, as a card that was saved before 1.5.0."""
-    owners = {*await transaction.scalars(select(SavedCard.card_owner).filter_by(token_hash=_hash(payment_token)))}
-    return not owners or customer in owners - {ERASED}
+async def may_charge(wanted: ChargeRequested, transaction: Transaction) -> bool:
+    """Whether the saved card is this customer's. Raises `ParkError` if its owner is not known."""
+    if ERASED in (wanted.customer, wanted.payment_token):
+        return False
+    card = _hash(wanted.payment_token)
+    owners = {*await transaction.scalars(select(SavedCard.card_owner).filter_by(token_hash=card))}
+    if not owners:
+        script = ("payment", "services/payment/payment_ops/name_owner.py")
+        command = f"quicksand run-script {' '.join(script)} {wanted.subject} {card} CUSTOMER"
+        raise ParkError(f"the saved card has no known owner: find out who has saved it, run `{command}`, then replay")
+    return wanted.customer in owners
 
 
 def _hash(payment_token: str) -> str:

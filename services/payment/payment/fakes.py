@@ -126,6 +126,7 @@ class FakeProvider(Provider):
         """Simulate that the customer's bank returns the charge's latest refund."""
         charge, entry = self.charges[key], self._refunds(key)[-1]
         self.ledger = [each for each in self.ledger if each is not entry]
+        self._book(key, "refund_failed", entry.amount_cents, entry.part)
         if entry.part:
             part = charge.parts[UUID(entry.part)]
             part.status, part.failures = "failed", part.failures + 1

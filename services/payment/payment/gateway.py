@@ -5,9 +5,11 @@ charged at most once for a `key`, and each refund made at most once. `key` is th
 paid for, such as a purchase. `id_` is the provider's id of the charge, once the payment has stored that id.
 """
 
+import json
 from abc import ABC, abstractmethod
 from collections.abc import AsyncIterator
 from datetime import date, datetime
+from hashlib import sha256
 from typing import Any, Literal, Self
 from uuid import UUID
 
@@ -31,7 +33,10 @@ ChargeStatus = Literal[
     "expired",  # final: a hold that nobody has captured
     "saved",  # final: a card that was saved without a charge
 ]
-How = Literal["retry", "refunded", "repaid"]  # what an operator says about a refund that has failed for good
+# What an operator says about a debt. The last two say whether a chargeback was of the whole charge.
+How = Literal["retry", "refunded", "repaid", "whole", "partial"]
+ANY_REFUND = "*"  # in place of a refund's id, for a statement that is about no single refund
+DEBT_NAME = r"[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}/[1-9][0-9]{0,17}/[1-9][0-9]*"
 GIVEN_BACK = ("refunded", "voided")
 PAID = ("captured", "refund_pending", "refund_failed", *GIVEN_BACK)  # money may have been taken at some time
 
@@ -56,6 +61,16 @@ class OtherRefunds(BaseModel):
 
     succeeded_cents: int = 0
     pending_cents: int = 0
+    each: dict[str, Part] = Field(default_factory=dict)  # by the provider's ids, also the failed ones; optional
+
+    @property
+    def listed(self) -> dict[str, Part]:
+        """The refunds, those that have succeeded first. Without `each`, the two sums stand for them."""
+        sums = {
+            "succeeded": Part(status="succeeded", amount_cents=self.succeeded_cents),
+            "pending": Part(status="pending", amount_cents=self.pending_cents),
+        }
+        return dict(sorted((self.each or sums).items(), key=lambda item: (item[1].status, item[0]), reverse=True))
 
 
 class Dispute(BaseModel, frozen=True):
@@ -64,7 +79,7 @@ class Dispute(BaseModel, frozen=True):
     id: str
     status: Literal["open", "won", "lost"]
     amount_cents: int
-    allows_refund: bool = False  # as during an inquiry
+    allows_refund: bool = False  # as during an inquiry, or after a chargeback that leaves the rest refundable
 
     @property
     def blocks_refunds(self) -> bool:
@@ -72,11 +87,18 @@ class Dispute(BaseModel, frozen=True):
 
 
 class Note(BaseModel, frozen=True):
-    """What an operator has said about a refund. The provider keeps it, because a restore can lose our own record."""
+    """What an operator has said about a debt. The provider keeps it, because a restore can lose our own record."""
 
     how: How
-    part_cents: int = 0  # the partial refund's amount; 0 if this is about the rest of a cancelled charge
+    debt: str = Field(default="", pattern=f"^({DEBT_NAME})?$")  # its name; empty in a note of 1.5.0
+    refund: str | None = None  # the provider's id of the refund that has paid it
+    part_cents: int = 0  # only in a note of 1.5.0: the amount of the partial refund whose id the note has
     repaid_cents: int = 0  # what the operator has paid outside the provider
+
+    @property
+    def rank(self) -> int:
+        """No statement replaces one of a higher rank. From 1 on, a statement ends its debt."""
+        return 2 if self.how == "repaid" else 1 if self.refund or self.how in ("whole", "partial") else 0
 
 
 class Charge(BaseModel):
@@ -94,7 +116,7 @@ class Charge(BaseModel):
     parts: dict[UUID, Part] = Field(default_factory=dict)  # the partial refunds, keyed by their ids
     other_refunds: OtherRefunds | None = None  # `None` means unknown: then only `status` tells of a full refund
     disputes: list[Dispute] | None = None  # `None` means unknown: see `Gateway.disputes`
-    notes: dict[UUID, Note] = Field(default_factory=dict)  # a partial refund's note has that refund's id
+    notes: dict[UUID, Note] = Field(default_factory=dict)  # by the ids of their debts
     # A hold has `held_cents`, and `held_until` once it is authorized. A smaller capture lowers `amount_cents`.
     held_cents: int = 0
     held_until: AwareDatetime | None = None
@@ -124,6 +146,12 @@ class Charge(BaseModel):
         """The number of failed attempts at a refund, full or partial."""
         return self.failed_refunds + sum(part.failures for part in self.parts.values())
 
+    @property
+    def digest(self) -> str:
+        """It changes with everything that the decision about a refund depends on."""
+        money = self.model_dump(mode="json", include={"status", "parts", "other_refunds", "disputes", "notes"})
+        return sha256(json.dumps(money, sort_keys=True).encode()).hexdigest()
+
     def _parts_cents(self, status: str) -> int:
         return sum(part.amount_cents for part in self.parts.values() if part.status == status)
 
@@ -131,8 +159,9 @@ class Charge(BaseModel):
 class LedgerEntry(BaseModel):
     """A line of the provider's ledger. The settlement compares the kinds `capture` and `refund`.
 
-    It has a payment checked for the kinds `dispute`, `chargeback` and `refund_pending`. A ledger that lists a capture
-    on the day of its charge also needs the kind `open`, for a charge or hold that can still take money on a later day.
+    It has a payment checked for the kinds `dispute`, `chargeback`, `refund_pending` and `refund_failed`. The last is
+    for a refund that has failed on this day, or may have. A ledger that lists a capture on the day of its charge also
+    needs the kind `open`, for a charge or hold that can still take money on a later day.
     """
 
     key: str

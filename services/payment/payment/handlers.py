@@ -1,27 +1,27 @@
 """The payment service's steps of the saga: one function for each request, webhook and timer.
 
 `mapping.py` says which consumed event charges a card, and which cancels the payment. It turns each event into a
-request of `inputs.py`, so that this file works for any project's events. No handler calls the provider. A charge
-takes these steps:
+request of `inputs.py`, so that this file works for any project's events. A handler stores what is wanted, and `follow`
+has `decide` choose the call to the provider. A charge takes these steps:
 
-1. `charge_card` creates the payment for a `ChargeRequested`, and requests the effect `ChargeCard`.
+1. `charge_card` creates the payment for a `ChargeRequested`, and `decide` requests the effect `ChargeCard`.
 2. After the commit, `Charger` in `effects.py` makes that call, and gets the provider's `Charge`.
 3. `decide` in `decision.py` compares it with the payment: that becomes `captured`, and `PaymentCaptured` is published.
 """
 
 from sqlalchemy import func, select
 
-from chassis.data import Changes, ParkError, Transaction
-from chassis.effects import Effect, request
+from chassis.data import ParkError, Transaction
 from chassis.messaging import Consumer, Event, emit
 from chassis.personal import ErasureParticipant, ErasureRequested
-from chassis.timers import Timers, cancel, schedule
+from chassis.timers import Timers
 from chassis.webhooks import Delivery
 from payment import metrics
-from payment.calls import FIRST_CALLS, CaptureHold, ChargeCard, CheckCharge, RefundCharge, RefundPart, VoidCharge
 from payment.cards import SavedCard, may_charge
+from payment.controller import capture_next, follow, load_records
+from payment.decision import Recheck
 from payment.events import CONTRACT
-from payment.holds import CAPTURE_RETRY, QUEUED_CAPTURES, NextCaptures
+from payment.holds import NextCaptures
 from payment.inputs import (
     CancelRequested,
     CaptureRequested,
@@ -32,10 +32,10 @@ from payment.inputs import (
     Request,
 )
 from payment.mapping import EVENTS, SKIP_HISTORY, to_request
-from payment.models import NO_CURRENCY, NOT_CARD_OWNER, UNCAPTURED, Payment, Refund
+from payment.models import NO_CURRENCY, NOT_CARD_OWNER, Payment, Records, Refund
 from payment.polling import Poll
-from payment.published import PaymentCaptureRejected, PaymentDeclined, PaymentPartiallyRefunded, PaymentRefundRejected
-from payment.repeats import handle_repeat, handle_repeated_capture
+from payment.published import PaymentPartiallyRefunded, PaymentRefundRejected
+from payment.repeats import handle_repeat
 
 consumer = Consumer(CONTRACT, Payment, timeout_seconds=1)
 timers = Timers(Payment)
@@ -75,18 +75,11 @@ async def charge_card(wanted: ChargeRequested, changes: Transaction) -> None:
     if not payment.apply(wanted, changes):  # the payment exists already
         handle_repeat(wanted, payment, changes)
     elif wanted.expires_at and changes.now >= wanted.expires_at:
-        _decline(payment, DeadlinePassed(), changes)
-    elif wanted.off_session and not await may_charge(wanted.customer, wanted.payment_token, changes):
-        _decline(payment, ChargeDeclined(NOT_CARD_OWNER), changes)
+        follow(payment, DeadlinePassed(), changes)
+    elif wanted.off_session and not await may_charge(wanted, changes):
+        follow(payment, ChargeDeclined(NOT_CARD_OWNER), changes)
     else:
-        call: type[ChargeCard] = FIRST_CALLS[wanted.kind]  # a subclass for a hold, or to save a card
-        charge = call.of(payment, wanted.payment_token, save_card=wanted.save_card)
-        request(changes, payment, charge, tenant=payment.customer)
-
-
-def _decline(payment: Payment, cause: DeadlinePassed | ChargeDeclined, changes: Changes) -> None:
-    if payment.apply(cause, changes):
-        emit(changes, payment, PaymentDeclined.of(payment))
+        follow(payment, wanted, changes)
 
 
 async def refund_part(wanted: RefundRequested, transaction: Transaction) -> None:
@@ -109,8 +102,8 @@ async def refund_part(wanted: RefundRequested, transaction: Transaction) -> None
         emit(transaction, payment, rejected)
     else:
         transaction.session.add(refund)
-        payment.refunding_cents += refund.amount_cents
-        request(transaction, payment, RefundPart.of(payment, refund), supersedes=CheckCharge)
+        payment.refunding_cents += refund.amount_cents  # so that the next request counts it
+        follow(payment, wanted, transaction)
 
 
 async def _why_not_refundable(payment: Payment, refund: Refund, transaction: Transaction) -> str | None:
@@ -119,30 +112,13 @@ async def _why_not_refundable(payment: Payment, refund: Refund, transaction: Tra
     return payment.why_not_refundable(refund.amount_cents, int(by_hand_cents or 0))
 
 
-async def cancel_payment(wanted: CancelRequested, changes: Changes) -> None:
-    """Void or refund the payment. The new call supersedes any unfinished call, which might keep failing."""
+async def cancel_payment(wanted: CancelRequested, changes: Transaction) -> None:
+    """Void or refund the payment."""
     # Without a payment, the draft becomes a tombstone, which stops a charge that is requested later. A later event of
     # this batch may read it before its columns have got their defaults.
     payment = await changes.locked_or_draft(Payment, wanted.subject, kind="charge", currency=NO_CURRENCY, reference="")
-    unfinished = _unfinished_call(payment)
-    if not payment.apply(wanted, changes):
-        return
-    match payment.status:
-        case "voiding":
-            request(changes, payment, VoidCharge(provider_id=payment.provider_id), supersedes=unfinished)
-        # Some money may have gone back in another way, so what is left is known only after reading the charge.
-        case "refunding" if payment.has_parts or payment.disputes:
-            read = RefundCharge(provider_id=payment.provider_id, read_only=True)
-            request(changes, payment, read, supersedes=RefundPart)
-            request(changes, payment, CheckCharge(provider_id=payment.provider_id), supersedes=CheckCharge)
-        case "refunding":
-            request(changes, payment, RefundCharge(provider_id=payment.provider_id), supersedes=unfinished)
-
-
-def _unfinished_call(payment: Payment) -> type[Effect]:
-    if payment.status == "pending":
-        return FIRST_CALLS[payment.kind]
-    return CaptureHold if payment.status == "authorized" and payment.capture_cents else CheckCharge
+    has_money = payment.status in ("pending", "requires_action", "authorized", "captured")
+    follow(payment, wanted, changes, await load_records(payment, changes) if has_money else Records())
 
 
 async def capture_hold(wanted: CaptureRequested, changes: Transaction) -> None:
@@ -151,38 +127,14 @@ async def capture_hold(wanted: CaptureRequested, changes: Transaction) -> None:
     if payment is None:
         advice = "let mapping.py give the hold's subject and replay, or drop this if nothing was held here"
         raise ParkError(f"{wanted.subject} has no hold to capture: {advice}")
-    queued = await changes.scalar(QUEUED_CAPTURES, {"id": payment.id}) or []
-    await capture_next(NextCaptures(amounts=[*queued, wanted.amount_cents]), payment, changes)
+    payment.captures = [*(payment.captures or ()), wanted.amount_cents]
+    capture_next(payment, changes)
 
 
 @timers.on(NextCaptures)
-async def capture_next(queued: NextCaptures, payment: Payment, changes: Changes) -> None:
-    if amounts := [cents for cents in queued.amounts if not _capture(cents, payment, changes)]:
-        schedule(changes, payment, NextCaptures(amounts=amounts), after=CAPTURE_RETRY)
-    else:
-        cancel(changes, payment, NextCaptures)
-
-
-def _capture(cents: int, payment: Payment, changes: Changes) -> bool:
-    """Store the capture as wanted and start it, or reject it with an event. Returns `False` if it has to wait."""
-    is_further = payment.capture_cents > 0 and cents <= payment.held_cents
-    has_ended_unpaid = payment.status in ("declined", "expired", "voided")
-    is_first_done = payment.capture_cents == payment.amount_cents and not has_ended_unpaid
-    if payment.kind == "hold" and payment.status == "captured" and payment.amount_cents == cents:
-        # It is published already, also if it was captured before a restore, or by a person.
-        changes.state(metrics.Duplicates).append(("capture", payment.id, None))
-    elif is_further and payment.capture_cents != cents and payment.status in UNCAPTURED:
-        return False
-    elif is_further and (payment.capture_cents == cents or is_first_done):
-        handle_repeated_capture(cents, payment, changes)
-    elif reason := payment.why_not_capturable(cents):
-        emit(changes, payment, PaymentCaptureRejected.of(payment, amount_cents=cents, reason=reason))
-    else:
-        payment.capture_cents = cents
-        if payment.status == "authorized":  # otherwise `holds.py` requests the call
-            capture = CaptureHold(provider_id=payment.provider_id, amount_cents=cents)
-            request(changes, payment, capture, supersedes=CheckCharge)
-    return True
+async def adopt_captures(queued: NextCaptures, payment: Payment, changes: Transaction) -> None:
+    payment.captures = [*queued.amounts, *(payment.captures or ())]
+    capture_next(payment, changes)
 
 
 async def check_charge(delivery: Delivery, changes: Transaction) -> None:
@@ -191,21 +143,22 @@ async def check_charge(delivery: Delivery, changes: Transaction) -> None:
     if provider_id := delivery.data.get("provider_id"):
         subject = await changes.scalar(select(Payment.id).filter_by(provider_id=provider_id)) or subject
     payment = await changes.locked(Payment, subject)
-    if payment is None or payment.status in ("pending", "declined"):
+    if payment is None or payment.status == "declined":
         return
-    if "dispute" in delivery.type and payment.disputes is None:
-        payment.disputes = []  # a refund may supersede the check, and a poll must then make up for it
     # Providers also send a webhook for every capture, which is no news and would cost each payment a further call.
     is_news = "refund" in delivery.type or "dispute" in delivery.type
-    if is_news or payment.status != "captured" or payment.has_parts or payment.external_cents or payment.disputes:
-        # Replace a queued poll, which could be waiting for a rate limit.
-        request(changes, payment, CheckCharge.of(payment, "webhook"), supersedes=CheckCharge)
+    # A pending charge's outcome may be older than this webhook, and a refund may supersede a dispute's check.
+    if "dispute" in delivery.type or (is_news and payment.status == "pending"):
+        payment.remember_news()
+    is_plain = payment.status == "captured" and not (payment.has_parts or payment.external_cents or payment.disputes)
+    if payment.status != "pending" and (is_news or not is_plain):
+        follow(payment, Recheck("webhook"), changes)
 
 
 @timers.on(Poll)
-async def poll_charge(poll: Poll, payment: Payment, changes: Changes) -> None:
+async def poll_charge(poll: Poll, payment: Payment, changes: Transaction) -> None:
     if payment.is_polled:
-        request(changes, payment, CheckCharge.of(payment, polls=poll.number), background=True)
+        follow(payment, Recheck("poll", poll.number), changes)
 
 
 # A copy of this service takes part in erasures of personal data only if its contract subscribes to them.

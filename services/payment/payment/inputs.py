@@ -13,6 +13,7 @@ from uuid import UUID, uuid5
 from chassis.data import ParkError
 
 CURRENCY = re.compile("[A-Z]{3}")
+UNREADABLE = "the provider does not show the charge: check QS_PROVIDER, the API key and its account, then replay"
 Kind = Literal["charge", "hold", "save_card"]
 
 
@@ -111,8 +112,11 @@ def _is_amount(cents: object) -> bool:
     return type(cents) is int and cents > 0
 
 
+@dataclass(frozen=True)
 class DeadlinePassed:
     """The request had expired before the service handled it."""
+
+    reason: str = "expired"
 
 
 @dataclass(frozen=True)
@@ -205,3 +209,24 @@ class CardSaved:
 
     provider_id: str | None = None
     saved_card: str | None = field(default=None, repr=False)
+
+
+Move = (
+    CancelRequested
+    | DeadlinePassed
+    | ChargeCreated
+    | ActionRequired
+    | ChargeCaptured
+    | ChargeDeclined
+    | ChargeGivenUp
+    | ChargeVoided
+    | ChargeRefunded
+    | RefundedInParts
+    | RefundPending
+    | RefundFailed
+    | CallRejected
+    | HoldAuthorized
+    | HoldExpired
+    | CaptureFailed
+    | CardSaved
+)

@@ -46,7 +46,7 @@ DISPUTES_UNKNOWN_TOTAL = Counter(
     "Reads of a charge that lacked `access` to its disputes, or found a dispute that no `webhook` had reported.",
     ("missing",),
 )
-EXCESSES_TOTAL = Counter("payment_excesses_total", "Times that more money went back than was charged.")
+EXCESSES_TOTAL = Counter("payment_excesses_total", "Times that more money went back than was due.")
 
 metrics.preset(DISPUTES_UNKNOWN_TOTAL, ("access", "webhook"))
 metrics.preset(DISPUTES_TOTAL, ("opened", "won", "lost"))
@@ -64,7 +64,7 @@ class Duplicates(list[tuple[str, UUID, str | None]]):
 
 
 class Excesses(list[tuple[UUID, int]]):
-    """The payments of which a transaction has found more returned than charged, each with that excess."""
+    """The payments of which a transaction has found more returned than due, each with that excess."""
 
 
 class UnreportedDisputes(list[UUID]):
@@ -80,7 +80,7 @@ def count(changes: Changes) -> None:
         UPDATES_TOTAL.labels(trigger).inc()
     for subject, cents in changes.state(Excesses):
         EXCESSES_TOTAL.inc()
-        get_logger().info("more has gone back than was charged", subject=subject, excess_cents=cents)
+        get_logger().info("more has gone back than was due", subject=subject, excess_cents=cents)
     for _ in changes.state(UnreportedDisputes):
         DISPUTES_UNKNOWN_TOTAL.labels("webhook").inc()
     for emission in emitted(changes):

@@ -1,8 +1,10 @@
-"""A payment's state machine, and its partial refunds.
+"""A payment's state machine, its partial refunds and its debts.
 
 A payment's id is its subject: the id of what is paid for, such as a purchase. So a subject is charged at most once.
 """
 
+from collections.abc import Sequence
+from dataclasses import dataclass
 from datetime import datetime
 from typing import Any, Literal, Self, get_args
 from uuid import UUID, uuid5
@@ -12,7 +14,7 @@ from sqlalchemy.dialects.postgresql import JSONB
 from sqlalchemy.orm import Mapped, mapped_column
 
 from chassis.data import Base, Changes, StateMachine, Verdict, table
-from payment.gateway import Charge
+from payment.gateway import Charge, Dispute, How, Note
 from payment.inputs import (
     ActionRequired,
     CallRejected,
@@ -56,7 +58,7 @@ WaitingFor = Literal["customer", "refund"]
 WAITING: dict[str, WaitingFor] = {"requires_action": "customer", "refund_pending": "refund"}
 CANCELLED = ("voiding", "voided", "refunding", "refund_pending", "refunded")  # all money is to go back
 UNCAPTURED = ("pending", "requires_action", "authorized", "voiding")  # a hold has no known result yet
-# What an operator has said about a refund that failed for good, or `needed` until then. See `resolve.py`.
+# What an operator has said about a partial refund's debt, or `needed` while it has an open one.
 Resolution = Literal["needed", "refunded", "repaid"]
 
 MAX_FAILED_REFUNDS = 3  # after this many, the card is probably closed, and a person must repay the customer another way
@@ -101,7 +103,7 @@ TRANSITIONS = table(
         RefundedInParts: {"captured": "refunded"},
         RefundFailed: dict.fromkeys(CANCELLED, "refunding"),
         CallRejected: {},
-        # Holds, and cards that are saved without a charge: see `holds.py`.
+        # Holds, and cards that are saved without a charge.
         HoldRequested: {**IGNORED, None: "pending"},
         HoldAuthorized: {"pending": "authorized", "requires_action": "authorized", **SUPERSEDED},
         HoldExpired: {"authorized": "expired"},
@@ -130,26 +132,26 @@ class Payment(StateMachine):
     # The sums of the partial refunds whose money has gone back, and of the others.
     refunded_cents: Mapped[int] = mapped_column(BigInteger, default=0)
     refunding_cents: Mapped[int] = mapped_column(BigInteger, default=0)
-    # Refunds have failed for good, so the customer still lacks `owed_cents`. An operator must resolve
-    # `unresolved_cents` of that, and has paid `repaid_cents` outside the provider.
+    # Refunds have failed for good, so the customer still lacks `owed_cents`. The open debts add up to
+    # `unresolved_cents`. Operators have paid `repaid_cents` outside the provider, or put them down to an exchange rate.
     owed_cents: Mapped[int] = mapped_column(BigInteger, default=0)
     unresolved_cents: Mapped[int] = mapped_column(BigInteger, default=0)
     repaid_cents: Mapped[int] = mapped_column(BigInteger, default=0)
     # Set once the full refund has failed for good. It then replaces `MAX_FAILED_REFUNDS`, and a retry raises it.
     max_failures: Mapped[int | None]
-    # What others have refunded while it was captured, and the sum of their refunds that are still pending.
+    # What others have refunded while it was captured, and the sum of all refunds that are still pending.
     external_cents: Mapped[int] = mapped_column(BigInteger, default=0)
     external_pending_cents: Mapped[int] = mapped_column(BigInteger, default=0)
-    # Each `Dispute` as it was last seen, and the sum of the lost ones. The list is empty from a dispute's first webhook
-    # until a check has read it.
+    # Each `Dispute` as it was last seen, and the sum of the lost ones. For an empty list, see `has_news`.
     disputes: Mapped[list[dict[str, Any]] | None] = mapped_column(JSONB(none_as_null=True))
     charged_back_cents: Mapped[int] = mapped_column(BigInteger, default=0)
-    excess_cents: Mapped[int] = mapped_column(BigInteger, default=0)  # what has gone back beyond the charge's amount
+    excess_cents: Mapped[int] = mapped_column(BigInteger, default=0)  # what has gone back beyond what was due
     kind: Mapped[Kind] = mapped_column(Text, default="charge")
     # A hold's amount and end, and the capture that is wanted. Its `amount_cents` falls to what the provider captures.
     held_cents: Mapped[int] = mapped_column(BigInteger, default=0)
     held_until: Mapped[datetime | None]
     capture_cents: Mapped[int] = mapped_column(BigInteger, default=0)
+    captures: Mapped[list[int] | None] = mapped_column(JSONB(none_as_null=True))  # those that wait for its outcome
 
     def apply(self, event: object, changes: Changes) -> bool:
         """Make the transition, and store what the input says, such as a reason or the provider's id."""
@@ -158,9 +160,7 @@ class Payment(StateMachine):
         if provider_id := getattr(event, "provider_id", None):
             self.provider_id = provider_id
         match event:
-            case DeadlinePassed():
-                self.reason = "expired"
-            case ChargeDeclined(reason=reason):
+            case DeadlinePassed(reason=reason) | ChargeDeclined(reason=reason):
                 self.reason = reason
             case ChargeGivenUp(unconfirmed=unconfirmed):
                 self.reason = NOT_CONFIRMED if unconfirmed else PROVIDER_UNAVAILABLE
@@ -186,8 +186,9 @@ class Payment(StateMachine):
         """The reason to reject a partial refund, if any. `by_hand_cents` is the sum of the parts that a person made."""
         if self.status != "captured":
             return "not_captured"
-        used_cents = self.refunded_cents + self.refunding_cents + max(0, self.external_cents - by_hand_cents)
-        return "exceeds_charge" if used_cents + self.charged_back_cents + cents > self.amount_cents else None
+        credited_cents = max(self.refunded_cents + self.refunding_cents + cents, self.charged_back_cents)
+        goodwill_cents = max(0, self.external_cents - by_hand_cents)
+        return "exceeds_charge" if credited_cents + goodwill_cents > self.amount_cents else None
 
     @property
     def is_tombstone(self) -> bool:
@@ -205,18 +206,32 @@ class Payment(StateMachine):
         return "refund" if self.refunding_cents else WAITING.get(self.status)
 
     @property
+    def has_claims(self) -> bool:
+        """Whether money is to go back, or an operator is asked whether it has."""
+        return self.status == "refunding" or bool(self.refunding_cents or self.owed_cents or self.unresolved_cents)
+
+    @property
+    def known_disputes(self) -> list[Dispute]:
+        return [Dispute.model_validate(each) for each in self.disputes or ()]
+
+    @property
     def is_disputed(self) -> bool:
         """Whether a dispute is open."""
         return any(dispute["status"] == "open" for dispute in self.disputes or ())
 
     @property
+    def has_news(self) -> bool:
+        """Whether no check has followed a webhook yet. The payment is polled until one has."""
+        return self.disputes == []
+
+    def remember_news(self) -> None:
+        self.disputes = self.disputes or []
+
+    @property
     def is_polled(self) -> bool:
-        return (
-            self.status == "authorized"
-            or bool(self.waiting_for or self.external_pending_cents)
-            or self.is_disputed
-            or self.disputes == []
-        )
+        """Whether the payment waits for its customer, its hold's expiry, a refund, a dispute's end or a check."""
+        is_refunding = self.external_pending_cents or (self.refunding_cents or 0) > (self.unresolved_cents or 0)
+        return self.status in (*WAITING, "authorized") or bool(is_refunding) or self.is_disputed or self.has_news
 
     @property
     def given_up(self) -> bool:
@@ -249,3 +264,57 @@ class Refund(Base):
         return cls(
             id=id_, payment_id=wanted.subject, key=wanted.key, amount_cents=wanted.amount_cents, status="pending"
         )
+
+
+class Debt(Base):
+    """An amount that only an operator can settle, and what was said about it. Change it while its payment is locked.
+
+    Its `name` is CLAIM/CENTS/NUMBER. The claim is the id of a partial refund, or the payment's id for the rest of the
+    charge. The number counts that claim's debts of this amount. So a name says all that a statement needs, even if a
+    restore has lost the row. A row stays when its money is no longer owed, because an operator may have paid it.
+    """
+
+    __tablename__ = "debts"
+
+    id: Mapped[UUID] = mapped_column(primary_key=True)
+    payment_id: Mapped[UUID] = mapped_column(index=True)
+    name: Mapped[str]
+    how: Mapped[How | None] = mapped_column(Text)
+    refund: Mapped[str | None]  # the provider's id of the refund that `refunded` is about, once that is known
+
+    @classmethod
+    def named(cls, payment_id: UUID, name: str) -> Self:
+        return cls(id=uuid5(uuid5(payment_id, ""), name), payment_id=payment_id, name=name)
+
+    def stated(self, how: How, refund: str | None = None) -> "Debt":
+        """Return a copy with this statement."""
+        return Debt(id=self.id, payment_id=self.payment_id, name=self.name, how=how, refund=refund)
+
+    def outranks(self, other: "Debt | None") -> bool:
+        """Whether this has a statement, and the other has none or a weaker one."""
+        return bool(self.note and not (other and other.note and other.note.rank >= self.note.rank))
+
+    @property
+    def claim(self) -> UUID:
+        return UUID(self.name.split("/")[0])
+
+    @property
+    def amount_cents(self) -> int:
+        return int(self.name.split("/")[1])
+
+    @property
+    def has_ended(self) -> bool:
+        return bool(self.note and self.note.rank)
+
+    @property
+    def note(self) -> Note | None:
+        repaid_cents = self.amount_cents if self.how == "repaid" else 0
+        return self.how and Note(how=self.how, debt=self.name, refund=self.refund, repaid_cents=repaid_cents)
+
+
+@dataclass(frozen=True)
+class Records:
+    """A payment's rows in other tables."""
+
+    refunds: Sequence[Refund] = ()
+    debts: Sequence[Debt] = ()

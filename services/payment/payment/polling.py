@@ -3,7 +3,7 @@
 from dataclasses import dataclass
 from datetime import timedelta
 
-from chassis.data import Changes, ParkError
+from chassis.data import Changes
 from chassis.timers import Timer, schedule
 from payment.models import Payment
 
@@ -41,22 +41,19 @@ class Waiting:
         return waited.total_seconds() >= self.ttl_seconds(payment)
 
     def poll_later(self, changes: Changes, payment: Payment, polls: int = 0) -> None:
-        """Schedule the next poll of a waiting payment, with exponential backoff. Any earlier poll timer is replaced.
-
-        Raises `ParkError` once the polls have lasted for `MAX_WAIT`. That dead-letters the work, so that an alert
-        fires.
-        """
+        """Schedule the next poll of a waiting payment, with exponential backoff. It replaces any earlier timer."""
         if payment.status == "authorized" and payment.held_until and changes.now < payment.held_until:
             rest = payment.held_until - changes.now + timedelta(seconds=self.poll_seconds)
             schedule(changes, payment, Poll(number=1), after=rest)
             return
-        waited, interval = self._backoff(payment, polls)
-        if waited >= MAX_WAIT and not payment.is_disputed:  # a dispute takes months
-            advice = "resolve it at the provider, then replay"
-            is_refund = payment.waiting_for == "refund" or payment.external_pending_cents
-            status = "refund_pending" if is_refund else payment.status
-            raise ParkError(f"the payment has been {status} for {MAX_WAIT.days} days: {advice}")
-        schedule(changes, payment, Poll(number=polls + 1), after=interval)
+        schedule(changes, payment, Poll(number=polls + 1), after=self._backoff(payment, polls)[1])
+
+    def why_overdue(self, payment: Payment, polls: int) -> str | None:
+        """Return the dead letter's text if this number of polls has taken `MAX_WAIT`. A dispute may take months."""
+        if not polls or not payment.is_polled or payment.is_disputed or self._backoff(payment, polls)[0] < MAX_WAIT:
+            return None
+        status = "refund_pending" if payment.refunding_cents or payment.external_pending_cents else payment.status
+        return f"the payment has been {status} for {MAX_WAIT.days} days: resolve it at the provider, then replay"
 
     def _backoff(self, payment: Payment, polls: int) -> tuple[timedelta, timedelta]:
         """Return the time that this number of polls has taken, and the interval until the next poll."""

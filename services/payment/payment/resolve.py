@@ -1,34 +1,27 @@
-"""Say what has become of a refund that has failed for good, and replay the payment's dead letters.
+"""Say what has become of a debt, such as a refund that has failed for good.
 
-The dead letter prints this command, with the subject and the amount. A wrong amount or a repeat changes nothing.
+The dead letter prints this command, with the subject, the amount and the debt. A repeat changes nothing. Money that you
+have paid is always recorded, even if it is no longer owed.
 """
 
 import argparse
 import asyncio
-import subprocess
-import sys
+import re
 from typing import get_args
-from uuid import UUID, uuid5
+from uuid import UUID
 
-from sqlalchemy import select, text
+from sqlalchemy import text
 from sqlalchemy.exc import DBAPIError
 
 from chassis.data import Cause, ConnectError, Database, Transaction
-from chassis.effects import request
 from chassis.values import amount
-from payment.calls import AddNotes, CheckCharge, RefundPart
-from payment.gateway import How, Note
-from payment.models import Payment, Refund
+from payment.controller import follow, load_records, store_debt
+from payment.debts import Debts, known_debts, next_debt, waiting_debts
+from payment.decision import Stated
+from payment.gateway import ANY_REFUND, DEBT_NAME, How
+from payment.models import Debt, Payment, Records
 from payment.settings import Settings
 
-# A parked call for a partial refund. If its dead letter was dropped, it counts only while that part is still pending.
-REJECTED = text("""
-    SELECT CAST(payload AS text) FROM effects
-    WHERE subject = :id AND kind = 'refund_part' AND outcome = 'parked' AND (
-        id IN (SELECT id FROM parked WHERE subject = :id) OR :or_dropped AND payload ->> 'refund_id' IN (
-            SELECT CAST(id AS text) FROM partial_refunds WHERE payment_id = :id AND status = 'pending'))
-    ORDER BY seq DESC LIMIT 1
-""")
 CORRELATION = text("SELECT correlation_id FROM effects WHERE subject = :id ORDER BY seq DESC LIMIT 1")
 
 
@@ -36,56 +29,78 @@ class NotResolvedError(Exception):
     """The command does not fit the payment, and has changed nothing."""
 
 
-async def resolve(transaction: Transaction, subject: UUID, cents: int, how: How) -> None:
-    """Record the operator's statement, and request a check that acts on it. Raises `NotResolvedError`."""
+async def resolve(
+    transaction: Transaction, subject: UUID, cents: int, how: How, *, name: str | None = None, refund: str | None = None
+) -> bool:
+    """Record the statement, and request a check that acts on it. Returns `False` for a repeat.
+
+    Raises `NotResolvedError`.
+    """
     if (payment := await transaction.locked(Payment, subject)) is None:
         raise NotResolvedError(f"there is no payment {subject}: copy the command from the dead letter")
-    refunds = (await transaction.scalars(select(Refund).filter_by(payment_id=subject, status="pending"))).all()
-    failed, waiting_cents = [row for row in refunds if row.resolution == "needed"], payment.unresolved_cents
-    if rejected := await transaction.scalar(REJECTED, {"id": subject, "or_dropped": not waiting_cents}):
-        call = RefundPart.model_validate_json(rejected)
-        failed, waiting_cents = [row for row in refunds if row.id == call.refund_id], call.amount_cents
-    if not waiting_cents:
-        raise NotResolvedError(f"no refund of {subject} waits for an operator: replay its dead letters, if it has any")
-    if cents != waiting_cents:
-        waiting = amount(waiting_cents, payment.currency)
-        raise NotResolvedError(
-            f"the amount that waits is {waiting}, not {cents}: settle that, and give {waiting_cents}"
-        )
-
-    notes = _notes(payment, failed, cents, how)
-    for row in failed:
-        row.resolution = None if how == "retry" else how
-        row.max_failures = _one_more(row.max_failures) if how == "retry" else row.max_failures or 0
-    if how == "retry":
-        payment.max_failures = _one_more(payment.max_failures)
-    elif how == "repaid":
-        payment.repaid_cents += cents
-    payment.unresolved_cents = 0
-    transaction.cause = Cause(
-        await transaction.scalar(CORRELATION, {"id": subject}) or subject, None, payment.partition
-    )
-    if notes:
-        request(transaction, payment, AddNotes(provider_id=payment.provider_id, notes=notes))
-    check = CheckCharge(provider_id=payment.provider_id)
-    for parked in (RefundPart, CheckCharge):  # one check remains, and no earlier call runs again
-        request(transaction, payment, check, supersedes=parked)
+    if refund and how != "refunded":
+        raise NotResolvedError(f"--refund does not go with `{how}`: leave it out, or say `refunded`")
+    records = await load_records(payment, transaction)
+    debts = known_debts(payment, records, {})
+    meant = [_named(payment, debts, name, cents)] if name else _of_amount(payment, records, debts, cents)
+    waiting_claims = {debt.claim for debt in waiting_debts(debts, payment, records)}
+    stated = []
+    for debt in meant:
+        is_rest = debt.claim == payment.id
+        if how in ("whole", "partial") and not (is_rest and payment.charged_back_cents):
+            raise NotResolvedError(f"the debt {debt.name} is not what a chargeback has left: say how it was paid")
+        # All refunds count towards the rest. One refund may also have paid the sum that 1.5.0 has asked for.
+        new = debt.stated(how, refund or (ANY_REFUND if how == "refunded" and (is_rest or meant[1:]) else None))
+        if debt.outranks(new) or (debt.note == new.note and how != "retry"):
+            continue
+        _stop_waiting(payment, records, new, is_waiting=debt.claim in waiting_claims)
+        store_debt(new, records, transaction)
+        stated.append(new)
+    if stated:
+        correlation_id = await transaction.scalar(CORRELATION, {"id": subject}) or subject
+        transaction.cause = Cause(correlation_id, None, payment.partition)
+        follow(payment, Stated(stated), transaction)
+    return bool(stated)
 
 
-def _notes(payment: Payment, failed: list[Refund], cents: int, how: How) -> dict[UUID, Note]:
-    """The statement for the provider. It has the same ids if it is repeated after a restore, and so counts once."""
-    notes, rest_cents = {}, cents if how == "repaid" else 0
-    for row in failed:
-        notes[row.id] = Note(how=how, part_cents=row.amount_cents, repaid_cents=min(row.amount_cents, rest_cents))
-        rest_cents -= notes[row.id].repaid_cents
-    if rest_cents:
-        namespace = uuid5(payment.id, "")  # no request has the empty key
-        notes[uuid5(namespace, f"repaid after {payment.repaid_cents}")] = Note(how=how, repaid_cents=rest_cents)
-    return notes
+def _named(payment: Payment, debts: Debts, name: str, cents: int) -> Debt:
+    """Return the debt with this name, also if a restore has lost it."""
+    if not re.fullmatch(DEBT_NAME, name):
+        raise NotResolvedError(f"{name} is not the name of a debt: copy the command from the dead letter")
+    if (debt := Debt.named(payment.id, name)).amount_cents != cents:
+        owed = amount(debt.amount_cents, payment.currency)
+        raise NotResolvedError(f"that debt is {owed}, not {cents}: settle that, and give {debt.amount_cents}")
+    return debts.get(debt.id, debt)
 
 
-def _one_more(max_failures: int | None) -> int | None:
-    return None if max_failures is None else max_failures + 1
+def _of_amount(payment: Payment, records: Records, debts: Debts, cents: int) -> list[Debt]:
+    """Return the payment's only debt of this amount, or all that wait if it is their sum."""
+    found = [debt for debt in debts.values() if debt.amount_cents == cents]
+    if not found and cents == payment.unresolved_cents > 0:
+        return [*waiting_debts(debts, payment, records)]
+    if len(found) == 1:
+        return found
+    listed = "".join(f"\n  {debt.name}  {debt.how or 'no statement'}" for debt in found or debts.values())
+    if found:
+        raise NotResolvedError(f"several debts have this amount: name yours with --debt, as its letter does{listed}")
+    paid, name = amount(cents, payment.currency), next_debt(debts, payment, payment.id, max(cents, 1)).name
+    advice = f"replay its dead letters, and copy their command. If you have paid {paid} all the same, add --debt {name}"
+    raise NotResolvedError(f"the payment has no debt of {paid}: {advice}{listed}")
+
+
+def _stop_waiting(payment: Payment, records: Records, debt: Debt, *, is_waiting: bool) -> None:
+    """Note the statement in the columns that `known_debts` reads, until the next check derives them anew."""
+    row = next((row for row in records.refunds if row.id == debt.claim), None)
+    if debt.how == "retry":
+        claim = row or payment
+        if not is_waiting or claim.max_failures is None:
+            raise NotResolvedError(f"the debt {debt.name} does not wait for a retry: replay the payment's dead letters")
+        claim.max_failures += 1
+    payment.repaid_cents += debt.amount_cents * (debt.how == "repaid")
+    if is_waiting:
+        payment.unresolved_cents = max(0, payment.unresolved_cents - debt.amount_cents)
+        if row:
+            row.resolution = None
 
 
 def add_arguments(parser: argparse.ArgumentParser) -> None:
@@ -94,15 +109,20 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
     parser.add_argument(
         "how",
         choices=get_args(How),
-        help="retry: try once more; refunded: in the provider's dashboard; repaid: outside the provider",
+        help="retry: try once more; refunded: in the provider's dashboard; repaid: outside the provider;"
+        " whole or partial: what a chargeback was of",
     )
+    parser.add_argument("--debt", metavar="NAME", help="the debt in the dead letter; needed if several have the amount")
+    parser.add_argument("--refund", metavar="ID", help="with refunded: the provider's id of that refund")
 
 
-async def _run(arguments: argparse.Namespace) -> None:
+async def _run(given: argparse.Namespace) -> bool:
     database = Database(Settings.load().database)
     try:
         async with database.transaction("resolve") as transaction:
-            await resolve(transaction, arguments.subject, arguments.cents, arguments.how)
+            return await resolve(
+                transaction, given.subject, given.cents, given.how, name=given.debt, refund=given.refund
+            )
     finally:
         await database.close()
 
@@ -112,7 +132,7 @@ def main() -> None:
     add_arguments(parser)
     arguments = parser.parse_args()
     try:
-        asyncio.run(_run(arguments))
+        is_new = asyncio.run(_run(arguments))
     except NotResolvedError as error:
         raise SystemExit(str(error)) from None
     except (ConnectError, DBAPIError, OSError) as error:
@@ -120,9 +140,7 @@ def main() -> None:
         raise SystemExit(f"the service's database failed ({reason}): repeat the command") from None
     except KeyboardInterrupt:
         raise SystemExit("interrupted: repeat the command") from None
-    print(f"recorded: {arguments.how}", flush=True)
-    replay = [sys.executable, "-m", "chassis", "parked", "replay", "payment", str(arguments.subject)]
-    sys.exit(subprocess.run(replay, check=False).returncode)  # noqa: S603  our own module
+    print(f"recorded: {arguments.how}" if is_new else "nothing changes: that debt has its statement")
 
 
 if __name__ == "__main__":

@@ -25,7 +25,7 @@ from contextlib import contextmanager, suppress
 from datetime import UTC, date, datetime, time, timedelta
 from fractions import Fraction
 from functools import partial
-from typing import Any, Self, TypeVar
+from typing import Any, Literal, Self, TypeVar
 from uuid import NAMESPACE_URL, UUID, uuid5
 
 import aiohttp
@@ -81,6 +81,8 @@ NO_SEARCH = re.compile(r"search feature .*unavailable (in your region|for mercha
 ENDED = ("succeeded", "canceled")
 HOLD = timedelta(days=7)  # the default, if a charge does not say: https://docs.stripe.com/api/payment_intents/capture
 EXPIRED = ("expired", "automatic")  # the reason of a hold's expiry; the changelog above has introduced the first
+# A refund may be pending for 45 days, and the bank may take 30 more to return it: https://docs.stripe.com/refunds
+FAILURE_SECONDS = 75 * 24 * HOUR_SECONDS
 FAILED = ("failed", "canceled")  # the statuses of a refund that has returned no money
 # These reasons are shown as a generic decline, so that fraudsters cannot learn which cards are flagged:
 # https://docs.stripe.com/declines/codes
@@ -177,7 +179,7 @@ class StripeGateway(Gateway):
         if self._settings.return_url:
             params["return_url"] = self._settings.return_url.replace("{order_id}", str(key))
         try:
-            intent = await _post(f"{id_}/confirm", partial(self._client.v1.payment_intents.confirm_async, id_, params))
+            intent = await self._confirm(intent, params)
         except RejectedError:  # a decline, or another call has confirmed or cancelled the intent
             intent = await self._retrieve(id_)
             if intent.status == "requires_confirmation":  # neither happened, so our request itself was invalid
@@ -241,6 +243,16 @@ class StripeGateway(Gateway):
         api, midnight = self._client.v1, int(datetime.combine(day, time.min, UTC).timestamp())
         created = {"gte": midnight, "lt": midnight + 24 * HOUR_SECONDS}
         disputes = await self._disputes({"created": created, "limit": PAGE, "expand": ["data.payment_intent"]})
+        with _translated():  # Stripe lists a refund under its creation, and does not say when it has failed
+            recent: Any = {"created": {"gte": midnight - FAILURE_SECONDS, "lt": created["lt"]}, "limit": PAGE}
+            page = await api.refunds.list_async(recent | {"expand": ["data.payment_intent"]})
+            failed = [
+                _entry("refund_failed", each, each.payment_intent)
+                async for each in page.auto_paging_iter()
+                if each.status in FAILED
+            ]
+        if any(failed):
+            yield [entry.model_copy(update={"at": datetime.fromtimestamp(midnight, UTC)}) for entry in failed if entry]
         for start in range(midnight, midnight + 24 * HOUR_SECONDS, HOUR_SECONDS):
             hour: Any = {"created": {"gte": start, "lt": start + HOUR_SECONDS}, "limit": PAGE}
             with _translated():
@@ -297,6 +309,18 @@ class StripeGateway(Gateway):
                 if _is_unconfirmed(setup := await self._setup(id_)):
                     raise
         return await self._setup_outcome(setup)
+
+    async def _confirm(self, intent: PaymentIntent, params: PaymentIntentConfirmParams) -> PaymentIntent:
+        """Saving a method that is no card needs the customer's mandate, which we lack. Such a method only pays."""
+        confirm = partial(self._client.v1.payment_intents.confirm_async, intent.id)
+        try:
+            return await _post(f"{intent.id}/confirm", partial(confirm, params))
+        except RejectedError as error:
+            if not (getattr(intent, "setup_future_usage", None) and "mandate_data" in str(error)):
+                raise
+        get_logger().warning("the payment method is charged but not saved: it needs a mandate", intent=intent.id)
+        unsaved: PaymentIntentConfirmParams = {**params, "setup_future_usage": ""}
+        return await _post(f"{intent.id}/confirm/unsaved", partial(confirm, unsaved))
 
     async def _setup(self, id_: str) -> SetupIntent:
         with _translated():
@@ -471,6 +495,10 @@ class StripeGateway(Gateway):
         with _translated():
             page = await self._client.v1.refunds.list_async({"payment_intent": intent.id, "limit": PAGE})
             refunds = [refund async for refund in page.auto_paging_iter()]
+        if refunds and _is_release(
+            refunds[-1], intent, sum(each.amount for each in refunds if each.status not in FAILED)
+        ):
+            refunds.pop()
         return [await self._labelled(refund, _subject(_metadata(intent))) for refund in refunds]
 
     async def _labelled(self, refund: Refund, subject: UUID | None) -> Refund:
@@ -578,10 +606,15 @@ def _paid(intent: PaymentIntent, refunds: list[Refund]) -> Charge:
         status = "refunded"
     elif sums["succeeded"] + sums["pending"] + sums["requires_action"] >= _taken(intent):
         status = "refund_pending"
-    others = [refund for refund in refunds if refund.status not in FAILED and not _part_id(refund)]
+    others = {
+        refund.id: Part(status=_status(refund), amount_cents=_our_amount(refund))
+        for refund in refunds
+        if not _part_id(refund)
+    }
     other_refunds = OtherRefunds(
-        succeeded_cents=sum(_our_amount(refund) for refund in others if refund.status == "succeeded"),
-        pending_cents=sum(_our_amount(refund) for refund in others if refund.status != "succeeded"),
+        succeeded_cents=sum(each.amount_cents for each in others.values() if each.status == "succeeded"),
+        pending_cents=sum(each.amount_cents for each in others.values() if each.status == "pending"),
+        each=others,
     )
     notes = dict(_note(intent, key, value) for key, value in metadata.items() if key.startswith(NOTE))
     parts = _parts(refunds)
@@ -605,8 +638,17 @@ def _parts(refunds: list[Refund]) -> dict[UUID, Part]:
             if refund.status in FAILED:
                 part.failures += 1
             else:
-                part.status = "succeeded" if refund.status == "succeeded" else "pending"
+                part.status = _status(refund)
     return parts
+
+
+def _status(refund: Refund) -> Literal["pending", "succeeded", "failed"]:
+    return "failed" if refund.status in FAILED else "succeeded" if refund.status == "succeeded" else "pending"
+
+
+def _is_release(refund: Move, intent: PaymentIntent, refunded: int) -> bool:
+    """Whether this is a hold's released rest, which older API versions list. The refunds then exceed the capture."""
+    return refunded > _taken(intent) and refund.amount == intent.amount - _taken(intent)
 
 
 def _charge(intent: PaymentIntent, status: ChargeStatus, **more: Any) -> Charge:
@@ -642,6 +684,8 @@ def _dispute(dispute: stripe.Dispute) -> Dispute:
 def _entry(kind: str, move: Move, intent: object) -> LedgerEntry | None:
     """The ledger's line for money that has moved, or still may, for one of our subjects."""
     subject = _subject(_metadata(intent)) if isinstance(intent, PaymentIntent) else None
+    if kind == "refund" and isinstance(intent, PaymentIntent) and _is_release(move, intent, move.amount):
+        return None
     if kind == "refund" and move.status not in ("succeeded", *FAILED):  # no later day will list it
         kind = "refund_pending"
     if kind == "capture" and move.status not in (*ENDED, "requires_confirmation"):  # no later day lists its capture

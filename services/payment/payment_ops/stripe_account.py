@@ -178,7 +178,7 @@ def _entries(intent: Document) -> Iterator[Document]:
         if dispute["status"] == "lost" or (dispute["status"] == "prevented" and is_withdrawn):
             yield entry | {"kind": "chargeback", "amount_cents": _our_amount(dispute)}
     other_cents = 0
-    for refund in intent["latest_charge"]["refunds"]["data"]:
+    for refund in _refunds(intent):
         if refund["status"] == "succeeded" and (refund["metadata"] or {}).get(PART):
             cents -= _our_amount(refund)
             yield entry | {"kind": "refund", "amount_cents": _our_amount(refund)}
@@ -204,11 +204,19 @@ def _is_kept(intent: Document) -> bool:
     return intent["status"] == "succeeded" and not _refund_status(intent)
 
 
+def _refunds(intent: Document) -> list[Document]:
+    """Older API versions list a hold's released rest as its first refund. The refunds then exceed the capture."""
+    refunds: list[Document] = intent["latest_charge"]["refunds"]["data"]
+    started = sum(refund["amount"] for refund in refunds if refund["status"] not in ("failed", "canceled"))
+    is_release = started > _taken(intent) and refunds[-1]["amount"] == intent["amount"] - _taken(intent)
+    return refunds[:-1] if is_release else refunds
+
+
 def _refund_status(intent: Document) -> str:
     """Return `done` or `pending` if the refunds add up to the whole amount, and "" otherwise."""
     if intent["metadata"].get(PAID_BACK):
         return "done"
-    refunds = intent["latest_charge"]["refunds"]["data"]
+    refunds = _refunds(intent)
     done = sum(refund["amount"] for refund in refunds if refund["status"] == "succeeded")
     started = sum(refund["amount"] for refund in refunds if refund["status"] not in ("failed", "canceled"))
     return "done" if done >= _taken(intent) else "pending" if started >= _taken(intent) else ""

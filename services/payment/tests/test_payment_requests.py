@@ -318,5 +318,6 @@ async def test_a_saved_card_is_declined_for_another_customer(service):
     assert service.subject not in service.provider.charges
 
 
-async def test_a_card_that_an_earlier_release_has_saved_has_no_owner(service):
-    assert [*await service.charge("card_0.tok_ok", off_session=True)] == ["captured"]
+async def test_a_card_without_a_known_owner_is_not_charged(service):
+    with pytest.raises(ParkError, match="has no known owner"):
+        await service.charge("card_0.tok_ok", off_session=True)

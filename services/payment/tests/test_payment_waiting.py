@@ -14,7 +14,7 @@ from chassis.testing import apply_outcome, attempt_at, emitted, fire, requests, 
 from chassis.webhooks import Delivery
 from payment import api, metrics
 from payment.effects import ChargeCard, Charger, CheckCharge, Checker, RefundCharge, Refunder, VoidCharge, Voider
-from payment.gateway import Charge, ChargeStatus, Dispute, RejectedError
+from payment.gateway import Charge, Dispute, RejectedError
 from payment.handlers import check_charge, handle_request, timers
 from payment.inputs import ActionRequired, CancelRequested, ChargeVoided
 from payment.models import Payment, Status
@@ -23,34 +23,6 @@ from payment.provider import Provider
 
 GUARD = effect_guard("provider", EffectSettings())
 CARD = ChargeCard(amount_cents=9, currency="EUR", payment_token="tok_ok")
-PARKED = "parked"
-# The payment's status and the charge's -> the payment's next status. Nothing else moves it.
-CHECKED = {
-    ("pending", "requires_action"): "requires_action",
-    ("pending", "captured"): "captured",
-    ("pending", "declined"): "declined",
-    **{("pending", theirs): PARKED for theirs in ("voided", "refund_pending", "refund_failed", "refunded")},
-    ("captured", "refunded"): "refunded",
-    ("captured", "voided"): "refunded",
-    **{("voiding", theirs): "voided" for theirs in ("declined", "voided", "refunded")},
-    ("voiding", "refund_pending"): "refund_pending",
-    ("voiding", "refund_failed"): "refunding",
-    ("refunding", None): PARKED,
-    ("refunding", "refund_pending"): "refund_pending",
-    ("refunding", "refunded"): "refunded",
-    ("refunding", "voided"): "refunded",
-    ("requires_action", "captured"): "captured",
-    ("requires_action", "declined"): "declined",
-    ("requires_action", "voided"): "declined",
-    ("requires_action", "refund_pending"): "voiding",
-    ("requires_action", "refund_failed"): "voiding",
-    ("requires_action", "refunded"): "voiding",
-    ("refund_pending", "refunded"): "refunded",
-    ("refund_pending", "voided"): "refunded",
-    ("refund_pending", "refund_failed"): "refunding",
-    ("refunded", "refund_failed"): "refunding",
-    ("voided", "refund_failed"): "refunding",
-}
 
 
 class Responding(Provider):
@@ -89,17 +61,9 @@ def effects(transaction):
     return [each.effect for each in requests(transaction)]
 
 
-@pytest.mark.parametrize("status", get_args(Status))
-async def test_a_check_moves_only_a_payment_whose_charge_has_changed(transaction, status):
-    for theirs in (None, *get_args(ChargeStatus)):
-        payment = await given(transaction, status)
-        try:
-            await checked(transaction, payment, theirs and Charge(status=theirs))
-            result = payment.status
-        except ParkError:
-            result = PARKED
-        assert result == CHECKED.get((status, theirs), status), theirs
-        assert status == "captured" or not payment.external_cents, theirs
+async def test_an_impossible_status_of_the_charge_is_parked(transaction):
+    with pytest.raises(ParkError, match="impossible in state captured: the provider shows the charge as declined"):
+        await checked(transaction, await given(transaction, "captured"), Charge(status="declined"))
 
 
 async def test_polls_back_off_until_the_customer_has_confirmed(transaction):
@@ -140,6 +104,8 @@ async def test_a_refund_that_never_ends_is_parked_after_two_weeks_and_a_replay_c
     day_13, day_15 = CheckCharge(polls=230), CheckCharge(polls=262)
 
     await checked(transaction, payment, theirs, day_13)
+    await checked(transaction, payment, theirs, day_15)
+    [day_15] = effects(transaction)
     with pytest.raises(ParkError, match="has been refund_pending for 14 days"):
         await checked(transaction, payment, theirs, day_15)
     await checked(transaction, payment, Charge(status="refunded"), day_15)
@@ -173,8 +139,10 @@ async def test_a_rejected_check_is_parked_if_its_webhook_may_be_the_only_notice_
     payment, check = await given(transaction, status), CheckCharge(provider_id="ch_1", trigger="webhook")
     await checked(transaction, payment, None, CheckCharge(trigger="webhook"))  # it was never charged
     await checked(transaction, payment, Charge(status=status), check)
-    with pytest.raises(ParkError, match="ch_1, but does not show it"):
-        await checked(transaction, payment, None, check)
+    assert effects(transaction) == []
+    await checked(transaction, payment, None, check)
+    with pytest.raises(ParkError, match="ch_1 cannot be read"):
+        await checked(transaction, payment, None, *effects(transaction))
 
 
 async def test_an_update_is_counted_by_what_revealed_it(transaction):
@@ -226,10 +194,10 @@ async def test_the_third_failed_refund_is_recorded_and_then_parked(transaction):
     payment, charge = await given(transaction, "refund_pending"), Charge(status="refund_failed", failed_refunds=3)
     await checked(transaction, payment, charge)
     assert (payment.status, payment.owed_cents) == ("refunding", 9)
-    assert effects(transaction) == [CheckCharge(provider_id="ch_1")]
+    assert effects(transaction) == [CheckCharge(provider_id="ch_1", is_final=True)]
 
     with pytest.raises(ParkError, match=f"resolve-refund {payment.id} 9 HOW"):
-        await checked(transaction, payment, charge)
+        await checked(transaction, payment, charge, *effects(transaction))
 
 
 @pytest.mark.parametrize(

@@ -10,6 +10,7 @@ It assumes what Stripe documents:
 - A hold is captured once, up to its amount, and is cancelled at `capture_before`:
   https://docs.stripe.com/payments/place-a-hold-on-a-payment-method
 - An update adds to an intent's metadata, of at most 50 short keys: https://docs.stripe.com/metadata
+- A method that is no card, here `pm_link`, is saved only with a mandate. The error's words are our assumption.
 - A SetupIntent saves a card for its Customer: https://docs.stripe.com/api/setup_intents
 """
 
@@ -43,7 +44,7 @@ class Account:
         self.setups, self.wants_confirmation = {}, False
         self.is_readable, self.responses_to_lose = True, 0
         self.disputes, self.may_read_disputes = [], True
-        self.repaid = 0  # what an operator has paid by bank transfer
+        self.repaid = 0  # what an operator has paid by bank transfer, and has reported
         self.excesses = []  # the refunds through the API that have exceeded what the customer lacked
         self.requests = Counter()
         self.held_until, self.expiry_reason = None, "expired"
@@ -52,7 +53,9 @@ class Account:
         intents |= {"capture": self._capture, "update": self._update_intent}
         setups = {"create": self._create_setup, "retrieve": self._retrieve_setup, "confirm": self._confirm_setup}
         self.v1 = SimpleNamespace(
-            payment_intents=self._service("payment_intents", **intents, search=self._search, cancel=self._cancel),
+            payment_intents=self._service(
+                "payment_intents", **intents, search=self._search, cancel=self._cancel, list=lambda _: Page([])
+            ),
             refunds=self._service("refunds", create=self._refund, list=self._list, update=self._update),
             setup_intents=self._service("setup_intents", **setups),
             customers=self._service("customers", create=self._create_customer),
@@ -82,6 +85,7 @@ class Account:
         """What the customer's bank does: it opens the charge's one dispute, or advances it."""
         amount = self.disputes[0]["amount"] if self.disputes else amount or self.intent["amount_received"]
         dispute = {"id": "dp_0", "amount": amount, "currency": "eur", "status": status, "balance_transactions": []}
+        dispute["created"] = 0
         self.disputes = [dispute | {"is_charge_refundable": status not in ("needs_response", "lost")}]
 
     def approve(self):
@@ -118,7 +122,7 @@ class Account:
             raise stripe.InvalidRequestError("greater than the unrefunded amount", "amount", http_status=400)
         status = self.statuses.pop(0) if self.statuses else "succeeded"
         refund = {"id": f"re_{len(self.refunds)}", "amount": amount, "currency": "eur", "status": status}
-        self.refunds.append(refund | {"metadata": metadata or {}})
+        self.refunds.append(refund | {"metadata": metadata or {}, "created": int(time.time())})
         return self.refunds[-1]
 
     def expanded(self):
@@ -181,6 +185,10 @@ class Account:
     def _confirm(self, id_, params, options):
         def confirm():
             self._require("requires_confirmation")
+            usage = params.get("setup_future_usage", self.intent.get("setup_future_usage")) or None
+            if usage and self.intent["payment_method"] == "pm_link":
+                raise stripe.InvalidRequestError("`mandate_data` is required", "mandate_data", http_status=400)
+            self.intent["setup_future_usage"] = usage
             if self.wants_confirmation:
                 self.intent["status"] = "requires_action"
             else:
@@ -230,7 +238,10 @@ class Account:
         return self._once(options, stripe.Refund, refund)
 
     def _list(self, params):
-        return Page([stripe.Refund.construct_from(each, "key") for each in reversed(self.refunds)])
+        created = params.get("created", {"gte": 0, "lt": time.time() + 1})
+        intent = {"payment_intent": self.intent | {"object": "payment_intent"}} if "expand" in params else {}
+        found = [each | intent for each in self.refunds if created["gte"] <= each.get("created", 0) < created["lt"]]
+        return Page([stripe.Refund.construct_from(each, "key") for each in reversed(found)])
 
     def _list_disputes(self, params):
         if not self.may_read_disputes:

@@ -15,14 +15,15 @@ from payment.inputs import CaptureRequested, HoldRequested, RefundRequested, Sav
 from payment.provider import Provider
 from payment.resolve import resolve
 from payment.settings import StripeSettings
+from payment.settlement.books import settle
 from payment.stripe_gateway import StripeGateway
 from payment_ops import stripe_account
 from payment_ops.ledger import Ledger
 from quicksand.base.checkout import CHECKOUT
 
 PRICE, DEPOSIT = 2900, 4000
-COMMAND = re.compile(r"`quicksand resolve-refund (\S+) (\d+) HOW`")
-RESTORED = ("payments", "partial_refunds", "saved_cards", "effects", "timers", "parked", "quarantine")
+COMMAND = re.compile(r"`quicksand resolve-refund (\S+) (\d+) HOW --debt (\S+)`")
+RESTORED = ("payments", "partial_refunds", "debts", "saved_cards", "effects", "timers", "parked", "quarantine")
 COLUMNS = """
     SELECT string_agg(quote_ident(attname), ', ') FROM pg_attribute
     WHERE attrelid = $1::text::regclass AND attnum > 0 AND NOT attisdropped AND attgenerated = ''
@@ -36,7 +37,7 @@ class AtStripe(Provider):
     def __init__(self, account):
         gateway = type("Gateway", (StripeGateway,), {"_client": account})(StripeSettings(api_key="sk_test_none"))
         calls = ("charge", "void", "refund", "refund_part", "look_up", "disputes", "hold", "capture", "save_card")
-        for name in (*calls, "add_notes"):
+        for name in (*calls, "add_notes", "pages"):
             setattr(self, name, getattr(gateway, name))
 
 
@@ -46,7 +47,8 @@ class Subject:
     def __init__(self, system, monkeypatch):
         self.system, self.stripe, self.id = system, Account(), uuid7()
         self.instance = system.world.instances["payment"]
-        system.use(AtStripe(self.stripe))
+        self.gateway = AtStripe(self.stripe)
+        system.use(self.gateway)
         to_request = handlers.to_request
 
         def with_all_requests(event):
@@ -114,25 +116,37 @@ class Subject:
         rows = await self.system.fetch("payment", "SELECT reason FROM parked WHERE source = 'effect' ORDER BY position")
         return [reason for [reason] in rows]
 
-    async def asked_cents(self):
-        """The amount in the command that the latest dead letter prints, if it prints one."""
-        found = COMMAND.search("".join((await self.letters())[-1:]))
-        assert not found or found[1] == str(self.id)
-        return found and int(found[2])
+    async def asked(self):
+        """The amount of each debt for which a dead letter prints a command, by the debt's name."""
+        found = COMMAND.findall("".join(await self.letters()))
+        assert {subject for subject, _, _ in found} <= {str(self.id)}
+        return {name: int(cents) for _, cents, name in found}
 
-    async def resolve(self, how, cents=None):
-        """`quicksand resolve-refund`, as the dead letter prints it."""
-        cents = cents or await self.asked_cents()
+    async def asked_cents(self):
+        return sum((await self.asked()).values()) or None
+
+    async def resolve(self, how, cents=None, name=None, refund=None):
+        """`quicksand resolve-refund`. Without an amount, as the dead letter prints it."""
+        if cents is None:
+            [(name, cents)] = (await self.asked()).items()
         async with self.instance.database.transaction("resolve") as transaction:
-            await resolve(transaction, self.id, cents, how)
-        self.stripe.repaid += cents if how == "repaid" else 0
-        await self.replay()
+            is_new = await resolve(transaction, self.id, cents, how, name=name, refund=refund)
+        self.stripe.repaid += cents if is_new and how == "repaid" else 0
+        await self.proceed()
+
+    async def settle_today(self):
+        await settle(self.instance.database, self.gateway, self.system.now.date())
+        await self.proceed()
+
+    async def proceed(self):
+        """Let the service go on, after a transaction of another process."""
+        await self.system.world.read("payment")
+        await self.system.settle()
 
     async def replay(self):
         """`quicksand parked replay payment`."""
         await replaying.replay(self.instance.database, self.instance.shared.get(Consumer))
-        await self.system.world.read("payment")
-        await self.system.settle()
+        await self.proceed()
 
     async def drop(self):
         await replaying.drop(self.instance.database, self.id)

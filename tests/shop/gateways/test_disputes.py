@@ -75,7 +75,7 @@ async def test_a_dispute_is_not_missed_if_a_cancellation_overtakes_its_check(sub
     subject.cancel()
     await system.advance(seconds=10)
 
-    assert names(system) == ["captured", "refunded", "dispute_opened"]
+    assert names(system) == ["captured", "dispute_opened", "refunded"]
 
 
 async def test_a_full_chargeback_after_a_partial_refund_is_recorded_as_an_excess(subject, dispute, system):

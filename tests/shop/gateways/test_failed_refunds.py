@@ -11,12 +11,11 @@ import stripe
 
 from chassis.testing import uuid7
 from gateways.subject import PRICE, AtStripe
-from payment import handlers
+from payment import controller
 from payment.balance import compare
 from payment.gateway import Charge, Gateway
-from payment.models import Payment, Refund
+from payment.models import Payment, Records, Refund
 from payment.resolve import NotResolvedError
-from payment.settlement.books import settle
 from payment_ops.stripe_account import API_VERSION
 
 
@@ -86,18 +85,28 @@ async def test_a_refund_by_hand_that_does_not_exist_leaves_the_money_owed(owing)
     assert (owing.stripe.total("succeeded"), await owing.asked_cents()) == (0, 900)
 
 
-async def test_a_wrong_amount_or_a_repeat_is_rejected(owing):
-    with pytest.raises(NotResolvedError, match=r"the amount that waits is 9\.00 EUR"):
+async def test_a_wrong_amount_is_rejected_and_a_repeat_changes_nothing(owing):
+    [name] = await owing.asked()
+    with pytest.raises(NotResolvedError, match=r"that debt is 9\.00 EUR, not 9"):
+        await owing.resolve("repaid", 9, name)
+    with pytest.raises(NotResolvedError, match=r"has no debt of 0\.09 EUR"):
         await owing.resolve("repaid", 9)
-    await owing.resolve("repaid")
-    with pytest.raises(NotResolvedError, match=r"no refund of .* waits for an operator"):
-        await owing.resolve("repaid", 900)
+    with pytest.raises(NotResolvedError, match="is not the name of a debt"):
+        await owing.resolve("repaid", 900, name[1:])
+    for given in (None, name, None):
+        await owing.resolve("repaid", 900, given)
 
-    assert (await owing.payment())["repaid_cents"] == 900
+    assert ((await owing.payment())["repaid_cents"], await owing.letters()) == (900, [])
 
 
 def reject(*_):
     raise stripe.InvalidRequestError("the charge is too old", None, http_status=400)
+
+
+def vanish(account, *_):
+    """Parks the call of a partial refund itself."""
+    account.is_readable = False
+    reject()
 
 
 @pytest.fixture
@@ -138,9 +147,9 @@ async def test_a_rejected_part_is_not_tried_again_after_its_dead_letter_is_dropp
 
 
 async def test_the_migration_withholds_a_part_that_was_parked_before_it(paid, system):
-    paid.stripe.is_readable = False  # this parks the call itself, as a rejection did in 1.4.0
-    paid.credit("note-1", 900)
-    await system.settle()
+    with patch.object(paid.stripe, "refund", partial(vanish, paid.stripe)):  # as a rejection did in 1.4.0
+        paid.credit("note-1", 900)
+        await system.settle()
     await paid.drop()
     paid.stripe.is_readable = True
 
@@ -164,13 +173,14 @@ async def test_a_part_of_an_unreadable_charge_is_only_to_be_replayed(paid, syste
 
 
 def test_a_part_that_was_refunded_by_hand_counts_without_the_gateway_reporting_it():
-    payment = Payment(status="refunding", amount_cents=PRICE, repaid_cents=900, external_cents=0)
+    payment = Payment(id=uuid7(), status="refunding", amount_cents=PRICE, repaid_cents=900)
+    payment.external_cents = payment.unresolved_cents = 0
     refunds = [
         Refund(id=uuid7(), key="a", amount_cents=500, resolution="refunded"),
         Refund(id=uuid7(), key="b", amount_cents=900, resolution="repaid"),
     ]
 
-    assert compare(payment, refunds, Charge(status="captured", amount_cents=PRICE)).rest_cents == PRICE - 1400
+    assert compare(payment, Records(refunds), Charge(status="captured", amount_cents=PRICE)).rest_cents == PRICE - 1400
 
 
 @pytest.mark.parametrize("is_whole", [True, False])
@@ -210,7 +220,7 @@ async def test_a_part_that_was_included_in_a_refund_that_fails_is_made(paid, sys
 
 
 async def test_a_copys_checks_find_a_part_that_nothing_will_refund(paid, system, monkeypatch):
-    monkeypatch.setattr(handlers, "request", lambda *_, **__: None)
+    monkeypatch.setattr(controller, "request", lambda *_, **__: None)
     paid.credit("note-1", 900)
     await system.settle()
 
@@ -361,7 +371,7 @@ async def test_the_settlement_resumes_a_poll_that_an_older_instance_has_ended(pa
     await system.fetch("payment", "DELETE FROM timers")  # 1.4.0 polls no payment that is `refunding`
     paid.stripe.dispute("won")
 
-    await settle_today(paid)
+    await paid.settle_today()
 
     assert (paid.stripe.total("succeeded"), (await paid.payment())["status"]) == (PRICE, "refunded")
 
@@ -372,20 +382,9 @@ async def test_the_settlement_leaves_a_refund_alone_whose_dead_letter_was_droppe
         await system.settle()
     await paid.drop()
 
-    await settle_today(paid)
+    await paid.settle_today()
 
     assert paid.stripe.refunds == []
-
-
-async def settle_today(subject):
-    async def no_pages(_):
-        yield []
-
-    ledger = AtStripe(subject.stripe)
-    ledger.pages = no_pages
-    await settle(subject.instance.database, ledger, subject.system.now.date())
-    await subject.system.world.read("payment")
-    await subject.system.settle()
 
 
 def test_verify_reads_the_version_of_the_api_that_the_gateway_uses():

@@ -21,14 +21,14 @@ from sqlalchemy.ext.asyncio import AsyncConnection
 from sqlalchemy.orm import Mapped, mapped_column
 
 from chassis.data import Base, Database
-from chassis.effects import request
-from payment.calls import CheckCharge
+from payment.controller import follow
+from payment.decision import Recheck
 from payment.gateway import GIVEN_BACK, PAID, Gateway, LedgerEntry
 from payment.models import Payment
 
 DAY = timedelta(days=1)
 KINDS = ("capture", "refund")
-CHECKED_KINDS = ("dispute", "chargeback", "refund_pending")
+CHECKED_KINDS = ("dispute", "chargeback", "refund_pending", "refund_failed")
 
 TRY_LOCK = text("SELECT pg_try_advisory_lock(hashtext('settlement'))")
 UNLOCK = text("SELECT pg_advisory_unlock(hashtext('settlement'))")
@@ -59,10 +59,12 @@ KNOWN = text(f"""
     WHERE payment_id = ANY(CAST(:ids AS uuid[]))
 """)  # noqa: S608  our own constant
 # The payments that wait without a poll: an instance of 1.4.0 ends the polls that it does not know. Each has had a call
-# on or after the day `since`. One with a dead letter is left to its operator, also if that was dropped.
+# on or after the day `since`. One with a dead letter is left to its operator, also if that was dropped. A call's
+# id has the time of its first cause, which may be weeks earlier.
 UNPOLLED = text("""
     SELECT id FROM payments
-    WHERE id = ANY(ARRAY(SELECT subject FROM effects WHERE id >= day_floor(:since) AND kind <> 'charge'))
+    WHERE id = ANY(ARRAY(SELECT subject FROM effects WHERE id >= day_floor(CAST(:since AS date) - 35)
+        AND created_at >= CAST(:since AS date) AND kind <> 'charge'))
     AND (status = 'refunding' OR external_pending_cents > 0 OR disputes = '[]' OR disputes @> '[{"status": "open"}]')
     AND NOT EXISTS (SELECT FROM timers WHERE aggregate_id = payments.id)
     AND NOT EXISTS (SELECT FROM effects WHERE subject = payments.id AND (done_at IS NULL OR outcome = 'parked'))
@@ -104,7 +106,7 @@ class Books:
         self.ours: Entries = {}
         self.theirs: Entries = {}
         self.differences: list[dict[str, Any]] = []
-        self.to_check: set[str] = set()  # the keys of the day's disputes and pending refunds
+        self.to_check: set[str] = set()  # the keys of the day's disputes, and of pending or failed refunds
         self.open: dict[str, Money] = {}  # the charges and holds that can still take money, by key
         self._totals: defaultdict[tuple[str, str, str], list[int]] = defaultdict(lambda: [0, 0])
 
@@ -179,13 +181,14 @@ async def settle(database: Database, ledger: Gateway, day: date) -> Settlement:
 
 
 async def _check(database: Database, ids: list[UUID], statuses: tuple[str, ...]) -> None:
-    """Request a check of those payments that have one of the statuses: a webhook may have been lost."""
+    """Request a check of those payments that have one of the statuses, or a debt: a webhook may have been lost."""
     for batch in (ids[n : n + CHECKS_PER_TRANSACTION] for n in range(0, len(ids), CHECKS_PER_TRANSACTION)):
         async with database.transaction("settlement") as transaction:
             await transaction.lock(Payment, batch)
             for id_ in batch:
-                if (payment := await transaction.locked(Payment, id_)) and payment.status in statuses:
-                    request(transaction, payment, CheckCharge(provider_id=payment.provider_id), background=True)
+                payment = await transaction.locked(Payment, id_)
+                if payment and (payment.status in statuses or payment.unresolved_cents):
+                    follow(payment, Recheck(), transaction)
 
 
 @asynccontextmanager

@@ -564,7 +564,7 @@ groups:
   - alert: ChargeOverRefunded
     expr: sum(increase(payment_excesses_total{namespace="${NAMESPACE}"}[1d])) > 0
     labels: {severity: ticket, namespace: '${NAMESPACE}'}
-    annotations: {summary: 'a customer has got back more than was charged, within the last day', runbook_url: '{{ $externalURL
+    annotations: {summary: 'a customer has got back more than was due, within the last day', runbook_url: '{{ $externalURL
         }}/user/runbooks.html#ChargeOverRefunded', dashboard_url: '{{ $externalLabels.grafana_url }}/d/overview'}
   - alert: DisputesUnknown
     expr: sum by (missing) (increase(payment_disputes_unknown_total{namespace="${NAMESPACE}"}[1h])) > 0

@@ -69,7 +69,7 @@ groups:
     labels:
       severity: ticket
     annotations:
-      summary: a customer has got back more than was charged, within the last day
+      summary: a customer has got back more than was due, within the last day
       runbook_url: '{{ $externalURL }}/user/runbooks.html#ChargeOverRefunded'
       dashboard_url: '{{ $externalLabels.grafana_url }}/d/overview'
   - alert: DisputesUnknown
