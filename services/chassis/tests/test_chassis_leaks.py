@@ -5,7 +5,6 @@ from contextlib import nullcontext, suppress
 from contextvars import ContextVar
 from datetime import timedelta
 from random import Random
-from unittest.mock import patch
 
 import pytest
 from chassis_calls import Ask, Call, leased
@@ -19,18 +18,15 @@ from sqlalchemy.orm import Mapped, Session, mapped_column, with_loader_criteria
 from structlog.processors import add_log_level
 from structlog.testing import capture_logs
 
-from chassis.cache import Cache, CachedRows
 from chassis.cron import Cron
 from chassis.data import Base, Database, Every, HotRows
 from chassis.data.ids import uuid7
-from chassis.data.reading import Reads
 from chassis.data.row_security import CONDITION
 from chassis.effects import request
 from chassis.effects.results import Result, Results
 from chassis.http import CurrentChanges, CurrentQuery, ServiceRoute, idempotent
 from chassis.messaging import Consumer
 from chassis.messaging.consuming.processing import Processor
-from chassis.runtime import Shared
 from chassis.runtime.contexts import in_own_context
 from chassis.telemetry.logging import _complete
 from chassis.testing import call, deliver, fire
@@ -142,7 +138,8 @@ async def test_a_listener_begins_each_handler_with_its_own_tenant(app, owner, li
         seen[tenant] = [*await changes.find(LeakFile, "ab")]
 
     if where == "production":
-        await backlog(app, work, "ab-")
+        await Processor(consumer_of(work), app).process([envelope(word=tenant) for tenant in "ab-"])
+        assert "there is no tenant" in await owner.fetchval("SELECT string_agg(reason, '') FROM parked")
     else:
         async with without_commits(app) as database, database.transaction("test") as transaction:
             await deliver(transaction, consumer_of(work), *(Noted(subject=uuid7(), word=each) for each in "ab-"))
@@ -472,10 +469,8 @@ async def test_a_timer_is_dropped_only_if_no_tenant_has_its_row(app, owner, list
 
 
 @pytest.mark.parametrize("part", ["cron", "every", "every with a query"])
-@pytest.mark.parametrize(("choice", "seen", "warnings"), [("none", 0, 1), ("a", 1, 0), ("all", 2, 0)])
-async def test_a_job_covers_all_tenants_or_one_or_is_warned(
-    app, owner, listen, all_rows_policy, part, choice, seen, warnings
-):
+@pytest.mark.parametrize(("choice", "seen"), [("none", 0), ("a", 1), ("all", 2)])
+async def test_a_job_covers_all_tenants_or_one_or_fails(app, owner, listen, all_rows_policy, part, choice, seen):
     await owner.execute("INSERT INTO things SELECT gen_random_uuid(), 0, 0, unnest(ARRAY['a', 'b'])")
     await hide_things(owner, listen)
     await all_rows_policy()
@@ -493,11 +488,49 @@ async def test_a_job_covers_all_tenants_or_one_or_is_warned(
             await bill(None, reader)
 
     (cron := Cron()).job(name, "@daily", missed="latest")(bill)
-    with capture_logs() as lines:
-        for _ in "12":
-            job = cron.firing.jobs[f"cron:{name}"].run_now if part == "cron" else Every(1, periodic, name)._call
-            await in_own_context(job(app))
-    assert (counts, [line["tables"] for line in lines if "tables" in line]) == ([seen] * 2, ["things"] * warnings)
+    job = cron.firing.jobs[f"cron:{name}"].run_now if part == "cron" else Every(1, periodic, name)._call
+    with nullcontext() if seen else pytest.raises(ValueError, match=r"hides rows of things: .*cover_all_tenants"):
+        await in_own_context(job(app))
+    assert sum(counts) == seen
+
+
+BY_SETTING = "USING (label = current_setting('app.tenant', true))"
+POLICIES = {  # a table's policies, and whether they need a tenant
+    "setting": ([BY_SETTING], True),
+    "function": (["USING (label = tenant_of_setting())"], True),
+    "public rows": ([BY_SETTING, "USING (partition = 1)"], True),
+    "all rows": ([BY_SETTING, f"TO leaks_app USING ({CONDITION})"], True),
+    "restrictive": ([f"AS RESTRICTIVE {BY_SETTING}", "USING (true)"], True),
+    "role": (["USING (label = current_user)"], False),
+    "setting or role": (["USING (label = coalesce(current_setting('app.tenant', true), current_user))"], False),
+    "worker's role": ([BY_SETTING, "TO leaks_app USING (partition >= 0)"], False),
+    "another role": ([f"TO pg_monitor {BY_SETTING}", "USING (partition >= 0)"], False),
+    "all may read": ([BY_SETTING, "FOR SELECT USING (true)"], False),
+    "opaque function": (["USING (label = tenant_of_function())"], False),
+}
+
+
+@pytest.mark.parametrize("policies", POLICIES)
+async def test_a_handler_without_a_tenant_fails_if_the_policies_need_one(app, owner, listen, policies):
+    clauses, needs_tenant = POLICIES[policies]
+    listen(Session, "after_begin", enter)
+    await owner.execute(f"""
+        CREATE FUNCTION tenant_of_setting() RETURNS text LANGUAGE plpgsql AS
+            $$ BEGIN RETURN current_setting('app.tenant', true); END $$;
+        CREATE FUNCTION tenant_of_function() RETURNS text RETURN tenant_of_setting();
+        CREATE TABLE secured AS TABLE things; GRANT ALL ON secured TO leaks_app;
+        ALTER TABLE secured ENABLE ROW LEVEL SECURITY;
+        {"".join(f"CREATE POLICY p{n} ON secured {clause};" for n, clause in enumerate(clauses))}""")
+
+    async def work(tenant, transaction):
+        TENANT.set(tenant)
+        await transaction.execute(text("TABLE secured"))
+        transaction.session.add(Note(subject=uuid7(), word=tenant))
+
+    await Processor(consumer_of(work), app).process([envelope(word=tenant) for tenant in ("", "a")])
+    await owner.execute("DROP TABLE secured; DROP FUNCTION tenant_of_function, tenant_of_setting")
+    handled = [word for (word,) in await owner.fetch("SELECT word FROM notes ORDER BY id")]
+    assert handled == (["a"] if needs_tenant else ["", "a"])
 
 
 async def test_covering_all_tenants_is_rejected_without_the_policy_of_a_table_that_is_used(app, owner, listen):
@@ -520,6 +553,8 @@ async def test_a_job_may_take_one_tenant_after_the_other(app, owner, listen):
             TENANT.set(tenant)
             await transaction.execute(text("UPDATE things SET version = version + 1"))
             await transaction.session.commit()
+        TENANT.set("")
+        await transaction.execute(text("SELECT 1"))
 
     await in_own_context(cron.firing.jobs["cron:bill"].run_now(app))
     assert await owner.fetch("SELECT version FROM things") == [(1,), (1,)]
@@ -581,18 +616,6 @@ async def test_a_reset_releases_advisory_locks(app, owner):
     await app.fetch(text("SELECT pg_advisory_lock(1)"))
     await app.fetch(text("SELECT 1"))
     assert await owner.fetchval("SELECT pg_try_advisory_lock(1)")
-
-
-@pytest.mark.parametrize("is_public", [False, True])
-async def test_a_cache_beside_listeners_is_warned_of_until_it_is_declared_public(app, listen, is_public):
-    listen(Session, "after_begin", enter)
-    shared, cache = Shared(), Cache(None, CachedRows("files", load=None, keys=None, is_public=is_public))
-    shared.put(app)
-    shared.put(Reads(app))
-    with patch("chassis.cache.part.CacheReader"), capture_logs() as lines:
-        cache.join(shared)
-        await cache.open()
-    assert [line["caches"] for line in lines if "caches" in line] == ([] if is_public else [["files"]])
 
 
 @pytest.mark.parametrize(

@@ -16,7 +16,9 @@ from sqlalchemy import text
 
 from chassis.cron_times import Schedule
 from chassis.data import Database, Transaction
+from chassis.data.errors import is_serialization_failure
 from chassis.data.row_security import current_job
+from chassis.data.serializable import CONFLICTS_BEFORE_TURN
 from chassis.messaging.parked.parking import described
 from chassis.runtime.loop import failing_on_foreign_cancellation
 from chassis.telemetry import bound, get_logger, log_failure
@@ -106,7 +108,7 @@ class Job:
                 if stored.version == version and Run.model_validate_json(stored.run).due == stored.next_attempt_at:
                     await transaction.access.fetch(STORE, self._row(due))
 
-    async def attempt(self, database: Database) -> bool:
+    async def attempt(self, database: Database, conflicts: int = 0) -> bool:
         """Run the job if it is due, and no other instance runs it. Returns whether work was committed.
 
         A failure is logged, and postpones the job. Raises only if the table `timers` cannot be used.
@@ -124,6 +126,8 @@ class Job:
                 following = run.due if more else self.schedule.after(run.due)
                 await transaction.access.fetch(STORE, self._row(following, begun=more))
         except Exception as error:  # noqa: BLE001  the service's own code may raise anything
+            if is_serialization_failure(error) and conflicts < CONFLICTS_BEFORE_TURN:
+                return await self.attempt(database, conflicts + 1)
             log_failure("a scheduled job failed, and will be retried", error, job=self.name, error=described(error))
             failure = {"error": mask_rows(described(error)), "read": failed and read, "failed": failed}
             await database.fetch(POSTPONE, {"kind": self.kind, **failure})

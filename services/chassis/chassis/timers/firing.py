@@ -252,7 +252,7 @@ async def _exists(transaction: Transaction, model: type[Aggregate], id_: UUID) -
     found = bool(await find(access, model, [id_]))
     if others := [f"SELECT 1 FROM {table.name} WHERE id = :id" for table in tables if table.elsewhere]:  # noqa: S608  quoted by Postgres
         found |= bool(await access.fetch(text(" UNION ALL ".join(others)), {"id": id_}))
-    await access.fetch(row_security.SET, {"value": ""})
+    await access.fetch(row_security.SET, {"value": "off"})
     return found
 
 
