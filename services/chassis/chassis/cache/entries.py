@@ -17,6 +17,7 @@ from chassis.data.consistency import Position
 TTL_SECONDS = 60.0  # multiplied by 0.8 to 1.2, so that entries that were loaded together do not expire together
 ABSENT_SECONDS = 10.0  # the TTL for rows that do not exist
 TOMBSTONE_SECONDS = 60  # must exceed the replica's lag (replica.MAX_LAG_SECONDS) and the duration of any load
+STALE_SECONDS = TOMBSTONE_SECONDS + 1.2 * TTL_SECONDS  # how long an entry outlives a change without an invalidation
 FORMAT = 2  # the format's version; it is in each key, so that releases never read another format
 
 VALUE, ABSENT, TOMBSTONE = b"=", b"-", b"x"

@@ -15,12 +15,14 @@ from sqlalchemy import Row, text
 
 from chassis.cache import metrics
 from chassis.cache.cache import CachedRows, CacheReader
+from chassis.cache.entries import STALE_SECONDS
 from chassis.cache.redis import Redis, RedisAwayError
 from chassis.data import Changes, Database, Transaction
 from chassis.data.cluster import TIMELINE
 from chassis.data.driver.listeners import has_listeners
 from chassis.data.reading import Reads
 from chassis.http.dependencies import shared_of
+from chassis.reads.caches import CacheLifetimes
 from chassis.runtime import Loop, Looping, Shared
 from chassis.telemetry import get_logger
 from chassis.telemetry.metrics import age_seconds, preset
@@ -144,6 +146,7 @@ class Cache(Looping):
     def join(self, shared: Shared) -> None:
         readers = Readers({rows.name: CacheReader(rows, self._redis, shared.get(Reads)) for rows in self._rows})
         shared.put(readers)
+        shared.get(Database).shared[CacheLifetimes] = CacheLifetimes(dict.fromkeys(readers, STALE_SECONDS))
         self._engine = shared.get(Database).engines["api"]
         self.loops = [Announcer(shared.get(Database).upkeep, readers).announcing]
         preset(metrics.CACHE_REQUESTS_TOTAL, readers, RESULTS)
