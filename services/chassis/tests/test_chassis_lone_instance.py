@@ -84,6 +84,14 @@ async def test_if_it_was_frozen_it_is_replaced_and_then_joins_again(first, lone,
     assert await run(first, second) == [PARTITIONS // 2] * 2
 
 
+async def test_if_it_was_killed_before_the_clock_was_set_back_it_is_replaced(first, lone, lone_sql, monkeypatch):
+    second = Rebalancer(lone, "second", Queues())
+    await run(second, rounds=1)
+    await lone_sql.execute("UPDATE members SET expires_at = now() + interval '1 hour', since = now() + interval '59m'")
+    monkeypatch.setattr(ownership, "GRACE_SECONDS", 0.0)
+    assert await run(second) == [PARTITIONS]
+
+
 async def test_it_takes_a_new_partition(first, lone_sql):
     await lone_sql.execute("INSERT INTO partitions (number, active) VALUES ($1, false)", PARTITIONS)
     try:

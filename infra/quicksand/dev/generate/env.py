@@ -4,7 +4,7 @@ The exception is a project's pinned image versions (`IMAGE_*`). They are regener
 `quicksand upgrade` updates them.
 """
 
-from quicksand.base import compose_files, env_file, text, yaml_files
+from quicksand.base import compose_files, env_file, text
 from quicksand.base.checkout import CHECKOUT, KIT
 from quicksand.base.ports import DEFAULT_BASE
 from quicksand.base.simulators import PORTS
@@ -38,7 +38,7 @@ def _with_defaults(content: str, known: set[str]) -> str:
     """Update the pinned images in a project's .env, and add the variables of Quicksand's .env that are not `known`."""
     common, _, own = text.read(KIT / FILE).partition(OWN)
     _, pins, *paragraphs = common.strip().split("\n\n")
-    containers = "".join(map(text.read, yaml_files.find(CHECKOUT, compose_files.OWN)))
+    containers = "".join(map(text.read, CHECKOUT.glob(compose_files.OWN)))
     # Of the variables for Quicksand's example services, take only those that the project's compose.yml files use.
     used = (line for line in own.splitlines() if f"${{{line.partition('=')[0]}}}" in containers)
     images = IMAGES.format("".join(f"{line}\n" for line in (*pins.splitlines(), *used) if line.startswith("IMAGE_")))

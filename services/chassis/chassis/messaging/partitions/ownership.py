@@ -30,12 +30,15 @@ HEARTBEAT = text("""
     INSERT INTO members (name, available, expires_at)
     SELECT :name, :available, now() + make_interval(secs => :seconds) FROM set_config('synchronous_commit', 'off', true)
     ON CONFLICT (name) DO UPDATE SET available = excluded.available, expires_at = excluded.expires_at,
-        since = CASE WHEN members.expires_at < now() THEN now() ELSE members.since END
+        since = CASE WHEN members.expires_at < now() OR members.since > now() THEN now() ELSE members.since END
 """)
+# A membership that ends later than any heartbeat could make it is from before the clock was set back, and counts as
+# expired. A backfill's membership has no end, but is not `available`.
 READ = text("""
     SELECT name, available, steady, number, active, holder, generation
     FROM (SELECT name, available, since < now() - make_interval(secs => :grace) AS steady
-          FROM members WHERE expires_at > now()) AS member
+          FROM members WHERE expires_at > now()
+              AND NOT (available AND expires_at > now() + 2 * make_interval(secs => :seconds))) AS member
     FULL JOIN partitions ON holder = name
 """)
 # A compare-and-set on the generation, so that only one of several competing instances takes the lease.
@@ -94,7 +97,8 @@ async def beat(database: Database, name: str, *, available: bool) -> None:
 
 
 async def read(database: Database) -> View:
-    rows = await database.poll(READ, {"grace": GRACE_SECONDS}, ages=lambda found: any(row.name for row in found))
+    values = {"grace": GRACE_SECONDS, "seconds": LEASE_SECONDS}
+    rows = await database.poll(READ, values, ages=lambda found: any(row.name for row in found))
     members = [row for row in rows if row.name is not None]
     return View(
         live={row.name for row in members},
