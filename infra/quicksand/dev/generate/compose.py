@@ -5,7 +5,7 @@ from collections.abc import Iterable, Mapping
 
 import yaml
 
-from quicksand.base import compose_files
+from quicksand.base import compose_files, yaml_files
 from quicksand.base.checkout import CHECKOUT, KIT
 from quicksand.base.errors import DeclarationError
 from quicksand.base.frontends import FRONTENDS
@@ -82,7 +82,7 @@ def regions() -> dict[str, dict[str, str]]:
 
     The result is keyed by path, and then by region name.
     """
-    own = sorted(file.relative_to(CHECKOUT).as_posix() for file in CHECKOUT.glob(compose_files.OWN))
+    own = sorted(file.relative_to(CHECKOUT).as_posix() for file in yaml_files.find(CHECKOUT, compose_files.OWN))
     image = f"    image: ${{COMPOSE_PROJECT_NAME}}-{ROOM}\n"
     owners = [f"{name}_owner" for name in HOSTED][:1]  # drills need this role to lock a table of the first service
     secrets = {_secret_name(user): f"${{SECRETS}}/{file}" for user, file in FILES.items()}
