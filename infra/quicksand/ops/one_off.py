@@ -37,7 +37,8 @@ def main() -> None:
 
 def _forwarded(arguments: argparse.Namespace) -> list[str]:
     if arguments.command == "run-job":
-        return [*filter(None, [arguments.service, arguments.name, arguments.due and f"--due={arguments.due}"])]
+        options = (f"--{name}={value}" for name in ("due", "lost") if (value := getattr(arguments, name)))
+        return [*filter(None, [arguments.service, arguments.name]), *options]
     if any(word.partition("=")[0] == "--stack" for word in arguments.words):
         raise StackError("--stack after the file would go to the script, on another stack: put it before the service")
     return [arguments.service, arguments.file, *arguments.words]

@@ -66,7 +66,9 @@ def add_one_off_commands(commands: Any) -> None:
     job = commands.add_parser("run-job", help="run a scheduled job now")
     job.add_argument("service")
     job.add_argument("name", nargs="?", help="default: list the jobs")
-    job.add_argument("--due", type=parse_time, help="the time that the job gets, as 2026-01-31T12:00:00Z (now)")
+    which = job.add_mutually_exclusive_group()
+    which.add_argument("--due", type=parse_time, help="the time that the job gets, as 2026-01-31T12:00:00Z (now)")
+    which.add_argument("--lost", choices=("skip", "run"), help="decide on the runs that wait after a restore")
     for parser in (script, job):
         parser.add_argument("--attached", action="store_true", help=argparse.SUPPRESS)
 

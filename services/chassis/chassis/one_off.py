@@ -23,6 +23,7 @@ from pathlib import Path
 from types import ModuleType
 
 from chassis.cron import Cron
+from chassis.cron.job import Lost
 from chassis.data import ConnectError, Database
 from chassis.data.row_security import current_job
 from chassis.data.wakeups import wake_instances
@@ -66,7 +67,7 @@ def run(arguments: argparse.Namespace) -> None:
         if arguments.command == "run-script":
             work = _script(arguments.file, files["file"], arguments.words)
         else:
-            work = _job(service, arguments.name, arguments.due)
+            work = _job(service, arguments.name, arguments.due, arguments.lost)
         asyncio.run(_with_database(service, work))
     except (ConnectError, NotYetError) as error:
         raise SystemExit(f"the database of {arguments.service} cannot be used: {error}") from None
@@ -102,7 +103,7 @@ def _script(name: str, content: bytes, argv: list[str]) -> Work:
     return main
 
 
-def _job(service: Service, name: str | None, due: datetime | None) -> Work:
+def _job(service: Service, name: str | None, due: datetime | None, lost: Lost | None) -> Work:
     """Return a function that runs the scheduled job `name`. Without a name, list the jobs and exit."""
     jobs = {job.name: job for part in service.parts if isinstance(part, Cron) for job in part.firing.jobs.values()}
     if not jobs:
@@ -114,7 +115,12 @@ def _job(service: Service, name: str | None, due: datetime | None) -> Work:
         raise SystemExit(f"there is no job '{name}': choose one of {', '.join(jobs)}")
 
     async def work(database: Database) -> None:
-        print(f"{name} ran for {(await jobs[name].run_now(database, due)).isoformat(timespec='seconds')}")
+        if not lost:
+            print(f"{name} ran for {(await jobs[name].run_now(database, due)).isoformat(timespec='seconds')}")
+        elif await jobs[name].decide(database, lost):
+            print(f"{name} continues, and {lost}s what was due until the restore")
+        else:
+            print(f"{name} has no run that waits after a restore")
 
     return work
 

@@ -1,6 +1,7 @@
 """A scheduled job takes effect once for each due time, by the database's clock."""
 
 import asyncio
+import subprocess
 from contextlib import asynccontextmanager
 from contextvars import ContextVar
 from datetime import UTC, datetime, timedelta
@@ -19,6 +20,7 @@ from chassis.runtime import Shared
 from chassis.testing.databases import create, settings_at
 from chassis.timers.part import OVERDUE
 from chassis.timers.table import StoredTimer
+from quicksand.ops.backup import jobs
 
 NIGHTLY = "0 3 * * *"
 VIRTUAL_TIME = (
@@ -144,6 +146,36 @@ async def test_a_run_whose_commit_only_seems_to_fail_is_not_repeated(site, monke
     monkeypatch.setattr(site.database, "transaction", loses_the_reply)
     assert await site.at("03 12:00", cron) == ["02 03:00"]
     assert await site.at("03 12:01", cron) == ["03 03:00"]
+
+
+async def restore(site, address, time):
+    """Mark the jobs as a restore does at that time. Returns what it prints."""
+    await site.at(time)
+    script = jobs.MARK.format(service="maker", database="test_maker")
+    command = ["psql", "-XAtq", "-v", "ON_ERROR_STOP=1", "-d", f"{address}/postgres"]
+    return await asyncio.to_thread(subprocess.check_output, command, input=script, text=True)
+
+
+@pytest.mark.parametrize(("lost", "days"), [("run", [2, 3, 4]), ("skip", [4])])
+async def test_a_run_that_a_restore_has_forgotten_waits_for_a_decision(site, database_address, lost, days):
+    cron = site.instance("@yearly", name="later", cron=site.instance(missed="all"))
+    job = cron.firing.jobs["cron:nightly"]
+    await site.at("01 12:00", cron)
+    [line] = (await restore(site, database_address, "03 12:00")).splitlines()
+    assert "waits for: quicksand run-job maker nightly --lost skip" in line
+    for time in ("03 12:00", "04 12:00"):
+        assert await site.at(time, cron) == []
+    assert await site.overdue_seconds() == 86_400
+    assert [await job.decide(site.database, lost) for _ in range(2)] == [True, False]
+    assert await site.at("04 12:00", cron) == [f"0{day} 03:00" for day in days]
+    assert await site.overdue_seconds() == 0
+
+
+async def test_a_repeatable_job_runs_again_after_a_restore(site, database_address):
+    cron = site.instance(repeatable=True)
+    await site.at("01 12:00", cron)
+    await restore(site, database_address, "02 12:00")
+    assert await site.at("02 12:00", cron) == ["02 03:00"]
 
 
 async def test_a_jobs_context_variable_does_not_reach_the_next_job(site):

@@ -125,9 +125,9 @@ async def test_a_kill_an_extra_run_and_a_restore_charge_nobody_twice(founder, gy
     await gyms.assert_one_charge_for_each_member()
 
     restore = ("restore", "--to", before_the_run, "--in-place")
-    warning, _, question = gyms.types(*restore, status=1).partition("nothing was changed")
-    assert "the job invoice of club will run again" in warning
+    _, _, question = gyms.types(*restore, status=1).partition("nothing was changed")
     said = gyms.types(*restore, "--confirm", question.split()[-1])
+    assert "the job invoice of club may have run in the lost time" in said
     assert "is as it was" in said
     await gyms.assert_one_charge_for_each_member()
     assert gyms.sql("SELECT count(*) FROM pg_constraint WHERE conname = 'stall'") == "0"

@@ -12,7 +12,7 @@ from quicksand.base.parser import Parser
 from quicksand.base.ports import free_base
 from quicksand.base.project import PROJECT
 from quicksand.base.services import HOSTED
-from quicksand.ops.backup import carried, jobs, restore
+from quicksand.ops.backup import carried, restore
 from quicksand.ops.backup.catalog import Survey, survey
 from quicksand.ops.backup.nodes import run_on_node
 from quicksand.ops.backup.times import format_time, parse_moment
@@ -120,8 +120,6 @@ def _restore(arguments: argparse.Namespace) -> None:
                 f"warning: a migration of {', '.join(later)} came after that time, and the services do not start"
                 " without it: add --migrate, or deploy the earlier version after the restore"
             )
-        for line in jobs.warnings(stack, moment):
-            _print_line(line)
         target = replace(target, may_lose=carried.unreadable(stack, _print_line))
         _confirm(stack, moment, arguments.confirm)
         began = time.monotonic()

@@ -10,7 +10,7 @@ from datetime import UTC, datetime
 from quicksand.base.ports import split_instance
 from quicksand.base.services import HOSTED, SERVICES, SIDECARS
 from quicksand.clients.broker import subscriptions
-from quicksand.ops.backup import carried
+from quicksand.ops.backup import carried, jobs
 from quicksand.ops.backup.catalog import survey
 from quicksand.ops.backup.nodes import RestoreLock, attached, run_on_node
 from quicksand.ops.backup.signals import Cancelled, Signals
@@ -169,7 +169,7 @@ def _stop_and_recover(
         signals.complete(stack.close)
         with signals.cancellable():
             last_start = max((one.started for one in _instances(stack)), default=0.0)
-            node = _recover(stack, target, report, carried.scripts(stack, target.may_lose))
+            node = _recover(stack, target, report, [*carried.scripts(stack, target.may_lose), *jobs.scripts()])
             leader = survey(stack).leader
             _require_never_started(stack, last_start)
             return node, leader, last_start

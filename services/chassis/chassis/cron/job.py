@@ -8,7 +8,7 @@ that was removed from the code counts as overdue.
 import asyncio
 from collections.abc import Awaitable, Callable
 from dataclasses import dataclass
-from datetime import datetime
+from datetime import UTC, datetime
 from typing import Literal
 
 from pydantic import BaseModel
@@ -26,6 +26,7 @@ from chassis.telemetry.masking import mask_rows
 
 Work = Callable[[datetime, Transaction], Awaitable[bool | None]]
 Missed = Literal["latest", "all"]
+Lost = Literal["skip", "run"]
 
 WAIT_SECONDS = 1.0  # `run_now` polls for the row lock, because a blocking wait would exceed the lock timeout
 # The nil UUID, because a job belongs to no aggregate.
@@ -47,6 +48,10 @@ CREATE = text(f"""
 """)  # noqa: S608  likewise
 LOCK = text(f"""
     SELECT CAST(payload AS text) AS run, {READ} FROM timers WHERE {THIS} FOR UPDATE SKIP LOCKED
+""")  # noqa: S608  likewise
+LOCK_RESTORED = text(f"""
+    SELECT CAST(payload AS text) AS run, CAST(payload ->> 'restored_at' AS timestamptz) AS at
+    FROM timers WHERE {THIS} AND payload ->> 'restored_at' IS NOT NULL FOR UPDATE
 """)  # noqa: S608  likewise
 STORE = text(f"""
     UPDATE timers SET payload = CAST(:run AS jsonb), next_attempt_at = :due, due_at = {NEVER}, error = NULL WHERE {THIS}
@@ -74,6 +79,11 @@ class Run(BaseModel):
     schedule: str
     due: datetime
     begun: bool = False  # whether the run keeps its due time, because it has failed or has committed a batch
+    restored_at: datetime | None = None  # set by a restore: the runs until then may have happened in the lost time
+
+
+class LostRunError(Exception):
+    """A restore has lost the record of whether a run happened."""
 
 
 @dataclass(frozen=True)
@@ -85,6 +95,7 @@ class Job:
     work: Work
     missed: Missed
     timeout_seconds: float
+    repeatable: bool
 
     @property
     def kind(self) -> str:
@@ -156,8 +167,25 @@ class Job:
                 await asyncio.sleep(WAIT_SECONDS)
         return time
 
+    async def decide(self, database: Database, lost: Lost) -> bool:
+        """Skip or allow the runs that a restore has made due again. Returns whether there were any."""
+        async with database.transaction("timers", serializable=False) as transaction:
+            for stored in await transaction.access.fetch(LOCK_RESTORED, {"kind": self.kind}):
+                run = Run.model_validate_json(stored.run)
+                row = self._row(run.due, begun=run.begun)
+                await transaction.access.fetch(
+                    STORE, self._row(self.schedule.after(stored.at)) if lost == "skip" else row
+                )
+                return True
+        return False
+
     def _begin(self, run: Run, now: datetime) -> Run:
-        """Choose among the due times from the stored one until `now`."""
+        """Choose among the due times from the stored one until `now`. Raises `LostRunError`."""
+        if run.restored_at and not self.repeatable:
+            raise LostRunError(
+                f"its runs from {run.due:%F %T} to {run.restored_at.astimezone(UTC):%F %T} UTC may have happened before"
+                f" the restore: decide with quicksand run-job SERVICE {self.name} --lost skip, or --lost run"
+            )
         due = run.due if run.begun or self.missed == "all" else self.schedule.latest(run.due, now)
         if due != run.due:
             get_logger().info("a scheduled job skips runs", job=self.name, first_skipped=run.due.isoformat())

@@ -23,7 +23,7 @@ class Cron(TimerPart):
     ```python
     cron = Cron(timezone="Europe/Berlin")
 
-    @cron.job("purge", "30 3 * * *", missed="latest")
+    @cron.job("purge", "30 3 * * *", missed="latest", repeatable=True)
     async def purge(due: datetime, transaction: Transaction) -> None:
         await transaction.execute(delete(Booking).where(Booking.created_at < due - timedelta(days=365)))
     ```
@@ -35,7 +35,13 @@ class Cron(TimerPart):
         self.firing = Firing(self._jobs)
 
     def job(
-        self, name: str, schedule: str, *, missed: Missed | None = None, timeout_seconds: float = 30.0
+        self,
+        name: str,
+        schedule: str,
+        *,
+        missed: Missed | None = None,
+        timeout_seconds: float = 30.0,
+        repeatable: bool = False,
     ) -> Callable[[WorkT], WorkT]:
         """Register the decorated function as a job. `schedule` is a cron expression.
 
@@ -45,7 +51,12 @@ class Cron(TimerPart):
         succeeds.
 
         `missed` is required. If several times are due, as after downtime, it selects the `"latest"` one, or `"all"` in
-        order. Raises `ValueError` for a missing or invalid argument or time zone, or if the name is taken.
+        order.
+
+        After a restore, a job that was due in the lost time waits for an operator, because it may have run. With
+        `repeatable`, it runs again at once: choose that if no external system would do the work twice.
+
+        Raises `ValueError` for a missing or invalid argument or time zone, or if the name is taken.
         """
         if missed is None or missed not in get_args(Missed):
             raise ValueError(
@@ -57,7 +68,7 @@ class Cron(TimerPart):
         times = Schedule(schedule, self._timezone)
 
         def register(work: WorkT) -> WorkT:
-            job = Job(name, times, work, missed, timeout_seconds)
+            job = Job(name, times, work, missed, timeout_seconds, repeatable)
             if self._jobs.setdefault(job.kind, job) is not job:
                 raise ValueError(f"there is a job '{name}' already: give each job its own name")
             return work
