@@ -42,14 +42,14 @@ def locked(command: Command, arguments: Sequence[str]) -> Iterator[None]:
 
 
 def confirm(stack: str, impact: str) -> None:
-    """Raise `StackError` unless the user types the stack's name or sets CONFIRM. Without a terminal, only warn."""
+    """Raise `StackError` unless the user types the stack's name at a terminal, or CONFIRM has it."""
     if os.environ.get("CONFIRM") == stack or stack in _confirmed:
         return
     risk, outcome = GUARDED[impact]
     warning = f"'{stack}' is in production: {risk}"
     if not (sys.stdin and sys.stdin.isatty()):
-        print(f"warning: {warning}", file=sys.stderr)
-    elif _ask(f"{warning}. To continue, type {stack}: ") != stack:
+        raise StackError(f"{warning}; {outcome}: to run it without a terminal, set CONFIRM={stack}")
+    if _ask(f"{warning}. To continue, type {stack}: ") != stack:
         raise StackError(f"{outcome}: type the stack's name, or set CONFIRM={stack}")
     _confirmed.add(stack)
 

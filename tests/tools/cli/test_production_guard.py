@@ -60,13 +60,18 @@ def test_the_named_stack_is_guarded(runs, monkeypatch, option):
     assert runs(f"load {option}", typed="live")
 
 
-def test_a_script_is_warned_once_unless_it_confirms(runs, monkeypatch, capsys):
-    monkeypatch.setenv("CONFIRM", "live")
-    assert runs("load")
+def test_a_script_runs_only_if_it_confirms_this_stack(runs, monkeypatch, capsys):
     monkeypatch.setenv("CONFIRM", "lab")
-    assert runs("drill", typed=None)
+    assert not [name for name in ASKING if runs(name, typed=None)]
+    assert "set CONFIRM=live" in capsys.readouterr().err
+    monkeypatch.setenv("CONFIRM", "live")
+    assert runs("load", typed=None)
+
+
+def test_a_command_asks_once(runs, monkeypatch):
+    assert runs("drill", typed="live")
+    monkeypatch.setattr("builtins.input", lambda _: pytest.fail("it asks again"))
     guard.confirm("live", "disturbs")
-    assert capsys.readouterr().err.count("'live' is in production") == 1
 
 
 def test_demo_asks_before_it_starts_a_production_stack(runs, monkeypatch):

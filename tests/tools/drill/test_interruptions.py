@@ -185,8 +185,8 @@ def test_a_signal_starts_the_undo_and_a_second_one_does_not_end_it(number):
     assert (process.returncode, printed, "faults are removed" in errors) == (2, "undone\n", True), errors
 
 
-@pytest.mark.parametrize(("typed", "goes_on"), [("shop", True), ("yes", False), (None, True)])
-def test_a_user_confirms_a_fault_in_production_and_a_script_is_warned(monkeypatch, capsys, typed, goes_on):
+@pytest.mark.parametrize(("typed", "goes_on"), [("shop", True), ("yes", False), (None, False)])
+def test_a_user_confirms_a_fault_in_production_and_a_script_is_rejected(monkeypatch, typed, goes_on):
     monkeypatch.setenv("CONFIRM", "")
     monkeypatch.setattr("quicksand.cli.guard._confirmed", set())
     monkeypatch.setattr("sys.stdin", SimpleNamespace(isatty=lambda: typed is not None))
@@ -194,7 +194,6 @@ def test_a_user_confirms_a_fault_in_production_and_a_script_is_warned(monkeypatc
     confirm_production(SimpleNamespace(name="lab", in_production=False))
     with nullcontext() if goes_on else pytest.raises(StackError, match="nothing was injected"):
         confirm_production(SimpleNamespace(name="shop", in_production=True))
-    assert ("warning: 'shop' is in production" in capsys.readouterr().err) == (typed is None)
 
 
 @pytest.mark.parametrize(
