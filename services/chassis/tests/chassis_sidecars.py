@@ -35,7 +35,10 @@ TABLES = """
 FILES = {
     "application.sql": f"\\restrict key\n{TABLES}",
     "depot/__init__.py": "",
-    "depot/migrations/__init__.py": "SIDECAR = True\nAPPLICATION_TABLES = {'public.items': 'SELECT, INSERT'}",
+    "depot/migrations/__init__.py": """
+SIDECAR = APPLICATION_READS = True
+APPLICATION_TABLES = {'public.items': 'SELECT, INSERT'}
+""",
     "depot/migrations/0001_first.py": """
 from chassis.schema import create_sidecar_tables
 revision, down_revision = "0001", None

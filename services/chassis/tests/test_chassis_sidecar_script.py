@@ -135,8 +135,14 @@ async def test_the_script_closes_the_functions_that_a_restore_has_opened(server)
             await count(connection, 1, 1)
 
 
-async def test_a_sidecar_can_opt_out_of_being_read(server, monkeypatch):
-    monkeypatch.setattr(importlib.import_module("depot.migrations"), "APPLICATION_READS", False, raising=False)
+async def test_the_application_reads_nothing_by_default_and_loses_a_grant_only_by_name(server, monkeypatch):
+    migrations = importlib.import_module("depot.migrations")
+    monkeypatch.delattr(migrations, "APPLICATION_READS")
+    assert "set APPLICATION_READS = False" in provide(server, "site", "production")
+    assert dump(server).returncode == 0
+    with monkeypatch.context() as chosen:
+        chosen.setattr(migrations, "APPLICATION_READS", False, raising=False)
+        assert not provide(server, "site", "production")
     assert not provide(server, "site", "production")
 
     assert "permission denied" in dump(server).stderr
@@ -154,6 +160,22 @@ async def test_check_warns_of_plain_text_to_another_host(server, monkeypatch):
 
     monkeypatch.setattr("chassis.check.sidecar.THIS_HOST", re.compile("none"))
     assert "is in plain text: set QS_DATABASE_TLS=true" in await findings(server)
+
+
+async def test_a_server_on_another_host_gets_no_public_password(server):
+    def provide_at(host):  # psql sets HOST when it connects; this server has only a socket
+        return server.psql(r"\connect site", rf"\set HOST {host}", *script("depot", server.login("depot_app"), "web"))
+
+    file = server.folder / "postgres/depot_owner"
+    own, before = file.read_text(), await passwords(server)
+    file.write_text("dev-only-postgres-depot-owner\n")
+    try:
+        assert "is a public password, and this server is on another host" in provide_at("db.example")
+        assert await passwords(server) == before
+        assert not provide_at("localhost")
+    finally:
+        file.write_text(own)
+    assert not provide_at("db.example")
 
 
 def test_no_grant_is_to_current_user(server):

@@ -171,7 +171,7 @@ def test_doctor_and_verify_notice_a_failover_that_has_lost_commits(joined):
 def test_the_applications_own_dump_is_restored_under_the_running_sidecar_and_the_runbook_leads_back(joined):
     since = joined.shell("date -u +%FT%TZ; quicksand stop library").split()[0]
     borrow(joined)  # it waits in the dump
-    joined.shell('pg_dump -Fc "$DATABASE_URL" -f ../nightly.dump; quicksand start library')
+    joined.shell('pg_dump -Fc "$ADMIN_URL" -f ../nightly.dump; quicksand start library')
     lost = [borrow(joined), borrow(joined)]
     each_loan_has_its_reply(joined)
 

@@ -3,8 +3,11 @@
 import re
 from collections.abc import Iterable
 
+from chassis.runtime.settings import DEV_SECRET_MARK
+
 # Timeouts for a service's roles, so that a frozen process loses its locks, and no statement waits long for a lock.
 TIME_LIMITS = {"idle_in_transaction_session_timeout": "10s", "lock_timeout": "5s"}
+THIS_HOST = "^(localhost|127[.0-9]+|::1|[/@].*)$"  # psql's HOST; a Unix socket begins with / or @
 
 
 def login(role: str, file: str) -> list[str]:
@@ -51,11 +54,14 @@ def command(service: str, files: Iterable[str], statements: list[str]) -> str:
 
 
 def needs_file(file: str) -> str:
-    """Return psql lines that stop the script if the password file is missing or empty."""
+    """Return psql lines that stop the script if the password file is missing, empty, or public and for another host."""
     path = f"$SECRETS/{file}"
+    public = f"{path} is a public password, and this server is on another host: set SECRETS, see quicksand secrets"
     return (
         f'\\set there `test -s "{path}" && echo true || echo false`\n'
-        f"SELECT 'DO $$ BEGIN RAISE ''no password in {path}''; END $$' WHERE NOT :there \\gexec"
+        f"SELECT 'DO $$ BEGIN RAISE ''no password in {path}''; END $$' WHERE NOT :there \\gexec\n"
+        f'\\set is_public `grep -qs {DEV_SECRET_MARK} "{path}" && echo true || echo false`\n'
+        f"SELECT 'DO $$ BEGIN RAISE ''{public}''; END $$' WHERE :is_public AND :'HOST' !~ '{THIS_HOST}' \\gexec"
     )
 
 

@@ -48,6 +48,13 @@ UNREADABLE = """
     SELECT true FROM pg_class JOIN pg_namespace ON pg_namespace.oid = relnamespace
     WHERE nspname = $1 AND relkind IN ('r', 'p', 'S') AND NOT has_table_privilege($2::name, pg_class.oid, 'SELECT')
 """
+# Finds a grant that the application's dumps may rely on, so that the script revokes it only if the sidecar says so.
+READS = """SELECT FROM pg_default_acl, aclexplode(defaclacl)
+    WHERE defaclnamespace = to_regnamespace('{}') AND grantee = to_regrole({})"""
+UNDECIDED = (
+    "the application reads this sidecar's schema, with other services' dead letters: in {}/migrations/__init__.py, set"
+    " APPLICATION_READS = False and run pg_dump as the administrator, or keep that with APPLICATION_READS = True"
+)
 NOT_OUR_ROLE = "the role {} exists, and does not belong to this sidecar: choose another name"
 NOT_OUR_SCHEMA = (
     "the schema {} exists, and does not belong to this sidecar: in a copy of another environment, drop it; after a"
@@ -93,7 +100,7 @@ async def obstacles(session: "asyncpg.Connection[Any]", service: str, role: str)
 
 async def breaks_dumps(session: "asyncpg.Connection[Any]", service: str, application_role: str) -> bool:
     """Whether pg_dump would fail for the application's role, which should be able to read the schema but cannot."""
-    return application_reads(service) and bool(
+    return bool(application_reads(service)) and bool(
         await session.fetchval(UNREADABLE, sidecar_schema(service), application_role)
     )
 
@@ -126,7 +133,7 @@ def script(
     }
     roles = [*logins, sidecar_role(service, owner_name, "emitter")]
     owner, app, reader, emitter = map(psql.name, roles)
-    application = psql.name(application_role)
+    application, reads = psql.name(application_role), application_reads(service)
     # Only the runtime role gets `public`, which the application's triggers and extensions expect. Migrations and checks
     # must not find the application's tables.
     paths = {owner: schema, app: f"{schema}, public", reader: schema}
@@ -146,7 +153,8 @@ def script(
         _reject(FOREIGN_SCHEMA.format(schema, psql.text(owner_name)), NOT_OUR_SCHEMA.format(schema, owner_name)),
         *sidecar_grants.statements(service, owner, app, emitter),
         *sidecar_grants.reading(service, owner, reader),
-        *sidecar_grants.reading(service, owner, application, allowed=application_reads(service)),
+        *([_reject(READS.format(schema, psql.text(application)), UNDECIDED.format(service))] if reads is None else []),
+        *sidecar_grants.reading(service, owner, application, allowed=bool(reads)),
         REVOKE_EXECUTE.format(schema=schema, owner=psql.text(owner)),
         RESTORE_EXECUTE.format(schema=schema, emitter=emitter),
         f"GRANT {emitter} TO {application};",

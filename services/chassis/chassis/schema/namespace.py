@@ -41,9 +41,9 @@ def application_tables(service: str) -> Mapping[str, str]:
     return getattr(importlib.import_module(f"{service}.migrations"), "APPLICATION_TABLES", {})
 
 
-def application_reads(service: str) -> bool:
-    """Whether the application's role may read the sidecar's schema, which the application's `pg_dump` requires."""
-    return bool(getattr(importlib.import_module(f"{service}.migrations"), "APPLICATION_READS", True))
+def application_reads(service: str) -> bool | None:
+    """Whether the application's role may read the sidecar's schema. `None` if the sidecar does not say: it may not."""
+    return getattr(importlib.import_module(f"{service}.migrations"), "APPLICATION_READS", None)
 
 
 def relocated(sql: str, schema: str) -> str:
