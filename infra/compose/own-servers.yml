@@ -26,6 +26,9 @@ services:
   redis-exporter: {profiles: !override [our-servers]}
   room: {profiles: !override [our-servers]}
 
+  production-risks:
+    build: {context: "${OWN_SERVERS}", args: {BACKUP_CONF: external, SIDECARS: ""}}
+
   migrate-order:
     depends_on: !override {secrets: *done}
     environment: !override {ENVIRONMENT: "${ENVIRONMENT}"}
@@ -84,8 +87,7 @@ services:
       QS_TOKEN_KEYS_FILE: "/token-keys/token_keys.json"
       QS_SMTP_HOST: "mail"
       QS_SMTP_PORT: "1025"
-      QS_MAIL_ANSWER_SECONDS: "10"
-      QS_MAIL_RETRY_SECONDS: "10"
+      QS_MAIL_SIMULATOR_HOST: "mail"
     env_file: [*settings, {path: "${OWN_SERVERS}/notification.env", required: false}]
     volumes: *certificates
 
@@ -101,6 +103,7 @@ services:
       PROMETHEUS_URL: "http://prometheus:9090"
       PUSHGATEWAY_URL: "http://pushgateway:9091"
       ENVIRONMENT: "${ENVIRONMENT}"
+      CONFIRM: "${CONFIRM:-}"
       LOAD_METRICS_HOST: "0.0.0.0"
       LOAD_METRICS_PORT: "9646"
       QS_HTTP_PORT: "8080"

@@ -7,9 +7,9 @@ services:
       QS_SMTP_TLS: ${QS_SMTP_TLS:-true}
       QS_EFFECT_TIMEOUT_SECONDS: ${QS_EFFECT_TIMEOUT_SECONDS:-10}  # includes connecting and logging in
       QS_EFFECT_LEASE_SECONDS: ${QS_EFFECT_LEASE_SECONDS:-15}
-      QS_MAIL_ANSWER_SECONDS: ${QS_MAIL_ANSWER_SECONDS:-600}  # the simulator's short times would cause duplicates
-      QS_MAIL_RETRY_SECONDS: ${QS_MAIL_RETRY_SECONDS:-1800}
       # Without a value: passed on only if the shell or .env sets it.
+      QS_MAIL_ANSWER_SECONDS:
+      QS_MAIL_RETRY_SECONDS:
       QS_MAIL_FROM:
       QS_MAIL_REPLY_TO:
       QS_SMTP_USER:
@@ -24,6 +24,7 @@ services:
   tools: &replaced
     environment: {MAILSINK_REPLACED: "true"}
   room: *replaced
+  production-risks: {build: {args: {MAILSINK_REPLACED: "true"}}}
 
 secrets:
   smtp_password: {file: "${SMTP_PASSWORD_FILE:-infra/compose/shared-secret.production}"}  # the default is empty

@@ -20,7 +20,7 @@ service:
     QS_REDIS_TLS: "true"
   resources:
     requests: {cpu: 500m, memory: 256Mi}
-services: {}               # the addresses and secrets of the third parties that the simulators stood in for
+services: {}               # the addresses and secrets of the third parties that the simulators stood in for, and what Helm asks for
 
 postgres: {enabled: false, hosts: []}
 rabbitmq: {enabled: false, host: "", managementUrl: ""}

@@ -5,6 +5,9 @@
 # production rejects the development passwords, and has no control room.
 environment: development
 
+# The risks that production runs with. Helm lists their names: docs/how-to/production.md.
+acceptRisks: []
+
 # A Secret with all passwords and keys: `quicksand kubernetes secret` prints one. Empty: the committed development
 # passwords. The chart never generates a password, and none passes through Helm.
 existingSecret: ""
@@ -106,6 +109,7 @@ postgres:
   members: 3               # under Patroni: a primary, a synchronous standby, and further standbys
   clients: [all]           # the networks that pg_hba.conf allows; preferably the cluster's pod CIDR
   storage: 10Gi
+  backupRepository: false  # true if the Secret's key backup.conf names one; Helm reads that itself where it can
   backupStorage: 10Gi      # per member; unused if the Secret's key backup.conf names an object store
   resources:
     requests: {cpu: 500m, memory: 384Mi}  # with less, pods that start on the primary's node cause connection timeouts

@@ -12,6 +12,8 @@ from quicksand.base.errors import StackError
 VARIABLE = "BACKUP_CONF"
 DEFAULT = "infra/compose/backup.conf"  # a file without any settings
 IN_COMPOSE = f"${{{VARIABLE}:-{DEFAULT}}}"
+# Matches an option that places a repository anywhere but in the default volume.
+REPOSITORY = r"(?m)^\s*repo[0-9]+-(host\s*=|path\s*=|type\s*=\s*(azure|gcs|s3|sftp))"
 
 
 def file() -> Path:
@@ -33,6 +35,11 @@ def _reject_malformed(found: Path) -> None:
             in_section = True
         elif line and not line.startswith("#") and not (in_section and re.match(r"[\w-]+\s*=", line)):
             raise StackError(f"{found}, line {number}: write option=value, below a line [global]")
+
+
+def names_repository(content: bytes) -> bool:
+    """Whether these settings move the backups away from the databases' disk."""
+    return bool(re.search(REPOSITORY.encode(), content))
 
 
 def reject_forgotten(previous: str) -> None:

@@ -96,7 +96,7 @@ class Simulator:
     ports: Mapping[str, Port]  # keyed by protocol
     secrets: list[str]  # names of the secrets that the simulator shares with the services that depend on it
     environment: Mapping[str, Mapping[str, str]]  # variables, keyed by runtime; the only key is `native`
-    warning: str  # shown if a production stack uses the simulator
+    warning: str  # what it means if a production stack uses the simulator
     # A service that sets one of these variables to another value does not use the simulator.
     used_with: Mapping[str, str]
 

@@ -14,7 +14,7 @@ from quicksand.ops import faults
 from quicksand.ops.upgrade import Upgrades
 from quicksand.runtimes.kubernetes import target
 from quicksand.runtimes.select import PLACES, ForeignError, for_up, implementation, is_on_cluster, running
-from quicksand.stack import Report, Settings, Stack, StackError, partitions, remembered, simulated, successors
+from quicksand.stack import Report, Settings, Stack, StackError, partitions, remembered, successors
 
 NO_UPGRADES = Upgrades()
 
@@ -38,7 +38,7 @@ def up(
         name, _print, base_port=base_port, replicas=replicas, settings=settings, accept=accept, upgrades=upgrades
     )
     found = addresses.lines(stack.places, production=stack.in_production, https=stack.https, room=ROOM in stack.names())
-    _print("\n".join([*found, *(f"warning: {each}" for each in simulated.warnings_of(stack))]))
+    _print("\n".join(found))
 
 
 def _start(

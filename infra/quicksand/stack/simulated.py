@@ -1,11 +1,10 @@
-"""Finds the simulators that a real system has replaced, and warns if production still uses a simulator."""
+"""Finds the simulators that a real system has replaced."""
 
-from collections.abc import Collection, Mapping
+from collections.abc import Mapping
 
-from quicksand.base.checkout import located
 from quicksand.base.services import SERVICES
 from quicksand.base.simulators import SIMULATORS
-from quicksand.stack.stack import Settings, Stack
+from quicksand.stack.stack import Settings
 
 
 def replaced(environments: Settings) -> frozenset[str]:
@@ -30,14 +29,3 @@ def variable(simulator: str) -> str:
 def declared_replaced(variables: Mapping[str, str]) -> frozenset[str]:
     """Return the simulators whose `variable` is set to `true`."""
     return frozenset(name for name in SIMULATORS if variables.get(variable(name)) == "true")
-
-
-def warnings(in_use: Collection[str]) -> list[str]:
-    """Return the warnings that these simulators declare."""
-    found = (one for name, one in SIMULATORS.items() if name in in_use and one.warning)
-    return [f"production uses the simulator '{one.name}': {located(one.warning)}" for one in found]
-
-
-def warnings_of(stack: Stack) -> list[str]:
-    """Return the warnings for the simulators that a running stack uses. Empty in development."""
-    return warnings(stack.places.keys() - replaced(stack.environments)) if stack.in_production else []

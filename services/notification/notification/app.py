@@ -26,8 +26,8 @@ mailer = Mailer(
     settings.smtp_host,
     settings.smtp_port,
     settings.effect.timeout_seconds,
-    answer_seconds=settings.mail_answer_seconds,
-    retry_seconds=settings.mail_retry_seconds,
+    answer_seconds=settings.mail_seconds("mail_answer_seconds"),
+    retry_seconds=settings.mail_seconds("mail_retry_seconds"),
     security=settings.smtp,
 )
 guard = effect_guard("smtp", settings.smtp_effect)

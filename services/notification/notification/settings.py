@@ -16,6 +16,7 @@ from chassis.service import ServiceSettings
 from notification.message import DEFAULT_FROM, Mailbox, Sender
 
 IMPLICIT_TLS_PORT = 465  # RFC 8314
+SIMULATOR_SECONDS = 10.0
 
 
 class SmtpSettings(TlsSettings):
@@ -90,6 +91,9 @@ class Settings(ServiceSettings):
     mail_retry_seconds: float = Field(
         default=1800, ge=0, description="delay before an email is resent if that reply never came"
     )
+    mail_simulator_host: str = Field(
+        default="", description="while the SMTP host is this one, the reply's timeout and the resend default to 10 s"
+    )
 
     @field_validator("mail_from", "mail_reply_to")
     @classmethod
@@ -97,6 +101,11 @@ class Settings(ServiceSettings):
         if value or info.field_name == "mail_from":
             Mailbox.parse(value)
         return value
+
+    def mail_seconds(self, field: Literal["mail_answer_seconds", "mail_retry_seconds"]) -> float:
+        """Return one of the two times. Only the simulator gets a short default: a real server would get duplicates."""
+        is_short = self.smtp.host == self.mail_simulator_host and field not in self.model_fields_set
+        return SIMULATOR_SECONDS if is_short else float(getattr(self, field))
 
     @property
     def smtp_effect(self) -> EffectSettings:

@@ -30,6 +30,7 @@ FILLED = {
         "rabbitmq.host=mq.example",
         "redis.host=cache.example",
         "ingress.host=shop.example",
+        "services.order.env.QS_MAX_UNPAID_UNITS=10",
         "edge.trustedProxies={10.1.0.0/16,10.2.0.0/16}",
     ),
 }
@@ -168,7 +169,7 @@ def test_only_pods_that_use_the_api_have_a_token(rendered: dict[str, Objects]) -
 
 
 def test_in_production_two_members_never_share_one_of_three_nodes() -> None:
-    bundled = ("postgres.enabled=true", "service.env.QS_DATABASE_TLS=false")
+    bundled = ("postgres.enabled=true,postgres.backupRepository=true", "service.env.QS_DATABASE_TLS=false")
     postgres = pods(render(*FILLED[PRODUCTION], *bundled, file=PRODUCTION))["postgres"]
     (by_node,) = [one for one in postgres["spec"]["topologySpreadConstraints"] if "hostname" in one["topologyKey"]]
     assert (by_node["whenUnsatisfiable"], by_node["maxSkew"], by_node["minDomains"]) == ("DoNotSchedule", 1, 3)

@@ -10,6 +10,7 @@ from docker_compose.conftest import Document, compose_config
 from quicksand.base.checkout import CHECKOUT
 from quicksand.dev.release import bundle
 from quicksand.dev.release.images import version
+from quicksand.runtimes.docker.containers import RISKS_CHECK
 
 OWN = "registry.example/quicksand"
 
@@ -19,6 +20,9 @@ def test_the_bundle_starts_what_the_checkout_starts(tmp_path: Path, monkeypatch:
     monkeypatch.chdir(tmp_path)
     subprocess.run(["tar", "xzf", bundle.write(lambda named: f"{OWN}/{named.strip('${}').lower()}")], check=True)
     released = configured(tmp_path / f"quicksand-{version()}")
+    check, original = (each["services"].pop(RISKS_CHECK)["build"] for each in (released, checkout))
+    assert f"FROM {OWN}/image_haproxy" in check.pop("dockerfile_inline")
+    assert check.items() < original.items()
     assert {one.pop("image").rpartition("/")[0] for one in released["services"].values()} == {OWN}
     for one in checkout["services"].values():
         for key in ("image", "build", "pull_policy"):

@@ -136,5 +136,6 @@ def _fill_in(file):
     values["image"] = {"prefix": f"{NAME}-", "tag": "1.0.0", "tags": {"postgres": "1.0.0"}}
     values["images"] = built["images"]
     values["edge"] = {"replicas": 1, "trustedProxies": [str(lab.POD_NETWORK)]}
+    values["acceptRisks"] = ["provider-simulator", "mail-simulator", "unlimited-reservations", "local-backups"]
     values["ingress"]["host"] = "shop.example"
     file.write_text(yaml.safe_dump(values))

@@ -21,17 +21,18 @@ from quicksand.base.checkout import CHECKOUT
 from quicksand.base.ports import HOST
 from quicksand.clients.prometheus import Prometheus
 from quicksand.runtimes.docker import containers
+from quicksand.stack.risks import RISKS
 
-LINKS = HTTPS, EMAIL, ALERTS, HEARTBEAT, LOGIN, PAYMENTS, BACKUPS = (
-    "https.md",
+LINKS = PAYMENTS, EMAIL, _, BACKUPS, _, ALERTS, HEARTBEAT = (
+    "payments.md#setup-with-compose",
     "email.md#smtp-server-configuration",
+    "../reference/service-manifest.md#risks",
+    "backups.md#a-repository-in-s3",
+    "external-servers.md#tls",
     "alerts.md#receivers",
     "#heartbeat",
-    "login.md",
-    "payments.md#setup-with-compose",
-    "backups.md#a-repository-in-s3",
 )
-FIRST, LAST = "production.md#1-secrets-and-a-quota", "production.md#3-start-and-check"
+HTTPS, LOGIN, FIRST, LAST = "https.md", "login.md", "production.md", "production.md#start-and-check"
 KEY, CERTIFICATE = new_pair("shop", ["localhost"])
 ALWAYS = "groups: [{name: trial, rules: [{alert: Trial, expr: vector(1), labels: {severity: page}}]}]"
 
@@ -45,24 +46,37 @@ def host(tmp_path):
 def test_no_row_of_the_checklist_is_left_out():
     page = (CHECKOUT / "docs/how-to/production.md").read_text()
     assert tuple(re.findall(r"(?m)^\|.*\]\((.*?)\)", page)) == LINKS
+    assert re.findall(r"(?m)^\| `(.*?)`", page) == [risk.name for risk in RISKS]
 
 
 @pytest.mark.timeout(1800)
 def test_the_checklist_as_printed(host):
-    host.steps(printed(FIRST, "sh"))
+    secrets, up = printed(FIRST, "sh").splitlines()
+    host.shell(secrets)
+    accept_what_is_listed(host, up)
     others = ThirdParties(host)
     start_on_the_simulators(host)
     add_https_email_and_a_receiver(host, others)
     add_login_payments_and_backups(host, others)
     change_nothing(host)
+    operate_with_open_choices(host)
+
+
+def accept_what_is_listed(host, up):
+    said = host.shell(up, status=1)
+    assert risks(said) == risks(host.shell("docker compose up --wait", status=1))
+    assert risks(said) == {risk.name for risk in RISKS} - {"plain-text"}
+    assert not containers.with_jobs(NAME)
+    host.append(".env", re.search(r"set (QS_MAX_UNPAID_UNITS=\d+)", said)[1])
+    host.append(".env", re.search("ACCEPT_RISKS=.*", host.shell(up, status=1))[0])
 
 
 def start_on_the_simulators(host):
     said = host.steps("quicksand up\nquicksand check payment\nquicksand doctor")
-    assert [simulators(each) for each in said.values()] == [{"provider", "mailsink"}] * 3
     assert_addresses_work(said["quicksand up"])
     for command in ("demo", "load", "kill payment"):
         assert "nothing was" in host.at_terminal(f"quicksand {command}", "yes", status=2)
+        assert f"set CONFIRM={NAME}" in host.shell(f"quicksand {command}", status=2)
     pages = 'max_over_time(ALERTS{alertstate="firing",severity="page"}[1h])'
     assert not Prometheus(f"http://{HOST}:{host.ports['PROMETHEUS_PORT']}").at(pages, time.time())
 
@@ -83,8 +97,10 @@ def add_https_email_and_a_receiver(host, others):
     host.append("infra/rabbitmq/compose.conf", "channel_max = 1234")
     host.shell("ENVIRONMENT=development docker compose up --detach --no-deps room")  # a mistake, which `up` repairs
 
+    said = host.shell("quicksand up", status=1)
+    assert risks(said) == {"mail-simulator", "no-receiver", "no-heartbeat"}, "settled, so their names must go"
+    host.append(".env", re.search("ACCEPT_RISKS=.*", said)[0])
     said = host.shell("quicksand up")
-    assert simulators(said) == {"provider"}
     assert f"https://{HOST}:{host.spare_port(0)}/shop" in said
     assert_addresses_work(said)
     assert "room" not in containers.of(NAME)
@@ -111,22 +127,22 @@ def add_login_payments_and_backups(host, others):
     }.items():
         host.save(host.home / "stripe-secrets" / name, secret, 0o600)
     host.append(".env", f"QS_STRIPE_API_BASE={STRIPE}\nSTRIPE_LEDGER_URL={STRIPE}")
+    host.append(".env", "ACCEPT_RISKS=local-backups")
     host.steps(printed(PAYMENTS, "sh"))
     options = printed(BACKUPS, "ini").replace("...", S3_SECRET)
     wait(lambda: others.create_bucket(re.search("bucket=(.*)", options)[1]))
     host.save(host.secrets / "backup.conf", f"{options}repo1-s3-uri-style=path\nrepo1-storage-ca-file={CA}\n")
-    host.append(".env", f"BACKUP_CONF={host.secrets}/backup.conf")
+    host.append(".env", f"BACKUP_CONF={host.secrets}/backup.conf\nACCEPT_RISKS=")
 
     said = host.steps(printed(LAST, "sh"))
-    assert not simulators("".join(said.values()))
     assert not re.search(r"warning: .*(\.env|COMPOSE_FILE)", said["quicksand up"])
     assert "shop-backups" in said["quicksand backup"]
     buy(host, others, others.token("second"), others.card(), "second@shop.example")
-    assert not simulators(host.shell("docker compose run --rm tools verify; docker compose run --rm tools doctor"))
+    host.shell("docker compose run --rm tools verify; docker compose run --rm tools doctor")
 
 
 def change_nothing(host):
-    """Plain Compose in a new shell, files with the same content, and a wrong file leave every container running."""
+    """Plain Compose in a new shell, files with the same content, a wrong file and an open choice stop no container."""
 
     def starts():
         return {name: one.started for name, one in containers.of(NAME).items() if name != containers.LOCALHOST}
@@ -136,7 +152,16 @@ def change_nothing(host):
     host.shell("touch infra/rabbitmq/* infra/redis/* && quicksand up")
     host.append("infra/alertmanager/alertmanager.yml", "misspelt: true")
     assert "alertmanager keeps its configuration" in host.shell("quicksand up", status=1)
+    host.append(".env", "BACKUP_CONF=\nQS_MAX_UNPAID_UNITS=0")  # both would recreate containers
+    assert risks(host.shell("docker compose up --wait", status=1)) == {"local-backups", "unlimited-reservations"}
     assert starts() == before
+
+
+def operate_with_open_choices(host):
+    host.steps("quicksand backup\nquicksand rotate rabbitmq tokens\nquicksand restart payment")
+    host.steps("docker compose restart redis\ndocker compose run --rm tools parked list payment\ndocker compose down")
+    assert risks(host.shell("quicksand up", status=1)) == {"local-backups", "unlimited-reservations"}
+    assert not containers.with_jobs(NAME)
 
 
 def buy(host, others, token, card, email):
@@ -155,8 +180,10 @@ def buy(host, others, token, card, email):
     wait(lambda: f"email from tickets@example.com to {email}" in others.received())
 
 
-def simulators(output):
-    return set(re.findall(r"production uses the simulator '(\w+)'", output))
+def risks(output):
+    """The names in a refusal. BuildKit begins each line with its step and a time."""
+    assert "production has open choices" in output, output[-3000:]
+    return set(re.findall(r"(?m)^(?:#\d+ )?[\d.]* {2,3}([a-z]+-[a-z]+): ", output))
 
 
 def assert_addresses_work(output):

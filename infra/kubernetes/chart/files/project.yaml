@@ -33,7 +33,7 @@ services:
   notification:
     networks: [edge, broker, data, tracing, mail]
     env: {QS_HTTP_HOST: 0.0.0.0, QS_HTTP_PORT: '8080', QS_INTERNAL_PORT: '8081', QS_TOKEN_KEYS_FILE: /token-keys/token_keys.json,
-      QS_SMTP_HOST: mail, QS_SMTP_PORT: '1025', QS_MAIL_ANSWER_SECONDS: '10', QS_MAIL_RETRY_SECONDS: '10'}
+      QS_SMTP_HOST: mail, QS_SMTP_PORT: '1025', QS_MAIL_SIMULATOR_HOST: mail}
     secrets: {database_password: postgres.notification_app, broker_password: rabbitmq.notification, redis_password: redis.notification}
     optionalSecrets: {}
     replicas: 1
@@ -313,3 +313,27 @@ developmentSecrets:
       "alg": "ES256",
       "use": "sig"
     }
+risks:
+  provider-simulator:
+    means: no card is charged, and the token tok_ok buys anything
+    repair: add services/payment/stripe.compose.yml to COMPOSE_FILE, see docs/how-to/payments.md
+    services: [payment]
+    usedWith: {QS_PROVIDER: simulator}
+  mail-simulator:
+    means: no email reaches a customer
+    repair: add services/notification/smtp.compose.yml to COMPOSE_FILE, see docs/how-to/email.md
+    services: [notification]
+    usedWith: {QS_SMTP_HOST: mail}
+  unlimited-reservations:
+    means: one account can reserve all stock without paying
+    repair: set QS_MAX_UNPAID_UNITS=10
+    services: [order]
+    variable: QS_MAX_UNPAID_UNITS
+  local-backups: {means: the backups are lost with the databases' disk, repair: 'set BACKUP_CONF=FILE, see docs/how-to/backups.md'}
+  plain-text: {means: passwords and data travel between hosts unencrypted, repair: 'set QS_DATABASE_TLS=true and the like,
+      see docs/how-to/external-servers.md'}
+  no-receiver: {means: alerts page nobody, repair: 'add a [receiver], see docs/how-to/alerts.md'}
+  no-heartbeat: {means: a dead Prometheus pages nobody, repair: 'set HEARTBEAT_URL_FILE=FILE, see docs/how-to/production.md'}
+tls: {QS_DATABASE_HOSTS: QS_DATABASE_TLS, QS_BROKER_HOST: QS_BROKER_TLS, QS_REDIS_HOST: QS_REDIS_TLS, QS_SMTP_HOST: QS_SMTP_TLS}
+thisHost: localhost|127\.[0-9.]+|host\.docker\.internal
+backupRepository: (?m)^\s*repo[0-9]+-(host\s*=|path\s*=|type\s*=\s*(azure|gcs|s3|sftp))

@@ -73,6 +73,7 @@ class Service:
     # Variables by runtime, e.g. [environment.native].
     overrides: dict[str, dict[str, str]] = field(default_factory=dict)
     pass_env: list[str] = field(default_factory=list)  # variables to take from the shell or from .env
+    risks: dict[str, dict[str, str]] = field(default_factory=dict)  # by name: what production must settle or accept
     shield: bool = False  # from [edge]: whether the edge throttles requests while the service sheds load
     cache: list[str] = field(default_factory=list)  # from [edge]: public paths that the edge may cache
     publishes: list[str] = field(default_factory=list)  # event types; only external services list them here
@@ -131,6 +132,7 @@ def read(directory: Path) -> dict[str, Service]:
     _require_unique("vhost", (service.vhost for service in found))
     for unique in ("database", "port_offset"):
         _require_unique(unique, (getattr(service, unique) for service in found if not service.external))
+    _require_unique("risk", (name for service in found for name in service.risks))
     _require_unique("path", (path for service in found for path in service.paths))
     found.sort(key=lambda service: (service.external, service.port_offset))
     return {service.name: service for service in found}
@@ -148,7 +150,7 @@ def _read_service(file: Path) -> Service:
         toml_file.check(file, declared, EXTERNAL_FIELDS)
         return Service(name=name, **declared)
     edge = declared.pop("edge", {})
-    declared = {"pass_env": [], "extensions": [], "test_with_roles": False, **declared}
+    declared = {"pass_env": [], "extensions": [], "risks": {}, "test_with_roles": False, **declared}
     toml_file.check(file, declared, SIDECAR_FIELDS if "sidecar" in declared else FIELDS)
     overrides = {key: value for key, value in declared["environment"].items() if isinstance(value, dict)}
     declared["environment"] = {key: value for key, value in declared["environment"].items() if key not in overrides}
@@ -171,6 +173,9 @@ def _read_edge_table(file: Path, table: object, paths: list[str]) -> dict[str, A
 def _validate_environment(file: Path, service: Service) -> None:
     if unknown := sorted(service.overrides.keys() - HOSTS.keys()):
         raise DeclarationError(f"{file}: [environment.{unknown[0]}] is no runtime: choose one of {', '.join(HOSTS)}")
+    for name, risk in service.risks.items():
+        if (variable := risk["unless"].partition("=")[0]) not in service.pass_env:
+            raise DeclarationError(f"{file}: .env cannot settle the risk {name}: add {variable} to pass_env")
     if service.sidecar and "QS_DATABASE_HOSTS" not in service.environment:
         raise DeclarationError(
             f'{file}: a sidecar needs its server in [environment]: QS_DATABASE_HOSTS = "{{host}}:5432"'

@@ -10,6 +10,18 @@ PATH = r"(/[\w.~-]+)+"
 SIZE = r"(?i)\d+(\.\d+)? ?[kmg]i?b?|\d{7,}b?"
 EVENT_TYPE = r"[\w-]+(\.[\w-]+)*\.v\d+"
 
+
+def _are_risks(value: object) -> bool:
+    return isinstance(value, dict) and all(
+        matches("[a-z][a-z0-9-]*", name)
+        and isinstance(risk, dict)
+        and risk.keys() == {"means", "unless"}
+        and matches(".+", risk["means"])
+        and matches(r"[A-Za-z_]\w*=.+", risk["unless"])
+        for name, risk in value.items()
+    )
+
+
 COMMON = {"external": FLAG, "vhost": Rule('a name such as "bookings"', lambda value: matches(NAME, value))}
 FIELDS = COMMON | {
     "database": Rule(
@@ -31,6 +43,7 @@ FIELDS = COMMON | {
     "extensions": Rule('a list such as ["vector"]', lambda value: all_match(NAME, value)),
     "test_with_roles": FLAG,
     "pass_env": Rule('a list such as ["QS_LOG_LEVEL"]', lambda value: all_match(r"[A-Za-z_]\w*", value)),
+    "risks": Rule('a table of lines such as no-limit = {means = "a sentence", unless = "QS_LIMIT=10"}', _are_risks),
     "environment": Rule("a table, below the line [environment]", lambda value: isinstance(value, dict)),
 }
 SIDECAR_FIELDS = FIELDS | {

@@ -15,7 +15,7 @@ from quicksand.base.services import ADDRESSES, HOSTED, IN_CONTAINER, ROOM, SERVI
 from quicksand.base.services.names import redis_user
 from quicksand.base.shared_secrets import SHARED_SECRETS, SharedSecret
 from quicksand.base.simulators import PORTS, SIMULATORS, Simulator
-from quicksand.dev.generate import openapi, uploads
+from quicksand.dev.generate import openapi, risks, uploads
 from quicksand.ops import sidecar_sql
 
 SERVERS, TOOLS = "infra/compose/servers.yml", "infra/compose/tools.yml"
@@ -24,7 +24,8 @@ HOST_GATEWAY = '    extra_hosts: ["host.docker.internal:host-gateway"]\n'
 # The text of a comment in the generated docker-compose.yml.
 ROUTES = "a change recreates the edge, which loads the new routes"
 GENERATED = """\
-# Generated from services/*/service.toml by `quicksand generate`: the migrations, and each container's secrets.
+# Generated from services/*/service.toml by `quicksand generate`: the migrations, production's risks, and each
+# container's secrets.
 
 # Wait for both the primary and the synchronous standby, so that no commit blocks on a missing standby.
 x-database: &database {{postgres-1: {{condition: service_healthy}}, postgres-2: {{condition: service_healthy}}}}
@@ -32,6 +33,7 @@ x-database: &database {{postgres-1: {{condition: service_healthy}}, postgres-2: 
 services:
 
 {migrations}
+{risks}
   # -- the files in /run/secrets, merged into the containers of servers.yml, jobs.yml and tools.yml
 {holders}"""
 
@@ -145,7 +147,8 @@ def _frontends(checkout: str, below: str = "") -> str:
 
 def generated_yml() -> str:
     """The text of infra/compose/generated.yml."""
-    return GENERATED.format(migrations="\n".join(map(_migration, SERVICES)), holders=_secret_mounts())
+    check = risks.container(map(_per_environment, SIDECARS.values()))
+    return GENERATED.format(migrations="\n".join(map(_migration, SERVICES)), risks=check, holders=_secret_mounts())
 
 
 def watch() -> str:
@@ -156,7 +159,8 @@ def watch() -> str:
 def own_servers(tools: str) -> str:
     """The text of infra/compose/own-servers.yml. `tools` is the text of tools.yml."""
     absent = (f"  {name}: {{profiles: !override [our-servers]}}\n" for name in OUR_SERVERS)
-    return "".join([OWN_SERVERS, *absent, *map(_on_own_servers, SERVICES.values()), _tools_on_own_servers(tools)])
+    services = map(_on_own_servers, SERVICES.values())
+    return "".join([OWN_SERVERS, *absent, risks.ON_OWN_SERVERS, *services, _tools_on_own_servers(tools)])
 
 
 def _tools_on_own_servers(tools: str) -> str:

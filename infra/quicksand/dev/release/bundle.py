@@ -4,6 +4,7 @@ import subprocess
 import tarfile
 import tempfile
 from collections.abc import Callable, Iterator
+from copy import deepcopy
 from pathlib import Path
 from typing import Any
 
@@ -11,6 +12,8 @@ from quicksand.base import text
 from quicksand.base.checkout import CHECKOUT, version
 from quicksand.base.compose_files import merged
 from quicksand.base.plain_yaml import dump
+from quicksand.dev.generate.risks import SHELL_IMAGE
+from quicksand.runtimes.docker.containers import RISKS_CHECK
 from quicksand.runtimes.docker.images import OFFICIAL
 
 Document = dict[str, Any]
@@ -45,13 +48,18 @@ def write(image: Callable[[str], str]) -> Path:
 
 def released(document: Document, image: Callable[[str], str]) -> Document:
     """Rewrite the Compose document so that its images are pulled instead of built, and drop unused secrets."""
-    images = {named: image(named) for named in {one["image"] for one in document["services"].values()}}
+    pulled = {name: one for name, one in document["services"].items() if name != RISKS_CHECK}
+    images = {named: image(named) for named in {one["image"] for one in pulled.values()}}
     services = {
         name: {key: value for key, value in one.items() if key not in {"build", "pull_policy"}}
         | {"image": images[one["image"]]}
-        for name, one in document["services"].items()
+        for name, one in pulled.items()
     }
+    # That check is a build, which needs only a shell.
+    services[RISKS_CHECK] = check = deepcopy(document["services"][RISKS_CHECK])
+    check["build"]["dockerfile_inline"] = check["build"]["dockerfile_inline"].replace(SHELL_IMAGE, images[SHELL_IMAGE])
     used = {secret["source"] for one in services.values() for secret in one.get("secrets", ())}
+    used |= {*check["build"]["secrets"]}
     secrets = {name: one for name, one in document["secrets"].items() if name in used}
     return document | {"services": services, "secrets": secrets}
 

@@ -14,9 +14,8 @@ from quicksand.base import login, own_servers
 from quicksand.base.checkout import PYTHON
 from quicksand.base.parser import EXIT_CANNOT_RUN, Parser
 from quicksand.base.services import SERVICES
-from quicksand.base.simulators import SIMULATORS
 from quicksand.runtimes import select
-from quicksand.stack import StackError, remembered, simulated
+from quicksand.stack import StackError, remembered
 
 RUN = ("run", "--rm", "--no-deps", "-T")  # use a new container, because the service's container may fail to start
 DEFINITIONS = "-m quicksand.topology definitions"
@@ -41,28 +40,10 @@ def main() -> int:
         statuses = [*map(_checker(name), services)] if services else []
         if arguments.observer or (own_servers.in_use() and not arguments.services):
             statuses.append(_check_observer(name))
-        for warning in _simulator_warnings(name) if services else ():
-            print(f"# WARNING {warning}")
     except StackError as error:
         print(error, file=sys.stderr)
         return EXIT_CANNOT_RUN
     return EXIT_CANNOT_RUN if EXIT_CANNOT_RUN in statuses else int(any(statuses))
-
-
-def _simulator_warnings(name: str) -> list[str]:
-    """Return a warning for each simulator in production. For Compose it reads the files, so the stack need not run."""
-    runtime, _ = select.for_up(name)
-    if runtime == "kubernetes":
-        return simulated.warnings_of(select.implementation(runtime)(name))
-    if runtime != "compose" or not login.is_production():
-        return []
-    from quicksand.runtimes.compose import ComposeStack  # noqa: PLC0415  only where it is used
-    from quicksand.runtimes.docker import preflight  # noqa: PLC0415  only Compose needs it
-
-    stack = ComposeStack(name)
-    services = preflight.configuration(stack.environment(), stack.image_set)["services"]
-    environments = {service: declared.get("environment", {}) for service, declared in services.items()}
-    return simulated.warnings(SIMULATORS.keys() - simulated.replaced(environments))
 
 
 def _checker(name: str) -> Callable[[str], int]:

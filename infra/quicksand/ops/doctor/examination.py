@@ -10,7 +10,6 @@ from typing import Self
 from uuid import UUID
 
 from quicksand import runtimes
-from quicksand.base import login
 from quicksand.base.errors import DeclarationError, StackError
 from quicksand.base.project import PROJECT
 from quicksand.clients.addresses import Addresses
@@ -32,10 +31,10 @@ from quicksand.ops.doctor import (
     signals,
     snapshots,
 )
-from quicksand.ops.doctor.findings import Finding, Severity, broken, hint, warning
+from quicksand.ops.doctor.findings import Finding, Severity, broken, warning
 from quicksand.ops.doctor.overdue import Overdue
 from quicksand.ops.doctor.symptoms import LoggedException, Symptom
-from quicksand.stack import Stack, simulated
+from quicksand.stack import Stack
 from quicksand.topology.management import ManagementError
 
 TIMEOUT_SECONDS = 5.0
@@ -133,7 +132,6 @@ async def examine(patient: ExaminedStack) -> Report:
     if ("etcd", "EtcdSpaceLow") in explained:  # its alarm fails etcd's health check
         unready = [finding for finding in unready if finding.runbook != "EtcdAway"]
     unseen = [warning("not seen", message) for message in _unchecked(patient)]
-    unseen += [hint("configuration", message) for message in await asyncio.to_thread(_simulator_warnings, patient)]
     # List the skipped checks before the other warnings, so that truncated output still shows them.
     seen: list[Symptom | Finding] = [
         *unseen,
@@ -170,13 +168,6 @@ def _measure(prometheus: Prometheus | None, *, with_backups: bool) -> dict[str, 
 def _logged_exceptions(prometheus: Prometheus | None) -> list[LoggedException]:
     with suppress(StackError):  # another finding says that Prometheus does not respond
         return signals.logged_exceptions(prometheus) if prometheus else []
-    return []
-
-
-def _simulator_warnings(patient: ExaminedStack) -> list[str]:
-    with suppress(StackError):  # the components' findings say that the runtime does not respond
-        if patient.stack.in_production if patient.stack else login.is_production():
-            return simulated.warnings(patient.addresses.simulators_in_use)
     return []
 
 

@@ -24,7 +24,7 @@ from quicksand.runtimes.compose.update import WAIT_OPTIONS, Change, UpFailedErro
 from quicksand.runtimes.docker import building, container_stack, containers, engine, images, ports, preflight, pulling
 from quicksand.runtimes.docker.containers import LOCALHOST, Container
 from quicksand.runtimes.docker.images import Images
-from quicksand.stack import Settings, StackError
+from quicksand.stack import Settings, StackError, risks
 from quicksand.stack.alarms import alarm
 from quicksand.stack.settings import require_development
 from quicksand.stack.stack import LockSite
@@ -245,6 +245,8 @@ class ComposeStack(container_stack.ContainerStack):
         """Return the environment for `docker compose`. Without BASE_PORT, a running project keeps its ports."""
         chosen = ports.block(self._base_port) if self._base_port else ports.kept(self.published)
         found = {**os.environ, **building.variables(), "COMPOSE_PROJECT_NAME": self.name, **chosen}
+        # `up` has its own check of the risks, which sees more than that of plain Compose. Other commands need none.
+        found[risks.ACCEPT] = ",".join(risk.name for risk in risks.RISKS)
         now = self.containers
         if LOCALHOST in now and now[LOCALHOST].ready:
             found.setdefault(LOCALHOST_SCALE, "1")  # else `up` would remove the container `localhost`

@@ -19,7 +19,8 @@ from quicksand.stack.probes import Waiting, parse_waiting
 Row = dict[str, Any]
 
 TAIL_LINES = 8
-JOBS = ("secrets", "topology", "tools", "explore-sagas", "test", *(f"migrate-{service}" for service in SERVICES))
+RISKS_CHECK = "production-risks"  # only ever built; infra/compose/jobs.yml says why
+JOBS = (RISKS_CHECK, "secrets", "topology", "tools", "explore-sagas", "test", *(f"migrate-{name}" for name in SERVICES))
 LOCALHOST = "localhost"  # the container that forwards the published ports from ::1
 LABEL = "com.docker.compose"
 PRODUCTION_MARK = "in-production"  # the name of an empty volume that marks the project's data as production data

@@ -11,6 +11,7 @@ from quicksand.base.scripts import script
 from quicksand.base.services import ROOM, SERVICES
 from quicksand.base.simulators import SIMULATORS
 from quicksand.runtimes import docker
+from quicksand.runtimes.docker.containers import RISKS_CHECK
 from quicksand.stack import StackError
 
 OFFICIAL = CHECKOUT / ".env"
@@ -108,7 +109,7 @@ def is_built(project: str, name: str) -> bool:
 
 def remove_built(project: str) -> None:
     """Remove the images that the project has built, which no other project can use."""
-    built = {f"{project}-{name}" for name in (*BUILT, "test")}  # no release publishes the image `test`
+    built = {f"{project}-{name}" for name in (*BUILT, "test", RISKS_CHECK)}  # no release publishes the last two
     here = [row["ID"] for row in docker.rows("image", "ls") if row["Repository"] in built]
     if here:
         docker.run("image", "rm", "--force", *here)

@@ -15,7 +15,7 @@ from quicksand.base.shared_secrets import DEFAULT, SHARED_SECRETS, SharedSecret
 from quicksand.runtimes import docker
 from quicksand.runtimes.docker import building, containers, images, ports
 from quicksand.runtimes.docker.images import Images
-from quicksand.stack import StackError
+from quicksand.stack import StackError, risks
 
 PASSWORDS = (*FILES.values(), "grafana/admin")
 TOKEN_KEYS, SIGNING_KEY = "token-keys/token_keys.json", "tokens/signing_key.json"  # services mount token-keys/
@@ -44,6 +44,14 @@ def check_all(project: str, variables: Mapping[str, str], chosen: Images) -> Non
     require_readable(bind_sources(variables, chosen))
     check_volumes(project)
     check_ports(project, variables, chosen)
+    if environment() == PRODUCTION:
+        check_risks(configuration(variables, chosen)["services"])
+
+
+def check_risks(services: containers.Row) -> None:
+    """Raise `StackError` with the open choices of these Compose services."""
+    environments = {name: one.get("environment", {}) for name, one in services.items()}
+    risks.require_chosen(environments, has_postgres=not services["postgres-1"].get("profiles"))
 
 
 def secrets_directory() -> Path:

@@ -9,7 +9,7 @@ import shlex
 from collections.abc import Iterator, Mapping
 from typing import Any
 
-from quicksand.base import compose_files, env_file
+from quicksand.base import backup_settings, compose_files, env_file
 from quicksand.base.frontends import FRONTENDS
 from quicksand.base.passwords import FILES, RABBITMQ_USERS
 from quicksand.base.plain_yaml import dump
@@ -18,7 +18,9 @@ from quicksand.base.project import PROJECT
 from quicksand.base.services import ADDRESSES, ROOM, SERVICES, Address, Service
 from quicksand.base.shared_secrets import SHARED_SECRETS
 from quicksand.base.simulators import PORTS, SIMULATORS, Simulator
+from quicksand.runtimes.docker.containers import RISKS_CHECK
 from quicksand.runtimes.kubernetes import chart_monitoring, secret
+from quicksand.stack import risks
 
 Row = dict[str, Any]
 
@@ -76,6 +78,7 @@ def project(sources: Mapping[str, bytes], copies: Mapping[str, bytes]) -> Row:
         *SERVICES,
         *(f"migrate-{name}" for name in SERVICES),
         *(one.container for one in SIMULATORS.values()),
+        RISKS_CHECK,
         "secrets",
         "localhost",
         "hands",
@@ -97,7 +100,22 @@ def project(sources: Mapping[str, bytes], copies: Mapping[str, bytes]) -> Row:
         },
         "hostPorts": host_ports(),
         "developmentSecrets": secret.development(sources),
+        "risks": _risks(),
+        "tls": risks.TLS,
+        "thisHost": risks.THIS_HOST,
+        "backupRepository": backup_settings.REPOSITORY,
     }
+
+
+def _risks() -> Row:
+    """Describe production's risks for templates/risks.yaml."""
+    found: Row = {risk.name: {"means": risk.means, "repair": risk.repair} for risk in risks.RISKS}
+    for risk, service in risks.OF_SERVICES.items():
+        found[risk.name] |= {"services": [service], "variable": risk.variable}
+    for one in risks.SIMULATED:
+        users = [name for name, service in SERVICES.items() if one.container in service.depends_on]
+        found[risks.of_simulator(one).name] |= {"services": users, "usedWith": dict(one.used_with)}
+    return found
 
 
 def host_ports(base: int = DEFAULT_BASE) -> dict[str, str]:

@@ -25,7 +25,7 @@ from quicksand.runtimes.kubernetes import chart_files, forwarder, images, lab, s
 from quicksand.runtimes.kubernetes.cluster import Cluster, Row
 from quicksand.runtimes.kubernetes.release import INSTANCE, OURS, Release
 from quicksand.runtimes.kubernetes.target import Target
-from quicksand.stack import Report, Settings
+from quicksand.stack import Report, Settings, risks
 
 CHART = CHECKOUT / chart_files.CHART
 # The chart's values for the lab, the local test cluster.
@@ -66,8 +66,15 @@ def install(
     release = Release(cluster, name)
     data = _secret_data(cluster, release, directory, environment) if makes_secret else {}
     options = _options(replicas, settings)
-    # The Secret does not exist yet, so the dry run must not require it.
+    if makes_secret:
+        values["monitoring"] = {"heartbeat": secret.HEARTBEAT in data}
+        values["postgres"] = {"backupRepository": backup_settings.names_repository(data[secret.BACKUP_CONF])}
+    if accepted := risks.accepted():
+        values["acceptRisks"] = accepted
+    # The Secret does not exist yet, so the risks are checked without the cluster, and the cluster without it.
     unchecked = ("--set=existingSecret=,environment=development,monitoring.heartbeat=false",) if makes_secret else ()
+    if makes_secret and environment == preflight.PRODUCTION:
+        _upgrade(cluster, name, [values, own, options], "--dry-run=server", "--set=preflight=false")
     _upgrade(cluster, name, [values, own, options], "--dry-run=server", *unchecked)
 
     values |= images.provide(name, cluster, wanted.registry, report, own)
@@ -75,7 +82,6 @@ def install(
     _create_namespace(cluster)
     if makes_secret:
         cluster.apply(secret.manifest(secret.NAME, data))
-        values["monitoring"] = {"heartbeat": secret.HEARTBEAT in data}
     target.remember(name, replace(wanted, secrets=str(directory), environment=environment))
     layers = [values, _addresses(forwarder.ports(cluster, base_port)["edge"]), own, options]
     layers.append({"image": values["image"]})  # the images just built override any in the user's values

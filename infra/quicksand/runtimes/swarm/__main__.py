@@ -13,9 +13,9 @@ from quicksand.runtimes import docker
 from quicksand.runtimes.docker import engine, preflight
 from quicksand.runtimes.swarm import encryption, images
 from quicksand.runtimes.swarm.clusters import MEMBERS, require_example_project
-from quicksand.runtimes.swarm.deploy import deploy, image_references, name_of
+from quicksand.runtimes.swarm.deploy import deploy, environments, image_references, name_of
 from quicksand.runtimes.swarm.own import ExternalSwarmStack
-from quicksand.stack import DEFAULT_STACK, StackError, lock
+from quicksand.stack import DEFAULT_STACK, StackError, lock, risks
 
 LABEL = '{{index .Spec.Labels "quicksand"}}'
 MOUNTED = "{{range .Spec.TaskTemplate.ContainerSpec.Secrets}}{{.SecretName}} {{end}}"
@@ -50,6 +50,7 @@ def _deploy(name: str, registry: str, manager: str, *, encrypted: bool) -> None:
     port = os.environ.get("EDGE_PORT") or edge_port(name, run_docker)  # the only published port; may be 443
     certificate = encryption.certificate(secrets)
     encrypted = encryption.networks_are_encrypted(name, run_docker, wanted=encrypted)
+    risks.require_chosen(environments(), unencrypted=[] if encrypted else ["deploy with --encrypted"])
     variables = images.build(
         name, parse_base(os.environ.get("BASE_PORT")), image_references(), partial(print, flush=True)
     )

@@ -77,6 +77,12 @@ def _resolved(environment: Row) -> Row:
     return written | {name: value.replace("$", "$$") for name, value in given.items()}
 
 
+def environments() -> dict[str, Row]:
+    """Return the variables that a deployment would give each service."""
+    services = yaml.safe_load(FILE.read_text())["services"]
+    return {name: _resolved(one.get("environment", {})) for name, one in services.items()}
+
+
 def image_references() -> set[str]:
     """Return the image references in the stack file, with their variables unexpanded."""
     return {one["image"] for one in yaml.safe_load(FILE.read_text())["services"].values()}

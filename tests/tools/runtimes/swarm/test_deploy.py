@@ -72,6 +72,22 @@ def test_committed_secrets_are_refused_in_production_before_anything_is_built(
             bring_up()
 
 
+@pytest.mark.parametrize("encrypted", [False, True])
+def test_open_choices_are_listed_before_anything_is_built(monkeypatch, tmp_path, encrypted):
+    make_secrets(tmp_path)
+    monkeypatch.setenv("ENVIRONMENT", "production")
+    monkeypatch.setenv("SECRETS", str(tmp_path))
+    monkeypatch.setenv("QS_MAX_UNPAID_UNITS", "10")
+    monkeypatch.setenv("ACCEPT_RISKS", "provider-simulator,mail-simulator,no-receiver,no-heartbeat")
+    monkeypatch.setattr("quicksand.runtimes.docker.engine.check_requirements", lambda: "an engine")
+    monkeypatch.setattr("quicksand.runtimes.docker.at", lambda _: lambda *words: "1 2 3" if "node" in words else "")
+    monkeypatch.setattr("quicksand.runtimes.swarm.images.build", lambda *_: pytest.fail("it builds"))
+    with pytest.raises(StackError, match="production has open choices") as refused:
+        deploy_on("shop", "registry.example", "", encrypted=encrypted)
+    listed = [line.split()[0] for line in str(refused.value).splitlines()[1:-1]]
+    assert listed == ["local-backups:", *([] if encrypted else ["plain-text:"])]
+
+
 @pytest.mark.parametrize(("labels", "missing"), [("", 1), ("1\n\n3", 2), ("2\n1\n<no value>", 3)])
 def test_a_swarm_in_which_a_machine_has_no_number_is_refused(labels: str, missing: int) -> None:
     with pytest.raises(StackError, match=f"no Swarm node has the number {missing}"):
