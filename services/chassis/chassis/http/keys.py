@@ -1,13 +1,14 @@
 """The settings and public keys for checking tokens. The keys are a JWKS (RFC 7517), and a key file is reloaded.
 
-Keys can be rotated without a restart: add the new key, wait a second, sign tokens with it, and remove the old key when
-its last token has expired.
+Keys can be rotated without a restart: add the new key, wait a second, sign tokens with it, and give the old key an
+`exp`: the UNIX time at which its last token expires.
 """
 
 import json
 import os
 import time
 from collections.abc import Sequence
+from math import inf
 from pathlib import Path
 from typing import Any, Literal, Self
 from urllib.parse import urlsplit
@@ -118,21 +119,21 @@ class KeyFile:
         self._checked_at = time.monotonic()
         try:
             self._loaded_stamp = self._stamp()
-            self._keys = self._read()
+            self._keys, self._ends = self._read()
         except (OSError, KeySetError) as error:
             raise SettingsError(f"wrong settings: token_keys_file {path}: {error}") from None
 
     def find(self, kid: object) -> jwt.PyJWK | None:
-        """The key with this `kid`, or `None`. Checks the file for changes once a second."""
+        """The key with this `kid`, or `None`, also after the key's `exp`. Checks the file for changes once a second."""
         if self.failure or time.monotonic() - self._checked_at >= self.check_seconds:
             self._checked_at = time.monotonic()
             self._reload_if_changed()
-        return self._keys.get(kid) if isinstance(kid, str) else None
+        return self._keys.get(kid) if isinstance(kid, str) and time.time() < self._ends.get(kid, inf) else None
 
     def _reload_if_changed(self) -> None:
         try:
             if (stamp := self._stamp()) != self._loaded_stamp or self.failure:
-                self._keys, self._loaded_stamp, self.failure = self._read(), stamp, ""
+                (self._keys, self._ends), self._loaded_stamp, self.failure = self._read(), stamp, ""
                 get_logger().info("reloaded the token keys", kids=sorted(self._keys))
         except (OSError, KeySetError) as error:
             if str(error) != self.failure:
@@ -145,11 +146,16 @@ class KeyFile:
         stat = os.stat(self._path)  # noqa: PTH116  follows a secret mount's links, as reading does
         return stat.st_mtime_ns, stat.st_size, stat.st_ino
 
-    def _read(self) -> Keys:
-        keys = parse(self._path.read_bytes(), self._algorithms)
+    def _read(self) -> tuple[Keys, dict[str, float]]:
+        """Return the keys, and the UNIX time at which each expires."""
+        keys = parse(text := self._path.read_bytes(), self._algorithms)
         if self._production and any(kid.startswith(DEV_SECRET_MARK) for kid in keys):
             raise KeySetError("holds a development key; replace it in production")
-        return keys
+        documents = (each for each in json.loads(text)["keys"] if isinstance(each, dict))
+        ends = {str(each.get("kid")): each["exp"] for each in documents if "exp" in each}
+        if not all(type(end) in {int, float} for end in ends.values()):
+            raise KeySetError("has a key whose exp is not a number: write it as a UNIX time")
+        return keys, ends
 
 
 def parse(text: str | bytes, algorithms: Sequence[str]) -> Keys:
