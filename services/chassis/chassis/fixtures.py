@@ -112,10 +112,10 @@ async def _rolled_back(database: "Database") -> "AsyncIterator[Transaction]":
     from chassis.testing.transactions import UndoCommits, without_commits  # noqa: PLC0415  as above
 
     # With `test_with_roles`, even a test's commits are undone. Without that setting, commits are real, so that the
-    # fixture `database` can see the test's rows.
+    # fixture `database` can see the test's rows. READ COMMITTED lets the test see what that fixture commits.
     async with (
         without_commits(database) if UndoCommits in database.shared else nullcontext(database) as inner,
-        inner.transaction("test") as transaction,
+        inner.transaction("test", serializable=False) as transaction,
     ):
         yield transaction
         await transaction.rollback()

@@ -77,7 +77,7 @@ def _create_tables(connection: Connection) -> None:
 
 @pytest.fixture(scope="session")
 def create_database() -> Callable[[str], Awaitable[DatabaseSettings]]:
-    """Makes a database with the same tables on the server of this address."""
+    """Makes a database with the same tables on the server of this address. Its level is READ COMMITTED."""
 
     async def create(address: str, name: str = "test_chassis") -> DatabaseSettings:
         settings = settings_at(address, name)
@@ -86,7 +86,7 @@ def create_database() -> Callable[[str], Awaitable[DatabaseSettings]]:
         async with database.engines["primary"].begin() as connection:
             await connection.run_sync(_create_tables)
         await database.close()
-        return settings.model_copy(update={"pool_size": 2})
+        return settings.model_copy(update={"pool_size": 2, "serializable": False})
 
     return create
 
@@ -127,6 +127,7 @@ def settings(stack: Stack, socket: Path, database_name: str) -> SettingsOf:
         "database_user": "postgres",
         "database_password": "",
         "database_pool_size": 8,
+        "database_serializable": False,  # as in the shop; test_chassis_serializable.py has the default
         "broker_host": "127.0.0.1",
         "broker_port": stack.ports["rabbitmq"],
         "broker_user": SERVICE,

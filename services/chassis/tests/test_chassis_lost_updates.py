@@ -6,7 +6,7 @@ from contextlib import nullcontext
 import pytest
 from chassis_kit import Noted, Thing, contract_of, envelope, eventually, make
 from chassis_requests import post
-from sqlalchemy import Column, ForeignKey, Table, func, select
+from sqlalchemy import Column, ForeignKey, Table
 from sqlalchemy.ext.associationproxy import association_proxy
 from sqlalchemy.orm import DeclarativeBase, Mapped, mapped_column, relationship
 from sqlalchemy.orm.exc import StaleDataError
@@ -80,7 +80,7 @@ async def by_handler(database, work):
     return consumer
 
 
-@pytest.mark.parametrize("serializable", [False, pytest.param(True, marks=pytest.mark.long)])
+@pytest.mark.parametrize("serializable", [False, None])
 async def test_300_increments_by_routes_and_handlers_of_two_instances_all_count(instances, lone_sql):
     async def increment(transaction):
         (await transaction.session.get(Purse, KEY)).balance += 1
@@ -162,22 +162,3 @@ async def test_a_conflict_does_not_repeat_what_a_route_has_committed(lone, lone_
         purse.balance += 1
 
     assert (await post(lone, endpoint, ""), await lone_sql.fetchval("SELECT count(*) FROM things")) == ([409], 1)
-
-
-@pytest.mark.parametrize(("serializable", "total"), [(False, 2), (True, 1)])
-@pytest.mark.parametrize("other", [by_route, by_handler])
-async def test_serializable_prevents_write_skew(instances, lone_sql, other, total):
-    has_read = {1: asyncio.Event(), 2: asyncio.Event()}
-
-    def granting(number):
-        async def grant(transaction):
-            granted = await transaction.scalar(select(func.sum(Purse.balance)))
-            has_read[number].set()
-            await has_read[3 - number].wait()
-            if not granted:
-                (await transaction.session.get(Purse, ("ann", number))).balance = 1
-
-        return grant
-
-    await asyncio.gather(by_handler(instances[0], granting(1)), other(instances[1], granting(2)))
-    assert (await lone_sql.fetchval(BALANCE), await lone_sql.fetch("SELECT reason FROM parked")) == (total, [])

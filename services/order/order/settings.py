@@ -12,7 +12,8 @@ from chassis.service import ServiceSettings
 class Settings(ServiceSettings):
     """The accounts at Postgres, RabbitMQ and Redis, the other services' URLs, and the limits of pending orders."""
 
-    database: DatabaseSettings = DatabaseSettings.of(name="orders", user="order_app")
+    # READ COMMITTED suffices, because orders and stock change only under their locks.
+    database: DatabaseSettings = DatabaseSettings.of(name="orders", user="order_app", serializable=False)
     broker: BrokerSettings = BrokerSettings.of(user="order")
     redis: RedisSettings = RedisSettings.of(user="order")
     rate: RateSettings = RateSettings()

@@ -53,6 +53,7 @@ TCP_OPTIONS = {
 KERNEL_LIMITS = {getattr(socket, name): value for name, value in TCP_OPTIONS.items() if hasattr(socket, name)}
 # The session settings under a debugger, where a transaction may stay idle at a breakpoint.
 AT_BREAKPOINTS = {"idle_in_transaction_session_timeout": "0"}
+SERIALIZABLE_CLIENT = "chassis (serializable)"  # the `application_name` by which instances know each other's level
 # PgBouncer uses one SQLSTATE for all rejections. This maps its messages to the errors that Postgres would have raised.
 POOLER_ERRORS = {
     "authentication failed": asyncpg.InvalidPasswordError,
@@ -179,8 +180,9 @@ class Connector:
 
     async def _log_in(self, node: Node, password: str, *, pooler: bool) -> "asyncpg.Connection[Any]":
         parameters = PLANNER | AT_BREAKPOINTS if breakpoints.expected() else PLANNER
+        name = {} if self._settings.serializable is False else {"application_name": SERIALIZABLE_CLIENT}
         try:
-            connection = await self._connect(node, password, {} if pooler else parameters)
+            connection = await self._connect(node, password, name if pooler else name | parameters)
         except ConnectionError as error:
             if "rejected SSL upgrade" in str(error):  # asyncpg has no exception class for this case
                 raise NotOfferedError from error
@@ -309,7 +311,7 @@ def _add_listeners(engine: AsyncEngine, role: Role) -> None:
     def check(adapter: Any, record: ConnectionPoolEntry, __: object) -> None:
         if reason := _reason_to_replace(record, role):
             replace(record, reason)
-        adapter.driver_connection.needs_reset = True
+        adapter.driver_connection.needs_reset, adapter.driver_connection.opening = True, None
 
     @event.listens_for(engine.sync_engine, "handle_error")
     def classify_error(context: Any) -> None:

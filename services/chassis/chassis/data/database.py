@@ -5,7 +5,7 @@ import math
 import re
 import time
 from collections.abc import AsyncIterator, Callable, Mapping, Sequence
-from contextlib import AbstractAsyncContextManager, asynccontextmanager
+from contextlib import AbstractAsyncContextManager, asynccontextmanager, nullcontext
 from copy import copy
 from functools import cached_property, partial
 from typing import Any, Literal, TypeVar
@@ -34,6 +34,7 @@ from chassis.data.errors import (
     DomainError,
     RowLockedError,
     is_conflict,
+    is_serialization_failure,
     lock_timed_out,
     retryable,
 )
@@ -41,6 +42,7 @@ from chassis.data.group import CommandTransaction
 from chassis.data.orm.session import Contended
 from chassis.data.polls import Ages, Polls, Rows
 from chassis.data.query import Query
+from chassis.data.serializable import CONFLICTS_BEFORE_TURN, Serializable, Turn
 from chassis.data.settings import DatabaseSettings
 from chassis.data.systemic import ACTIVITIES, SystemicFault, systemic
 from chassis.data.transaction import Transaction
@@ -58,8 +60,10 @@ RESERVE_CONNECTIONS = 3
 NOT_RETRIED = "not retried, as it may have been committed: if the block is safe to repeat, pass `idempotent=True`"
 # Matches maintenance and DDL, which need no tenant, unless they store a query's rows.
 NO_TENANT = re.compile(r"(?is)\s*(vacuum|reindex|cluster|alter|drop|create(?!.*\b(table|view)\b.*\bas\b))\b")
-# Unused. Earlier releases had this name here, and programs may still import it from this module.
-NO_TRANSACTION = re.compile(r"\s*(vacuum|reindex|cluster|create|alter|drop)\b", re.IGNORECASE)
+AFTER_CONFLICT = (
+    "a concurrent transaction has rolled this one back: repeat it in `async for attempt in database.retrying()`,"
+    " and split it into batches if it takes over a second"
+)
 
 
 class Database:
@@ -80,9 +84,9 @@ class Database:
     def __init__(self, settings: DatabaseSettings) -> None:
         self._polls = Polls(lambda *statement: Database.fetch(self.upkeep, *statement, reset=False))
         self._is_upkeep = False
-        self._serializable = settings.serializable
-        # The rows on which a task had a conflict, kept for its retry.
-        self._contended = WeakKeyDictionary[Any, Contended]()
+        self.is_serializable = settings.serializable is not False
+        # For a task's retry: the rows on which it had a conflict, and its number of serialization failures in a row.
+        self._conflicts = WeakKeyDictionary[Any, tuple[Contended, int]]()
         self._commit_counts = WeakKeyDictionary[Any, int]()  # by task
         self.listeners: list[Listener] = [self._polls.forget]
         self.shared: dict[type, object] = {}  # the objects that `Changes.state` returns in every transaction, by class
@@ -98,6 +102,7 @@ class Database:
             for pool, connector in self._connectors.items()
         }
         self.spare_engine: AsyncEngine | None = self.engines["reserve"]
+        self._serializable = Serializable(self.engines["reserve"], follows_peers=settings.serializable is None)
         self.watch = Watch(settings.nodes, list(self._connectors.values()), self.cluster)
         self._queries = {
             pool: engine.execution_options(isolation_level="AUTOCOMMIT") for pool, engine in self.engines.items()
@@ -108,10 +113,10 @@ class Database:
         """A view of this database for the chassis' leases, heartbeats and relay, which must not wait for a connection.
 
         The view uses the reserve pool while the pool `"primary"` is exhausted. The view's `fetch` and `poll` bypass the
-        service's SQLAlchemy listeners.
+        service's SQLAlchemy listeners. It uses READ COMMITTED, so it must not write the service's own tables.
         """
         view = copy(self)
-        view._is_upkeep = True  # noqa: SLF001  this class
+        view._is_upkeep, view.is_serializable = True, False  # noqa: SLF001  this class
         return view
 
     def engine(self, pool: Pool) -> AsyncEngine:
@@ -125,8 +130,8 @@ class Database:
 
     @property
     def groups_commands(self) -> bool:
-        """Whether concurrent commands may share a transaction: not with SERIALIZABLE or with SQLAlchemy listeners."""
-        return not (self._serializable or has_listeners(self.engines["api"]))
+        """Whether concurrent commands may share a transaction: not with SQLAlchemy listeners."""
+        return not has_listeners(self.engines["api"])
 
     def token(self, session: CommandTransaction) -> str:
         """Return the consistency token with which a client can read what this transaction has committed."""
@@ -139,10 +144,11 @@ class Database:
 
         `boundary` is any short name for the calling code, and only names the fault-injection point
         `<boundary>.before_commit`. Without a `cause`, the transaction gets a new correlation id. `serializable`
-        overrides `QS_DATABASE_SERIALIZABLE`.
+        overrides the service's isolation level; transactions at different levels do not protect each other.
 
-        The block is not retried: `Every` retries a failed job, and other code can use `Database.retrying`. Raises
-        SQLAlchemy's errors, or `ConnectError`. If the connection is lost during the commit, its result is unknown.
+        The block is not retried, even after a conflict: `Every` retries a failed job, and other code can use
+        `Database.retrying`. Raises SQLAlchemy's errors, or `ConnectError`. If the connection is lost during the commit,
+        its result is unknown.
 
         ```python
         async with database.transaction("sweeper") as transaction:
@@ -168,9 +174,12 @@ class Database:
         serializable: bool | None = None,
     ) -> AsyncIterator[TransactionT]:
         common: Any = {"listeners": self.listeners, "commits": self._commits, "shared": self.shared}
-        serializable, task = self._serializable if serializable is None else serializable, asyncio.current_task()
-        transaction = kind(DriverAccess(self.engine(pool), serializable=serializable), boundary, cause, **common)
-        transaction.contended, transaction.spare_engine = self._contended.pop(task, {}), self.spare_engine
+        serializable, task = self.is_serializable if serializable is None else serializable, asyncio.current_task()
+        contended, failures = self._conflicts.pop(task, ({}, 0))
+        turn = Turn() if failures >= CONFLICTS_BEFORE_TURN else None
+        opening = partial(self._serializable.opening, turn) if serializable else None
+        transaction = kind(DriverAccess(self.engine(pool), opening=opening), boundary, cause, **common)
+        transaction.contended, transaction.spare_engine = contended, self.spare_engine
         try:
             yield transaction
             transaction.is_final = True
@@ -179,13 +188,16 @@ class Database:
             # Do not retry a request that has already committed once, because the retry would repeat the saved changes.
             if is_conflict(error) and transaction.has_committed and pool == "api":
                 raise DomainError("a concurrent request has changed the data; only a part was saved") from error
+            if is_serialization_failure(error):
+                error.add_note(AFTER_CONFLICT)
             if transient(error):
-                self._contended[task] = transaction.contended
+                self._conflicts[task] = transaction.contended, failures + 1 if is_serialization_failure(error) else 0
             raise
         finally:
-            if transaction.may_have_committed:
+            if transaction.may_have_committed and boundary != "fetch":  # mostly a read, which must not prevent a retry
                 self._commit_counts[task] = self._commit_counts.get(task, 0) + 1
-            await transaction.end()
+            async with turn or nullcontext():
+                await transaction.end()
 
     @property
     def commit_count(self) -> int:
@@ -200,23 +212,27 @@ class Database:
         pool: Pool = "primary",
         reset: bool = True,
     ) -> Sequence[Row[*tuple[Any, ...]]]:
-        """Run one statement in autocommit mode, in one round trip, and return its rows.
+        """Run one statement as a transaction of its own, and return its rows. It is retried after a conflict.
 
         The statement must select columns, not models. A statement that is a module-level constant needs less CPU here
-        than in `Database.query`. A write that is cancelled here may be committed on the primary only, and lost in a
-        failover. Pass `reset=False` if the statement changes no session setting: the pool then skips the round trip
-        that resets the connection.
+        than in `Database.query`. Pass `reset=False` if the statement changes no session setting: the pool then skips
+        the round trip that resets the connection. At READ COMMITTED, the statement takes one round trip, and a write
+        that is cancelled may be committed on the primary only, and lost in a failover.
 
-        If the service has SQLAlchemy listeners, for example to set a tenant, the statement runs in a transaction with
-        them. If Postgres rejects that, as for a procedure that commits, the attempt is rolled back, and the statement
-        runs again in autocommit mode, with the listeners' settings.
+        The service's SQLAlchemy listeners run first, for example to set a tenant. A statement that Postgres rejects in
+        a transaction, such as a procedure that commits, is rolled back. It then runs again in autocommit mode, at READ
+        COMMITTED, with the listeners' settings.
 
         ```python
         rows = await database.fetch(text("SELECT id FROM bookings WHERE slot = :slot"), {"slot": "a"})
         ```
         """
-        if self._has_listeners() and not NO_TENANT.match(getattr(statement, "text", "")):
+        serializable = self.is_serializable and pool != "replica"  # a standby has no such level, and takes no writes
+        if (serializable or self._has_listeners()) and not NO_TENANT.match(getattr(statement, "text", "")):
             try:
+                if serializable:
+                    repeat = retrying(self.retry_seconds, when=is_serialization_failure)
+                    return await repeat(self._fetch_serializable, statement, parameters or {}, pool, reset=reset)
                 async with self.query(pool) as query:
                     return await SessionAccess(query).fetch(statement, parameters or {})  # type: ignore[arg-type]  # it has `execute`
             except DBAPIError as error:
@@ -234,6 +250,13 @@ class Database:
         finally:
             await access.close()
 
+    async def _fetch_serializable(
+        self, statement: Statement, parameters: Mapping[str, Any], pool: Pool, *, reset: bool
+    ) -> Sequence[Row[Any]]:
+        async with self._begin(Transaction, pool, "fetch", None) as transaction:
+            transaction.access.needs_reset |= reset
+            return await transaction.rows.access.fetch(statement, parameters)
+
     async def poll(
         self, statement: Statement, parameters: Mapping[str, Any] | None = None, *, ages: Ages | None = None
     ) -> Rows:
@@ -244,7 +267,8 @@ class Database:
         """
         if self._has_listeners():  # the rows may depend on the tenant
             return await self.fetch(statement, parameters)
-        return await self._polls.rows(statement, parameters or {}, ages, partial(Database.fetch, self, reset=False))
+        fetch = partial(Database.fetch, self.upkeep, reset=False)
+        return await self._polls.rows(statement, parameters or {}, ages, fetch)
 
     @asynccontextmanager
     async def query(self, pool: Pool) -> AsyncIterator[Query]:
@@ -298,7 +322,7 @@ class Database:
     async def writable(self) -> bool:
         """Whether the primary commits a heartbeat. Blocks as long as a COMMIT waits for the standby."""
         try:
-            async with self.upkeep.transaction("maintenance", serializable=False) as transaction:
+            async with self.upkeep.transaction("maintenance") as transaction:
                 await transaction.execute(HEARTBEAT)
         except Exception as error:
             if unavailable(error):

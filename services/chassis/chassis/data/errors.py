@@ -130,8 +130,12 @@ def lock_timed_out(error: BaseException) -> bool:
 
 def is_conflict(error: BaseException) -> bool:
     """Whether optimistic locking, or the isolation level, has found a concurrent change."""
-    state = getattr(getattr(error, "orig", None), "sqlstate", None)
-    return isinstance(error, StaleDataError | ContentionError) or state == "40001"
+    return isinstance(error, StaleDataError | ContentionError) or is_serialization_failure(error)
+
+
+def is_serialization_failure(error: BaseException) -> bool:
+    """Whether Postgres has rolled the transaction back, because it cannot be ordered with a concurrent one."""
+    return getattr(getattr(error, "orig", error), "sqlstate", None) == "40001"
 
 
 def rolled_back(error: BaseException) -> bool:

@@ -114,6 +114,7 @@ class Loader:
         self._next: asyncio.Task[dict[type[Base], dict[Any, Row[Any]]]] | None = None
         self._reads: list[asyncio.Task[Any]] = []
         self.catalog = transaction.access.catalog
+        self.is_serializable = transaction.is_serializable
 
     async def find(self, model: type[Base], keys: Iterable[Any]) -> dict[Any, Row[Any]]:
         """Read rows by primary key, in one query with concurrent callers. Returns the rows that exist, by key."""
@@ -162,7 +163,8 @@ class Member(Changes, FormerSession):
         self._require_open()
         wanted = list(keys)
         # A custom type may read this command's context variables, which the shared read does not have.
-        if any(isinstance(each.type, TypeDecorator) for each in model.__table__.c):
+        # And under SERIALIZABLE, a read must see the changes of earlier members, which are not written yet.
+        if self._loader.is_serializable or any(isinstance(each.type, TypeDecorator) for each in model.__table__.c):
             raise self.rerun_alone(always=True)
         if self._buffer.affects(model, wanted, self._loader.catalog, self._buffer.used):
             raise self.rerun_alone()

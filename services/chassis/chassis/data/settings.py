@@ -39,7 +39,10 @@ class DatabaseSettings(TlsSettings):
     user: str = Field(description="database role")
     password: SecretStr = Field(description="the role's password")
     pool_size: int = Field(default=10, ge=2, description="size of each connection pool: HTTP, workers, replica")
-    serializable: bool = Field(default=False, description="transactions use SERIALIZABLE instead of READ COMMITTED")
+    serializable: bool | None = Field(
+        default=None,
+        description="`false`: READ COMMITTED; `true`: SERIALIZABLE; unset: that too, unless an instance has `false`",
+    )
     owner: str = Field(default="", description="the role that migrates; empty: the service's name and `_owner`")
     extensions: str = Field(default="", description="required Postgres extensions, with commas; from `service.toml`")
 

@@ -53,6 +53,7 @@ class Transaction(Changes, FormerSession):
     ) -> None:
         self.access = session
         self.rows = UnitOfWork(self.access, ref(self))
+        self.is_serializable = session.opening is not None
         self.rollbacks = 0
         self._boundary = boundary
         self._listeners = listeners

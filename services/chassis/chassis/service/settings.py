@@ -82,3 +82,9 @@ class SidecarSettings(ServiceSettings):
     """The base of a sidecar's `Settings`. `database` is the application's database. See docs/how-to/sidecars.md."""
 
     application_role: str = Field(min_length=1, description="the application's database role, which calls `emit_event`")
+
+    @field_validator("database")
+    @classmethod
+    def follow_application(cls, value: DatabaseSettings) -> DatabaseSettings:
+        """Default to READ COMMITTED, as the application does. Locks would not protect a serializable read from it."""
+        return value.model_copy(update={"serializable": bool(value.serializable)})

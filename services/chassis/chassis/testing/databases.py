@@ -32,7 +32,7 @@ async def create(address: str, service: str) -> Database:
     As in production, the service can emit only the events that `CONTRACT` in its `events.py` declares. The service's
     `service.toml` names the Postgres extensions, and says whether the tests use production's roles.
     """
-    settings = settings_at(address, f"test_{service}")
+    settings = settings_at(address, f"test_{service}").model_copy(update={"serializable": _level(service)})
     try:
         await _recreate(settings)
     except DRIVER_ERRORS as error:
@@ -62,6 +62,13 @@ def as_owner(database: Database) -> Database:
     logins = database.shared[Logins]
     assert isinstance(logins, Logins)
     return Database(logins.owner)
+
+
+def _level(service: str) -> bool | None:
+    """Return the value of `serializable` in the service's `settings.py`."""
+    module = importlib.util.find_spec(name := f"{service}.settings") and importlib.import_module(name)
+    fields = getattr(getattr(module, "Settings", None), "model_fields", {})
+    return getattr(fields["database"].default, "serializable", None) if "database" in fields else None
 
 
 def _manifest(service: str) -> dict[str, Any]:

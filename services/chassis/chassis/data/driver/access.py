@@ -19,7 +19,7 @@ from sqlalchemy.util.concurrency import in_greenlet
 from chassis.data.driver.catalog import CATALOG, CATALOG_SECONDS, Catalog
 from chassis.data.driver.compiled import Statement, compiled, rows_of
 from chassis.data.driver.greenlets import call_sync
-from chassis.data.driver.internals import GuardedConnection, call_driver
+from chassis.data.driver.internals import GuardedConnection, Opening, call_driver
 from chassis.data.driver.listeners import has_listeners
 from chassis.data.errors import ClosedError
 
@@ -45,14 +45,14 @@ class DriverAccess:
 
     With `autocommit`, each `fetch` is a separate transaction, and accepts only statements that `compiled()` supports.
     Without `autocommit`, `connect` also loads `catalog`, the facts about the tables. A caller that runs the service's
-    own SQL must set `needs_reset`, so that the pool resets the connection's settings.
+    own SQL must set `needs_reset`, so that the pool resets the connection's settings. `opening` replaces BEGIN.
     """
 
-    def __init__(self, engine: AsyncEngine, *, autocommit: bool = False, serializable: bool = False) -> None:
+    def __init__(self, engine: AsyncEngine, *, autocommit: bool = False, opening: Opening | None = None) -> None:
         self.engine = engine
         self.catalog = Catalog()
         self.has_listeners = self.needs_reset = has_listeners(engine)
-        self._autocommit, self._serializable = autocommit, serializable
+        self._autocommit, self.opening = autocommit, opening
         self._connection: Connection | None = None
         self._connecting = self._closed = False
 
@@ -64,8 +64,7 @@ class DriverAccess:
             self._connecting = True
             try:
                 self._connection = GuardedConnection(self.engine.sync_engine)
-                if self._serializable:
-                    self._connection.execution_options(isolation_level="SERIALIZABLE")
+                self._connection.opening = self.opening
             finally:
                 self._connecting = False
             if self._closed:  # a task has outlived its transaction while it waited for the pool

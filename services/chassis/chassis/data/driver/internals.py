@@ -22,6 +22,7 @@ FIRST_OWN_OID = 16_384  # types with a lower OID are built in, and the same in e
 STANDBY_WAIT = "SyncRepWaitForLSN"
 
 T = TypeVar("T")
+Opening = Callable[[Any], Awaitable[str]]  # takes the asyncpg connection, and returns the SQL that begins a transaction
 
 
 class Recorder:
@@ -48,7 +49,21 @@ class Connection(asyncpg.Connection):
     _known: ClassVar[dict[frozenset[int], Any]] = {}
     needs_reset = False  # whether the connection's last user may have changed a session setting
     restore_sql: str | None = ""  # the SQL to run after a reset; `None` if no SQL can restore the initial state
+    opening: Opening | None = None  # replaces the next plain BEGIN
     _protocol: Any
+    _top_xact: Any
+
+    async def execute(self, query: str, *args: Any, **options: Any) -> str:
+        if query != "BEGIN;" or self.opening is None:
+            return await super().execute(query, *args, **options)
+        opening, self.opening = self.opening, None
+        try:
+            return await super().execute(await opening(self))
+        except asyncpg.PostgresError:
+            self._top_xact = None  # asyncpg does not expect BEGIN to fail on a live connection
+            if not self.is_closed():
+                await super().execute("ROLLBACK")
+            raise
 
     def start_recording(self) -> None:
         self._protocol = Recorder(self._protocol)
@@ -96,20 +111,26 @@ class Connection(asyncpg.Connection):
     @property
     def has_transaction(self) -> bool:
         """Whether a transaction is open, according to the server's last report or to the driver's state."""
-        driver: Any = self  # asyncpg's type stubs lack the private attributes
-        return self.is_in_transaction() or driver._top_xact is not None
+        return self.is_in_transaction() or self._top_xact is not None
 
     @property
     def has_statement(self) -> bool:
         """Whether a `fetch` of the driver is in flight, or any statement whose cancellation has not completed."""
-        driver: Any = self
+        driver: Any = self  # asyncpg's type stubs lack the private attributes
         return bool(driver._stmt_exclusive_section._acquired or driver._cancellations)
 
 
 class GuardedConnection(sqlalchemy.Connection):
-    """Calls `guard` before each COMMIT and ROLLBACK. Event listeners could too, but would slow every statement."""
+    """Begins with `opening`, and calls `guard` before COMMIT and ROLLBACK. Listeners would slow every statement."""
 
+    opening: Opening | None = None
     guard: Callable[[str], None] | None = None
+
+    def _begin_impl(self, transaction: Any) -> None:
+        if self.opening:
+            driver: Any = self.connection.driver_connection
+            driver.opening = self.opening
+        super()._begin_impl(transaction)
 
     def _commit_impl(self) -> None:
         if self.guard:

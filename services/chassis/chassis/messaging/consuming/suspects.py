@@ -60,14 +60,14 @@ async def counted(database: Database, envelopes: Sequence[Envelope]) -> AsyncIte
     except Exception:
         async for attempt in retrying(database.patience_seconds):
             with attempt:
-                async with database.transaction("parking") as transaction:
+                async with database.transaction("parking", serializable=False) as transaction:
                     await transaction.execute(UNCOUNT, _ids(group))
         raise
 
 
 async def _count_first(database: Database, envelopes: Sequence[Envelope]) -> Sequence[Envelope]:
     """Count an attempt at the next group of events. Returns the group; empty if the first event is to be parked."""
-    async with database.transaction("parking") as transaction:
+    async with database.transaction("parking", serializable=False) as transaction:
         tries = {row.id: row.tries for row in await transaction.execute(TRIES, _ids(envelopes))}
         group = envelopes[: first_group([envelope.id for envelope in envelopes], tries)]
         if group:

@@ -18,6 +18,7 @@ from sqlalchemy import Row, text
 
 from chassis.data import Database
 from chassis.data.database import retrying
+from chassis.data.errors import is_serialization_failure
 from chassis.data.isolation import Batcher, Progress, isolating
 from chassis.messaging import metrics, spans
 from chassis.messaging.consuming.handling import Consumer, labels, rehandle
@@ -137,7 +138,8 @@ class Retries:
     async def _failed(self, due: Due, error: Exception) -> None:
         metrics.processed(*labels(self._consumer.contract, due.envelope), "retry", due.envelope.time)
         self._failures += 1
-        outcome, too_old = outcome_of(error), due.row.failing_seconds > self.give_up_seconds
+        outcome = outcome_of(error)
+        too_old = due.row.failing_seconds > self.give_up_seconds and not is_serialization_failure(error)
         await self._record(due.row, replace(outcome, state="dead") if too_old else outcome)
 
     async def _record(self, row: Row[Any], outcome: Outcome) -> None:

@@ -39,7 +39,7 @@ async def drop(
         return await database.fetch(REJECTED, chosen)
     async for attempt in database.retrying():
         with attempt:
-            async with database.transaction("parking") as transaction:
+            async with database.transaction("parking", serializable=False) as transaction:
                 await transaction.access.fetch(AWAIT_PASSES, {})
                 rows = await transaction.access.fetch(REJECTED, chosen)
                 keys = {"ids": [row.id for row in rows], "subjects": [row.subject for row in rows]}

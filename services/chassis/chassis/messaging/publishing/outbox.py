@@ -30,7 +30,8 @@ from chassis.telemetry import tracing
 MAX_EVENT_BYTES = 16 * 2**20  # the lowest default of `max_message_size` among the supported RabbitMQ versions (4.x)
 
 # The result column `after` is the last unpublished event of the same subject (aggregate). To limit the rows read,
-# `after` is the all-zero id `UNKNOWN` if the subject has 50 events or more.
+# `after` is the all-zero id `UNKNOWN` if the subject has 50 events or more. It also is under SERIALIZABLE, where the
+# search would conflict with unrelated events on the same index page.
 INSERT = """
     INSERT INTO outbox AS new (id, shard, type, subject, sequence, data, correlation_id, causation_id, traceparent)
     SELECT id, shard, type, subject, sequence, CAST(data AS jsonb), correlation_id, causation_id, traceparent
@@ -40,10 +41,12 @@ INSERT = """
                 CAST(:outbox_traceparent AS text[]))
          WITH ORDINALITY AS row (id, shard, type, subject, sequence, data, correlation_id, causation_id, traceparent, n)
     ORDER BY n
-    RETURNING id, seq, subject, created_at, extract(epoch FROM statement_timestamp() - created_at) AS age_seconds, (
-        SELECT CASE WHEN count(*) < 50 THEN (array_agg(id ORDER BY seq DESC) FILTER (WHERE published_at IS NULL))[1]
-                    ELSE CAST(repeat('0', 32) AS uuid) END
-        FROM (SELECT id, seq, published_at FROM outbox WHERE subject = new.subject LIMIT 50) AS earlier) AS after
+    RETURNING id, seq, subject, created_at, extract(epoch FROM statement_timestamp() - created_at) AS age_seconds,
+        CASE WHEN current_setting('transaction_isolation') = 'serializable' THEN CAST(repeat('0', 32) AS uuid) ELSE (
+            SELECT CASE WHEN count(*) < 50 THEN (array_agg(id ORDER BY seq DESC) FILTER (WHERE published_at IS NULL))[1]
+                        ELSE CAST(repeat('0', 32) AS uuid) END
+            FROM (SELECT id, seq, published_at FROM outbox WHERE subject = new.subject LIMIT 50) AS earlier
+        ) END AS after
 """
 
 BEGUN = text("""
