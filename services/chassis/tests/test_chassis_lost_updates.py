@@ -6,7 +6,8 @@ from contextlib import nullcontext
 import pytest
 from chassis_kit import Noted, Thing, contract_of, envelope, eventually, make
 from chassis_requests import post
-from sqlalchemy import Column, ForeignKey, Table
+from pydantic import BaseModel
+from sqlalchemy import JSON, Column, ForeignKey, Table, TypeDecorator
 from sqlalchemy.ext.associationproxy import association_proxy
 from sqlalchemy.orm import DeclarativeBase, Mapped, mapped_column, relationship
 from sqlalchemy.orm.exc import StaleDataError
@@ -45,16 +46,39 @@ class PurseView(OtherBase):
     balance: Mapped[int] = mapped_column("cents")
 
 
+class Style(BaseModel):
+    colour: str
+
+
+class StyleJson(TypeDecorator):
+    impl, cache_ok = JSON, True
+
+    def process_bind_param(self, value, _):
+        return value and value.model_dump()
+
+    def process_result_value(self, value, _):
+        return value and Style(**value)
+
+
+class Label(OtherBase):
+    __tablename__ = "labels"
+    number: Mapped[int] = mapped_column(primary_key=True)
+    tags: Mapped[list[str] | None] = mapped_column(JSON)
+    style: Mapped[Style | None] = mapped_column(StyleJson)
+
+
 @pytest.fixture(autouse=True)
 async def purses(lone_sql):
     await lone_sql.execute("""
         CREATE TABLE purses (owner text, number int, cents int, PRIMARY KEY (owner, number));
+        CREATE TABLE labels (number int PRIMARY KEY, tags json, style json);
+        INSERT INTO labels VALUES (1, '[]', '{"colour": "red"}'), (2, NULL, NULL);
         CREATE VIEW purse_view AS TABLE purses;
         CREATE VIEW pockets AS TABLE purses;
         INSERT INTO purses VALUES ('ann', 1, 0), ('ann', 2, 0)
     """)
     yield
-    await lone_sql.execute("DROP TABLE purses CASCADE")
+    await lone_sql.execute("DROP TABLE purses, labels CASCADE")
 
 
 @pytest.fixture
@@ -162,3 +186,35 @@ async def test_a_conflict_does_not_repeat_what_a_route_has_committed(lone, lone_
         purse.balance += 1
 
     assert (await post(lone, endpoint, ""), await lone_sql.fetchval("SELECT count(*) FROM things")) == ([409], 1)
+
+
+@pytest.mark.parametrize("origin", ["read", "assigned", "inserted", "query"])
+async def test_a_change_in_place_is_stored(lone, lone_sql, origin):
+    async with lone.query("primary") as query:
+        detached = await query.get(Label, 1)
+    async with lone.transaction("test") as transaction:
+        session = transaction.session
+        if origin in ("read", "assigned"):
+            label = await session.get(Label, 1 if origin == "read" else 2)
+        else:
+            session.add(label := detached if origin == "query" else Label(number=3))
+        if origin in ("assigned", "inserted"):
+            label.tags, label.style = [], Style(colour="red")
+            await session.flush()
+        label.tags.append("vip")
+        label.style.colour = "blue"
+    stored = await lone_sql.fetchrow(
+        "SELECT tags ->> 0, style ->> 'colour' FROM labels WHERE number = $1", label.number
+    )
+    assert stored == ("vip", "blue")
+
+
+@pytest.mark.parametrize("serializable", [False, None])
+async def test_a_change_in_place_loses_no_concurrent_one(instances, lone_sql):
+    async def tag(transaction):
+        (await transaction.session.get(Label, 1)).tags.append("ours")
+        free = "SELECT number FROM labels WHERE CAST(tags AS text) = '[]' FOR UPDATE SKIP LOCKED"
+        await lone_sql.execute(f"""UPDATE labels SET tags = '["theirs"]' WHERE number = ({free})""")  # noqa: S608
+
+    await by_route(instances[0], tag)
+    assert await lone_sql.fetchrow("SELECT tags ->> 0, tags ->> 1 FROM labels WHERE number = 1") == ("theirs", "ours")

@@ -200,12 +200,10 @@ async def test_a_savepoint_undoes_changes_in_place_however_many_rows_there_are(t
     assert (await tx.scalars(select(Yard.plan).filter_by(partition=1))).all() == [{"before": True}] * 100
 
 
-@pytest.mark.parametrize(("lock", "stored"), [(True, [1]), (None, [])])
-async def test_json_that_is_changed_in_place_is_written_if_the_row_is_locked(tx, lock, stored):
-    yard = await tx.session.get(Yard, ID, with_for_update=lock)
-    yard.plan["lots"].append(1)
-    yard.name = "north"
-    assert await tx.scalar(select(Yard.plan)) == {"lots": stored}
+@pytest.mark.parametrize("lock", [True, None])
+async def test_json_that_is_changed_in_place_is_written(tx, lock):
+    (await tx.session.get(Yard, ID, with_for_update=lock)).plan["lots"].append(1)
+    assert await tx.scalar(select(Yard.plan)) == {"lots": [1]}
 
 
 async def test_values_that_released_versions_stored_are_converted(tx):

@@ -2,15 +2,17 @@
 
 - An object that was read without a lock is compared with its row before it is written or deleted (`optimistic`).
   After a conflict, the retry locks the row before reading it, so that the conflict cannot recur.
-- In-place changes to a dict or list in a locked row are detected and written.
+- In-place changes of a column's value, such as a dict or a list, are detected and written.
 """
 
 from collections.abc import Callable, Iterable
+from dataclasses import is_dataclass
 from functools import cache
 from itertools import islice
 from typing import Any, Protocol
 from weakref import WeakKeyDictionary
 
+from pydantic import BaseModel
 from sqlalchemy import Connection, Engine, Result, event
 from sqlalchemy.ext.asyncio import AsyncEngine, AsyncSession
 from sqlalchemy.orm import (
@@ -61,7 +63,7 @@ class Owner(Protocol):
 
 
 class Snapshot:
-    """Detects in-place changes of the dicts and lists in a row's columns, which SQLAlchemy does not notice."""
+    """Detects in-place changes of the values in a row's columns, which SQLAlchemy does not notice."""
 
     def __init__(self, row: Any) -> None:
         self.row = row
@@ -69,9 +71,7 @@ class Snapshot:
 
     def _read(self) -> dict[str, str]:
         values, names = vars(self.row), _containers(self.row.__mapper__)
-        return (
-            {name: repr(values[name]) for name in names if isinstance(values.get(name), dict | list)} if names else {}
-        )
+        return {name: repr(values[name]) for name in names if _is_mutable(values.get(name))} if names else {}
 
     def renew(self, names: Iterable[str] | None = None) -> None:
         """Accept the present values of these attributes, or of all, as stored."""
@@ -100,7 +100,7 @@ class TrackingSession(Session):
         self._created: dict[Mapper[Any], None] = {}  # the models of the new rows that were adopted since the last flush
         self._held = held  # the identity keys of locked rows, oldest first
         self._watched: dict[State, Snapshot] = {}
-        self._mutable: dict[State, Snapshot] = {}  # the watched rows that have a dict or a list
+        self._mutable: dict[State, Snapshot] = {}  # the watched rows that have a mutable value
         self._unlocked = UnlockedRows(owner.spare_engine)
         self._savepoints: WeakKeyDictionary[SessionTransaction, tuple[int, Callable[[], None]]] = WeakKeyDictionary()
         if owner.contended:
@@ -149,7 +149,7 @@ class TrackingSession(Session):
         self.watch(snapshot)
 
     def watch(self, snapshot: Snapshot) -> None:
-        """Track in-place changes of this locked or new row, so that a flush writes them."""
+        """Track in-place changes of this row, so that a flush writes them. The session then keeps the row alive."""
         state = instance_state(snapshot.row)
         self._watched[state] = snapshot
         if snapshot.texts:
@@ -184,7 +184,7 @@ class TrackingSession(Session):
         return bool(self._mutable or self.identity_map.check_modified() or self.new or self.deleted)
 
     def flush_all(self, validate: Callable[[], None] | None = None) -> None:
-        """Flush, including the in-place changes of all locked rows. `validate` runs first, and may load attributes."""
+        """Flush, including the in-place changes of all rows. `validate` runs first, and may load attributes."""
         if validate:
             validate()
         for snapshot in self._mutable.values():
@@ -197,7 +197,7 @@ class TrackingSession(Session):
         if state in self._watched:
             self._watched[state].renew(names)
             self.watch(self._watched[state])
-        elif lock is not None or state.key in self._held:
+        elif lock is not None or state.key in self._held or _containers(state.mapper):
             self.watch(Snapshot(state.obj()))
         if lock is not None and not lock.read and lock.of is None:
             self._held[state.key] = None
@@ -215,6 +215,12 @@ class TrackingSession(Session):
     def detached_to_persistent(self, row: object) -> None:
         if (state := instance_state(row)).key not in self._held:
             self._unlocked.remember(state)
+        if state not in self._watched and _containers(state.mapper):
+            self.watch(Snapshot(row))
+
+    def persistent_to_detached(self, row: object) -> None:
+        self._watched.pop(instance_state(row), None)
+        self._mutable.pop(instance_state(row), None)
 
     def before_flush(self, flush: UOWTransaction, _: object) -> None:
         changed = (row for row in self.dirty if instance_state(row) in self._unlocked and self.is_modified(row))
@@ -263,9 +269,9 @@ class TrackingSession(Session):
             self._held.update((identity(key), None) for key, _ in locked)
 
     def pending_to_persistent(self, row: object) -> None:
-        self.hold(instance_state(row))
-        if isinstance(row, Aggregate) and (snapshot := Snapshot(row)).texts:
-            self.watch(snapshot)
+        self.hold(state := instance_state(row))
+        if state not in self._watched and _containers(state.mapper):
+            self.watch(Snapshot(row))
 
     def after_transaction_create(self, scope: SessionTransaction) -> None:
         if self.closed:
@@ -321,9 +327,13 @@ def has_load_listeners(model: Any) -> bool:
     return len(dispatch.load) + len(dispatch.refresh) > 2
 
 
+def _is_mutable(value: object) -> bool:
+    return isinstance(value, dict | list | set | bytearray | BaseModel) or is_dataclass(value)
+
+
 @cache
 def _containers(mapper: Mapper[Any]) -> list[str]:
-    """Return the columns that may hold a dict or a list."""
+    """Return the columns that may hold a mutable value."""
     return [
         name for name in stored_attributes(mapper) if isinstance(mapper.columns[name].type, Indexable | TypeDecorator)
     ]
@@ -342,6 +352,9 @@ def _deleting(_: object, __: object, state: State) -> None:
         session.before_delete(state)
 
 
-LISTENERS = "before_flush pending_to_persistent detached_to_persistent after_transaction_create after_soft_rollback"
+LISTENERS = """
+    before_flush pending_to_persistent detached_to_persistent persistent_to_detached after_transaction_create
+    after_soft_rollback
+"""
 for _name in LISTENERS.split():
     event.listen(TrackingSession, _name, getattr(TrackingSession, _name))
