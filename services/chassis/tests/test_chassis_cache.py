@@ -2,19 +2,22 @@
 
 import asyncio
 from collections.abc import AsyncIterator
-from typing import Any
+from contextvars import ContextVar
+from typing import Annotated, Any
 from uuid import UUID
 
 import pytest
 from chassis_kit import SettingsOf, Sql, Thing, eventually, make, reads_of
 from chassis_wire import Wire, wire_to_port
-from sqlalchemy import select, text
+from fastapi import APIRouter, Request, Response
+from sqlalchemy import event, select, text
+from sqlalchemy.orm import Session
 
 import chassis.cache.entries
 from chassis.cache.bloom import Bloom
 from chassis.cache.cache import CachedRows, CacheReader, Row
 from chassis.cache.entries import Entries, Entry
-from chassis.cache.part import Announcer, invalidate
+from chassis.cache.part import Announcer, Readers, cached, invalidate
 from chassis.cache.redis import CONNECTIONS, Redis, RedisAwayError
 from chassis.data import Query
 from chassis.data.consistency import ANYTHING, PRIMARY_ONLY, Position, needed
@@ -22,7 +25,9 @@ from chassis.data.database import Database
 from chassis.data.group import CommandTransaction
 from chassis.data.ids import uuid7
 from chassis.data.reading import Reading
+from chassis.http import Caller, CurrentReading, ServiceRoute, authenticated_by
 from chassis.resilience import State
+from chassis.testing.routes import _http, exchange
 from quicksand.runtimes.native import Stack
 
 FLUSHED = text("SELECT set_config('synchronous_commit', 'on', true)")
@@ -397,3 +402,38 @@ async def test_a_service_gets_at_no_others_keys(redis: Redis) -> None:
         await redis.call(lambda client: client.get("payment:x"))
     with pytest.raises(RedisAwayError, match=r"(?i)permission"):
         await redis.call(lambda client: client.flushall())
+
+
+@pytest.mark.parametrize("told", ["tenant", "claim", "nothing", "public"])
+async def test_callers_share_only_public_rows(database, redis, settings, request, told):
+    tenant, version = ContextVar[str]("tenant"), 1
+
+    async def load(_: Query, key: str) -> Row:
+        return Row(version, f"{tenant.get()}{version}".encode())
+
+    async def keys(_: Query) -> list[str]:
+        return ["1"]
+
+    async def authenticate(request: Request) -> Caller:
+        tenant.set(name := request.headers["org"])
+        return Caller("ann", tenant=name if told == "tenant" else None, claims={"org": name} if told == "claim" else {})
+
+    if told != "claim":
+        event.listen(Session, "after_begin", listener := lambda *_: None)
+        request.addfinalizer(lambda: event.remove(Session, "after_begin", listener))
+    rows = CachedRows(f"files-{uuid7()}", load, keys, is_public=told == "public")
+    reader = CacheReader(rows, redis, reads_of(database))
+    router = APIRouter(route_class=ServiceRoute, dependencies=[authenticated_by(authenticate)])
+
+    @router.get("/")
+    async def read(reading: CurrentReading, files: Annotated[CacheReader, cached(rows)]) -> Response:
+        return Response(await files.read(reading, "1") + (b"!" if reading.served_by == "cache" else b""))
+
+    async with _http(router, database, settings().token, Readers({rows.name: reader})).application() as api:
+        seen = [(await exchange(api, "GET", "/", {"org": name}, b""))[1]["body"] for name in "abab"]
+        await reader.announce("1", version := 2, database.cluster.timeline)
+        seen += [(await exchange(api, "GET", "/", {"org": name}, b""))[1]["body"] for name in "ab"]
+    expected = {"nothing": b"a1 b1 a1 b1 a2 b2", "public": b"a1 a1! a1! a1! a2 a2!"}
+    assert b" ".join(seen) == expected.get(told, b"a1 b1 a1! b1! a2 b2")
+    if reader._filling:
+        await reader._filling

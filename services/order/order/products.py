@@ -108,7 +108,7 @@ async def load_skus(query: CurrentQuery) -> list[str]:
     return list(await query.scalars(select(Product.sku)))
 
 
-PRODUCTS = CachedRows("products", load_product, load_skus)
+PRODUCTS = CachedRows("products", load_product, load_skus, is_public=True)
 
 
 @router.put("/{sku}")

@@ -6,11 +6,15 @@ Other readers may get data that is some milliseconds old, until the entry is inv
 Three mechanisms ensure this. An entry is only replaced by a newer entry (see `entries.py`). If a lagging replica
 returns a row that is older than the last invalidation, the load is repeated on the primary. Concurrent reads of a key
 in one process share one lookup and one load (*single flight*), unless a reader's token needs a later WAL position.
+
+All that is for public rows. Any other row may depend on its reader, so `CallerCache` keeps an entry for each caller.
 """
 
 import asyncio
+import hashlib
 import time
 from collections.abc import Awaitable, Callable
+from contextlib import suppress
 from dataclasses import dataclass
 from functools import partial
 from typing import Any
@@ -38,10 +42,12 @@ class CachedRows:
     """Declares a cache: its `name`, and how its rows are read from the database.
 
     `load(query, key)` returns one `Row`, or `None` if the key does not exist. `keys(query)` lists all existing keys.
-    The keys fill a Bloom filter, so that most requests for unknown keys need no query.
 
-    All callers share the entries and the filter, so neither function may depend on a tenant. SQLAlchemy listeners may
-    filter by tenant, so a service with listeners gets a warning at startup. Set `is_public` if all may see the rows.
+    Each caller has its own entries, so `load` may depend on the caller and its tenant. In a service with SQLAlchemy
+    listeners, a caller without `Caller.tenant` always reads from the database, because its tenant is unknown.
+
+    Set `is_public` if all callers get the same rows. They then share the entries, the replica loads them, and `keys`
+    fills a Bloom filter, so that most requests for unknown keys need no query.
     """
 
     name: str
@@ -66,6 +72,7 @@ class CacheReader:
         self.name = cached.name
         self.entries = Entries(redis, cached.name)
         self.bloom = Bloom(redis, cached.name)
+        self._of_callers = Entries(redis, f"{cached.name}!callers")
         self._cached = cached
         self._reads = reads
         self._lookups: dict[str, asyncio.Task[Entry | None]] = {}
@@ -87,6 +94,8 @@ class CacheReader:
         await self.entries.put_tombstone(key, version, timeline)
         self._lookups.pop(key, None)
         await self.bloom.add(key)
+        if not self._cached.is_public:
+            await self.entries.end_generation(key)
 
     async def _find(self, key: str, need: Position) -> Lookup:
         try:
@@ -194,6 +203,33 @@ class CacheReader:
 
     def _count(self, result: str) -> None:
         metrics.CACHE_REQUESTS_TOTAL.labels(self.name, result).inc()
+
+
+class CallerCache(CacheReader):
+    """One caller's view of a cache that is not public. `scope` identifies the caller; `None` caches nothing.
+
+    An invalidation does not know who has read its row. So an entry's name includes the *generation* of its key, which
+    an invalidation ends. The row is loaded after the generation was read, from the primary, so it is at least as new.
+    """
+
+    def __init__(self, shared: CacheReader, scope: str | None) -> None:
+        vars(self).update(vars(shared))
+        self._scope = scope
+
+    async def _find(self, key: str, need: Position) -> Lookup:
+        name = None
+        with suppress(RedisAwayError):
+            if self._scope is not None:
+                name = hashlib.sha256(await self.entries.generation(key) + self._scope.encode()).hexdigest()
+                if (entry := await self._of_callers.get(name)) is not None and entry.serves(need):
+                    self._count("negative" if entry.body is None else "hit")
+                    return Lookup(entry.body, "cache")
+        self._count("miss")
+        entry, served_by = await self._query(key, PRIMARY_ONLY if name else need)
+        if name:
+            with suppress(RedisAwayError):
+                await self._of_callers.put(name, entry)
+        return Lookup(entry.body, served_by)
 
 
 def _remove_finished(tasks: dict[str, asyncio.Task[Any]], key: str, done: asyncio.Task[Any]) -> None:

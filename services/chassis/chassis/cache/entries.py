@@ -8,6 +8,7 @@ In Redis an entry is one string, "timeline version lsn body", so that a script c
 """
 
 import random
+import secrets
 from dataclasses import dataclass
 from typing import Any
 
@@ -18,6 +19,7 @@ TTL_SECONDS = 60.0  # multiplied by 0.8 to 1.2, so that entries that were loaded
 ABSENT_SECONDS = 10.0  # the TTL for rows that do not exist
 TOMBSTONE_SECONDS = 60  # must exceed the replica's lag (replica.MAX_LAG_SECONDS) and the duration of any load
 STALE_SECONDS = TOMBSTONE_SECONDS + 1.2 * TTL_SECONDS  # how long an entry outlives a change without an invalidation
+GENERATION_SECONDS = 120
 FORMAT = 2  # the format's version; it is in each key, so that releases never read another format
 
 VALUE, ABSENT, TOMBSTONE = b"=", b"-", b"x"
@@ -86,6 +88,19 @@ class Entries:
     def __init__(self, redis: Redis, name: str) -> None:
         self._redis = redis
         self._prefix = f"{redis.prefix}:{name}:{FORMAT}:"
+        self._generations = f"{redis.prefix}:{name}!generation:"
+
+    async def generation(self, key: str) -> bytes:
+        """Return a random value that is unique to this key, and lasts until `end_generation` at most."""
+        name, new = self._generations + key, secrets.token_bytes(16)
+        old: Any = await self._redis.call(
+            lambda client: client.set(name, new, ex=GENERATION_SECONDS, nx=True, get=True)
+        )
+        return old or new
+
+    async def end_generation(self, key: str) -> None:
+        name, new = self._generations + key, secrets.token_bytes(16)
+        await self._redis.call(lambda client: client.set(name, new, ex=GENERATION_SECONDS))
 
     async def get(self, key: str) -> Entry | None:
         content: Any = await self._redis.call(lambda client: client.get(self._prefix + key))

@@ -14,7 +14,7 @@ from fastapi import Depends, Request
 from sqlalchemy import Row, text
 
 from chassis.cache import metrics
-from chassis.cache.cache import CachedRows, CacheReader
+from chassis.cache.cache import CachedRows, CacheReader, CallerCache
 from chassis.cache.entries import STALE_SECONDS
 from chassis.cache.redis import Redis, RedisAwayError
 from chassis.data import Changes, Database, Transaction
@@ -52,10 +52,6 @@ DELETE = text("""
     WHERE noted.cache = told.cache AND noted.key = told.key AND noted.version = told.version
 """)
 
-SHARED_BY_TENANTS = (
-    "a cache serves one caller's rows to all others, whatever a listener hides:"
-    " cache only rows that every tenant may see, and declare that with `is_public=True`"
-)
 RESULTS = ("hit", "negative", "absent", "miss", "behind", "replaced", "away")
 
 
@@ -147,15 +143,10 @@ class Cache(Looping):
         readers = Readers({rows.name: CacheReader(rows, self._redis, shared.get(Reads)) for rows in self._rows})
         shared.put(readers)
         shared.get(Database).shared[CacheLifetimes] = CacheLifetimes(dict.fromkeys(readers, STALE_SECONDS))
-        self._engine = shared.get(Database).engines["api"]
         self.loops = [Announcer(shared.get(Database).upkeep, readers).announcing]
         preset(metrics.CACHE_REQUESTS_TOTAL, readers, RESULTS)
         preset(metrics.CACHE_LOAD_DURATION, readers)
         preset(metrics.CACHE_INVALIDATION_AGE, readers)
-
-    async def open(self) -> None:
-        if has_listeners(self._engine) and (names := [rows.name for rows in self._rows if not rows.is_public]):
-            get_logger().warning(SHARED_BY_TENANTS, caches=names)
 
     async def close(self) -> None:
         await self._redis.close()
@@ -174,6 +165,12 @@ def cached(rows: CachedRows) -> Any:
     """
 
     async def find(request: Request) -> CacheReader:
-        return shared_of(request).get(Readers)[rows.name]
+        shared, caller = shared_of(request), request.scope["state"].get("caller")
+        reader = shared.get(Readers)[rows.name]
+        if rows.is_public:
+            return reader
+        if not (caller and caller.tenant) and has_listeners(shared.get(Database).engines["api"]):
+            return CallerCache(reader, None)  # a listener may take the tenant from anywhere
+        return CallerCache(reader, repr(caller and (caller.identity, caller.token, caller.scopes, caller.claims)))
 
     return Depends(find)
