@@ -69,7 +69,7 @@ async def run_batch(
 ) -> None:
     """Call the handler for each position in the batch, as if each call had its own transaction. Stops at an error."""
     rows = transaction.rows
-    rows.is_shared = len(positions) > 1
+    rows.is_shared, transaction.needs_tenant = len(positions) > 1, bool(positions)
 
     async def run(position: int) -> None:
         async with transaction.atomic():

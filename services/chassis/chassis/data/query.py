@@ -9,18 +9,18 @@ from typing import TYPE_CHECKING, Any, TypeVar
 from sqlalchemy import Row, bindparam, inspect, select
 from sqlalchemy.exc import NoResultFound
 from sqlalchemy.ext.asyncio import AsyncSession
-from sqlalchemy.orm import DeclarativeBase
+from sqlalchemy.orm import DeclarativeBase, Session
 from sqlalchemy.orm.attributes import set_committed_value
 
 from chassis.compat.sessions import FormerQuery
-from chassis.data.driver.access import SessionAccess
+from chassis.data.driver.access import SessionAccess, catalog_of
 from chassis.data.driver.compiled import Compiled, compiled, converts_input
 from chassis.data.driver.internals import attach_loaded
 from chassis.data.errors import DRIVER_ERRORS
 from chassis.data.orm.plain import is_loadable
 from chassis.data.orm.rows import find
 from chassis.data.orm.session import announce_begin, as_in_sqlmodel
-from chassis.data.row_security import current_job, warn_without_tenant
+from chassis.data.row_security import current_job, require_tenant
 
 CLOSED = "this query is closed, because its request or `async with` block has ended: read before that, or open another"
 NO_CONNECTION = "after its endpoint has returned, a query has no `{name}`: use `execute`, `scalars`, `get` or `find`"
@@ -122,19 +122,22 @@ class Query(FormerQuery):
             await self._session.close()
 
     async def _read(self, read: Read[T]) -> T:
-        # If the service has `after_begin` listeners, the read needs a transaction for them to run in.
-        is_announced = self._session.sync_session.dispatch.after_begin
-        return await self._run(partial(Query._in_transaction, read=read) if is_announced else read)
+        # `after_begin` listeners need a transaction to run in, and so does the check of a job's tenant.
+        is_plain = not (self._session.sync_session.dispatch.after_begin or current_job.get())
+        return await self._run(read if is_plain else partial(Query._in_transaction, read=read))
 
     async def _in_transaction(self, read: Read[T]) -> T:
         """Run the read in a transaction. In autocommit mode, a tenant that `after_begin` sets would not last."""
-        driver = await self._connect()
+        driver, session = await self._connect(), self._session
+        needs_tenant = current_job.get() and (await catalog_of(await session.run_sync(Session.connection))).secured
+        if not (needs_tenant or session.sync_session.dispatch.after_begin):
+            return await read(self)
         await (transaction := driver.transaction()).start()
         try:
             await self._session.run_sync(announce_begin)
             result = await read(self)
-            if current_job.get():
-                await warn_without_tenant(SessionAccess(self._session))
+            if needs_tenant:
+                await require_tenant(SessionAccess(session))
         except Exception:  # after a cancellation, the pool closes the connection
             with suppress(*DRIVER_ERRORS):
                 await transaction.rollback()

@@ -5,14 +5,12 @@ and affects only one table. Postgres hides rows without an error, so the policie
 trusted.
 """
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Collection, Iterable, Sequence
 from contextvars import ContextVar
-from functools import cache
 
 from sqlalchemy import text
 
 from chassis.data.driver.access import Access
-from chassis.telemetry import get_logger
 
 SETTING = "chassis.all_rows"
 CONDITION = f"current_setting('{SETTING}', true) = 'on'"
@@ -40,17 +38,36 @@ HIDDEN = f"""
 FIND_HIDDEN = text(HIDDEN.replace("$1", "(:tables)").replace("$2", "(:commands)"))
 SET = text(f"SELECT set_config('{SETTING}', :value, true)")
 # Finds the tables under row-level security that this transaction has used, by looking at the transaction's locks.
-# `has_tenant` is true if a setting that one of the table's policies reads has a value.
-USED = text(r"""
-    SELECT CAST(CAST(relation AS regclass) AS text) AS name, bool_or(mode = 'RowExclusiveLock') AS is_written, EXISTS (
-        SELECT FROM pg_policy,
-            regexp_matches(pg_get_expr(polqual, polrelid), $$current_setting\('([^']+)'$$, 'g') AS read
-        WHERE polrelid = relation AND current_setting(read[1], true) <> '') AS has_tenant
+USED = text("""
+    SELECT relation, CAST(CAST(relation AS regclass) AS text) AS name, bool_or(mode = 'RowExclusiveLock') AS is_written
     FROM pg_locks WHERE pid = pg_backend_pid() AND row_security_active(relation) GROUP BY relation
 """)
+# A table `lacks_tenant` if its policies read settings, directly or in a function, and none of those has a value. That
+# does not apply if the role may admit rows instead, or if a policy admits all. Any value of `SETTING`, also "off", says
+# that the transaction has seen all tenants.
+TENANTS = text(rf"""
+    SELECT name, coalesce(current_setting('{SETTING}', true), '') = '' AND coalesce((
+        SELECT bool_or(settings > 0) AND NOT bool_or(has_value OR source ~* '(current|session)_(user|role)|pg_has_role')
+           AND (bool_or(settings > 0 AND NOT polpermissive) OR NOT bool_or(settings = 0 AND polpermissive AND (
+               polroles <> '{{0}}' AND source !~ '{SETTING}' OR source = 'true' AND (polcmd = '*' OR NOT is_written))))
+        FROM pg_policy AS policy, concat(pg_get_expr(polqual, polrelid), (
+            SELECT string_agg(coalesce(pg_get_function_sqlbody(pg_proc.oid), prosrc), ' ')
+            FROM pg_depend JOIN pg_proc ON refobjid = pg_proc.oid AND refclassid = CAST('pg_proc' AS regclass)
+            WHERE objid = policy.oid AND classid = CAST('pg_policy' AS regclass))) AS source, LATERAL (
+            SELECT count(*) AS settings, count(nullif(current_setting(read[1], true), '')) > 0 AS has_value
+            FROM regexp_matches(source, $$current_setting\s*\(\s*'([^']+)'\s*[:,)]$$, 'gi') AS read
+            WHERE read[1] <> '{SETTING}') AS found
+        WHERE polrelid = relation AND polqual IS NOT NULL AND (polcmd IN ('*', 'r') OR is_written) AND EXISTS (
+            SELECT FROM unnest(polroles) AS role WHERE CASE role WHEN 0 THEN true ELSE pg_has_role(role, 'USAGE') END)
+    ), false) AS lacks_tenant FROM ({USED.text}) AS used
+""")  # noqa: S608  constants
 
-# The running job's name. Jobs are checked for a missing tenant, because no request or event sets one for them.
+# The running job's name. Like handlers, jobs are checked for a missing tenant.
 current_job = ContextVar("job", default="")
+
+
+class NoTenantError(ValueError):
+    """A handler or a job has used a secured table without a tenant, so it has missed rows."""
 
 
 class HiddenRowsError(ValueError):
@@ -81,13 +98,15 @@ async def require_all_seen(access: Access) -> None:
     await require_visible(access, [table.name for table in used], "SELECT")
 
 
-async def warn_without_tenant(access: Access) -> None:
-    """Log a warning, once for each job, if this transaction has used a secured table without a tenant."""
-    if tables := sorted(table.name for table in await access.fetch(USED, {}) if not table.has_tenant):
-        _warn(current_job.get(), ", ".join(tables))
+async def require_tenant(access: Access, had_tenant: Collection[str] = ()) -> set[str]:
+    """Raise `NoTenantError` if this transaction has used a table whose policies find no tenant.
 
-
-@cache
-def _warn(job: str, tables: str) -> None:
-    advice = "begin its transaction with `await transaction.cover_all_tenants()`, or choose a tenant"
-    get_logger().warning(f"a job has no tenant, so row-level security hides rows: {advice}", job=job, tables=tables)
+    Returns the secured tables that it has used. Those in `had_tenant` are accepted, as the tenant may have been reset.
+    """
+    used = await access.fetch(TENANTS, {})
+    if tables := sorted(table.name for table in used if table.lacks_tenant and table.name not in had_tenant):
+        raise NoTenantError(
+            f"there is no tenant, so row-level security hides rows of {', '.join(tables)}: set the tenant before the"
+            " first statement, or begin a transaction with `await transaction.cover_all_tenants()`"
+        )
+    return {table.name for table in used}

@@ -40,6 +40,7 @@ class Transaction(Changes, FormerSession):
     """
 
     covers_all_tenants: bool
+    needs_tenant = False  # whether it runs handlers, which would succeed on the rows that are left without a tenant
 
     def __init__(
         self,
@@ -192,6 +193,7 @@ class Transaction(Changes, FormerSession):
     def _begin(self) -> None:
         super()._begin()
         self._half_undone = self.covers_all_tenants = False
+        self._had_tenant: set[str] = set()
 
     @property
     def is_ending(self) -> bool:
@@ -259,6 +261,7 @@ class Transaction(Changes, FormerSession):
 
     async def _flush_instead_of_commit(self) -> None:
         await self.session.flush()
+        await self._require_tenant()
         self._commit_asked = True
         self.rows.begin_again()
 
@@ -274,10 +277,15 @@ class Transaction(Changes, FormerSession):
         if self.covers_all_tenants:
             await row_security.require_all_seen(self.access)
             self.covers_all_tenants = False
-        elif row_security.current_job.get() and self.access.driver:
+        else:
+            await self._require_tenant()
+
+    async def _require_tenant(self) -> None:
+        # Another transaction's locks would count as this one's if it is nested in a test's, which has no spare engine.
+        if (self.needs_tenant or row_security.current_job.get()) and self.access.driver and self.spare_engine:
             await self.access.connect()  # loads `access.catalog`
             if self.access.catalog.secured:
-                await row_security.warn_without_tenant(self.access)
+                self._had_tenant |= await row_security.require_tenant(self.access, self._had_tenant)
 
     @property
     def committed(self) -> Sequence[Changes]:

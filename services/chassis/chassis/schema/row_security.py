@@ -23,4 +23,4 @@ async def all_rows(transaction: Transaction, tables: Sequence[str], *commands: s
     await require_visible(transaction.access, tables, *commands)
     await connection.execute(SET, {"value": "on"})
     yield connection
-    await connection.execute(SET, {"value": "on" if transaction.covers_all_tenants else ""})
+    await connection.execute(SET, {"value": "on" if transaction.covers_all_tenants else "off"})

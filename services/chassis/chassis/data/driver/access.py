@@ -93,11 +93,7 @@ class DriverAccess:
         if connection.invalidated:
             await call_sync(lambda: connection.connection)
         if not self._autocommit:
-            info = connection.info  # this dict lives as long as the physical connection
-            if time.monotonic() > info.get("catalog_until", 0):
-                names = await call_driver(connection, methodcaller("fetchrow", CATALOG), begin=False)
-                info.update(catalog=Catalog(*map(frozenset, names)), catalog_until=time.monotonic() + CATALOG_SECONDS)
-            self.catalog = info["catalog"]
+            self.catalog = await catalog_of(connection)
         return connection
 
     async def fetch(self, statement: Statement, parameters: Mapping[str, Any]) -> Sequence[Row[Any]]:
@@ -141,6 +137,15 @@ class DriverAccess:
 
 
 Access = DriverAccess | SessionAccess
+
+
+async def catalog_of(connection: Connection) -> Catalog:
+    info = connection.info  # this dict lives as long as the physical connection
+    if time.monotonic() > info.get("catalog_until", 0):
+        names = await call_driver(connection, methodcaller("fetchrow", CATALOG), begin=False)
+        info.update(catalog=Catalog(*map(frozenset, names)), catalog_until=time.monotonic() + CATALOG_SECONDS)
+    catalog: Catalog = info["catalog"]
+    return catalog
 
 
 def _all(result: Any) -> Sequence[Row[Any]]:
