@@ -4,6 +4,7 @@ tests/runtimes/managed has the other servers.
 """
 
 import asyncio
+import subprocess
 from collections.abc import Iterator
 from pathlib import Path
 
@@ -18,18 +19,21 @@ from chassis.data.connect import PLANNER, Connector
 from chassis.runtime.settings import SecretFile
 from chassis.schema.migrations import migrate, upgrade
 from outside.managed import WRITABLE, Postgres, open_directory, own_postgres, paste, pooler, run
+from outside.waiting import eventually
 from quicksand.base.checkout import INFRA, PYTHON
 from quicksand.base.ports import HOST
+from quicksand.runtimes.native import postgres
 from quicksand.topology import export
 from quicksand.topology.files import read_definitions, vhosts_of
 
 APP, OWNER, NAME = "Bob's app", 'the "owner"', "shop orders"
+HBA = "local replication postgres trust\nhost all all samenet scram-sha-256"
 PASSWORDS = {"order_app": "it's \\ $right", "order_owner": "the owner's"}
 
 
 @pytest.fixture(scope="module")
 def server() -> Iterator[Postgres]:
-    with open_directory() as place, own_postgres(place, "host all all samenet scram-sha-256", {}) as server:
+    with open_directory() as place, own_postgres(place, HBA, {}) as server:
         server.sql("CREATE ROLE admin LOGIN CREATEROLE CREATEDB PASSWORD 'admin'")
         (place / "postgres").mkdir()
         for name, password in PASSWORDS.items():
@@ -67,6 +71,41 @@ async def test_the_printed_sql_makes_all_that_a_service_needs(prepared: Postgres
     findings = await database.check("order", settings(prepared.port))
     assert [finding.ok for finding in findings] == [True, True]
     assert findings[-1].sentence.endswith("it is migrated")
+
+
+def test_the_printed_sql_gives_no_public_password_to_another_host(prepared: Postgres) -> None:
+    # `host` is only a label here, because `hostaddr` leads to the test's server.
+    url = f"postgresql://admin:admin@db.example:{prepared.port}/postgres?hostaddr={HOST}"
+    variables = {"SECRETS": str(INFRA / "compose/secrets"), "POSTGRES_ADMIN": url}
+    before = prepared.sql(stored := "SELECT rolpassword FROM pg_authid ORDER BY oid")
+    done = run("sh", "-e", variables=variables, stdin=database.repair("order", settings(prepared.port)))
+    assert "is a public password, and this server is on another host" in done.stderr
+    assert prepared.sql(stored) == before
+
+
+async def test_a_standby_that_no_commit_waits_for_fails_the_check_unless_it_is_accepted(prepared: Postgres) -> None:
+    async def configure(name: str, value: str) -> None:
+        prepared.sql(f"ALTER SYSTEM SET {name} = '{value}'")
+        prepared.sql("SELECT pg_reload_conf()")
+        await eventually(lambda: asyncio.to_thread(prepared.sql, f"SHOW {name}"), value.__eq__)
+
+    given, archive = settings(prepared.port), prepared.place / "received"
+    archive.mkdir()
+    standby = f"host={prepared.place} port={prepared.port} user=postgres application_name=standby"
+    command = [postgres.binaries() / "pg_receivewal", "--synchronous", "--no-loop", "-D", archive, "-d", standby]
+    with subprocess.Popen(command) as process:  # noqa: ASYNC220  it only starts the process
+        try:
+            await eventually(lambda: missing(given), lambda found: "has only asynchronous standbys" in found)
+            assert await missing(given.model_copy(update={"asynchronous_standbys": True})) == ""
+            await configure("synchronous_standby_names", "standby")
+            assert await missing(given) == ""
+            await configure("synchronous_commit", "local")
+            assert "QS_DATABASE_ASYNCHRONOUS_STANDBYS=true" in await missing(given)
+        finally:
+            await configure("synchronous_standby_names", "")
+            await configure("synchronous_commit", "on")
+            process.kill()
+    await eventually(lambda: missing(given), "".__eq__)
 
 
 @pytest.mark.parametrize(

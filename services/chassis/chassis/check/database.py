@@ -9,7 +9,7 @@ from typing import Any, TypeAlias
 
 import asyncpg
 
-from chassis.check import psql, sidecar
+from chassis.check import psql, sidecar, standbys
 from chassis.check.findings import TIMEOUT_SECONDS, Finding, tls_label, unreachable
 from chassis.check.psql import TIME_LIMITS
 from chassis.data import DatabaseSettings
@@ -203,6 +203,8 @@ class _Check:
             advice = "raise the limit, or lower QS_DATABASE_POOL_SIZE"
             sentence = f"{self._server} allows {limit} connections, and an instance opens up to {needed}: {advice}"
             yield Finding(ok=False, sentence=sentence)
+        for each in [] if self._settings.asynchronous_standbys else await standbys.check(session, self._server):
+            yield each
         problems = await self._missing(session)
         for problem in problems:
             yield self._repairable(problem)

@@ -45,6 +45,9 @@ class DatabaseSettings(TlsSettings):
     )
     owner: str = Field(default="", description="the role that migrates; empty: the service's name and `_owner`")
     extensions: str = Field(default="", description="required Postgres extensions, with commas; from `service.toml`")
+    asynchronous_standbys: bool = Field(
+        default=False, description="`check` accepts that commits wait for no standby, although a failover can lose them"
+    )
 
     def owner_of(self, service: str) -> str:
         return self.owner or f"{service}_owner"
