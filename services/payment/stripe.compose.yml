@@ -16,8 +16,9 @@ services:
     environment:
       STRIPE_LEDGER_KEY_FILE: /run/secrets/stripe_ledger_key
       STRIPE_LEDGER_URL:
-      PROVIDER_REPLACED: "true"  # or `doctor` would warn of the simulator
+      PROVIDER_REPLACED: "true"
     secrets: [stripe_ledger_key]
+  production-risks: {build: {args: {PROVIDER_REPLACED: "true"}}}
 
 secrets:
   stripe_api_key: {file: "${STRIPE_SECRETS:?name the directory of Stripe's keys: docs/how-to/payments.md}/api_key"}
