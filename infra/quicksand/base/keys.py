@@ -43,6 +43,15 @@ def replace(private: Path, public: Iterable[Path], tell_services: Callable[[], N
     write(private, new)
 
 
+def expire_previous(public: Path, seconds: float) -> None:
+    """Let every key but the newest expire after this time.
+
+    Call this only after `replace` has returned. Before that, an interruption would leave a signing key that expires.
+    """
+    newest, *previous = json.loads(public.read_bytes())["keys"]
+    write(public, jwks(newest, *(key | {"exp": int(time.time() + seconds)} for key in previous)))
+
+
 def write(file: Path, content: Jwk) -> None:
     """Write a key file atomically. A new file is readable by its owner only."""
     file.parent.mkdir(mode=0o700, parents=True, exist_ok=True)

@@ -234,7 +234,8 @@ def _rotate(arguments: argparse.Namespace) -> None:
     except KeyboardInterrupt:
         raise StackError("interrupted: old secrets may still be accepted, so repeat the command") from None
     if {TOKENS, ALL} & {*kinds}:
-        print("tokens are signed with a new key; those signed with the one before are valid until the next rotation")
+        end = "at the next rotation" if stack.runtime == "native" else "in an hour, or at once by another rotate tokens"
+        print(f"tokens are signed with a new key; the previous key ends {end}")
     if {*kinds} != {TOKENS}:
         print("the old passwords are rejected")
 

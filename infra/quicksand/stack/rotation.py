@@ -92,7 +92,8 @@ def is_current(directory: Path, deployed: Mapping[str, str]) -> bool:
         ours = read(directory / path)
         if path in FILES.values():
             return bool({*ours} & {line.strip() for line in content.splitlines()})
-        own, theirs = json.loads("".join(ours))["keys"], json.loads(content)["keys"]  # public keys, the newest first
+        # The ids of the public keys, the newest first.
+        own, theirs = ([key["kid"] for key in json.loads(text)["keys"]] for text in ("".join(ours), content))
         # The second case accepts two interrupted rotations, which leave each side a new key that has never signed.
         return theirs[0] in own or (own[0] not in theirs and theirs[-1] in own)
 

@@ -341,7 +341,7 @@ class Stack(Protocol):
         return self.secrets / "tokens" / "signing_key.json"
 
     def rotate_key(self, tell_services: Callable[[], None] | None = None) -> None:
-        """Sign with a new key from now on. Tokens of the previous key stay valid until the next rotation.
+        """Sign with a new key from now on. In containers, the previous key expires after an hour.
 
         The callback, by default `self.tell_services`, runs before the first token is signed with the new key.
         """

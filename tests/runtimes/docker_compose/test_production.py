@@ -1,5 +1,6 @@
 """Secrets of one's own: made by one command, and taken by everything that refuses the committed ones."""
 
+import json
 import os
 import shutil
 import ssl
@@ -12,7 +13,7 @@ import pytest
 from chassis.http.keys import KeyFile
 from quicksand.base import keys
 from quicksand.base.shared_secrets import SHARED_SECRETS
-from quicksand.clients.tokens import Tokens
+from quicksand.clients.tokens import LIFETIME_SECONDS, Tokens
 from quicksand.runtimes.docker import preflight
 from quicksand.runtimes.docker.production import COMMITTED, make_secrets, rotate_key
 from quicksand.runtimes.kubernetes import secret
@@ -126,6 +127,26 @@ def test_services_accept_a_new_key_and_the_one_before_without_a_restart(
         assert all(seen.find(kid) for kid in kids)
     assert seen.find(jwt.get_unverified_header(issued[0])["kid"]) is None
     assert {(made / place).stat().st_mode & 0o777 for place in files(made)} == {0o644}
+
+
+def test_the_previous_key_ends_with_its_last_token(made: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    def interrupt() -> None:
+        raise InterruptedError
+
+    def valid_after(seconds: float) -> list[bool]:
+        kids = [key["kid"] for key in json.loads(public.read_bytes())["keys"]]
+        with monkeypatch.context() as later:
+            later.setattr(time, "time", lambda now=time.time(): now + seconds)  # noqa: B008  the time before the patch
+            return [KeyFile(public).find(kid) is not None for kid in kids]
+
+    public = made / preflight.TOKEN_KEYS
+    monkeypatch.setattr(keys, "RELOAD_SECONDS", 0)
+    with pytest.raises(StackError):
+        rotate_key(made, interrupt)
+    assert valid_after(2 * LIFETIME_SECONDS) == [True, True], "the previous key still signs"
+    rotate_key(made)
+    assert valid_after(LIFETIME_SECONDS / 2) == [True, True]
+    assert valid_after(LIFETIME_SECONDS) == [True, False]
 
 
 def test_the_committed_key_is_not_rotated() -> None:

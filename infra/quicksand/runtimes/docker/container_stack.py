@@ -151,6 +151,7 @@ class ContainerStack(stack.Stack):
 
     def rotate_key(self, tell_services: Callable[[], None] | None = None) -> None:
         production.rotate_key(self.secrets, tell_services or self.tell_services)
+        self.tell_services()  # of the previous key's expiry
 
     @property
     def primary(self) -> str:

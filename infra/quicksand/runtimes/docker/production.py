@@ -14,6 +14,7 @@ from quicksand.base import certificates, env_file, keys
 from quicksand.base.checkout import INFRA
 from quicksand.base.files import write_atomically
 from quicksand.base.shared_secrets import SHARED_SECRETS
+from quicksand.base.tokens import LIFETIME_SECONDS
 from quicksand.runtimes.docker import containers, images
 from quicksand.runtimes.docker.preflight import COOKIE, ETCD, NODES, PASSWORDS, PRODUCTION, SIGNING_KEY, TOKEN_KEYS
 from quicksand.stack import StackError
@@ -73,7 +74,8 @@ def reject_committed(directory: Path) -> None:
 def rotate_key(directory: Path, tell_services: Callable[[], None] = lambda: None) -> None:
     """Switch to a new signing key without a restart: the services watch the directory of public keys.
 
-    On Swarm the services cannot watch that directory, so the callback `tell_services` delivers the new key.
+    On Swarm the services cannot watch that directory, so the callback `tell_services` delivers the new key. The
+    previous key expires with its last token, and the caller must deliver that date.
 
     Raises `StackError` if a key is missing, and for the committed directory, whose key must stay a development key.
     """
@@ -84,6 +86,7 @@ def rotate_key(directory: Path, tell_services: Callable[[], None] = lambda: None
             raise StackError(f"there is no {file}: rotate keys where tokens are signed, and put the public ones here")
     try:
         keys.replace(private, [public], tell_services)
+        keys.expire_previous(public, LIFETIME_SECONDS)
     except OSError as error:
         raise StackError(f"{error.filename} cannot be written ({error.strerror})") from None
 

@@ -344,7 +344,7 @@ class KubernetesStack(stack.Stack):
 
     def rotate_key(self, tell_services: Callable[[], None] | None = None) -> None:
         production.rotate_key(self.secrets, tell_services or self.tell_services)
-        self.tell_services()  # publish the new signing key too, for the tools that run in the cluster
+        self.tell_services()  # of the previous key's expiry; the tools in the cluster get the new signing key
 
     def tell_services(self) -> None:
         """Update the Secret, but only the files that a rotation changes: this shell may lack the other files' paths."""

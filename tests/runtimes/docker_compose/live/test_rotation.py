@@ -71,7 +71,7 @@ async def test_secrets_are_replaced_while_orders_flow(
     await asyncio.to_thread(project.restart, "order")  # it does not start without the broker
     assert await admitted(project, old) == set()
 
-    # The key before is accepted until the next rotation.
+    # The key before is accepted for an hour, or until the next rotation.
     await shop.opened()
     assert (await shop.ask("GET", "/orders", customer="me")).status == 200
     assert (await asyncio.to_thread(rotate_by_hand, project)).returncode == 0
