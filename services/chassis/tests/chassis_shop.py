@@ -28,6 +28,7 @@ from chassis.http.routes import (
     FreshQuery,
     ServiceRoute,
     idempotent,
+    provided,
     shared_of,
 )
 from chassis.messaging.consuming.worker import Worker
@@ -93,10 +94,10 @@ async def steps(request: Request) -> AsyncIterator[list[str]]:
         seen.append("close")
 
 
-async def planned(request: Request) -> Act:
+async def planned(database: Annotated[Database, provided(Database)]) -> Act:
     """What the test has planned for this attempt."""
-    plans = shared_of(request).find(Plans)
-    return plans.acts.pop(0) if plans and plans.acts else nothing
+    plans = database.shared.get(Plans)
+    return plans.acts.pop(0) if isinstance(plans, Plans) and plans.acts else nothing
 
 
 async def nothing(_: Transaction) -> None:
@@ -249,7 +250,7 @@ class Shop:
 
     def plan(self, database: Database, *acts: Act) -> None:
         """What the attempts of the next command do, one after the other; further ones do nothing more."""
-        self.plans = Plans(list(acts))
+        self.plans = database.shared[Plans] = Plans(list(acts))
         for each in (database, reads_of(database), self.plans):
             self.shared.put(each)
 

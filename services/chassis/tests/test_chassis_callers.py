@@ -10,6 +10,7 @@ import pytest
 from chassis_kit import Thing, make
 from chassis_site import site
 from fastapi import APIRouter, Body, Cookie, Depends, Form, Header, HTTPException, Request, Response, Security
+from fastapi.security import HTTPBearer
 from pydantic import AfterValidator, BaseModel
 from sqlalchemy import func, select, text
 
@@ -20,6 +21,7 @@ from chassis.http import (
     AdminId,
     Caller,
     CallerId,
+    CommandId,
     CurrentCaller,
     CurrentChanges,
     CurrentQuery,
@@ -218,7 +220,7 @@ async def test_only_a_denial_replaces_the_stored_response(lone, endpoint, errors
 async def test_a_replay_passes_the_checks_of_parameters_and_repeats_no_other_dependency(send, mark, status):
     members, calls = {"ann"}, []
 
-    async def member(caller: CallerId):
+    async def member(caller: CallerId, _: CurrentQuery):
         if caller not in members:
             raise HTTPException(status)
 
@@ -226,7 +228,7 @@ async def test_a_replay_passes_the_checks_of_parameters_and_repeats_no_other_dep
         calls.append("outside")
 
     @mark
-    async def endpoint(_: Annotated[None, Depends(member)], __: Annotated[None, Depends(ticket)]):
+    async def endpoint(_: Annotated[None, Depends(member)], __: Annotated[None, Depends(ticket)], id_: CommandId):
         return "confidential"
 
     assert [(await send(routed(endpoint), caller="ann", headers=KEY)).json for _ in "12"] == ["confidential"] * 2
@@ -235,22 +237,29 @@ async def test_a_replay_passes_the_checks_of_parameters_and_repeats_no_other_dep
     assert (denied.status, b"confidential" in denied.body, calls) == (status, False, ["outside"])
 
 
-def test_a_parameter_that_may_be_a_check_or_act_on_the_outside_must_say_which():
-    async def ask(caller: CallerId, _: Annotated[Partitions, provided(Partitions)]): ...
+async def with_a_client(query: CurrentQuery, _: Annotated[Partitions, provided(Partitions)]): ...
+async def with_an_id(caller: CallerId): ...
+async def with_a_header(captcha: Annotated[str, Header()]): ...
+async def with_a_peer(caller: CallerId, _: Annotated[Peer, provided(Peer)]): ...
 
+
+def taking(dependency):
     @idempotent
-    async def endpoint(answer: Annotated[None, Depends(ask)]): ...
+    async def endpoint(value: Annotated[None, Depends(dependency)]): ...
 
-    router = APIRouter(route_class=ServiceRoute)
-    with pytest.raises(TypeError, match=r"dependency of `answer` takes a `provided\(\)` client: add it to"):
-        router.post("/")(endpoint)
-    router.post("/", dependencies=[Depends(ask)])(endpoint)
+    return endpoint
 
-    async def read(caller: CallerId, _: Annotated[Peer, provided(Peer)]): ...
 
-    @router.post("/peer")
-    @idempotent
-    async def through_a_peer(_: Annotated[None, Depends(read)]): ...
+@pytest.mark.parametrize("dependency", [with_a_client, with_an_id, with_a_header])
+def test_a_parameter_that_may_be_a_check_or_act_on_the_outside_must_say_which(dependency):
+    with pytest.raises(TypeError, match="dependency of `value` may be a permission check or act on the outside"):
+        Http(routed(taking(dependency)))
+    assert Http(routed(taking(dependency), Depends(dependency)))
+
+
+@pytest.mark.parametrize("dependency", [with_a_peer, whoami, HTTPBearer()])
+def test_a_check_that_decides_by_a_peer_or_the_token_need_not_be_listed(dependency):
+    assert Http(routed(taking(dependency)))
 
 
 async def test_a_replay_whose_body_has_become_invalid_is_not_reported_as_rejected(send):

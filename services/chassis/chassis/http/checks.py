@@ -6,9 +6,10 @@ from fastapi import APIRouter
 from fastapi.routing import APIRoute, RouteContext, iter_route_contexts
 from starlette.routing import BaseRoute, Host, Mount, WebSocketRoute
 
-from chassis.http.decorators import ANONYMOUS
+from chassis.http.decorators import ANONYMOUS, KEYED
 from chassis.http.dependencies import needs_service_route
 from chassis.http.middleware import OWN_BODY_LIMIT
+from chassis.http.replays import Replays
 from chassis.http.routes import ServiceRoute
 
 PUBLIC = (ANONYMOUS, OWN_BODY_LIMIT)
@@ -37,11 +38,22 @@ def _check_routes(routes: Sequence[BaseRoute], *, mounted: bool = False) -> None
         elif isinstance(own, ServiceRoute):
             if mounted:
                 raise TypeError(f"{own.name} is a `ServiceRoute` in a mounted application: use `include_router`")
+            if hasattr(own.endpoint, KEYED) and "GET" not in (own.methods or ()):
+                _require_declared_checks(route)
         elif isinstance(own, APIRoute) and needs_service_route(route.dependant):
             raise TypeError(
                 f"{own.name} needs a caller, a query or a transaction, which a plain route does not have:"
                 " create its router with `APIRouter(route_class=ServiceRoute)`"
             )
+
+
+def _require_declared_checks(route: RouteContext) -> None:
+    if ambiguous := Replays(route).ambiguous:
+        raise TypeError(
+            f"{route.name} is `@idempotent`, and the dependency of `{ambiguous[0].name}` may be a permission check or"
+            " act on the outside: add it to `dependencies=[..]` if a replay may run it again, or else call it from the"
+            " endpoint"
+        )
 
 
 def _require_mark(route: RouteContext) -> None:

@@ -6,8 +6,8 @@ run before the stored response is sent, in a transaction that is rolled back. Af
 response is withheld. Any other 4xx, such as for a quota that the first request has used up, is ignored, because that
 status would make a committed command look failed.
 
-A parameter's dependency that also takes a `provided()` client may be a check, or may act on the outside. Running it
-again and skipping it are both unsafe, so such a route replays nothing.
+Such a dependency is *ambiguous* if it may act on the outside instead: it takes a `provided()` client, or nothing to
+decide by, such as the database. Running it again and skipping it are both unsafe, so its route replays nothing.
 """
 
 from collections.abc import Awaitable
@@ -18,6 +18,7 @@ from typing import Any
 from fastapi.dependencies.models import Dependant
 from fastapi.dependencies.utils import solve_dependencies
 from fastapi.params import Form
+from fastapi.security.base import SecurityBase
 from pydantic import BaseModel
 from starlette.responses import Response
 
@@ -33,6 +34,7 @@ from chassis.http.dependencies import (
     WRITING,
     Authentication,
     Provider,
+    Scopes,
     depends_on,
     needs_caller,
     scopes_of,
@@ -69,7 +71,7 @@ class Replays:
         named = [each for one in dependencies for each in walk(one) if each.name is not None and _is_check(each)]
         # Inner checks are listed too, because an ignored 4xx skips the rest of the outer one.
         self._checks = listed + named
-        self.ambiguous = [each for each in named if each.call not in known and _takes_client(each)]
+        self.ambiguous = [each for each in dependencies if each.call not in known and _is_ambiguous(each)]
 
     async def authorized(self, request: JsonRequest, command: Awaitable[Response]) -> Response:
         """Await the command, and return its response. If the idempotency key is not new, the checks must pass, too."""
@@ -174,10 +176,16 @@ def _is_services(dependency: Dependant) -> bool:
     return not str(getattr(dependency.call, "__module__", "")).startswith("chassis.")
 
 
-def _takes_client(dependency: Dependant) -> bool:
-    """Whether the dependency takes a `provided()` object other than settings or a `Peer`, which only reads."""
-    kinds = (each.call.kind for each in walk(dependency) if isinstance(each.call, Provider))
-    return not all(isinstance(kind, type) and issubclass(kind, BaseModel | Peer) for kind in kinds)
+def _is_ambiguous(dependency: Dependant) -> bool:
+    """Whether a check takes a client, or has neither the token's content, the database nor a `Peer` to decide by."""
+    if not _is_check(dependency) or dependency.own_oauth_scopes or isinstance(dependency.call, SecurityBase):
+        return False
+    kinds = [each.call.kind for each in walk(dependency) if isinstance(each.call, Provider)]
+    if not all(isinstance(kind, type) and issubclass(kind, BaseModel | Peer) for kind in kinds):  # settings are models
+        return True
+    takes_token = any(scopes_of(each) or isinstance(each.call, Scopes) for each in walk(dependency))
+    takes_peer = any(issubclass(kind, Peer) for kind in kinds)
+    return not (takes_token or takes_peer or depends_on(dependency, bearer_caller, *READING, *WRITING))
 
 
 async def _status(request: JsonRequest, error: Exception) -> int:

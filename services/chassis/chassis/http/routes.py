@@ -165,12 +165,6 @@ class Handler:
         needs_connection = getattr(route.endpoint, ALONE, False) or depends_on(dependant, transaction_of, *READING)
         # Shared commands run in another task, and a dependency with `yield` must end in the task that began it.
         self._may_share = self._is_idempotent and not (needs_connection or self._yields)
-        if self._is_idempotent and not self._is_query and self._replays.ambiguous:
-            raise TypeError(
-                f"{route.name} is `@idempotent`, and the dependency of `{self._replays.ambiguous[0].name}` takes a"
-                " `provided()` client: add it to `dependencies=[..]` if a replay may run it again, as a permission"
-                " check, or else call it from the endpoint"
-            )
 
     async def handle(self, received: Request) -> Response:
         request = await self._admit(received)
