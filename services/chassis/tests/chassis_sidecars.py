@@ -7,6 +7,7 @@ import os
 import subprocess
 import sys
 from contextlib import asynccontextmanager, contextmanager
+from pathlib import Path
 from types import SimpleNamespace
 
 import pytest
@@ -83,6 +84,13 @@ class Server:
 
     async def lacks(self):
         return [each for each in await check.check_sidecar("depot", self.login("depot_app"), "web") if not each.ok]
+
+
+def run(server, program, *arguments):
+    place = Path(server.login("web").nodes[0][0])
+    command = [postgres.binaries() / program, *arguments]
+    environment = {"PGHOST": str(place), "PGUSER": "postgres"}
+    subprocess.run(command, cwd=place, env=environment, user=postgres.user(), check=True, stdout=subprocess.DEVNULL)
 
 
 @contextmanager

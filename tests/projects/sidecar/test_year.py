@@ -150,7 +150,7 @@ def test_a_lossless_failover_needs_no_operator(joined):
     each_loan_has_its_reply(joined)
 
 
-def test_doctor_and_verify_notice_a_failover_that_has_lost_commits(joined):
+def test_a_failover_that_has_lost_commits_stops_the_sidecar(joined):
     since = joined.shell("date -u +%FT%TZ; quicksand stop library").split()[0]
     borrow(joined)  # it waits on both servers
     joined.server.start_standby()
@@ -161,6 +161,7 @@ def test_doctor_and_verify_notice_a_failover_that_has_lost_commits(joined):
 
     joined.server.fail_over()
 
+    assert until(lambda: "runs on a restored database" in joined.shell("quicksand doctor", status=1), 60, 2)
     assert "it lacks 1 events" in joined.shell("quicksand doctor", status=1)
     assert re.search(f"library has lost events.*\n.*{subject}", joined.shell("quicksand verify", status=1))
     recover(joined, since)
@@ -185,7 +186,7 @@ def test_the_applications_own_dump_is_restored_under_the_running_sidecar_and_the
     assert until(lambda: re.search(r'SidecarRestored[^\]]*?"state":"firing"', joined.shell(alerts)), 180, 5)
     said = joined.shell("quicksand doctor --all", status=1)
     print(said)
-    assert "runs on a restored dump" in said
+    assert "runs on a restored database" in said
     assert "it lacks 2 events" in said
     assert re.findall(r"loan (\d+) may have the key of a lost row", said) == lost[:1]
     assert joined.server.sql("SELECT count(*) FROM library_sidecar.chassis_intake", "administrator") == "2"
