@@ -14,7 +14,7 @@ from pathlib import Path
 import aiohttp
 
 from chassis import durations
-from payment_ops.providers import Providers
+from payment_ops.providers import Providers, repaid_subjects
 from payment_ops.stripe_account import account_of
 from quicksand.base.errors import StackError
 from quicksand.clients.addresses import Addresses
@@ -58,7 +58,8 @@ async def reconcile(stack: str | None, spool: Spool, *, apply: bool, wait_second
     async with session(middlewares=[RetryShed()]) as client:
         async with primary(addresses) as node:
             stripe = await account_of(node["payment"], client, to_refund=apply)
-        providers = Providers(client, addresses.simulators["provider"], stripe)
+            repaid = await repaid_subjects(node["payment"])
+        providers = Providers(client, addresses.simulators["provider"], stripe, repaid)
         await witnesses.collect(spool, client, providers.ledger_pages(), addresses.simulators["mailsink"])
         async with primary(addresses) as node:
             cases, compared = await search(node, witnesses.slices(spool), providers.is_kept, wait_seconds)

@@ -9,6 +9,7 @@ from chassis.http import Http
 from chassis.messaging import Consumers
 from chassis.overload import LoadShedding, RateLimit
 from chassis.reads import ReplicaReads
+from chassis.restores import CarriedOver
 from chassis.service import Clients, Service
 from chassis.webhooks import webhook_router
 from payment import api, metrics, mode
@@ -16,7 +17,9 @@ from payment.choice import chosen_gateway
 from payment.effects import Capturer, CardSaver, Charger, Checker, Holder, NoteKeeper, PartRefunder, Refunder, Voider
 from payment.events import CONTRACT
 from payment.handlers import check_charge, consumer, timers
+from payment.models import Debt
 from payment.polling import Waiting
+from payment.restores import StackName, follow_statement
 from payment.settings import Settings
 from payment.settlement import api as settlements
 from payment.settlement.daily import PACE_SECONDS, settle_next
@@ -55,6 +58,8 @@ service = Service(
         CardSaver(provider, guard, give_up_seconds, waiting, retry_for_seconds=retry_for_seconds),
     ),
     timers,
+    CarriedOver(Debt, follow_statement),
+    *([StackName(provider)] if settings.provider == "stripe" else []),
     Every(PACE_SECONDS, partial(settle_next, ledger), "settlement"),
     Every(metrics.INTERVAL_SECONDS, metrics.update_disputed, "open disputes"),
     OnCommit(metrics.count),

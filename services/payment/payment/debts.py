@@ -1,6 +1,6 @@
 """A payment's debts: the amounts that only an operator can settle, and what operators have said about each.
 
-A statement is stored twice: in the table `debts`, and as a note at the provider, where it survives a restore.
+A statement is stored twice: in the table `debts`, and as a note at the provider, in case that table is lost.
 """
 
 from collections import Counter

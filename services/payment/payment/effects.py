@@ -10,7 +10,7 @@ from chassis.data import ParkError, Transaction
 from chassis.effects import Attempt, Effect, Performer, RetryableError
 from chassis.resilience import Guard
 from chassis.telemetry import get_logger
-from payment import former, metrics
+from payment import metrics
 from payment.calls import (
     AddNotes,
     CaptureHold,
@@ -26,7 +26,7 @@ from payment.controller import capture_next, follow, load_records
 from payment.decision import Outcome, PartRejected
 from payment.gateway import GIVEN_BACK, PAID, Charge, ConflictError, Gateway, RejectedError
 from payment.inputs import UNREADABLE, CallRejected, CaptureFailed, ChargeCreated, ChargeDeclined, ChargeGivenUp
-from payment.models import REJECTED, Payment, Records, Refund
+from payment.models import CANCELLED, REJECTED, Payment, Records, Refund
 from payment.polling import Waiting
 
 WITHOUT_MONEY = ("declined", *GIVEN_BACK)  # no further call needs such a charge's id
@@ -52,8 +52,8 @@ class ProviderCall(Performer[EffectT, OutcomeT]):
         records = Records() if is_plain else await load_records(payment, changes)
         if charge and payment.kind == "hold":
             payment.observe_hold(charge)
-        if charge and payment.status == "voiding" and charge.status not in WITHOUT_MONEY:
-            payment.provider_id = payment.provider_id or charge.id  # after a restore, the void has searched for it
+        if charge and payment.status in CANCELLED and not payment.is_tombstone and charge.status not in WITHOUT_MONEY:
+            payment.provider_id = payment.provider_id or charge.id  # after a restore, the gateway has searched for it
         check = CheckCharge.model_validate_json(attempt.payload) if self.effect is CheckCharge else None
         follow(payment, outcome, changes, records, waiting=self._waiting, check=check)
         capture_next(payment, changes)
@@ -66,7 +66,7 @@ class ProviderCall(Performer[EffectT, OutcomeT]):
             charge = await self._provider.look_up(attempt.subject, provider_id)
             if charge is None or charge.disputes is not None or is_unpaid or charge.status not in PAID:
                 return charge or CallRejected(UNREADABLE)
-            if (disputes := await self._provider.disputes(attempt.subject, provider_id)) is None:
+            if (disputes := await self._provider.disputes(attempt.subject, provider_id or charge.id)) is None:
                 metrics.DISPUTES_UNKNOWN_TOTAL.labels("access").inc()
         except RejectedError as error:
             get_logger().warning("the provider rejected a check", reason=str(error))
@@ -269,10 +269,3 @@ def _unless(charge: Charge, *unfinished: str) -> Charge:
     if charge.status in unfinished and not charge.repaid_cents:  # after a repayment, `decide` plans the refund
         raise RetryableError(f"the charge is still {charge.status}", alive=True)
     return charge
-
-
-def __getattr__(name: str) -> object:
-    """Offer the names that this module had in 1.4.0."""
-    if name.startswith("_") or not hasattr(former, name):
-        raise AttributeError(f"module {__name__} has no attribute {name}")
-    return getattr(former, name)

@@ -53,7 +53,3 @@ CONTRACT = Contract(
     consumes={"orders": (OrderPlaced, OrderCancelled, ErasureRequested)},
     owners={"orders": "order"},
 )
-
-# Earlier releases had these names here, and programs may still import them from this module.
-from payment.inputs import *  # noqa: E402, F403
-from payment.published import *  # noqa: E402, F403

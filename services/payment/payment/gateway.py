@@ -15,7 +15,6 @@ from uuid import UUID
 
 from pydantic import AwareDatetime, BaseModel, Field
 
-from chassis.telemetry import get_logger
 from chassis.values import amount
 from chassis.webhooks import Sender
 
@@ -203,6 +202,7 @@ class Gateway(ABC):
     # the delivery's data has the charge's id as `provider_id`.
     sender: Sender
     saves_cards = False  # whether `charge` implements `save_card` and `off_session`
+    stack: str | None = None  # this stack's name, for a gateway to store with each charge
 
     @abstractmethod
     async def __aenter__(self) -> Self: ...
@@ -247,12 +247,11 @@ class Gateway(ABC):
         """
         return None
 
-    async def add_notes(self, key: UUID, id_: str | None, notes: dict[UUID, Note]) -> None:
+    async def add_notes(self, key: UUID, id_: str | None, notes: dict[UUID, Note]) -> None:  # noqa: B027  optional
         """Store these in the charge's `notes`, in place of those with the same ids. A gateway may omit this.
 
         Once the charge has `repaid_cents`, `void` and `refund` must start no refund, and only return the charge.
         """
-        get_logger().warning("the provider keeps no note of this, so a restore can repeat the refund", subject=key)
 
     async def hold(self, key: UUID, body: dict[str, Any], id_: str | None = None) -> Charge:
         """Like `charge`, but only reserve the amount: a success is `authorized`. A gateway may omit this."""

@@ -15,6 +15,15 @@ class Referenced(BaseModel):
     reference: Annotated[str, BeforeValidator(lambda value: value or "")] = ""
 
 
+class Returned(Referenced):
+    """An amount that has gone back to a customer, or is to."""
+
+    customer: str
+    amount_cents: int
+    currency: str
+    email: str
+
+
 class PaymentActionRequired(Event, Referenced, type="payment.action_required.v1"):
     """The customer has `ttl_seconds` to confirm the payment: at `url`, or in the provider's SDK with the secret."""
 
@@ -51,23 +60,14 @@ class PaymentVoided(Event, Referenced, type="payment.voided.v1"):
     """The charge was cancelled before its outcome was known, or the hold was released. The provider keeps no money."""
 
 
-class PaymentRefunded(Event, Referenced, type="payment.refunded.v1"):
+class PaymentRefunded(Event, Returned, type="payment.refunded.v1"):
     """The whole charge is refunded. The amount is that of the charge, and includes earlier partial refunds."""
 
-    customer: str
-    amount_cents: int
-    currency: str
-    email: str
 
-
-class PaymentPartiallyRefunded(Event, Referenced, type="payment.partially_refunded.v1"):
+class PaymentPartiallyRefunded(Event, Returned, type="payment.partially_refunded.v1"):
     """The partial refund with this `key` has succeeded."""
 
     key: str
-    customer: str
-    amount_cents: int
-    currency: str
-    email: str
 
 
 class PaymentRefundRejected(Event, Referenced, type="payment.refund_rejected.v1"):
@@ -78,38 +78,25 @@ class PaymentRefundRejected(Event, Referenced, type="payment.refund_rejected.v1"
     reason: str
 
 
-class PaymentExternallyRefunded(Event, Referenced, type="payment.externally_refunded.v1"):
+class PaymentExternallyRefunded(Event, Returned, type="payment.externally_refunded.v1"):
     """Somebody else has refunded a captured charge, as in the provider's dashboard.
 
     The amount is the sum of all such refunds. If the bank returns one, this event has the lower sum.
     """
 
-    customer: str
-    amount_cents: int
-    currency: str
-    email: str
 
-
-class PaymentRefundOwed(Event, Referenced, type="payment.refund_owed.v1"):
+class PaymentRefundOwed(Event, Returned, type="payment.refund_owed.v1"):
     """A refund has failed for good, even if it was published as done. The customer is owed this amount in all.
 
     `failed_attempts` counts the charge's failed refunds, and so tells one debt from a later one.
     """
 
-    customer: str
-    amount_cents: int
-    currency: str
-    email: str
     failed_attempts: int
 
 
-class PaymentRefundSettled(Event, Referenced, type="payment.refund_settled.v1"):
+class PaymentRefundSettled(Event, Returned, type="payment.refund_settled.v1"):
     """The amount that was owed has been paid, by a refund or in another way. Nothing is owed any more."""
 
-    customer: str
-    amount_cents: int
-    currency: str
-    email: str
     failed_attempts: int
 
 
@@ -130,13 +117,8 @@ class PaymentDisputeClosed(Event, Referenced, type="payment.dispute_closed.v1"):
     result: Literal["won", "lost"]
 
 
-class PaymentChargedBack(Event, Referenced, type="payment.charged_back.v1"):
+class PaymentChargedBack(Event, Returned, type="payment.charged_back.v1"):
     """The whole charge has gone back, at least partly by a lost dispute. It is not published as refunded."""
-
-    customer: str
-    amount_cents: int
-    currency: str
-    email: str
 
 
 class PaymentAuthorized(Event, Referenced, type="payment.authorized.v1"):

@@ -65,6 +65,7 @@ Move = PaymentIntent | Refund | stripe.Dispute
 
 # The metadata key for the subject, on our intents and refunds; Stripe copies it to an intent's charges.
 SUBJECT = "quicksand_order_id"
+STACK = "quicksand_stack"  # the metadata key for the name of the stack that has made an intent
 PART = "quicksand_refund_id"  # the metadata key for a partial refund's id
 # A person adds this metadata key to an intent if the customer was repaid outside Stripe.
 PAID_BACK = "quicksand_paid_back"
@@ -76,8 +77,6 @@ HOUR_SECONDS = 3600
 # A subject younger than this needs no search: it is half the life of an idempotency key.
 RECENT_SECONDS = 12 * HOUR_SECONDS
 NEW_SECONDS = 600  # a subject this young is voided without a search, and so even while Stripe is down
-# Stripe has no error code for an account without search, as in India: https://docs.stripe.com/search
-NO_SEARCH = re.compile(r"search feature .*unavailable (in your region|for merchant)")
 ENDED = ("succeeded", "canceled")
 HOLD = timedelta(days=7)  # the default, if a charge does not say: https://docs.stripe.com/api/payment_intents/capture
 EXPIRED = ("expired", "automatic")  # the reason of a hold's expiry; the changelog above has introduced the first
@@ -91,10 +90,6 @@ CONCEALED_DECLINES = ("fraudulent", "lost_card", "merchant_blacklist", "stolen_c
 STRIPE_DIGITS = {"ISK": 2, "UGX": 2, "MGA": 0}
 # These currencies are rejected: Stripe documents no unit for them, and assuming two decimals would charge wrongly.
 UNKNOWN_UNIT = ("CLF", "IQD", "LYD", "UYI", "UYW")
-
-
-class NoSearchError(Exception):
-    """The account has no search, or the setting has turned it off."""
 
 
 class StripeEvent(BaseModel):
@@ -189,10 +184,8 @@ class StripeGateway(Gateway):
         return _paid(intent, []) if intent.status == "succeeded" else await self._outcome(intent)
 
     async def void(self, key: UUID, id_: str | None = None) -> Charge:
-        if id_ is None:  # no intent was confirmed, unless a restore has lost its id
-            if _is_younger(key, NEW_SECONDS) or not (earlier := await self._earlier(key)):
-                return Charge(status="voided")
-            id_ = earlier.id
+        if (id_ := id_ or await self._lost_id(key)) is None:
+            return Charge(status="voided")
         if id_.startswith("seti_"):
             return _saved(await self._end_setup(await self._setup(id_)), "voided")
         intent = await self._cancel(await self._retrieve(id_))
@@ -229,7 +222,7 @@ class StripeGateway(Gateway):
         try:
             if id_ and id_.startswith("seti_"):
                 return await self._setup_outcome(await self._setup(id_))
-            intent = await self._retrieve(id_)
+            intent = await self._retrieve(id_ or await self._lost_id(key))
         except RejectedError:
             return None
         return await self._outcome(intent)
@@ -379,7 +372,7 @@ class StripeGateway(Gateway):
             "amount": _stripe_amount(body["amount_cents"], body["currency"]),
             "currency": body["currency"].lower(),
             "payment_method": body["payment_token"],
-            "metadata": {SUBJECT: str(key)},
+            "metadata": {SUBJECT: str(key)} | ({STACK: self.stack} if self.stack else {}),
             "automatic_payment_methods": self._methods,
         }
         if body.get("hold"):
@@ -396,36 +389,30 @@ class StripeGateway(Gateway):
             while (intent := await _post_once(attempt, create)) is None:
                 # Derive the next key, so that the same key is used again after a database restore.
                 attempt = str(uuid5(key, attempt))
-        except ConflictError as conflict:  # the key was used with other parameters, such as another card
-            try:
-                intent = await self._search(key)
-            except NoSearchError:
-                raise conflict from None
-            if intent is None:
+        except ConflictError:  # the key was used with other parameters, such as another card
+            if not self._settings.search:
+                raise
+            if (intent := await self._earlier(key)) is None:
                 raise RetryableError("the subject's earlier intent is not searchable yet", alive=True) from None
         return intent
 
-    async def _earlier(self, key: UUID) -> PaymentIntent | None:
-        """Find an intent whose id a restore has lost. Without search, warn that one may exist, and return `None`."""
-        try:
-            return await self._search(key)
-        except NoSearchError:
-            risk = "an earlier charge cannot be ruled out without Stripe's search: after a restore, run reconcile"
-            get_logger().warning(risk, subject=str(key))
-            return None
+    async def _lost_id(self, key: UUID) -> str | None:
+        """Without an id, no intent was confirmed, unless a restore has lost that id."""
+        earlier = None if _is_younger(key, NEW_SECONDS) else await self._earlier(key)
+        return earlier.id if earlier else None
 
-    async def _search(self, key: UUID) -> PaymentIntent | None:
-        """Search for the subject's most advanced intent. Raises `NoSearchError`, or `ConflictError` if rejected."""
+    async def _earlier(self, key: UUID) -> PaymentIntent | None:
+        """Search for the subject's most advanced intent, whose id a restore has lost. Raises `ConflictError`."""
         if not self._settings.search:
-            raise NoSearchError
+            return None
         query = f'metadata["{SUBJECT}"]:"{key}"'
         try:
             with _translated():
                 found = await self._client.v1.payment_intents.search_async({"query": query, "limit": PAGE})
         except RejectedError as error:
-            if NO_SEARCH.search(str(error)):
-                raise NoSearchError from None
-            advice = "if the account has no search, set QS_STRIPE_SEARCH=false; then replay"
+            advice = (
+                "if the account has none, accept with QS_STRIPE_SEARCH=false that a restore can charge twice; replay"
+            )
             raise ConflictError(f"the search for an earlier charge has failed ({error}): {advice}") from None
         # Any other status is in flight, and ranks 2.
         progress = {"requires_confirmation": 0, "canceled": 1, "succeeded": 3}

@@ -4,7 +4,7 @@ A subject is the id of what was paid for, such as a purchase. It is the `key` of
 """
 
 from collections import defaultdict
-from collections.abc import AsyncIterator, Mapping
+from collections.abc import AsyncIterator, Collection, Mapping
 from datetime import datetime
 from uuid import UUID
 
@@ -12,9 +12,15 @@ import aiohttp
 
 from payment_ops.stripe_account import KEY, Document, StripeAccount
 from quicksand.base.errors import StackError
+from quicksand.clients.database import Connection
 from quicksand.clients.http import ask
 
 PAGE = 10_000
+
+
+async def repaid_subjects(payments: Connection) -> set[UUID]:
+    """Return the subjects with a repayment outside the provider. A restore keeps that, even without their payment."""
+    return {row[0] for row in await payments.fetch("SELECT payment_id FROM debts WHERE how = 'repaid'")}
 
 
 class Providers:
@@ -24,12 +30,19 @@ class Providers:
     Stripe.
     """
 
-    def __init__(self, client: aiohttp.ClientSession, simulator_url: str, stripe: StripeAccount | None) -> None:
+    def __init__(
+        self,
+        client: aiohttp.ClientSession,
+        simulator_url: str,
+        stripe: StripeAccount | None,
+        repaid: Collection[UUID] = (),
+    ) -> None:
         if not (simulator_url or stripe):
             raise StackError(f"the provider's ledger is needed: set PROVIDER_URL, or {KEY}")
         self._client = client
         self._url = simulator_url
         self._stripe = stripe
+        self._repaid = repaid
         # Maps each subject to the ids of its paid or held PaymentIntents at Stripe.
         self._intents: defaultdict[str, list[str]] = defaultdict(list)
 
@@ -66,6 +79,8 @@ class Providers:
         return charge["status"] in ("captured", "refund_failed")
 
     async def refund(self, subject: UUID) -> None:
+        if subject in self._repaid:
+            raise StackError("an operator has repaid money of it: refund at the provider what the table debts leaves")
         if self._stripe and (intents := self._intents.get(str(subject))):
             for intent in intents:
                 await self._stripe.refund(self._client, intent)

@@ -10,7 +10,7 @@ from uuid import UUID
 
 from payment.mapping import CHARGED_ON
 from payment_ops.ledger import MISSING, UNPAID, Difference, Ledger
-from payment_ops.providers import Providers
+from payment_ops.providers import Providers, repaid_subjects
 from payment_ops.stripe_account import account_of
 from quicksand.base.errors import StackError
 from quicksand.clients.addresses import Addresses
@@ -31,7 +31,7 @@ async def reconcile(stack: str | None, *, apply: bool) -> int:
     async with session(middlewares=[RetryShed()]) as client, primary(addresses) as databases:
         payments = databases["payment"]
         stripe = await account_of(payments, client, to_refund=apply)
-        providers = Providers(client, addresses.simulators["provider"], stripe)
+        providers = Providers(client, addresses.simulators["provider"], stripe, await repaid_subjects(payments))
         differences = await (await Ledger.read(providers)).differences(payments)
         # Compare again, because under load a payment can change between reading the ledger and reading the database.
         if differences:

@@ -8,7 +8,7 @@ import os
 import re
 import sys
 from collections.abc import AsyncIterator, Iterator, Mapping
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from datetime import datetime
 from pathlib import Path
 from typing import Any, Self
@@ -23,6 +23,7 @@ from quicksand.clients.retries import RetryShed
 
 KEY = "STRIPE_LEDGER_KEY"
 SUBJECT = "quicksand_order_id"  # the metadata key for an intent's subject: the id of what was paid for
+STACK = "quicksand_stack"  # the metadata key for the name of the stack that has made an intent
 PART = "quicksand_refund_id"  # the metadata key that marks a partial refund made by the payment service
 PAID_BACK = "quicksand_paid_back"  # the metadata key that marks an intent whose customer was repaid outside Stripe
 NOTE = "qs_note_"  # begins the metadata keys that have what an operator has said with `quicksand resolve-refund`
@@ -47,6 +48,7 @@ class StripeAccount:
     url: str
     key: str = field(repr=False)
     retry: RetryShed = field(default_factory=RetryShed, repr=False, compare=False)
+    stack: str | None = field(default=None, compare=False)  # only intents with this name are refunded or released
 
     @classmethod
     def load(cls, given: Mapping[str, str] = os.environ) -> Self | None:
@@ -91,6 +93,7 @@ class StripeAccount:
         """Refund what is left of the intent. Stripe rejects a second refund of the same money."""
         if not _is_kept(intent := await self._intent(client, intent_id)):
             return
+        self._require_ours(intent)
         if any(NO_REPAYMENT not in note for key, note in intent["metadata"].items() if key.startswith(NOTE)):
             advice = f"refund in the Dashboard what its metadata {NOTE}.. leaves, and add the metadata {PAID_BACK}"
             raise StackError(f"an operator has repaid money of {intent_id} outside Stripe: {advice}")
@@ -98,8 +101,14 @@ class StripeAccount:
 
     async def release(self, client: aiohttp.ClientSession, intent_id: str) -> None:
         """Cancel the intent, if it is a hold that lasts."""
-        if (await self._intent(client, intent_id))["status"] == "requires_capture":
+        if (intent := await self._intent(client, intent_id))["status"] == "requires_capture":
+            self._require_ours(intent)
             await self._request(client, "POST", f"payment_intents/{intent_id}/cancel")
+
+    def _require_ours(self, intent: Document) -> None:
+        if intent["metadata"].get(STACK) != self.stack:
+            advice = "if it is not another stack's, end it in the Dashboard"
+            raise StackError(f"the metadata {STACK} of {intent['id']} does not name this stack: {advice}")
 
     async def _intent(self, client: aiohttp.ClientSession, intent_id: str) -> Document:
         query = {"expand[]": "latest_charge.refunds"}
@@ -142,7 +151,7 @@ async def account_of(
 ) -> StripeAccount | None:
     """Return the configured account, if any. Raises `StackError` unless it has our latest Stripe payment.
 
-    That check guards against another stack's account: `quicksand reconcile` would refund all payments in it as lost.
+    That check guards against another stack's account, in which all payments would look lost.
     """
     account, latest = StripeAccount.load(), await payments.fetchval(LATEST_INTENT)
     if account and latest:
@@ -154,6 +163,8 @@ async def account_of(
         raise StackError(f"payments were made at Stripe, so its ledger is needed: set {KEY} to an API key")
     elif account and to_refund:
         raise StackError(f"this stack has no payment at Stripe, so the account may be another's: unset {KEY}")
+    if account and to_refund:
+        return replace(account, stack=await payments.fetchval("SELECT CAST(name AS text) FROM stack") or "")
     return account
 
 

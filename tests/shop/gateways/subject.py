@@ -159,6 +159,7 @@ class Subject:
     async def restore(self, backup):
         """Rewind the payment's tables. The outbox stays, as the record of what subscribers have received."""
         connection, version = self.instance.storage.connection, (await self.payment())["version"]
+        await connection.execute("UPDATE outbox SET id = gen_random_uuid()")  # a repeated cause gives the same ids
         for table, rows in backup.items():
             columns = await connection.fetchval(COLUMNS, table)
             await connection.execute(f"DELETE FROM {table}")  # noqa: S608  likewise

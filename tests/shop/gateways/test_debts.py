@@ -3,15 +3,24 @@
 import re
 import runpy
 import sys
+from functools import partial
 from importlib import import_module
+from uuid import uuid4
 
 import pytest
 from prometheus_client import REGISTRY
 
+from chassis.restores import CarriedOver
 from chassis.testing import uuid7
 from gateways.subject import PRICE
+from payment.gateway import Gateway
 from payment.resolve import NotResolvedError
+from payment_ops.providers import Providers, repaid_subjects
 from quicksand.base.checkout import CHECKOUT
+from quicksand.base.errors import StackError
+
+# What `quicksand restore --in-place` leaves in the recovered database.
+CARRY = "INSERT INTO chassis_carried (name, record) SELECT 'debts', jsonb_array_elements($1::text::jsonb)"
 
 
 @pytest.fixture
@@ -97,6 +106,48 @@ async def test_a_repayment_is_recorded_although_a_restore_has_lost_its_debt(paid
     await paid.proceed()
 
     assert (*await columns(paid, "refunded_cents", "excess_cents"), await paid.letters()) == (900, 0, [])
+
+
+@pytest.mark.parametrize("point", ["no payment", "captured", "a call", "the letter"])
+@pytest.mark.parametrize("is_part", [True, False])
+async def test_a_restore_carries_a_repayment_over_without_a_note(subject, system, is_part, point):
+    subject.gateway.add_notes = partial(Gateway.add_notes, subject.gateway)
+    subject.id, backups = uuid4(), {"no payment": await subject.backup()}
+    subject.charge()
+    await system.settle()
+    backups["captured"] = await subject.backup()
+    subject.stripe.statuses, subject.stripe.responses_to_lose = ["failed"] * 3, 1
+    ask, cents = (partial(subject.credit, "note-1", 900), 900) if is_part else (subject.cancel, PRICE)
+    ask()
+    await system.settle()
+    backups["a call"] = await subject.backup()
+    await system.advance(seconds=20)
+    backups["the letter"] = await subject.backup()
+    await subject.resolve("repaid")
+
+    carried = (await subject.backup())["debts"]
+    await subject.restore(backups[point])
+    await subject.instance.storage.connection.execute(CARRY, carried)
+    [part] = subject.instance._all(CarriedOver)
+    await part.open()
+    await system.world.read("payment")
+    subject.charge()
+    if is_part:  # a cancellation may meet the pending payment
+        await system.settle()
+    ask()
+    await system.advance(seconds=20)
+
+    assert (subject.stripe.total("succeeded"), await subject.letters()) == (0, [])
+    assert await columns(subject, "repaid_cents", "excess_cents") == (cents, 0)
+
+
+async def test_reconcile_does_not_refund_a_lost_payment_that_was_repaid(owing, system):
+    await owing.resolve("repaid")
+    await system.fetch("payment", "DELETE FROM payments")
+    repaid = await repaid_subjects((await system.world.databases())["payment"])
+
+    with pytest.raises(StackError, match="an operator has repaid"):
+        await Providers(None, "the simulator", None, repaid).refund(owing.id)
 
 
 async def test_a_part_that_was_repaid_beside_a_retry_is_an_excess(paid):

@@ -3,6 +3,7 @@
 import json
 import logging
 import traceback
+from dataclasses import replace
 from datetime import UTC, datetime
 from types import SimpleNamespace
 from unittest.mock import AsyncMock
@@ -11,7 +12,6 @@ from uuid import UUID, uuid4
 
 import pytest
 from aiohttp import web
-from structlog.testing import capture_logs
 
 from chassis.data import uuid7
 from chassis.effects import RetryableError
@@ -229,15 +229,17 @@ async def test_a_failed_search_neither_charges_nor_voids(order_with, party, prox
     "message",
     ["The search feature is temporarily unavailable in your region.", "search feature unavailable for merchant"],
 )
-async def test_an_account_without_search_needs_no_setting_and_gets_a_warning(order_with, party, proxy, message):
+async def test_an_account_without_search_charges_an_old_subject_only_with_the_setting(
+    order_with, party, proxy, message
+):
     order, proxy.search = await order_with("pays"), lambda: error(400, message)
     order.key = subject_of(13)
+    with pytest.raises(ConflictError, match="QS_STRIPE_SEARCH=false that a restore can charge twice"):
+        await order.charge()
 
-    with capture_logs() as lines:
-        assert (await order.void()).status == "voided"
-        assert (await order.charge()).status == "captured"
-
-    assert [(line["log_level"], line["subject"]) for line in lines] == [("warning", str(order.key))] * 2
+    order.gateway._settings = order.gateway._settings.model_copy(update={"search": False})
+    assert (await order.void()).status == "voided"
+    assert (await order.charge()).status == "captured"
     order.id, order.body["payment_token"] = None, await party.token("pays")
     with pytest.raises(ConflictError, match="other parameters"):
         await order.charge()
@@ -452,7 +454,7 @@ async def test_a_payment_from_before_the_switch_is_not_called_refunded(gateway, 
     with pytest.raises(RejectedError, match="not made at Stripe"):
         await gateway.void(uuid4(), "ch_0123")
     assert await gateway.look_up(uuid4(), id_) is None
-    assert proxy.seen == []
+    assert [each for each in proxy.seen if not each.path.endswith("/search")] == []
 
 
 @pytest.mark.needs("any_currency")
@@ -590,6 +592,18 @@ async def test_another_stacks_account_is_not_reconciled(order_with, party, monke
     for latest, advice in (("pi_3Unknown", "use this stack's key"), (None, "unset STRIPE_LEDGER_KEY")):
         with pytest.raises(StackError, match=advice):
             await account_with(latest)
+
+
+@pytest.mark.parametrize("made_by", ["another", None])
+@pytest.mark.parametrize(("call", "repair"), [("charge", "refund"), ("hold", "release")])
+async def test_reconcile_leaves_an_intent_that_does_not_name_its_stack(order_with, party, made_by, call, repair):
+    order = await order_with("pays", call=call)
+    order.gateway.stack = made_by
+    before = await order.charge()
+
+    with pytest.raises(StackError, match="does not name this stack"):
+        await getattr(replace(party.account, stack="ours"), repair)(party.session, order.id)
+    assert (await order.look_up()).status == before.status
 
 
 async def test_reconcile_refunds_once(order_with, party):

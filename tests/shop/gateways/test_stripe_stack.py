@@ -170,9 +170,10 @@ async def test_the_log_has_no_secret(stripe_stack, stripe, shop, customer, chall
     assert [each for each in (stripe.api_key(), SECRET, charge.action.client_secret) if each in log] == []
 
 
-async def test_reconcile_refunds_an_order_that_a_restore_has_lost(stripe_stack, stripe, shop, tmp_path):
+async def test_reconcile_refunds_an_order_that_a_restore_has_lost(stripe_stack, stripe, shop, books, tmp_path):
     body = {"amount_cents": 4500, "currency": "EUR", "payment_token": await stripe.token("pays")}
     async with stripe.gateway(stripe.url) as gateway:
+        gateway.stack = await books.value("payments", "SELECT CAST(name AS text) FROM stack")
         await (lost := Order(gateway, stripe, body)).charge()
     try:
         status, said = await quicksand(stripe_stack, "verify", "--wait", "60")

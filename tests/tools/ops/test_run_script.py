@@ -29,7 +29,7 @@ from chassis.data import uuid7
 from chassis.effects import request
 from chassis.messaging import emit
 from payment.effects import ChargeCard
-from payment.events import PaymentDeclined
+from payment.published import PaymentDeclined
 from payment.models import Payment
 
 async def main(database):

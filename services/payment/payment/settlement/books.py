@@ -80,7 +80,6 @@ UNDECIDED = ("pending", "requires_action", "authorized")
 # A payment in any other status has a call or frequent polls, or has taken no money.
 CHECKED = ("authorized", "captured", *GIVEN_BACK)
 CHECKS_PER_TRANSACTION = 100
-TAKEN = PAID  # its name in 1.4.0
 
 
 class Settlement(Base):

@@ -10,7 +10,7 @@ from faults.mutants.mutant import Mutant, Scenario
 from faults.mutants.patching import around, everywhere
 from faults.mutants.victims import name_of, of_order
 from notification.events import MailAccepted
-from payment.events import ChargeCaptured, ChargeRefunded, ChargeVoided
+from payment.inputs import ChargeCaptured, ChargeRefunded, ChargeVoided
 
 SERVICES = ("payment", "notification")
 UNUSED = ("refund_part", "note", "hold", "capture", "save_card")  # by the shop

@@ -11,8 +11,8 @@ from faults.mutants.patching import around
 from faults.mutants.victims import Hits, alias
 from payment.decision import Outcome
 from payment.effects import Charger, VoidCharge, Voider
-from payment.events import ChargeCaptured, ChargeDeclined, ChargeVoided
 from payment.gateway import Charge
+from payment.inputs import ChargeCaptured, ChargeDeclined, ChargeVoided
 from payment.provider import Provider
 
 SINGLES = Singles()

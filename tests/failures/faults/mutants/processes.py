@@ -26,8 +26,9 @@ from chassis.timers import part as timers
 from notification.effects import MailSender
 from order.models import Order
 from payment.effects import VoidCharge, Voider
-from payment.events import ChargeVoided, OrderPlaced
+from payment.events import OrderPlaced
 from payment.handlers import consumer
+from payment.inputs import ChargeVoided
 
 FLAGGED = text("UPDATE outbox SET published_at = now() WHERE id = ANY(CAST(:ids AS uuid[]))")
 NOW = text("SELECT now()")

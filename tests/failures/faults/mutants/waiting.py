@@ -11,7 +11,7 @@ from faults.mutants.victims import Hits
 from order.api import OrderOut
 from order.models import Order
 from payment.effects import Charger, Checker, Refunder
-from payment.events import ActionRequired, ChargeCaptured, ChargeRefunded
+from payment.inputs import ActionRequired, ChargeCaptured, ChargeRefunded
 from payment.models import Payment
 from payment.polling import Waiting
 
