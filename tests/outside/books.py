@@ -29,12 +29,12 @@ STATE = {
     "orders": ("SELECT * FROM orders WHERE id = $1", "SELECT count(*) FROM outbox WHERE subject = $1"),
     "payments": (
         "SELECT * FROM payments WHERE id = $1",
-        "SELECT id, kind, attempt, outcome FROM effects WHERE subject = $1 ORDER BY id",
+        "SELECT id, kind, attempt, outcome FROM effects WHERE subject = $1 ORDER BY seq",
         "SELECT count(*) FROM outbox WHERE subject = $1",
     ),
     "notifications": (
         "SELECT * FROM notifications WHERE order_id = $1 ORDER BY id",
-        "SELECT id, kind, attempt, outcome FROM effects WHERE subject = $1 ORDER BY id",
+        "SELECT id, kind, attempt, outcome FROM effects WHERE subject = $1 ORDER BY seq",
         "SELECT count(*) FROM outbox WHERE subject = $1",
     ),
 }

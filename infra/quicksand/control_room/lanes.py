@@ -23,18 +23,23 @@ KEPT_SECONDS = 86400.0  # older events are not read
 OVERDUE_SECONDS = 600.0  # older unhandled events are not counted as overdue: they may predate their subscriber
 # An SQL condition: this outbox row is the first event of a saga. Quicksand's built-in erasure saga does not count.
 STARTS = "causation_id IS NULL AND sequence = 1 AND type <> 'erasure.requested.v1'"
-EVENTS = f"SELECT id, shard, type, subject, {STARTS} FROM outbox WHERE id >= $1 ORDER BY id DESC LIMIT $2"  # noqa: S608  a constant
+# Only the id has an index. It has the time of the event's first cause, so this reads the events of the newest sagas.
+EVENTS = f"""
+    SELECT id, extract(epoch FROM created_at)::float8, shard, type, subject, {STARTS}
+    FROM (SELECT * FROM outbox WHERE id >= $1 ORDER BY id DESC LIMIT $2) AS newest ORDER BY created_at DESC
+"""  # noqa: S608  a constant
 HANDLED = "SELECT id FROM inbox WHERE id = ANY($1)"
 # Selects the events received from a service outside the stack. Selects by subject, because the event ids of such a
 # service need not sort by time.
 RECEIVED = """
-    SELECT extract(epoch FROM handled_at)::float8, type, subject FROM inbox
+    SELECT id, extract(epoch FROM handled_at)::float8, type, subject FROM inbox
     WHERE subject = ANY($1) AND source = $2 ORDER BY handled_at DESC
 """
 
 
 class Event(NamedTuple):
     id: UUID
+    at: float
     shard: int
     type: str
     subject: UUID
@@ -48,9 +53,9 @@ class LanePoller:
         self._databases = databases
         self._subscribers = subscriptions(DECLARED)
         self._limits = dict.fromkeys(SERVICES, MIN_EVENTS)
-        began = least_id(time.time())
-        # The newest event id seen, by lane or publisher.
-        self._newest: defaultdict[str, UUID] = defaultdict(lambda: began)
+        began = time.time()
+        # The time of the newest event seen, by lane or publisher.
+        self._newest: defaultdict[str, float] = defaultdict(lambda: began)
         self.delayed = 0
         self.overdue: set[UUID] = set()
 
@@ -62,7 +67,7 @@ class LanePoller:
         lanes: dict[str, Lane] = {}
         shards: dict[UUID, int] = {}  # the partition of each recent subject
         starts, delayed, overdue = [], set(), set()
-        oldest, slow = (least_id(time.time() - seconds) for seconds in (OVERDUE_SECONDS, SLOW_SECONDS))
+        oldest, slow = (time.time() - seconds for seconds in (OVERDUE_SECONDS, SLOW_SECONDS))
         for publisher in SERVICES:
             rows = await self._databases.ask(
                 publisher, EVENTS, least_id(time.time() - KEPT_SECONDS), self._limits[publisher]
@@ -75,7 +80,7 @@ class LanePoller:
                 name, late = f"{publisher}>{subscriber}", await self._late_events(subscriber, subscribed)
                 lanes[name] = self._lane(name, subscribed, late, full=full)
                 delayed |= {event.subject for event in late}
-                overdue |= {event.subject for event in late if oldest < event.id < slow}
+                overdue |= {event.subject for event in late if oldest < event.at < slow}
                 has_backlog = has_backlog or 2 * len(late) > len(subscribed) > MIN_EVENTS // 4
             limit = self._limits[publisher]
             self._limits[publisher] = min(MAX_EVENTS, 2 * limit) if has_backlog else max(MIN_EVENTS, limit // 2)
@@ -95,17 +100,17 @@ class LanePoller:
         """Return all events that the subscriber has not handled, but only if at least one is older than a second."""
         if subscriber in EXTERNAL:
             return []
-        old = least_id(time.time() - LATE_SECONDS)
+        old = time.time() - LATE_SECONDS
         handled = {row["id"] for row in await self._databases.ask(subscriber, HANDLED, [event.id for event in events])}
         unhandled = [event for event in events if event.id not in handled]
-        return unhandled if any(event.id < old for event in unhandled) else []
+        return unhandled if any(event.at < old for event in unhandled) else []
 
     async def _external_lanes(self, publisher: str, shards: Mapping[UUID, int]) -> dict[str, Lane]:
         """Return an external publisher's lanes, from the inboxes. `shards` maps the subjects to partitions."""
         lanes = {}
         for subscriber in {name for names in self._subscribers[publisher].values() for name in names} & {*SERVICES}:
             rows = await self._databases.ask(subscriber, RECEIVED, [*shards], publisher)
-            events = [Event(least_id(at), shards[subject], type_, subject, starts=False) for at, type_, subject in rows]
+            events = [Event(id_, at, shards[key], type_, key, starts=False) for id_, at, type_, key in rows]
             name = f"{publisher}>{subscriber}"
             lanes[name] = self._lane(name, events, full=len(events) > MIN_EVENTS // 4)
         return lanes
@@ -114,12 +119,11 @@ class LanePoller:
         """Summarize `events`, which are sorted newest first. `full` means that the query has hit its limit."""
         now, previous = time.time(), self._newest[name]
         if events:
-            self._newest[name] = max(previous, events[0].id)
-        recent = least_id(now - RATE_SECONDS)
+            self._newest[name] = max(previous, events[0].at)
         return Lane(
             by_partition((event.shard, 1) for event in late),
-            by_partition((event.shard, 1) for event in events if event.id > previous),
-            _rate([event.id for event in events if event.id >= recent], now, full=full),
+            by_partition((event.shard, 1) for event in events if event.at > previous),
+            _rate([event.at for event in events if event.at >= now - RATE_SECONDS], now, full=full),
         )
 
 
@@ -137,7 +141,7 @@ def by_partition(numbers: Iterable[tuple[int, int]]) -> list[int]:
     return found
 
 
-def _rate(events: list[UUID], now: float, *, full: bool) -> float:
+def _rate(events: list[float], now: float, *, full: bool) -> float:
     """Return events per second. If the query has hit its limit (`full`), the window begins at the oldest event."""
-    seconds = now - (events[-1].int >> 80) / 1000 if full and events else RATE_SECONDS
+    seconds = now - events[-1] if full and events else RATE_SECONDS
     return len(events) / min(RATE_SECONDS, max(seconds, 0.1))

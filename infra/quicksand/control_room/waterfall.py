@@ -1,7 +1,7 @@
 """Builds a saga's waterfall chart from the timestamps in the chassis' tables. It needs no tracing.
 
-A row's timestamp is the start of its transaction, and the row's UUIDv7 id has the millisecond in which the service
-created the row. The end of a commit is not stored, so a commit's duration is included in the bar that follows.
+A row's timestamp is the start of its transaction. The end of a transaction is not stored, so its duration is included
+in the bar that follows. Only in a saga's first transaction do the UUIDv7 ids tell when the request began.
 """
 
 import re
@@ -51,40 +51,32 @@ def steps(
     """
     undoing = {*map(unversioned, compensations)}
     deliveries = {(service, row["id"]): row for service, row in inbox}
-    # When each handler ended. The loop below advances this from the transaction's start to the handler's last write.
-    handled = {key: row["at"] for key, row in deliveries.items()}
-    by_handlers = set()
-    for service, row in (*outbox, *effects):
-        cause = service, row["causation_id"]
-        if cause in deliveries and deliveries[cause]["at"] == row["at"]:  # the handler's own transaction wrote this row
-            handled[cause] = max(handled[cause], _uuid_time(row["id"], row["at"]))
-            by_handlers.add(row["id"])
-
     found: list[Step] = []
     began = min(row["at"] for _, row in outbox)
     for service, row in outbox:
-        name, created = unversioned(row["type"]), _uuid_time(row["id"], row["at"])
-        times = [created, row["at"], _uuid_time(subject, row["at"]) if row["at"] == began else created]
-        commit = Bar("commit", max(times) if row["id"] in by_handlers else min(times), max(times))
+        name, ids = unversioned(row["type"]), (row["id"], subject) if row["at"] == began else ()
+        times = [row["at"], *(_uuid_time(id_, row["at"]) for id_ in ids)]
+        commit = Bar("commit", min(times), max(times))
         sent = None if row["published"] is None else max(row["published"], *times)
         bars = [commit] if sent == commit.end else [commit, Bar("outbox", max(times), sent)]
         found.append(Step(service, name, bars, row["detail"].replace("_", " "), compensates=name in undoing))
         for subscriber in sorted(subscribers[service].get(row["type"], ())):
             if delivery := deliveries.pop((subscriber, row["id"]), None):
                 queue = Bar("queue", min(sent or max(times), delivery["at"]), delivery["at"])
-                found.append(_handler_step(subscriber, delivery, [queue], handled[subscriber, row["id"]], undoing))
+                found.append(_handler_step(subscriber, delivery, [queue], undoing))
             elif sent is not None:
                 found.append(Step(subscriber, f"on {name}", [Bar("queue", sent, None)], compensates=name in undoing))
     # The remaining inbox rows have no outbox row: they are webhooks, or events of external services.
-    found += [_handler_step(key[0], row, [], handled[key], undoing) for key, row in deliveries.items()]
+    found += [_handler_step(key[0], row, [], undoing) for key, row in deliveries.items()]
     found += [_effect_step(service, row, undoing) for service, row in effects]
     return sorted(found, key=lambda step: step.bars[0].start)
 
 
-def _handler_step(service: str, row: Row, before: list[Bar], end: float, undoing: Collection[str]) -> Step:
+def _handler_step(service: str, row: Row, before: list[Bar], undoing: Collection[str]) -> Step:
     name = unversioned(row["type"])
     note = "parked" if row["parked"] else f"delivered {row['seen']} times" if row["seen"] > 1 else ""
-    return Step(service, f"on {name}", [*before, Bar("handler", row["at"], end)], note, row["parked"], name in undoing)
+    bars = [*before, Bar("handler", row["at"], row["at"])]
+    return Step(service, f"on {name}", bars, note, row["parked"], name in undoing)
 
 
 def _effect_step(service: str, row: Row, undoing: Collection[str]) -> Step:
@@ -93,8 +85,7 @@ def _effect_step(service: str, row: Row, undoing: Collection[str]) -> Step:
     notes = [f"{row['tries']} attempts"] if row["tries"] > 1 else []
     if row["done"] is not None and row["outcome"] not in {None, "done"}:
         notes.append(row["outcome"])
-    start = max(row["at"], _uuid_time(row["id"], row["at"]))
-    bar = Bar("call", start, None if row["done"] is None else max(start, row["done"]))
+    bar = Bar("call", row["at"], None if row["done"] is None else max(row["at"], row["done"]))
     return Step(service, row["kind"], [bar], ", ".join(notes), failed, row["kind"] in undoing)
 
 

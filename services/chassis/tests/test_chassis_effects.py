@@ -5,7 +5,6 @@ from dataclasses import replace
 import pytest
 from chassis_kit import Sql, Thing, make
 
-import chassis.effects.requests
 from chassis.data import Cause, Changes, Database
 from chassis.data.ids import uuid7
 from chassis.effects import Attempt, Effect, request
@@ -241,7 +240,7 @@ async def test_effects_of_an_order_are_in_the_order_of_asking_whatever_the_clock
     ids = iter(sorted((uuid7(), uuid7()), reverse=True))  # the second is asked for where the clock is slow
     thing = await ask(database)
     for effect in (Charge(), Void()):
-        monkeypatch.setattr(chassis.effects.requests, "uuid7", lambda: next(ids))
+        monkeypatch.setattr("chassis.data.ids.Lineage.next", lambda *_: next(ids))
         await ask(database, effect, thing=thing)
     (attempt,) = await take(database)
     assert attempt.kind == Charge.kind

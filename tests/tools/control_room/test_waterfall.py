@@ -42,14 +42,19 @@ def drawn(outbox: Rows, inbox: Rows = (), effects: Rows = (), subject: UUID | No
 
 def test_each_bar_begins_where_the_one_before_ends_and_retries_and_compensations_are_marked() -> None:
     placed = event(1, 3)
-    charge = effect("charge", 5, 35, id=least_id(T + 6), causation_id=placed["id"], tries=3, outcome="given up")
+    charge = effect("charge", 5, 35, id=least_id(T + 1), causation_id=placed["id"], tries=3, outcome="given up")
     effects = [("payment", charge), ("payment", effect("void", 35, None, outcome="timeout"))]
     assert drawn([("order", placed)], [("payment", delivery(placed["id"], 5, seen=2))], effects) == [
         "order: order.placed commit=0-1 outbox=1-3",
-        "payment: on order.placed queue=3-5 handler=5-6 delivered 2 times",
-        "payment: charge call=6-35 3 attempts, given up FAILED",
+        "payment: on order.placed queue=3-5 handler=5-5 delivered 2 times",
+        "payment: charge call=5-35 3 attempts, given up FAILED",
         "payment: void call=35- UNDO",
     ]
+
+
+def test_a_later_event_does_not_begin_at_the_time_in_its_id_which_is_that_of_its_first_cause() -> None:
+    later = event(9, 9, "payment.captured.v1", id=least_id(T + 1))
+    assert drawn([("order", event(1, None)), ("payment", later)])[1] == "payment: payment.captured commit=9-9"
 
 
 def test_an_event_waits_in_the_outbox_or_in_the_queue_but_not_in_both() -> None:

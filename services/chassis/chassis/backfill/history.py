@@ -17,14 +17,18 @@ from chassis.messaging.publishing import invalid
 from chassis.messaging.publishing.barrier import pass_barrier
 from chassis.schema.tables import INBOX_RETENTION_DAYS, OUTBOX_RETENTION_DAYS
 
+# An event's id has the time of its first cause, and retention goes by that. But an event that was created since this
+# time is in the inbox if it was handled, however old its id is.
+REMEMBERED = f"now() - interval '{INBOX_RETENTION_DAYS - 1} days'"
 # Only `seq` gives the sequence of a subject's (an aggregate's) events, and `seq` has no index. So use a held cursor,
 # which sorts once and keeps no snapshot or lock. Include unpublished events, because subscribers may handle an event
 # before the relay flags it as published. As in the relay, an invalid event blocks the later events of its subject.
 DECLARE = f"""
     DECLARE history SCROLL CURSOR WITH HOLD FOR
     SELECT CAST(:source AS text) AS source, id, shard AS partition, type, subject, sequence, CAST(data AS text) AS data,
-           correlation_id, causation_id, traceparent, created_at  -- `partition` is the event's queue partition
-    FROM outbox WHERE id >= CAST(:first AS uuid) AND type = ANY(CAST(:types AS text[])) AND (seq >= CAST((
+           correlation_id, causation_id, traceparent, created_at, created_at >= {REMEMBERED} AS is_recent
+    FROM outbox WHERE (id >= CAST(:first AS uuid) OR created_at >= greatest(CAST(:since AS timestamptz), {REMEMBERED}))
+      AND type = ANY(CAST(:types AS text[])) AND (seq >= CAST((
         SELECT jsonb_object_agg(subject, seq ORDER BY seq DESC) FROM outbox  -- each subject's first invalid event
         WHERE published_at IS NULL AND data ? '{invalid.FIELD}') -> CAST(subject AS text) AS bigint)) IS NOT TRUE
     ORDER BY seq
@@ -55,14 +59,14 @@ class History:
         self._cursors = cursors
 
     async def batches(self) -> AsyncIterator[list[Row[Any]]]:
-        """Yield each publisher's events in order. The publishers are merged by the time in the event ids."""
+        """Yield each publisher's events in order. The publishers are merged by the events' times."""
         ahead = {}
         for cursor in self._cursors:
             await cursor.exec_driver_sql("MOVE ABSOLUTE 0 IN history")
             ahead[cursor] = await _fetch(cursor)
         batch = []
         while left := [cursor for cursor, rows in ahead.items() if rows]:
-            cursor = min(left, key=lambda each: ahead[each][0].id)
+            cursor = min(left, key=lambda each: (ahead[each][0].created_at, ahead[each][0].id))
             batch.append(ahead[cursor].popleft())
             if not ahead[cursor]:
                 ahead[cursor] = await _fetch(cursor)
@@ -86,7 +90,8 @@ async def opened(
             connection = await stack.enter_async_context(database.engines["primary"].connect())
             stack.push_async_callback(connection.invalidate)  # close the session, which also ends the cursor
             types = [type_ for type_, vhost in subscriber.homes.items() if subscriber.owner(vhost) == source]
-            await connection.execute(text(DECLARE), {"source": source, "first": first_id(since), "types": types})
+            values = {"source": source, "first": first_id(since), "since": since, "types": types}
+            await connection.execute(text(DECLARE), values)
             # The commit runs the cursor's sort, which can be slow. Do it before the wait for the standby, which has a
             # timeout.
             await connection.commit()

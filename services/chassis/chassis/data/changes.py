@@ -10,7 +10,7 @@ callers may pass it by keyword. It is the same object.
 """
 
 from collections.abc import Awaitable, Callable, Iterable, Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from datetime import datetime
 from functools import cached_property, partial
 from types import MappingProxyType
@@ -37,12 +37,13 @@ class Cause:
     """The origin of a transaction. All events and effects of the transaction inherit its `correlation_id`.
 
     `event_id` is the id of the causing event, or `None` for a request or a timer. `partition` is that event's
-    partition.
+    partition, and `time` is when it happened, if that is known.
     """
 
     correlation_id: UUID
     event_id: UUID | None = None
     partition: int = 0
+    time: datetime | None = field(default=None, compare=False)
 
     @classmethod
     def new(cls, correlation_id: UUID | None = None) -> "Cause":

@@ -2,6 +2,7 @@
 
 import time
 from dataclasses import dataclass, field
+from datetime import datetime
 from typing import ClassVar
 from uuid import UUID
 
@@ -34,9 +35,9 @@ Token = tuple[UUID, int]  # an effect's id, and the number of an attempt at it
 class Attempt:
     """One attempt to perform an effect, as its `Performer` receives it.
 
-    `id` is the effect's id, and the same in every attempt: send it as the idempotency key. `aggregate_id` is the id of
-    the requesting row, and `subject` the id by which effects are ordered. `tenant` and `background` are the arguments
-    of `request()`.
+    `id` is the effect's id: send it as the idempotency key. It is the same in every attempt, and if a restore makes the
+    same cause request the effect again. `aggregate_id` is the id of the requesting row, and `subject` the id by which
+    effects are ordered. `tenant` and `background` are the arguments of `request()`.
 
     `number` counts from 1, and is a fencing token: the outcome is committed only if no later attempt has begun.
     `untried` counts the attempts that ended without a call. `expired` means that the deadline has passed. `leased_at`
@@ -61,6 +62,8 @@ class Attempt:
     seq: int = field(default=0, compare=False)
     tenant: str | None = None
     background: bool = False
+    # When the causing event happened. For an effect that was read from the table, it is the time of the request.
+    caused_at: datetime | None = field(default=None, compare=False)
 
     @property
     def token(self) -> Token:
@@ -74,7 +77,7 @@ class Attempt:
     @property
     def cause(self) -> Cause:
         """The `Cause` for the transaction that writes the result: the same as that of the requesting transaction."""
-        return Cause(self.correlation_id, self.causation_id, self.partition)
+        return Cause(self.correlation_id, self.causation_id, self.partition, self.caused_at)
 
     @property
     def log_fields(self) -> dict[str, object]:

@@ -9,6 +9,7 @@ from contextvars import copy_context
 from threading import Thread
 from typing import Any
 
+from chassis.data import ParkError
 from chassis.effects.effect import Attempt, Effect
 from chassis.effects.performer import Performer
 from chassis.telemetry import get_logger
@@ -33,12 +34,14 @@ class Invocation:
         self.cancelled = self.has_thread = False
 
     async def run(self, effect: Effect) -> Any:
-        """Call `perform`, and return its outcome or raise its error."""
+        """Call `perform`, and return its outcome or raise its error. A `ParkError` counts as an outcome."""
         try:
             outcome = (
                 await self._in_thread(effect) if self._blocking else self._performer.perform(effect, self._attempt)
             )
             return await outcome if inspect.isawaitable(outcome) else outcome
+        except ParkError as error:
+            return error
         except asyncio.CancelledError:
             self.cancelled = True
             raise

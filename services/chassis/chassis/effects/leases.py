@@ -138,7 +138,8 @@ LEASE = """
         ORDER BY seq {direction} LIMIT :limit))
     RETURNING id, kind, subject, aggregate_id, CAST(payload AS text) AS payload, partition, correlation_id,
               causation_id, traceparent, attempt AS number, untried, coalesce(now() >= give_up_at, false) AS expired,
-              date_part('epoch', now() - created_at) AS age_seconds, seq, tenant, background
+              date_part('epoch', now() - created_at) AS age_seconds, seq, tenant, background,
+              created_at AS caused_at
 """
 # Returns one row for each kind that has pending effects.
 WAITING = text(f"""

@@ -173,6 +173,7 @@ class Performer(ABC, Generic[EffectT, OutcomeT]):
 
         After an exception or a timeout, the call is retried with backoff. The call may run more than once for the same
         effect, even concurrently, so it must send an idempotency key, made from the attempt's `id` or `subject`.
+        `ParkError` dead-letters the effect instead of retrying it.
 
         Write this method as `async def`, or as a plain `def` if it blocks. A plain `def` runs in a thread, which a
         timeout cannot stop: until the thread ends, the call keeps its bulkhead slot, and this process does not retry

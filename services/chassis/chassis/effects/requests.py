@@ -13,7 +13,7 @@ from sqlalchemy import text
 
 from chassis.data import Changes, Transaction, Write
 from chassis.data.aggregate import Aggregate
-from chassis.data.ids import uuid7
+from chassis.data.ids import Lineage
 from chassis.data.writes import Rows
 from chassis.effects.effect import Attempt, Effect
 from chassis.messaging.payloads import dump
@@ -113,21 +113,27 @@ def request(
     request(changes, booking, Unlock(door=booking.slot))
     ```
     """
+    payload, lineage, requests = dump(effect), session.state(Lineage), session.state(Requests).all
+
+    def undo() -> None:
+        requests.pop()
+        lineage.undo()
+
     attempt = Attempt(
-        id=uuid7(),
+        id=lineage.next(f"effect {effect.kind}", aggregate),
         kind=effect.kind,
         subject=aggregate.subject,
         aggregate_id=aggregate.id,
-        payload=dump(effect),
+        payload=payload,
         partition=aggregate.partition,
         correlation_id=session.cause.correlation_id,
         causation_id=session.cause.event_id,
         traceparent=tracing.current(),
         tenant=printable(str(tenant)) if tenant else None,
         background=background,
+        caused_at=session.cause.time,
     )
-    requests = session.state(Requests).all
-    session.enqueue(_write, undo=requests.pop)
+    session.enqueue(_write, undo=undo)
     requests.append(Request(effect, attempt, supersedes.kind if supersedes else None))
 
 

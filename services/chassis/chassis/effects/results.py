@@ -16,10 +16,11 @@ from dataclasses import dataclass
 from itertools import islice
 from typing import Any, Self
 
-from chassis.data import Database, Transaction
+from chassis.data import Database, ParkError, Transaction
 from chassis.data.aggregate import Aggregate
 from chassis.data.database import retrying, transient
 from chassis.data.errors import lock_timed_out
+from chassis.data.ids import Lineage
 from chassis.data.isolation import Batcher, Progress, isolating, run_batch
 from chassis.data.orm.rows import LOCK_SECONDS
 from chassis.data.systemic import systemic
@@ -238,7 +239,11 @@ class Results:
         # An earlier outcome of this batch has superseded this effect.
         if transaction.state(Requests).supersede(attempt):
             return
+        if isinstance(result.outcome, ParkError):  # `perform` has raised it
+            raise result.outcome
         transaction.cause = attempt.cause
+        requested_at = time.time() - (time.monotonic() - attempt.leased_at) - attempt.age_seconds
+        transaction.state(Lineage).begin(attempt.id, attempt.aggregate_id, waited_until=requested_at)
         traceparent = result.traceparent or attempt.traceparent
         with bound(**attempt.log_fields), tracing.resumed(traceparent), failing_on_foreign_cancellation():
             if attempt.expired:

@@ -67,7 +67,8 @@ class Envelope(BaseModel):
     """CloudEvents 1.0 in structured JSON, with the extension attributes that every event has.
 
     `partition` was chosen when the subject was created, and all services copy it. `sequence` is the version of the
-    aggregate that emitted the event, so it never decreases for a source and subject.
+    aggregate that emitted the event, so it never decreases for a source and subject. `resent` marks an event that its
+    publisher sends again, after a restore or a loss in the broker.
     """
 
     model_config = MODEL
@@ -85,6 +86,7 @@ class Envelope(BaseModel):
     partition: int = Field(ge=0, le=2**15 - 1)
     sequence: int = Field(ge=0, le=2**31 - 1)
     traceparent: str | None = None
+    resent: bool | None = None
 
     @field_validator("time")
     @classmethod
@@ -102,7 +104,7 @@ class Envelope(BaseModel):
 
     @property
     def cause(self) -> Cause:
-        return Cause(self.correlationid, self.id, self.partition)
+        return Cause(self.correlationid, self.id, self.partition, self.time)
 
     @property
     def routing_key(self) -> str:

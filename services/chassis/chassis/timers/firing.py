@@ -19,6 +19,7 @@ from sqlalchemy import Row, TextClause, text
 
 from chassis.data import Cause, Database, Transaction, row_security
 from chassis.data.aggregate import Aggregate
+from chassis.data.ids import Lineage
 from chassis.data.isolation import Batcher, Progress, isolating, run_batch
 from chassis.data.orm.rows import find
 from chassis.messaging.parked.parking import described
@@ -26,7 +27,8 @@ from chassis.messaging.payloads import parse
 from chassis.runtime.loop import failing_on_foreign_cancellation
 from chassis.telemetry import bound, get_logger, log_failure, tracing
 from chassis.telemetry.masking import mask_rows
-from chassis.timers.scheduling import Schedule, Timer
+from chassis.timers.scheduling import ID, Schedule, Timer
+from chassis.values.ids import hashed_uuid7
 
 BATCH = 100
 PAUSE_SECONDS = 0.1  # timers that become due within this time after a batch share the next transaction
@@ -72,10 +74,11 @@ THESE = """
     aggregate_id = ANY(CAST(:ids AS uuid[])) AND next_attempt_at <= now()
     AND (aggregate_id, kind) IN (SELECT * FROM unnest(CAST(:ids AS uuid[]), CAST(:kinds AS text[])))
 """
-PEEK = text(f"SELECT CAST(payload AS text) FROM timers WHERE {THESE}")  # noqa: S608  a constant of this module
+PEEK = text(f"SELECT CAST(payload - {ID} AS text) AS payload FROM timers WHERE {THESE}")  # noqa: S608  constants
 TAKE = text(f"""
     DELETE FROM timers WHERE {THESE}
-    RETURNING aggregate_id, kind, CAST(payload AS text) AS payload, correlation_id, traceparent
+    RETURNING aggregate_id, kind, CAST(payload - {ID} AS text) AS payload, correlation_id, traceparent, due_at,
+              CAST(payload ->> {ID} AS uuid) AS id
 """)  # noqa: S608  a constant of this module
 # From the second failure on, the backoff is half the time since the timer became due, so it grows exponentially.
 POSTPONE = text(f"""
@@ -221,6 +224,9 @@ class Firing:
             return False
         kind, handler = self._handlers[stored.kind]
         transaction.cause = Cause(stored.correlation_id, partition=row.partition)
+        # An instance of version 1 stores no id.
+        id_ = stored.id or hashed_uuid7(stored.due_at, *map(str, (stored.due_at, row.id, stored.kind, model.__name__)))
+        transaction.state(Lineage).begin(id_, row.id, waited_until=stored.due_at.timestamp())
         fields = {"subject": row.subject, "timer": stored.kind, "correlation_id": stored.correlation_id}
         with bound(**fields), tracing.resumed(stored.traceparent):
             async with self._limited():

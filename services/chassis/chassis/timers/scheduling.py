@@ -7,19 +7,24 @@ from uuid import UUID
 
 from chassis.data import Changes, Write
 from chassis.data.aggregate import Aggregate
+from chassis.data.ids import Lineage
 from chassis.messaging.payloads import StoredPayload, dump
 from chassis.telemetry import tracing
 
-SCHEDULE = """
+# The id from which the handler's outputs follow is a key of the payload, because the table cannot get a column.
+ID = "'chassis:id'"
+SCHEDULE = f"""
     INSERT INTO timers (aggregate_id, kind, payload, correlation_id, traceparent, due_at, next_attempt_at)
-    SELECT id, kind, CAST(payload AS jsonb), correlation_id, traceparent, due_at, due_at
+    SELECT id, kind, CAST(payload AS jsonb) || jsonb_build_object({ID}, timer_id),
+           correlation_id, traceparent, due_at, due_at
     FROM unnest(CAST(:scheduled_id AS uuid[]), CAST(:scheduled_kind AS text[]), CAST(:scheduled_payload AS text[]),
                 CAST(:scheduled_correlation_id AS uuid[]), CAST(:scheduled_traceparent AS text[]),
-                CAST(:scheduled_seconds AS float8[])) AS row (id, kind, payload, correlation_id, traceparent, seconds),
+                CAST(:scheduled_seconds AS float8[]), CAST(:scheduled_timer_id AS uuid[]))
+         AS row (id, kind, payload, correlation_id, traceparent, seconds, timer_id),
          LATERAL (SELECT now() + make_interval(secs => seconds) AS due_at) AS time
     ON CONFLICT (aggregate_id, kind) DO UPDATE SET payload = excluded.payload, correlation_id = excluded.correlation_id,
         traceparent = excluded.traceparent, due_at = excluded.due_at, next_attempt_at = excluded.due_at, error = NULL
-"""
+"""  # noqa: S608  a constant of this module
 CANCEL = """
     DELETE FROM timers WHERE aggregate_id = ANY(CAST(:cancelled_id AS uuid[]))
       AND (aggregate_id, kind) IN (SELECT * FROM unnest(CAST(:cancelled_id AS uuid[]), CAST(:cancelled_kind AS text[])))
@@ -55,6 +60,7 @@ class Scheduled:
     after: timedelta
     correlation_id: UUID
     traceparent: str | None
+    id: UUID
 
 
 class Schedule:
@@ -77,11 +83,13 @@ def schedule(changes: Changes, row: Aggregate, timer: Timer, *, after: timedelta
     """
     if abs(after) > MAX_AFTER:
         raise ValueError(f"timer {timer.kind}: `after` must be within 100 years, not {after.days} days")
+    payload, cause = dump(timer), changes.cause
+    id_ = changes.state(Lineage).next(f"timer {timer.kind}", row, after)
     _set(
         changes,
         row,
         type(timer),
-        Scheduled(row.id, timer, dump(timer), after, changes.cause.correlation_id, tracing.current()),
+        Scheduled(row.id, timer, payload, after, cause.correlation_id, tracing.current(), id_),
     )
 
 
@@ -103,6 +111,8 @@ def _set(changes: Changes, row: Aggregate, timer: type[Timer], scheduled: Schedu
     def undo() -> None:
         del state.all[key], state.unwritten[-1:]
         state.all.update(before)
+        if scheduled:
+            changes.state(Lineage).undo()
 
     def validate() -> None:
         if not changes.holds(row):
@@ -133,6 +143,7 @@ async def _insertions(changes: Changes) -> Write:
         "correlation_id": [each.correlation_id for each in new],
         "traceparent": [each.traceparent for each in new],
         "seconds": [each.after.total_seconds() for each in new],
+        "timer_id": [each.id for each in new],
     }
     return Write("scheduled", SCHEDULE, parameters)
 

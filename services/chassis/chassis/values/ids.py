@@ -36,7 +36,11 @@ def derived_id(start: date | datetime, *parts: str | int | UUID) -> UUID:
 
 def hashed_uuid7(moment: datetime, *parts: str) -> UUID:
     """Return a UUIDv7 of this time and 74 bits of the parts' SHA-256. Never change this: stored ids depend on it."""
-    milliseconds = (moment - EPOCH) // timedelta(milliseconds=1)
+    return hashed_at((moment - EPOCH) // timedelta(milliseconds=1), *parts)
+
+
+def hashed_at(milliseconds: int, *parts: str) -> UUID:
+    """Like `hashed_uuid7`, for a Unix time in milliseconds."""
     digest = hashlib.sha256("\0".join(parts).encode(errors="surrogatepass")).digest()
     high, low = divmod(int.from_bytes(digest) % 2**74, 2**62)
     return UUID(int=milliseconds << 80 | 7 << 76 | high << 64 | 0b10 << 62 | low)

@@ -5,12 +5,13 @@ behind the first. Other subjects are not affected. The state of the subject's fi
 retried (see retries.py), or waits for an operator.
 """
 
+import re
 from dataclasses import asdict, dataclass, field
 from typing import Literal
 from uuid import UUID
 
 from sqlalchemy import text
-from sqlalchemy.exc import DBAPIError
+from sqlalchemy.exc import DBAPIError, IntegrityError
 
 from chassis.data import ParkError, Transaction
 from chassis.messaging import metrics
@@ -31,6 +32,9 @@ QUARANTINE = text("""
 """)
 
 PERMANENT = (ParkError, MalformedEventError)
+# Ids follow from their cause, so a second commit of one cause violates one of these keys.
+OUTPUT_KEY = re.compile(r"(effects|outbox_(default|\d{8}))_pkey")
+REPEATED = "this event has caused events or effects before, and the inbox has forgotten it: check those, and drop it"
 BEHIND = "waits behind an earlier parked event of its subject"
 
 
@@ -104,6 +108,8 @@ def described(error: Exception) -> str:
 
 def outcome_of(error: Exception) -> Outcome:
     """Return the outcome for an event that has failed with this error: a retry, unless the error is permanent."""
+    if isinstance(error, IntegrityError) and OUTPUT_KEY.search(str(error.orig)):
+        error = ParkError(REPEATED)
     description = described(error)
     error_class = description.partition(":")[0]
     return Outcome("dead" if isinstance(error, PERMANENT) else "retrying", description, error_class, error)
