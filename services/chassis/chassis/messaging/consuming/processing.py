@@ -19,6 +19,8 @@ from chassis.messaging.consuming.handling import Consumer, FirstMigration, handl
 from chassis.messaging.events import Envelope
 from chassis.messaging.parked.parking import WAITING, Outcome, outcome_of
 from chassis.messaging.partitions.ownership import LostPartitionError
+from chassis.schema.subscriptions import Subscribed
+from chassis.telemetry import get_logger
 
 BATCH = 100  # events per transaction; a batch may be larger, because a message is never split
 
@@ -45,6 +47,7 @@ class Processor:
         written, or if another instance has taken over a partition. After such an error, it is safe to pass all the
         events again.
         """
+        envelopes = self._without_history(envelopes)
         if self._consumer.concurrency == 1 or not any(map(self._batcher.is_always_alone, envelopes)):
             await self._process(envelopes)
             return
@@ -56,6 +59,15 @@ class Processor:
         for error in await asyncio.gather(*map(self._process, lanes.values()), return_exceptions=True):
             if error is not None:
                 raise error
+
+    def _without_history(self, envelopes: Sequence[Envelope]) -> Sequence[Envelope]:
+        """Drop the events that are sent again, and are older than their subscription."""
+        if not isinstance(since := self._database.shared.get(Subscribed), Subscribed):
+            return envelopes
+        kept = [each for each in envelopes if not (each.resent and each.time < since.get(each.type, each.time))]
+        if dropped := len(envelopes) - len(kept):
+            get_logger().info("ignored resent events that are older than their subscription", events=dropped)
+        return kept
 
     async def _process(self, envelopes: Sequence[Envelope]) -> None:
         await isolating(

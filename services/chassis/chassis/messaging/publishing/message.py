@@ -125,4 +125,6 @@ def _attributes(source: str, row: OutboxRow) -> str:
         attributes["causationid"] = row.causation_id
     if row.traceparent:
         attributes["traceparent"] = row.traceparent
+    if getattr(row, "resent", False):  # only the statements that may send an event again select it
+        attributes["resent"] = True
     return to_json(attributes).decode()

@@ -67,7 +67,8 @@ LOCK = text(f"""
 # blocked subject.
 FETCH = text("""
     SELECT id, partition, type, subject, sequence, CAST(data AS text) AS data, correlation_id, causation_id,
-           traceparent, created_at, extract(epoch FROM now() - created_at) AS age_seconds, bytes >= 2 ^ 20 AS fills
+           traceparent, created_at, resent, extract(epoch FROM now() - created_at) AS age_seconds,
+           bytes >= 2 ^ 20 AS fills
     FROM unnest(CAST(:partitions AS smallint[])) AS wanted (partition), LATERAL (
         SELECT *, sum(pg_column_size(data)) OVER (ORDER BY seq ROWS UNBOUNDED PRECEDING) AS bytes
         FROM outbox WHERE outbox.shard = wanted.partition AND published_at IS NULL AND NOT EXISTS (

@@ -1,8 +1,8 @@
 """Republishes past events to one subscriber whose queue was lost. Republished events may arrive after newer ones.
 
 Events are routed to the subscriber's own binding (`<service>.p03.#`), so that no other service receives them again. The
-subscriber's inbox ignores events that were already handled. The start time must be within the minimum retention period,
-because only for that period is every outbox and inbox complete.
+subscriber's inbox ignores events that were already handled, and those from before its subscription are dropped. The
+start time must be within the minimum retention period, for which every outbox and inbox is complete.
 """
 
 import asyncio
@@ -22,7 +22,7 @@ from chassis.schema.tables import OUTBOX_RETENTION_DAYS
 
 PUBLISHED = text("""
     SELECT id, shard AS partition, type, subject, sequence, CAST(data AS text) AS data, correlation_id, causation_id,
-           traceparent, created_at, seq
+           traceparent, created_at, seq, true AS resent
     FROM outbox WHERE published_at IS NOT NULL AND created_at >= :since AND type = ANY(CAST(:types AS text[]))
     ORDER BY seq
 """)
