@@ -8,6 +8,7 @@ from dataclasses import replace
 from datetime import UTC, datetime, timedelta
 from itertools import count
 from pathlib import Path
+from uuid import UUID
 
 import pytest
 from chassis_kit import EMPTY, Lost, Noted, Thing, Whispered, connected, envelope, eventually, make_days
@@ -187,6 +188,19 @@ async def test_a_rebuild_deletes_no_kept_row_through_a_foreign_key(reader):
         assert (len(await reader.sql.fetch("TABLE ratings")), await reader.is_paused()) == (1, False)
     finally:
         await reader.sql.execute("DROP TABLE ratings")
+
+
+async def test_since_goes_by_the_time_of_an_event_and_not_by_that_of_its_cause(reader):
+    await reader.published("a", id=first_id(LONG_AGO))
+    await reader.backfill(since=datetime.now(UTC) - timedelta(hours=1))
+    assert await reader.labels() == ["a"]
+
+
+async def test_two_publishers_are_merged_by_the_time_of_their_events_and_not_by_that_of_the_causes(reader):
+    await reader.published("a-")
+    await reader.sql.execute("UPDATE outbox SET id = $1, created_at = now() WHERE sequence = 2", first_id(LONG_AGO))
+    await reader.backfill()
+    assert await reader.labels() == ["a-"]
 
 
 async def test_a_publishers_clock_does_not_decide_the_sequence(reader):
@@ -458,11 +472,13 @@ async def test_history_reaches_as_far_as_the_retention_of_outbox_and_inbox(reade
 
     await reader.sql.execute("SELECT drop_day('inbox', $1)", since.date())
     await reader.published("a", id=first_id(since))
+    await reader.sql.execute("UPDATE outbox SET created_at = $1", since)
+    await reader.published("b", id=UUID(int=first_id(since).int + 1))  # a new event of an old cause
     reader.consumer.contract = replace(CONTRACT, publishes=())
     assert await earliest("no longer knows", since=since) == today - timedelta(31)
     await reader.backfill(**REBUILD, since=since)
-    assert await reader.labels() == ["a"]
-    assert reader.said[-3].startswith("1 events replayed")
+    assert await reader.labels() == ["a", "b"]
+    assert [line.partition(";")[0] for line in reader.said[-3:-1]] == ["1 events replayed", "1 events backfilled"]
     await joined(Maintenance(), database)._maintain()
     await database.close()
 

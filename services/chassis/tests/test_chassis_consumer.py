@@ -343,17 +343,23 @@ async def test_history_is_skipped_on_request_with_one_query_and_in_one_batch(
 ) -> None:
     await sql.execute("CREATE TABLE applied_migrations AS SELECT now() - interval '1 day' AS applied_at")
     listening.consumer.on(Noted, skip_history=skip)(listening._handle)
-    ids = {"old": UUID(int=uuid7().int - (365 * 86_400_000 << 80)), "new": uuid7(), "without a time": uuid4()}
+    old = {"id": UUID(int=uuid7().int - (365 * 86_400_000 << 80)), "time": "2020-01-01T00:00:00Z"}
+    events = {
+        "old": old,
+        "of an old cause": {"id": UUID(int=old["id"].int + 2)},
+        "new": {},
+        "without a time": old | {"id": uuid4()},
+    }
 
     with round_trips() as statements:
-        await listening.process(database, [envelope(word=word, id=id_) for word, id_ in ids.items()])
+        await listening.process(database, [envelope(word=word, **fields) for word, fields in events.items()])
         assert await sql.fetchval("SELECT count(DISTINCT xmin::text) FROM notes") == 1
         await listening.process(database, said("later"))
     await sql.execute("UPDATE applied_migrations SET applied_at = '2000-01-01'")
     other = Database(settings().database)  # a project's tests use one consumer with several databases
-    await listening.process(other, [envelope(word="elsewhere", id=UUID(int=ids["old"].int + 1))])
+    await listening.process(other, [envelope(word="elsewhere", id=UUID(int=old["id"].int + 1), time=old["time"])])
     await other.close()
     await sql.execute("DROP TABLE applied_migrations")
 
-    assert await noted(sql) == [*ids, "later", "elsewhere"][skip:]
+    assert await noted(sql) == [*events, "later", "elsewhere"][skip:]
     assert sum("applied_migrations" in each for each in statements) == skip

@@ -4,6 +4,7 @@ import importlib
 import subprocess
 import sys
 import time
+from datetime import UTC, datetime
 from uuid import uuid4
 
 import pytest
@@ -120,7 +121,9 @@ def test_a_made_up_method_is_counted_as_other() -> None:
 async def test_a_step_lasts_from_its_cause_to_the_commit_that_ends_it() -> None:
     cause = uuid7()
     changes = Changes()
-    emitted(changes).append(Emission(uuid7(), 0, Sown.type, uuid7(), 1, "{}", uuid7(), cause))
+    emitted(changes).append(
+        Emission(uuid7(), 0, Sown.type, uuid7(), 1, "{}", uuid7(), cause, caused_at=datetime.now(UTC))
+    )
     emitted(changes).append(Emission(uuid7(), 0, Sown.type, uuid7(), 1, "{}", uuid7(), None))
     before = steps()
     saga.count_steps(changes)

@@ -13,7 +13,7 @@ from email.errors import HeaderParseError
 from typing import Any, Self
 from uuid import UUID
 
-from chassis.data import Changes, age_of
+from chassis.data import Changes
 from chassis.effects import Attempt, Effect, Performer, RetryableError, Unanswered
 from chassis.messaging import emit
 from chassis.resilience import Guard
@@ -130,7 +130,7 @@ async def _late_outcome(answer: Awaitable[str | None], effect: SendMail, attempt
 
 def _deferred(error: RejectedError, effect: SendMail, attempt: Attempt) -> MailRefused:
     """Give the email up, or raise the error with a pause that grows with the email's age."""
-    age = age_of(attempt.id)
+    age = attempt.age_seconds
     # The server may reject only this email's custom From address, so do not count it in the shared circuit breaker.
     if effect.mail_from and error.after_content:
         error = DeferredError(str(error), alive=True)

@@ -7,7 +7,6 @@ from collections.abc import AsyncIterator, Awaitable, Callable
 from contextlib import AsyncExitStack
 from dataclasses import replace
 from typing import Any
-from uuid import UUID
 
 import pytest
 
@@ -368,7 +367,7 @@ async def test_wait_for_the_reply_ends_after_answer_seconds(to: Open) -> None:
 async def perform(mailer, *, age_seconds=0, tries=1, **fields):
     kind, [sample, *_] = next(iter(SAMPLES.items()))
     effect = SendMail(template=kind, order_id=uuid7(), email=MAIL.recipient, **{**sample, "variables": sample} | fields)
-    attempt = replace(attempt_at(uuid7(), number=tries), id=UUID(int=uuid7().int - (1000 * age_seconds << 80)))
+    attempt = replace(attempt_at(uuid7(), number=tries), age_seconds=age_seconds)
     return await MailSender(mailer, effect_guard("smtp", EffectSettings())).perform(effect, attempt)
 
 

@@ -37,7 +37,8 @@ SELECT count(*) = 2 AS both FROM pg_database WHERE datname IN ('{ours}', '{their
     CREATE TEMPORARY TABLE handled (id uuid);
     \copy handled FROM PROGRAM 'psql -XAt -d {theirs} -c "COPY (SELECT id FROM inbox UNION ALL SELECT id FROM parked) TO STDOUT"'
     ANALYZE handled;
-    UPDATE outbox SET published_at = NULL
+    ALTER TABLE outbox ADD COLUMN IF NOT EXISTS resent boolean NOT NULL DEFAULT false;
+    UPDATE outbox SET published_at = NULL, resent = true
     WHERE type = ANY('{{{types}}}') AND published_at IS NOT NULL AND created_at >= :'since'
       -- The inbox may have forgotten older events.
       AND created_at > greatest((SELECT at FROM heartbeat), (SELECT max(created_at) FROM outbox)) - interval '28 days'

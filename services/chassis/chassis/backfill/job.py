@@ -313,5 +313,5 @@ def _to_replay(batch: Compared, complete_from: UUID, emptied_at: datetime | None
         for event, found in batch
         if found.state == "overtaken"
         or (found.handled_at and (emptied_at is None or found.handled_at < emptied_at))
-        or (found.state == "missing" and event.id < complete_from)
+        or (found.state == "missing" and event.id < complete_from and not event.is_recent)
     ]

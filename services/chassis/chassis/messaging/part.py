@@ -20,6 +20,7 @@ from chassis.messaging.publishing.recovery import Recovery
 from chassis.messaging.publishing.relay import HUNG_SECONDS, Relay
 from chassis.runtime import BaseProcessSettings, Part, Shared, Stage
 from chassis.runtime.health import Health
+from chassis.schema import subscriptions
 from chassis.schema.tables import PARTITIONS
 from chassis.telemetry.metrics import OTHER, preset
 
@@ -107,6 +108,8 @@ class Consumers(Part):
         """Connect. Raises `NoBrokerError`, or `TopologyError` if a queue is missing."""
         for prepare in self._consumer.preparations:
             await prepare(self._database)
+        subscribed = await subscriptions.load(self._database.upkeep, self._consumer.contract.homes)
+        self._database.shared[subscriptions.Subscribed] = subscribed
         view = await ownership.read(self._database)
         for receiver in self._receivers[self._opened :]:
             with starting(self._settings):

@@ -5,7 +5,6 @@ dead-letter it would block the later events of its subject.
 """
 
 from chassis.data import Aggregate, Changes
-from chassis.data.ids import uuid7
 from chassis.messaging.events import Event
 from chassis.messaging.metrics import REPEATS_REJECTED_TOTAL
 from chassis.messaging.payloads import dump
@@ -32,7 +31,7 @@ def reject_repeat(changes: Changes, aggregate: Aggregate, event: Event) -> None:
     if not event.type.endswith(SUFFIX) or not (reason := getattr(event, "reason", "")):
         raise ValueError(f"{event.type} rejects no repeat: give it the type SERVICE{SUFFIX}, and a field `reason`")
     changes.state(Declared).require(event)
-    append(changes, aggregate, event.type, event.subject, dump(event), event=event, id_=uuid7(), is_change=False)
+    append(changes, aggregate, event.type, event.subject, dump(event), event=event, is_change=False)
     get_logger().info("rejected a repeat that differs", reason=reason)
 
 

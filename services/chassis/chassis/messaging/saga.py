@@ -1,8 +1,10 @@
 """Metrics of sagas. A step begins with an event, and ends with the event that the first one causes."""
 
+import time
+
 from prometheus_client import Counter, Histogram
 
-from chassis.data import Changes, age_of
+from chassis.data import Changes
 from chassis.messaging.publishing.outbox import emitted
 from chassis.telemetry.metrics import child
 
@@ -22,5 +24,5 @@ COMPENSATIONS_TOTAL = Counter("saga_compensations_total", "Compensating actions 
 def count_steps(session: Changes) -> None:
     """Record the duration of each step that this transaction ends. Called after every commit."""
     for emission in emitted(session):
-        if emission.causation_id is not None:
-            child(STEP_DURATION, emission.type).observe(age_of(emission.causation_id))
+        if emission.causation_id and emission.caused_at:
+            child(STEP_DURATION, emission.type).observe(max(0.0, time.time() - emission.caused_at.timestamp()))

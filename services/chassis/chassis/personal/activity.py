@@ -22,25 +22,26 @@ SERVICE = text("""
            to_regclass('chassis_intake') IS NOT NULL AS has_intake
     FROM pg_attribute WHERE attrelid = to_regclass('timers') AND attname IN ('aggregate_id', 'next_attempt_at')
 """)
-# Recent events are selected by UUIDv7 id or by timestamp, because a sidecar's event that has waited long has an old id.
+# Recent events are selected by UUIDv7 id or by timestamp, because an id has the time of the event's first cause.
 ACTIVITY = text("""
-    SELECT 'sent' AS kind, id, type AS name FROM outbox
+    SELECT 'sent' AS kind, id, type AS name, created_at AS at FROM outbox
         WHERE subject = ANY(CAST(:ids AS uuid[])) AND (id >= :since OR created_at >= :since_at)
-    UNION ALL SELECT 'received', id, source FROM inbox
+    UNION ALL SELECT 'received', id, source, NULL FROM inbox
         WHERE subject = ANY(CAST(:ids AS uuid[])) AND (id >= :since OR handled_at >= :since_at)
-    UNION ALL SELECT 'unpublished', subject, type FROM (
+    UNION ALL SELECT 'unpublished', subject, type, NULL FROM (
         SELECT * FROM outbox WHERE subject = ANY(CAST(:ids AS uuid[])) OFFSET 0) AS own WHERE published_at IS NULL
-    UNION ALL SELECT 'parked', subject, type FROM parked WHERE subject = ANY(CAST(:ids AS uuid[]))
-    UNION ALL SELECT 'pending', subject, 'the effect ' || kind FROM effects
+    UNION ALL SELECT 'parked', subject, type, NULL FROM parked WHERE subject = ANY(CAST(:ids AS uuid[]))
+    UNION ALL SELECT 'pending', subject, 'the effect ' || kind, NULL FROM effects
         WHERE subject = ANY(CAST(:ids AS uuid[])) AND done_at IS NULL
 """)
 TIMERS = text("""
-    SELECT 'pending', aggregate_id, 'the timer ' || kind FROM timers WHERE aggregate_id = ANY(CAST(:ids AS uuid[]))
+    SELECT 'pending', aggregate_id, 'the timer ' || kind, NULL FROM timers
+    WHERE aggregate_id = ANY(CAST(:ids AS uuid[]))
 """)
 # `chassis_intake` holds the events of a sidecar's application until they reach the outbox. Any earlier event there
 # counts as unfinished work, because it may begin a saga of the user that no service knows yet.
 INTAKE = text("""
-    (SELECT 'unpublished', subject, type FROM chassis_intake
+    (SELECT 'unpublished', subject, type, CAST(NULL AS timestamptz) FROM chassis_intake
      WHERE committed_at <= :before OR subject = ANY(CAST(:ids AS uuid[])) LIMIT 1)
 """)
 
@@ -61,7 +62,7 @@ async def read(transaction: Transaction, request: ErasureRequested) -> Report:
     statement = _statement(has_timers=service.has_timers, has_intake=service.has_intake)
     for row in await transaction.access.fetch(statement, parameters):
         if row.kind == "sent":
-            report.sent[row.id] = row.name
+            report.sent[row.id], report.sent_at[row.id] = row.name, row.at
         elif row.kind == "received":
             report.received[row.id] = row.name
         else:
@@ -74,9 +75,11 @@ def unfinished(reports: Mapping[str, Report], since: UUID) -> Iterator[str]:
     for service, report in sorted(reports.items()):
         yield from (f"{service}: {each}" for each in report.unfinished)
     for service, report in sorted(reports.items()):
-        for id_, type_ in (each for other in reports.values() for each in other.sent.items()):
-            if type_ in report.consumes and id_ >= report.joined and id_ not in report.received:
-                yield f"{service}: {type_} {id_} has not arrived"
+        for other in reports.values():
+            for id_, type_ in other.sent.items():
+                is_due = type_ in report.consumes and max(id_, first_id(other.sent_at.get(id_))) >= report.joined
+                if is_due and id_ not in report.received:
+                    yield f"{service}: {type_} {id_} has not arrived"
         for id_, source in report.received.items():
             if source in reports and id_ >= since and id_ not in reports[source].sent:
                 yield f"{source}: its report lacks the event {id_}"

@@ -34,6 +34,7 @@ class Report(BaseModel):
     found: int = Field(default=0, description="rows that have personal data")
     unfinished: list[str] = Field(default=[], description="what the erasure must wait for")
     sent: dict[UUID, str] = Field(default={}, description="the type of each emitted event")
+    sent_at: dict[UUID, datetime] = Field(default={}, description="the time of each emitted event")
     received: dict[UUID, str] = Field(default={}, description="the source of each handled event")
     related: list[UUID] = Field(default=[], description="its aggregates that belong to the batch, and are not in it")
     upcoming: list[UUID] = Field(default=[], description="the first of the user's subjects for the next batch")

@@ -33,7 +33,7 @@ from chassis.data.connect import AccessDeniedError, NoNodeError
 from chassis.data.database import transient
 from chassis.data.settings import DatabaseSettings, MigrationSettings
 from chassis.runtime import NotYetError
-from chassis.schema import branches, chassis_migrations, drift, first_format, sidecar
+from chassis.schema import branches, chassis_migrations, drift, first_format, sidecar, subscriptions
 from chassis.schema.namespace import is_sidecar, of_service, schema_of
 
 LOCK_NOT_AVAILABLE = "55P03"
@@ -247,6 +247,8 @@ def _migrate_checked(connection: Any, service: str, *, while_serving: bool) -> s
             savepoint.rollback()
     if problem:
         raise NotMigratedError(problem)
+    if not incompatible:
+        subscriptions.record(connection, service)
     return incompatible
 
 

@@ -10,6 +10,8 @@ from uuid import UUID
 from sqlalchemy import text
 
 from chassis.data import Transaction
+from chassis.data.ids import Lineage
+from chassis.messaging.publishing.outbox import Declared
 from chassis.schema.tables import INBOX_RETENTION_DAYS
 from chassis.values import printable
 from chassis.values.ids import hashed_uuid7
@@ -46,4 +48,5 @@ async def record(transaction: Transaction, id_: UUID, sender: str, delivery: Del
     values = {"id": id_, "source": SOURCE + sender, "type": printable(delivery.type), "subject": delivery.subject}
     [row] = await transaction.access.fetch(RECORD, values)
     transaction.now = row.now
+    transaction.state(Lineage).begin(id_, delivery.subject, service=transaction.state(Declared).service)
     return bool(row.seen == 1)

@@ -17,6 +17,7 @@ from sqlalchemy import text
 
 from chassis.data import Database, Transaction
 from chassis.data.aggregate import Aggregate
+from chassis.data.ids import Lineage
 from chassis.data.isolation import Progress, run_batch
 from chassis.messaging import spans
 from chassis.messaging.consuming import inbox
@@ -42,12 +43,12 @@ class FirstMigration:
 
     _milliseconds: int | None = None
 
-    async def follows(self, event_id: UUID, transaction: Transaction) -> bool:
-        """Whether the first migration ran after the event was created. A UUIDv7 begins with its creation time."""
+    async def follows(self, event: Envelope, transaction: Transaction) -> bool:
+        """Whether the first migration ran after the event was created. Its id may have the time of its cause."""
         if self._milliseconds is None:
             [[milliseconds]] = await transaction.access.fetch(CREATED_MS, {})
             self._milliseconds = int(milliseconds or 0)
-        return event_id.version == 7 and event_id.int >> 80 < self._milliseconds
+        return event.id.version == 7 and max(event.id.int >> 80, 1000 * event.time.timestamp()) < self._milliseconds
 
 
 class Consumer:
@@ -93,9 +94,8 @@ class Consumer:
         event is delivered. If the handler raises, the event is retried while other subjects continue; `ParkError`
         dead-letters the event at once. Raises `ValueError` for an event that the contract does not consume.
 
-        With `skip_history`, an event from before this service's first migration is logged and not handled. A backfill
-        sends such events, and so does a publisher after the broker's data loss. An event whose id is no UUIDv7 has no
-        age, and is always handled.
+        With `skip_history`, an event from before this service's first migration is logged and not handled, even
+        in a backfill. An event whose id is no UUIDv7 is always handled.
 
         ```python
         consumer = Consumer(CONTRACT, Booking, timeout_seconds=1)
@@ -127,7 +127,7 @@ class Consumer:
         if envelope.type not in self._handlers:
             raise MalformedEventError(f"there is no handler for {envelope.type}")
         skips_history = self._skips_history[envelope.type]
-        if skips_history and await session.state(FirstMigration).follows(envelope.id, session):
+        if skips_history and await session.state(FirstMigration).follows(envelope, session):
             get_logger().info("skipped an event that is older than this service")
             return
         event_type, handler = self._handlers[envelope.type]
@@ -184,7 +184,8 @@ async def _call_all(
 
 async def handle_one(consumer: Consumer, transaction: Transaction, envelope: Envelope) -> None:
     """Call the event's handler. Raises the handler's error, or `TimeoutError` after `timeout_seconds`."""
-    transaction.cause = envelope.cause
+    transaction.cause, service = envelope.cause, consumer.contract.service
+    transaction.state(Lineage).begin(envelope.id, envelope.subject, service=service, at=envelope.time.timestamp())
     logging = bound(subject=envelope.subject, event_id=envelope.id, correlation_id=envelope.correlationid)
     with logging, failing_on_foreign_cancellation():
         try:

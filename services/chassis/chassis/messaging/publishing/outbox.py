@@ -20,7 +20,7 @@ from sqlalchemy.orm.attributes import instance_state
 
 from chassis.data import Changes, Transaction, Write
 from chassis.data.database import Aggregate
-from chassis.data.ids import uuid7
+from chassis.data.ids import Lineage
 from chassis.data.writes import Rows
 from chassis.messaging.events import Contract, Event
 from chassis.messaging.payloads import dump
@@ -69,6 +69,7 @@ class Emission:
     causation_id: UUID | None
     traceparent: str | None = None
     event: Event | None = None
+    caused_at: datetime | None = None
 
     @property
     def partition(self) -> int:
@@ -82,6 +83,10 @@ class Declared:
     def __init__(self, contract: Contract | None = None) -> None:
         self._contract = contract
         self._types = {event.type for event in contract.publishes} if contract else set()
+
+    @property
+    def service(self) -> str:
+        return self._contract.service if self._contract else ""
 
     def require(self, event: Event) -> None:
         if self._contract and event.type not in self._types:
@@ -128,7 +133,7 @@ def emit(session: Changes, aggregate: Aggregate, event: Event) -> None:
             " store the content elsewhere, and emit a reference to it"
         )
     session.state(Declared).require(event)
-    append(session, aggregate, event.type, event.subject, data, event=event, id_=uuid7())
+    append(session, aggregate, event.type, event.subject, data, event=event)
 
 
 def append(
@@ -139,15 +144,15 @@ def append(
     data: str,
     *,
     event: Event | None,
-    id_: UUID,
+    id_: UUID | None = None,
     is_change: bool = True,
 ) -> None:
-    """Like `emit`, for data that is JSON already, and with a given UUIDv7. Nothing is checked.
+    """Like `emit`, for data that is JSON already, and perhaps with a given UUIDv7. Nothing is checked.
 
     An event that reports no change repeats the aggregate's latest `sequence`. A gap would put the events of a subject's
     other aggregates out of order, because each counts from 1.
     """
-    emissions = changes.state(Emissions)
+    emissions, lineage = changes.state(Emissions), changes.state(Lineage)
     versions = emissions.versions.setdefault(instance_state(aggregate), [])
     # A reload may have reset the row's version, so the versions that this transaction has emitted count, too.
     version = max(aggregate.version or 0, versions[-1] if versions else 0)
@@ -166,13 +171,15 @@ def append(
     def undo() -> None:
         emissions.all.pop()
         versions.pop()
+        if id_ is None:
+            lineage.undo()
 
     changes.enqueue(_write, undo=undo, validate=validate)
     aggregate.version = version
     versions.append(version)
     emissions.all.append(
         Emission(
-            id=id_,
+            id=id_ or lineage.next(f"event {type_}", aggregate),
             shard=aggregate.partition,
             type=type_,
             subject=subject,
@@ -182,6 +189,7 @@ def append(
             causation_id=changes.cause.event_id,
             traceparent=tracing.current(),
             event=event,
+            caused_at=changes.cause.time,
         )
     )
 

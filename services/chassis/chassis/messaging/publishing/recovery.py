@@ -44,12 +44,15 @@ ALLOW_SORTING = text("SELECT set_config('enable_sort', 'on', true), set_config('
 EVENTS = text(f"""
     SELECT row.* FROM unnest(CAST(:subjects AS uuid[])) WITH ORDINALITY AS wanted (subject, number), LATERAL (
         SELECT id, shard AS partition, type, subject, sequence, CAST(data AS text) AS data, correlation_id,
-               causation_id, traceparent, created_at, seq, published_at IS NOT NULL AS stale
+               causation_id, traceparent, created_at, seq, published_at IS NOT NULL AS stale,
+               resent OR published_at IS NOT NULL AS resent
         FROM outbox WHERE outbox.subject = wanted.subject AND (published_at IS NULL OR {STALE})
         ORDER BY seq LIMIT :each) AS row
     ORDER BY wanted.number, row.seq LIMIT :most
 """)  # noqa: S608  a constant of this module
-UNPUBLISH = text(f"UPDATE outbox SET published_at = NULL WHERE subject = ANY(CAST(:subjects AS uuid[])) AND {STALE}")  # noqa: S608  a constant of this module
+UNPUBLISH = text(f"""
+    UPDATE outbox SET published_at = NULL, resent = true WHERE subject = ANY(CAST(:subjects AS uuid[])) AND {STALE}
+""")  # noqa: S608  a constant of this module
 
 
 class Recovery:
