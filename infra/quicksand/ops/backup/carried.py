@@ -7,7 +7,10 @@ start. Rows that still wait there are carried, too. So at every step of a restor
 from collections.abc import Collection, Iterator
 
 from quicksand.base.services import HOSTED
+from quicksand.base.waiting import until
 from quicksand.stack import Report, Stack, StackError
+
+PRIMARY_SECONDS = 60  # an election may be under way, as after the nodes of a killed restore were started
 
 EXISTING = (
     "SELECT relname FROM pg_class WHERE oid IN (to_regclass('chassis_carried_tables'), to_regclass('chassis_carried'))"
@@ -46,6 +49,7 @@ LOST = "the erasures and other carried rows that {service} has recorded since th
 
 def unreadable(stack: Stack, report: Report) -> list[str]:
     """Return the services whose rows cannot be read, and say for each what a restore would lose."""
+    until(lambda: _has_primary(stack), PRIMARY_SECONDS, poll_seconds=1)
     found = []
     for name, service in HOSTED.items():
         try:
@@ -73,6 +77,13 @@ def scripts(stack: Stack, may_lose: Collection[str]) -> Iterator[str]:
         if lines:
             yield HAS_DATABASE.format(database=service.database, lost=LOST.format(service=name))
             yield STORE.format(database=service.database, lines=" ".join(lines))
+
+
+def _has_primary(stack: Stack) -> bool:
+    try:
+        return bool(stack.sql("SELECT true"))
+    except StackError:
+        return False
 
 
 def _read(stack: Stack, database: str) -> list[str]:
