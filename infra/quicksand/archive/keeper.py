@@ -77,7 +77,9 @@ class Keeper:
             self._next_check = time.monotonic() + SETTLE_SECONDS
             store.prepare(primary)
         self._backups = store.list_backups(primary)
-        if not new and (is_due(self._backups, primary, time.time()) or store.failure_marker().exists()):
+        # From version 2.60 on, pgBackRest may refuse to expire beside a damaged backup, and a retry cannot change that.
+        is_retry = store.failure_marker().exists() and not any(each.damaged for each in self._backups)
+        if not new and (is_due(self._backups, primary, time.time()) or is_retry):
             store.take()
             self._backups = store.list_backups(primary)
             print(f"backups: {self._backups[-1].label} was taken", flush=True)
@@ -88,7 +90,7 @@ class Keeper:
             return ""
         now = time.time()
         made = primary.cluster >> 32  # the upper half of the system identifier is the UNIX time of `initdb`
-        last = self._backups[-1].ended if self._backups else made
+        last = max((each.ended for each in self._backups if not each.damaged), default=made)
         return METRICS.format(
             age=max(0, now - last),
             waiting=now - min(_waiting_since(), default=now),

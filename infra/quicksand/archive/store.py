@@ -39,6 +39,7 @@ class Backup:
 
     `lsn`: the WAL position on `timeline` at which the backup ended. `stored_bytes`: the backup's size in the
     repository, without the files that it shares with earlier backups. `version`: PostgreSQL's major version.
+    `damaged`: whether a page has an invalid checksum.
     """
 
     stanza: str
@@ -50,6 +51,7 @@ class Backup:
     database_bytes: int
     stored_bytes: int
     version: int = 0
+    damaged: bool = False
 
 
 @dataclass(frozen=True)
@@ -125,7 +127,8 @@ def newest_on(timeline: str, backup: Backup) -> tuple[Backup, str]:
     history = pgbackrest.run(f"--stanza={backup.stanza}", "repo-get", f"{folder}/{number:08X}.history")
     left_at = {int(parent): wal.position(lsn) for parent, lsn in BRANCH.findall(history)}
     for each in reversed(_backups(info)):
-        if each.ended <= backup.ended and wal.position(each.lsn) <= left_at.get(each.timeline, ()):
+        is_usable = each.ended <= backup.ended and (backup.damaged or not each.damaged)
+        if is_usable and wal.position(each.lsn) <= left_at.get(each.timeline, ()):
             return each, str(number)
     raise ArchiveError(f"no backup is left from before timeline {number} began: choose another time")
 
@@ -211,6 +214,7 @@ def _backups(info: dict[str, Any]) -> list[Backup]:
             database_bytes=row["info"]["size"],
             stored_bytes=row["info"]["repository"]["delta"],
             version=int(info["db"][-1]["version"]),
+            damaged=bool(row.get("error")),
         )
         for row in info["backup"]
     )

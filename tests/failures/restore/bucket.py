@@ -4,7 +4,7 @@ import json
 import subprocess
 import tempfile
 from collections.abc import Iterator
-from contextlib import contextmanager, suppress
+from contextlib import closing, contextmanager, suppress
 from http import HTTPStatus
 from http.client import HTTPConnection
 from pathlib import Path
@@ -74,6 +74,14 @@ def bucket() -> Iterator[dict[str, str]]:
 
 def lines(options: dict[str, str]) -> list[str]:
     return [f"{name}={value}" for name, value in options.items()]
+
+
+def put(options: dict[str, str], key: str, content: bytes) -> None:
+    """Store an object through the filer, which needs no signature."""
+    filer = int(options["repo1-storage-port"]) - PORTS.index("s3.port") + PORTS.index("filer.port")
+    with closing(HTTPConnection(HOST, filer, timeout=30)) as connection:
+        connection.request("PUT", f"/buckets/{BUCKET}/{key}", content)
+        assert connection.getresponse().status == HTTPStatus.CREATED
 
 
 def _create(filer: int) -> bool:

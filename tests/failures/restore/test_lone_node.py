@@ -12,7 +12,7 @@ from outside.lone_node import NODE, lone_node
 from quicksand.ops.backup.catalog import survey
 from quicksand.ops.backup.nodes import attached
 from quicksand.stack import StackError
-from restore.bucket import lines
+from restore.bucket import lines, put
 
 ROWS = "\\connect shop\nSELECT id FROM orders"
 
@@ -136,7 +136,10 @@ def test_backups_go_on_after_a_full_one_was_interrupted(store, s3):
         node.ask("take")
         (first,) = survey(node).backups
         partial = f"backup/{first.row['stanza']}/{node.now():%Y%m%d-%H%M%S}F/pg_data/PG_VERSION"
-        subprocess.run(node.words("pgbackrest", "repo-put", "--raw", partial), input=b"15", check=True)
+        if store == "s3":
+            put(s3, f"interrupted/{partial}", b"15")
+        else:
+            subprocess.run(node.words("install", "-D", "/dev/null", str(node.repository / partial)), check=True)
 
         node.ask("take")
         node.ask("take")

@@ -6,6 +6,7 @@ The slower ones are in tests/failures/restore.
 import hashlib
 import json
 import re
+import subprocess
 from datetime import UTC, datetime, timedelta
 
 import pytest
@@ -129,3 +130,20 @@ def test_a_node_does_not_give_its_cluster_up_for_a_recovered_one_that_is_gone():
         with pytest.raises(StackError, match="the recovered cluster is gone"):
             node.ask("succeed")
         assert not (node.place / "retire").exists()
+
+
+def test_a_backup_with_a_damaged_page_is_marked_and_an_earlier_one_is_restored():
+    with lone_node() as node:
+        for command in (("pg_ctl", "stop", "--silent"), ("pg_checksums", "--enable", "--no-sync")):
+            subprocess.run(node.words(*command), check=True, stdout=subprocess.DEVNULL)
+        node.stop()
+        node.start()
+        node.ask("take")
+        path = node.sql("CREATE TABLE notes AS SELECT 'kept' AS note; CHECKPOINT; SELECT pg_relation_filepath('notes')")
+        file = node.place / "cluster" / path
+        file.write_bytes(file.read_bytes().replace(b"kept", b"lost"))
+        node.ask("take")
+        node.ask("flush")
+
+        assert [backup.is_damaged for backup in survey(node).backups] == [False, True]
+        assert node.recover(None, "TABLE notes")[1] == "kept"

@@ -88,6 +88,8 @@ def _take(arguments: argparse.Namespace) -> None:
         print(f"{found.leader} has taken a backup in {time.monotonic() - began:.1f} s")
         found = survey(stack)
     _list(found)
+    if not only_list and found.backups[-1].is_damaged:
+        raise StackError(f"{found.leader} has pages with invalid checksums: see docs/runbooks/BackupBehind.md")
     if only_list and (unreadable := [str(cluster.id) for cluster in found.clusters if cluster.error]):
         raise StackError(f"the backups of cluster {', '.join(unreadable)} cannot be read: see above")
 
@@ -105,7 +107,8 @@ def _list(found: Survey) -> None:
             print(f"{'ENDED':<25}{'KIND':<6}{'TIMELINE':>8}{'DATABASES':>12}{'STORED':>12}")
         for one in cluster.backups:
             sizes = "".join(f"{int(one.row[size]) / MB:>9,.1f} MB" for size in ("database_bytes", "stored_bytes"))
-            print(f"{format_time(one.ended):<25}{one.row['kind']:<6}{one.timeline:>8}{sizes}")
+            damage = "  DAMAGED" * one.is_damaged
+            print(f"{format_time(one.ended):<25}{one.row['kind']:<6}{one.timeline:>8}{sizes}{damage}")
 
 
 def _restore(arguments: argparse.Namespace) -> None:

@@ -29,6 +29,11 @@ class StoredBackup:
     def timeline(self) -> int:
         return int(self.row["timeline"])
 
+    @property
+    def is_damaged(self) -> bool:
+        """Whether a page has an invalid checksum."""
+        return bool(self.row.get("damaged"))
+
 
 @dataclass(frozen=True)
 class Cluster:
@@ -94,6 +99,7 @@ class Survey:
     def base(self, moment: datetime | None, cluster: int | None = None) -> StoredBackup:
         """Return the last backup that ended before `moment`, or the newest if `moment` is `None`.
 
+        A damaged backup is chosen only if its cluster has no earlier intact one, from which the WAL leads as far.
         `cluster` limits the choice to one cluster. Raises `StackError` if there is no such backup, or if neither
         argument is given and several clusters qualify: the newest may be an empty replacement for a lost cluster.
         """
@@ -106,7 +112,8 @@ class Survey:
                     f"the backups of cluster {found.id} need PostgreSQL {found.version}, and the nodes run"
                     f" {self.version}: choose another time or cluster, or see docs/how-to/server-upgrades.md"
                 )
-            return earlier[-1]
+            intact = [one for one in earlier if one.cluster == found.id and not one.is_damaged]
+            return (intact or earlier)[-1]
         if unreadable := [each for each in candidates if each.error]:
             raise StackError(f"the backups of cluster {unreadable[0].id} cannot be read: {unreadable[0].error}")
         if backups:
@@ -118,6 +125,11 @@ class Survey:
     def warnings(self, base: StoredBackup) -> Iterator[str]:
         """Yield the reasons why this backup may not be the one that the user wants."""
         yield from (f"backups that only this node has are left out: {failure}" for failure in self.failures)
+        if base.is_damaged:
+            yield (
+                "that backup has damaged pages, and no earlier one is intact: pgBackRest 2.60 restores it only with"
+                " checksum-page-error=n in BACKUP_CONF"
+            )
         newest = [one for one in self.backups if one.cluster == base.cluster][-1]
         # The newest backup is on another node than the primary, so the nodes do not share a repository.
         if base == newest and base.cluster == self.running and self.leader not in {"", base.node}:
@@ -135,7 +147,7 @@ class Survey:
         """Return the values of `recovery_target_timeline` to try: the backup's timeline, then a later timeline."""
         if moment is None:
             return ["latest"]
-        later = [one.timeline for one in self.backups if one.ended > base.ended and one.cluster == base.cluster]
+        later = [one.timeline for one in self.backups if one.ended > moment and one.cluster == base.cluster]
         last = later[0] if later else self._running_timeline(base)
         return ["current", str(last) if last > base.timeline else "latest"]
 
