@@ -18,7 +18,7 @@ RUNBOOK = "SidecarRestored"
 PAGE = 10_000  # events per query
 
 HAS_ORIGIN = "SELECT to_regclass('chassis_origin') IS NOT NULL"  # Quicksand 1.3 has no such table
-# Selects whether the database is a restored dump, in which tables have new OIDs, and when an operator last called
+# Selects whether the database counts as restored (`chassis.sidecar.restores`), and when an operator last called
 # `chassis_resume()` to accept a restore.
 ORIGIN = "SELECT table_oid <> tableoid, resumed_at FROM chassis_origin"
 NEWEST = "SELECT id FROM outbox ORDER BY id DESC LIMIT 1"
@@ -57,7 +57,7 @@ class Comparison:
     before that call.
     """
 
-    is_restored_dump: bool
+    is_restored: bool
     lost: list[asyncpg.Record]
     reused: list[asyncpg.Record]
 
@@ -67,7 +67,7 @@ async def compare(
 ) -> Comparison:
     """Compare the subscribers' inboxes with the sidecar's outbox.
 
-    `start` and `pages` limit the comparison to the newest events, unless the database is a restored dump.
+    `start` and `pages` limit the comparison to the newest events, unless the database has been restored.
     """
     own = databases[sidecar]
     is_restored, resumed_at = (await own.fetchval(HAS_ORIGIN) and await own.fetchrow(ORIGIN)) or (False, None)

@@ -2,15 +2,13 @@
 
 import asyncio
 import importlib
-import subprocess
 from contextlib import asynccontextmanager
 from datetime import UTC, datetime, timedelta
-from pathlib import Path
 
 import asyncpg
 import pytest
 from chassis_kit import eventually
-from chassis_sidecars import Server, count, provisioned, running
+from chassis_sidecars import Server, count, provisioned, run, running
 from sqlalchemy import text
 from sqlalchemy.exc import DBAPIError
 
@@ -23,7 +21,6 @@ from chassis.schema.days import rotate_days
 from chassis.schema.maintenance import DrainedOutbox
 from chassis.sidecar.arrivals import QUIET_POLLS
 from chassis.testing.provisioning import connected
-from quicksand.runtimes.native import postgres
 
 HANDLERS = """
 from sqlalchemy.orm import Mapped, mapped_column
@@ -70,13 +67,6 @@ async def sidecar(server, admin):
     await admin.execute("TRUNCATE outbox, outbox_blocked, inbox, chassis_intake, chassis_subjects")
     async with running(server) as sidecar:
         yield sidecar
-
-
-def run(server, program, *arguments):
-    place = Path(server.login("web").nodes[0][0])
-    command = [postgres.binaries() / program, *arguments]
-    environment = {"PGHOST": str(place), "PGUSER": "postgres"}
-    subprocess.run(command, cwd=place, env=environment, user=postgres.user(), check=True, stdout=subprocess.DEVNULL)
 
 
 def restore(server):

@@ -234,7 +234,7 @@ async def test_a_statement_reads_no_more_rows_because_its_table_has_grown(
         await sql.execute(
             ";".join(each for each in sidecar.STATEMENTS if re.search("CREATE (TABLE|FUNCTION subject_of)", each))
         )
-        await sql.execute("CREATE TABLE chassis_origin (table_oid oid)")
+        await sql.execute("CREATE TABLE chassis_origin (table_oid oid, resumed_at timestamptz)")
         for row in await sql.fetch(OWN_TABLES):  # autovacuum would change the statistics at a random moment
             await sql.execute(f"ALTER TABLE {row['name']} SET (autovacuum_enabled = off)")
         tables, found = Tables(sql), dict(statements(*packages))

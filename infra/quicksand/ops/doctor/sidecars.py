@@ -14,8 +14,8 @@ async def findings(node: Node) -> AsyncIterator[Finding]:
     """Check each sidecar (a service on an existing application's database). `node` has a connection per service."""
     for sidecar in SIDECARS:
         found = await compare(node, sidecar, pages=PAGES)
-        if found.is_restored_dump:
-            yield broken(sidecar, "runs on a restored dump, so it neither publishes nor handles events", RUNBOOK)
+        if found.is_restored:
+            yield broken(sidecar, "runs on a restored database, so it neither publishes nor handles events", RUNBOOK)
         if found.lost:
             what = (
                 f"its database has gone back in time: it lacks {len(found.lost)} events that subscribers have handled,"

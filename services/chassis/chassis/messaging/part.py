@@ -38,7 +38,8 @@ class Publishing(Part):
         self._settings = shared.get(BrokerSettings)
         self._publisher = Publisher(self._settings, self._contract.vhost)
         database = shared.get(Database).upkeep
-        recovery = Recovery(self._contract, database, Marker(self._settings, self._contract))
+        shared.put(marker := Marker(self._settings, self._contract))
+        recovery = Recovery(self._contract, database, marker)
         self._relay = Relay(self._contract, database, self._publisher, recovery)
         database.shared[Declared] = Declared(self._contract)
         database.listeners += [saga.count_steps, repeats.count]

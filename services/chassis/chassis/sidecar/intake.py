@@ -6,6 +6,7 @@ The sidecar polls for these events, because `NOTIFY` would make all of the appli
 import asyncio
 import hashlib
 from collections.abc import Mapping, Sequence
+from contextlib import suppress
 from functools import partial
 from typing import Any
 from uuid import UUID
@@ -18,6 +19,7 @@ from chassis.data import Cause, Database, Transaction
 from chassis.messaging import Contract, Event, Partitions
 from chassis.messaging.payloads import ChangedValueError, dump, parse
 from chassis.messaging.publishing import invalid
+from chassis.messaging.publishing.marker import Marker
 from chassis.messaging.publishing.outbox import append
 from chassis.runtime import Loop, Looping, Shared, Stage
 from chassis.schema.maintenance import DrainedOutbox, Maintenance
@@ -26,6 +28,7 @@ from chassis.sidecar import watchdog
 from chassis.sidecar.arrivals import Arrivals
 from chassis.sidecar.restores import require_original
 from chassis.sidecar.subjects import Subject
+from chassis.sidecar.witness import Taken, Witness
 
 POLL_SECONDS = 0.1
 RECHECK_SECONDS = 15.0
@@ -42,7 +45,10 @@ BACKLOG = text("""
     FROM (SELECT committed_at FROM chassis_intake ORDER BY position LIMIT 100000) AS oldest
 """)
 # Only one instance at a time moves events, so that batches commit in order.
-LOCK = text("SELECT pg_try_advisory_xact_lock(hashtext('chassis_intake'), hashtext(current_schema()))")
+LOCK = text("""
+    SELECT pg_try_advisory_xact_lock(hashtext('chassis_intake'), hashtext(current_schema())) AS is_ours,
+           pg_postmaster_start_time() AS server
+""")
 # Always start at the lowest position, without a cursor, because a row with a lower position may commit late.
 TAKE = text("""
     WITH taken AS (
@@ -51,7 +57,7 @@ TAKE = text("""
                 SELECT position, sum(octet_length(data)) OVER (ORDER BY position) - octet_length(data) AS before
                 FROM chassis_intake ORDER BY position LIMIT :batch) AS first
             WHERE before < :bytes))
-        RETURNING position, type, subject, key, data,
+        RETURNING position, type, subject, key, data, coalesce(committed_at, now()) AS committed_at,
                   CAST(extract(epoch FROM coalesce(committed_at, now())) * 1000000 AS bigint) AS microseconds)
     SELECT * FROM taken ORDER BY position
 """)
@@ -76,8 +82,9 @@ class Intake(Looping):
     blocks the later events of its subject (the application's row that it is about), until a changed class accepts the
     event, or an operator corrects or drops it.
 
-    An event keeps its id if a failover or a restore puts it back into `chassis_intake`. On a restored dump the service
-    stops, until an operator has followed docs/runbooks/SidecarRestored.md.
+    An event keeps its id if a failover or a restore puts it back into `chassis_intake`. On a restored dump, or a
+    database that has lost a published event, the service stops until an operator has followed
+    docs/runbooks/SidecarRestored.md.
     """
 
     stage = Stage.TRAFFIC
@@ -86,7 +93,8 @@ class Intake(Looping):
 
     def join(self, shared: Shared) -> None:
         self._database = shared.get(Database).upkeep
-        self._partitions = shared.get(Partitions)
+        self._shared, self._partitions = shared, shared.get(Partitions)
+        self.witness = Witness(self._database)
         self._arrivals = Arrivals(self._database, "chassis_intake", "position", FIRST)
         self._outbox = Arrivals(self._database, "outbox", "seq", UNPUBLISHED)
         contract, maintenance = shared.get(Contract), shared.get(Maintenance)
@@ -97,6 +105,7 @@ class Intake(Looping):
             Loop("intake", self.poll, POLL_SECONDS),
             Loop("invalid events", self.recheck, RECHECK_SECONDS),
             Loop("restore check", self.open, CHECK_SECONDS),
+            Loop("witness", self.witness.keep, CHECK_SECONDS),
             Loop("outbox check", self.check_outbox, CHECK_SECONDS),
             Loop("outbox recheck", self._outbox.recheck, UNPUBLISH_SECONDS),
         ]
@@ -104,7 +113,8 @@ class Intake(Looping):
         self._watchdog = Loop("watchdog", partial(watchdog.watch, self._database, maintenance.frozen_seconds), 1)
 
     async def open(self) -> None:
-        """Raises `RestoredError` on a restored dump."""
+        """Raises `RestoredError` on a restored database."""
+        self.witness.marker = self._shared.find(Marker)
         await require_original(self._database)
 
     async def run(self) -> None:
@@ -113,6 +123,8 @@ class Intake(Looping):
             await super().run()
             for task in watching:
                 task.cancel()
+        with suppress(Exception):  # the service also stops while the broker or the database is down
+            await self.witness.save()
 
     async def poll(self) -> bool:
         """Call `move`, unless no new event can have arrived. Returns whether a full batch was moved."""
@@ -133,8 +145,8 @@ class Intake(Looping):
         if not await self._database.fetch(FIRST, reset=False):
             return False
         async with self._database.transaction("intake", serializable=False) as transaction:
-            [[is_ours]] = await transaction.access.fetch(LOCK, {})
-            if not is_ours:
+            [lock] = await transaction.access.fetch(LOCK, {})
+            if not (lock.is_ours and self.witness.has_checked(lock.server)):
                 return False
             rows = await transaction.access.fetch(TAKE, {"batch": self.batch, "bytes": BATCH_BYTES})
             subjects = await self._subjects(transaction, rows)
@@ -143,6 +155,8 @@ class Intake(Looping):
                 id_ = _event_id(row)
                 transaction.cause = Cause.new(id_)
                 append(transaction, subjects[row.subject], row.type, row.subject, data, event=event, id_=id_)
+            if rows:
+                self.witness.newest = Taken(sequence=subjects[rows[-1].subject].version, **rows[-1]._asdict())
         return len(rows) == self.batch or sum(len(row.data.encode()) for row in rows) >= BATCH_BYTES
 
     async def recheck(self) -> None:

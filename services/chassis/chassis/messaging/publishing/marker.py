@@ -3,12 +3,15 @@
 The marker stays in the quorum queue `<service>.marker`, so it is as durable as the events. Unlike an exchange or a
 policy, it does not come back when definitions are imported. The queue's binding is declared last: once the marker can
 be routed, all subscribers' queues are bound.
+
+The marker's body is a *note*, which is empty unless a sidecar keeps its newest event there.
 """
 
-from collections.abc import AsyncIterator
-from contextlib import asynccontextmanager
+from collections.abc import AsyncIterator, Awaitable, Callable
+from contextlib import asynccontextmanager, suppress
 
 from aio_pika import DeliveryMode, Message
+from aio_pika.abc import AbstractChannel, AbstractIncomingMessage
 from aio_pika.exceptions import ChannelNotFoundEntity, PublishError
 
 from chassis.messaging.broker import EXCHANGE, MissingError
@@ -52,15 +55,34 @@ class Marker:
 
     async def write(self) -> None:
         """Publish the marker, and wait for the confirm."""
-        key = f"{routing_prefix(self._contract)}.{self._contract.publishes[0].type}"
-        message = Message(b"", delivery_mode=DeliveryMode.PERSISTENT)
         async with self._link() as link:
-            channel = await link.channel(confirms=True)
-            exchange = await channel.get_exchange(EXCHANGE, ensure=False)
-            try:
-                await bounded(ANSWER_SECONDS, exchange.publish(message, key, mandatory=True))
-            except PublishError:
-                raise self._missing("the binding of queue") from None
+            await self._publish(await link.channel(confirms=True), b"")
+
+    async def revise(self, revised: Callable[[list[bytes]], Awaitable[bytes]]) -> bool:
+        """Replace the marker's notes by the one that `revised` makes of them. Returns whether there is a marker.
+
+        A missing marker stays missing, so that the relay still notices the broker's loss.
+        """
+        async with self._link() as link:
+            channel, messages = await link.channel(confirms=True), list[AbstractIncomingMessage]()
+            with suppress(ChannelNotFoundEntity, ChannelAccessRefused):
+                found = await bounded(ANSWER_SECONDS, channel.get_queue(self._queue))
+                while (message := await bounded(ANSWER_SECONDS, found.get(fail=False, timeout=None))) is not None:
+                    messages.append(message)
+            note = await revised([each.body for each in messages if each.body])
+            if messages:
+                await self._publish(channel, note)
+                await bounded(ANSWER_SECONDS, messages[-1].ack(multiple=True))
+            return bool(messages)
+
+    async def _publish(self, channel: AbstractChannel, note: bytes) -> None:
+        key = f"{routing_prefix(self._contract)}.{self._contract.publishes[0].type}"
+        message = Message(note, delivery_mode=DeliveryMode.PERSISTENT)
+        exchange = await channel.get_exchange(EXCHANGE, ensure=False)
+        try:
+            await bounded(ANSWER_SECONDS, exchange.publish(message, key, mandatory=True))
+        except PublishError:
+            raise self._missing("the binding of queue") from None
 
     @asynccontextmanager
     async def _link(self) -> AsyncIterator[Link]:
