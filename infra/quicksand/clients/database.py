@@ -36,6 +36,7 @@ JOINED = f"""
     SELECT min(applied_at), (SELECT id FROM {INBOX_EVENTS} WHERE substr(id::text, 15, 1) = '7' ORDER BY id LIMIT 1)
     FROM applied_migrations
 """  # noqa: S608  a constant
+CREATED_AT = "SELECT created_at FROM outbox WHERE id = $1"
 
 Connection: TypeAlias = "asyncpg.Connection[asyncpg.Record]"
 Node = dict[str, Connection]
@@ -238,9 +239,12 @@ async def joined(node: Node) -> dict[str, UUID]:
     as older: the service's queues were being bound one by one then, so the events of that period are incomplete.
     """
     found = {}
-    for service, [(migrated, oldest_received)] in (await from_each(node, JOINED)).items():
-        has_history = oldest_received and oldest_received < first_id(migrated - JOIN_PERIOD)
-        found[service] = oldest_received if has_history else first_id(migrated)
+    for service, [(migrated, oldest)] in (await from_each(node, JOINED)).items():
+        found[service], joining = first_id(migrated), first_id(migrated - JOIN_PERIOD)
+        if oldest and oldest < joining:  # an id has the time of the event's first cause, so the event may be newer
+            times = (row[0] for rows in (await from_each(node, CREATED_AT, oldest)).values() for row in rows)
+            if (created := max([oldest, *map(first_id, times)])) < joining:
+                found[service] = created
     return found
 
 

@@ -21,20 +21,23 @@ def test_an_event_of_an_ended_subscription_is_counted_but_one_that_was_never_pub
 
 
 @pytest.mark.parametrize(
-    ("ages_seconds", "lost", "older"),
+    ("ages_seconds", "created_age", "lost", "older"),
     [
-        pytest.param((-1, -2), 1, 0, id="after the first migration"),
-        pytest.param((3, 2), 0, 1, id="while only one of its queues was bound"),
-        pytest.param((7200, 3600), 1, 0, id="a gap in a backfill"),
+        pytest.param((-1, -2), -1, 1, 0, id="after the first migration"),
+        pytest.param((3, 2), 3, 0, 1, id="while only one of its queues was bound"),
+        pytest.param((7200, 3600), 7200, 1, 0, id="a gap in a backfill"),
+        pytest.param((7200, 3600), -1, 0, 1, id="a new event of an old cause"),
     ],
 )
-async def test_a_new_service_has_one_event_and_lacks_the_next(database_address, ages_seconds, lost, older):
+async def test_a_new_service_has_one_event_and_lacks_the_next(database_address, ages_seconds, created_age, lost, older):
     migrated = datetime.now(UTC)
     received, missing = (event_at(migrated - timedelta(seconds=age)) for age in ages_seconds)
     wallet = await asyncpg.connect(database_address, database="postgres")
     try:
         await wallet.execute("CREATE TEMP TABLE applied_migrations AS SELECT $1::timestamptz AS applied_at", migrated)
         await wallet.execute("CREATE TEMP TABLE inbox AS SELECT $1::uuid AS id, 'ride' AS source", received.id)
+        outbox = "CREATE TEMP TABLE outbox AS SELECT id, $1::timestamptz AS created_at FROM inbox"
+        await wallet.execute(outbox, migrated - timedelta(seconds=created_age))
         since = await joined({"wallet": wallet})
     finally:
         await wallet.close()
