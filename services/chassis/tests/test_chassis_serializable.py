@@ -111,6 +111,24 @@ async def test_two_payouts_do_not_pass_a_limit(instance, lone_sql, other, read):
     assert (await lone_sql.fetchval(PAID), await lone_sql.fetch("SELECT reason FROM parked")) == (80, [])
 
 
+@pytest.mark.parametrize("run", [by_route, by_handler])
+@pytest.mark.parametrize("reaction", ["translate", "ignore", "commit", "roll back"])
+async def test_a_conflict_is_retried_although_the_code_catches_it(lone, lone_sql, run, reaction):
+    async def add_point(transaction):
+        await transaction.execute(text(PAID))
+        await lone_sql.execute("UPDATE payers SET points = 10 WHERE points = 0")
+        try:
+            await transaction.execute(ADD_POINT)
+        except DBAPIError:
+            if reaction == "translate":
+                raise ProblemError(500, "the database has failed") from None
+            if reaction != "ignore":
+                await (transaction.session.commit() if reaction == "commit" else transaction.session.rollback())
+
+    await run(lone, add_point)
+    assert await lone_sql.fetchval("SELECT points FROM payers") == 11
+
+
 async def test_a_single_statement_counts_as_a_writer(lone, instance, lone_sql):
     statement = text(f"INSERT INTO payouts SELECT 'ann', 80 WHERE ({PAID}) + 80 <= 100")
 

@@ -28,7 +28,7 @@ from chassis.data.driver.compiled import dump_json
 from chassis.data.driver.internals import Connection, socket_of
 from chassis.data.driver.pool import PLANNER, SET_PLANNER, FairPool, replace
 from chassis.data.driver.reports import execute_report
-from chassis.data.errors import DRIVER_ERRORS, systemic_cause
+from chassis.data.errors import DRIVER_ERRORS, is_serialization_failure, systemic_cause
 from chassis.data.settings import DatabaseSettings
 from chassis.resilience.timer import FairTimer
 from chassis.runtime import NotOfferedError, TlsError, breakpoints, tls
@@ -317,5 +317,7 @@ def _add_listeners(engine: AsyncEngine, role: Role) -> None:
     def classify_error(context: Any) -> None:
         if context.connection is not None:
             failed_connections.add(context.connection)
+            if is_serialization_failure(context.original_exception):
+                context.connection.conflict = context.sqlalchemy_exception
         if getattr(context.original_exception, "sqlstate", None) in WRONG_ROLE_STATES:
             context.is_disconnect = True

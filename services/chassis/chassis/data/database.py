@@ -47,6 +47,7 @@ from chassis.data.settings import DatabaseSettings
 from chassis.data.systemic import ACTIVITIES, SystemicFault, systemic
 from chassis.data.transaction import Transaction
 from chassis.data.watch import Watch
+from chassis.telemetry import get_logger
 from chassis.telemetry.transient import transient_checks
 
 __all__ = ["Aggregate", "Base", "Cause", "Database", "Transaction", "retrying", "transient", "unavailable"]
@@ -184,15 +185,18 @@ class Database:
             yield transaction
             transaction.is_final = True
             await transaction.commit()
-        except Exception as error:
+        except Exception as raised:  # noqa: BLE001  it is raised again
+            # Code that turns every database error into its own, such as a 500, must not hide a conflict from the retry.
+            error = transaction.access.conflict or raised
             # Do not retry a request that has already committed once, because the retry would repeat the saved changes.
             if is_conflict(error) and transaction.has_committed and pool == "api":
+                get_logger().warning("a conflict after a route's own `commit` cannot be retried: use `flush` instead")
                 raise DomainError("a concurrent request has changed the data; only a part was saved") from error
             if is_serialization_failure(error):
                 error.add_note(AFTER_CONFLICT)
             if transient(error):
                 self._conflicts[task] = transaction.contended, failures + 1 if is_serialization_failure(error) else 0
-            raise
+            raise error  # noqa: B904  each keeps its own cause
         finally:
             if transaction.may_have_committed and boundary != "fetch":  # mostly a read, which must not prevent a retry
                 self._commit_counts[task] = self._commit_counts.get(task, 0) + 1

@@ -53,7 +53,7 @@ class DriverAccess:
         self.catalog = Catalog()
         self.has_listeners = self.needs_reset = has_listeners(engine)
         self._autocommit, self.opening = autocommit, opening
-        self._connection: Connection | None = None
+        self._connection: GuardedConnection | None = None
         self._connecting = self._closed = False
 
     def bind(self) -> Connection | Engine:
@@ -83,6 +83,11 @@ class DriverAccess:
         """The asyncpg connection, or `None` if there is none. It stays available after the commit."""
         connection = self._connection
         return None if connection is None or connection.invalidated else connection.connection.driver_connection
+
+    @property
+    def conflict(self) -> Exception | None:
+        """The connection's latest serialization failure since a commit, even if the service's code has caught it."""
+        return None if self._connection is None else self._connection.conflict
 
     async def connect(self) -> Connection:
         """Take a connection from the pool, unless already done. Raises if it was lost within this transaction."""

@@ -125,6 +125,7 @@ class GuardedConnection(sqlalchemy.Connection):
 
     opening: Opening | None = None
     guard: Callable[[str], None] | None = None
+    conflict: Exception | None = None  # the latest serialization failure since a commit
 
     def _begin_impl(self, transaction: Any) -> None:
         if self.opening:
@@ -136,6 +137,7 @@ class GuardedConnection(sqlalchemy.Connection):
         if self.guard:
             self.guard("commit")
         super()._commit_impl()
+        self.conflict = None
 
     def _rollback_impl(self) -> None:
         if self.guard:
