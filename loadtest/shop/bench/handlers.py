@@ -1,6 +1,7 @@
 """`quicksand bench handlers`: the throughput of one event handler with a backlog, on a running native stack.
 
 Four styles of consumer (`shop.bench.wallet`) do the same work in turn, each with a new database and new queues.
+The chassis uses SERIALIZABLE, unless the shell has `QS_DATABASE_SERIALIZABLE=false`.
 """
 
 import asyncio

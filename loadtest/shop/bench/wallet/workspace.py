@@ -1,5 +1,6 @@
 """A temporary database, vhost and broker user on the stack's servers, and the consumer's process."""
 
+import os
 import subprocess
 from collections.abc import Iterator
 from contextlib import contextmanager
@@ -66,6 +67,7 @@ def consuming(
         "QS_DATABASE_NAME": database.name,
         "QS_DATABASE_USER": database.user,
         "QS_DATABASE_PASSWORD": database.password.get_secret_value(),
+        "QS_DATABASE_SERIALIZABLE": os.environ.get("QS_DATABASE_SERIALIZABLE", "true"),
         "QS_BROKER_HOST": broker.host,
         "QS_BROKER_PORT": str(broker.port),
         "QS_BROKER_USER": broker.user,
