@@ -41,9 +41,8 @@ async def deployment(database_address: str, monkeypatch: pytest.MonkeyPatch) -> 
     deployment = Deployment(settings_at(database_address, "test_own_migrations"))
     monkeypatch.setattr(chassis_migrations, "known", lambda: deployment.code)
     await _recreate(deployment.settings)
-    with monkeypatch.context() as older:
-        older.setattr(branches, "record", lambda *_: None)
-        await deployment.migrate()
+    monkeypatch.setattr(branches, "record", lambda *_: None)  # it needs the columns of real migrations
+    await deployment.migrate()
     async with connected(deployment.settings) as sql:
         await sql.execute("DROP TABLE chassis_migrations")
     yield deployment
