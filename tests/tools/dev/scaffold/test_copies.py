@@ -186,9 +186,9 @@ def test_a_new_copy_records_its_origin_and_lacks_no_correction(project):
 @pytest.mark.parametrize(
     ("files", "source", "versions"),
     [
-        ({"origin.toml": 'template = "payment"\nversion = "1.3.0"'}, "payment 1.3.0,", {"1.4.0", "1.5.0"}),
-        ({"fees/history.py": ""}, "payment 1.3.0,", {"1.4.0", "1.5.0"}),
-        ({}, "payment of an unknown version,", {"1.3.0", "1.4.0", "1.5.0"}),
+        ({"origin.toml": 'template = "payment"\nversion = "1.3.0"'}, "payment 1.3.0,", {"1.4.0", "1.5.0", "2.0.0"}),
+        ({"fees/history.py": ""}, "payment 1.3.0,", {"1.4.0", "1.5.0", "2.0.0"}),
+        ({}, "payment of an unknown version,", {"1.3.0", "1.4.0", "1.5.0", "2.0.0"}),
         ({"origin.toml": "template = []"}, "origin.toml is damaged", set()),
     ],
 )
