@@ -34,8 +34,8 @@ async def may_charge(wanted: ChargeRequested, transaction: Transaction) -> bool:
     card = _hash(wanted.payment_token)
     owners = {*await transaction.scalars(select(SavedCard.card_owner).filter_by(token_hash=card))}
     if not owners:
-        script = ("payment", "services/payment/payment_ops/name_owner.py")
-        command = f"quicksand run-script {' '.join(script)} {wanted.subject} {card} CUSTOMER"
+        script = "quicksand run-script payment services/payment/payment_ops/name_owner.py"
+        command = f"{script} {wanted.subject} {card} CUSTOMER"
         raise ParkError(f"the saved card has no known owner: find out who has saved it, run `{command}`, then replay")
     return wanted.customer in owners
 

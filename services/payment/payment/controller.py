@@ -13,7 +13,7 @@ from payment.cards import record_owner
 from payment.decision import Cause, decide
 from payment.holds import answer_captures
 from payment.inputs import CaptureRequested
-from payment.models import Debt, Payment, Records, Refund
+from payment.models import NO_RECORDS, Debt, Payment, Records, Refund
 from payment.polling import Poll, Waiting
 from payment.published import PaymentCardSaved
 
@@ -28,12 +28,13 @@ def follow(
     payment: Payment,
     cause: Cause,
     changes: Transaction,
-    records: Records = Records(),  # noqa: B008  it is frozen
+    records: Records = NO_RECORDS,
     *,
-    waiting: Waiting = Waiting(),  # noqa: B008  likewise
+    waiting: Waiting | None = None,
     check: CheckCharge | None = None,
 ) -> None:
     """Decide, and carry that out. Raises `ParkError` if an operator must act, or if the move is impossible."""
+    waiting = waiting or Waiting()
     decision = decide(payment, records, cause, waiting, check)
     if decision.letter:
         raise ParkError(decision.letter)

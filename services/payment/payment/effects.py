@@ -26,7 +26,7 @@ from payment.controller import capture_next, follow, load_records
 from payment.decision import Outcome, PartRejected
 from payment.gateway import GIVEN_BACK, PAID, Charge, ConflictError, Gateway, RejectedError
 from payment.inputs import UNREADABLE, CallRejected, CaptureFailed, ChargeCreated, ChargeDeclined, ChargeGivenUp
-from payment.models import CANCELLED, REJECTED, Payment, Records, Refund
+from payment.models import CANCELLED, NO_RECORDS, REJECTED, Payment, Refund
 from payment.polling import Waiting
 
 WITHOUT_MONEY = ("declined", *GIVEN_BACK)  # no further call needs such a charge's id
@@ -41,7 +41,7 @@ class ProviderCall(Performer[EffectT, OutcomeT]):
     def __init__(self, provider: Gateway, guard: Guard, waiting: Waiting | None = None) -> None:
         super().__init__(guard)
         self._provider = provider
-        self._waiting = waiting or Waiting()
+        self._waiting = waiting
 
     async def apply_outcome(self, attempt: Attempt, outcome: Outcome, changes: Transaction) -> None:
         payment = await changes.locked_or_draft(Payment, attempt.aggregate_id)
@@ -49,7 +49,7 @@ class ProviderCall(Performer[EffectT, OutcomeT]):
         # The way to a capture needs no further rows.
         is_plain = payment.status in ("pending", "requires_action") and not isinstance(outcome, ChargeGivenUp)
         is_plain = is_plain and not (charge and (charge.parts or charge.notes))
-        records = Records() if is_plain else await load_records(payment, changes)
+        records = NO_RECORDS if is_plain else await load_records(payment, changes)
         if charge and payment.kind == "hold":
             payment.observe_hold(charge)
         if charge and payment.status in CANCELLED and not payment.is_tombstone and charge.status not in WITHOUT_MONEY:

@@ -32,7 +32,7 @@ from payment.inputs import (
     Request,
 )
 from payment.mapping import EVENTS, SKIP_HISTORY, to_request
-from payment.models import NO_CURRENCY, NOT_CARD_OWNER, Payment, Records, Refund
+from payment.models import NO_CURRENCY, NO_RECORDS, NOT_CARD_OWNER, Payment, Refund
 from payment.polling import Poll
 from payment.published import PaymentPartiallyRefunded, PaymentRefundRejected
 from payment.repeats import handle_repeat
@@ -118,7 +118,7 @@ async def cancel_payment(wanted: CancelRequested, changes: Transaction) -> None:
     # this batch may read it before its columns have got their defaults.
     payment = await changes.locked_or_draft(Payment, wanted.subject, kind="charge", currency=NO_CURRENCY, reference="")
     has_money = payment.status in ("pending", "requires_action", "authorized", "captured")
-    follow(payment, wanted, changes, await load_records(payment, changes) if has_money else Records())
+    follow(payment, wanted, changes, await load_records(payment, changes) if has_money else NO_RECORDS)
 
 
 async def capture_hold(wanted: CaptureRequested, changes: Transaction) -> None:

@@ -318,3 +318,6 @@ class Records:
 
     refunds: Sequence[Refund] = ()
     debts: Sequence[Debt] = ()
+
+
+NO_RECORDS = Records()
