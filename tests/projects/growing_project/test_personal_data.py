@@ -33,6 +33,16 @@ def test_a_marked_field_is_erased_as_the_manual_says(tmp_path):
         erase_with_a_kill(hotel)
 
 
+def test_new_copies_take_part_by_themselves(tmp_path):
+    hotel = Hotel(made(tmp_path / f"{os.environ.get('TEST_STACK', 'tests')}-copies"))
+    for example in examples.of_page(CHECKOUT / "docs" / "how-to" / "personal-data.md"):
+        example.follow(hotel.services)
+    hotel.edit("booking/service.toml", '["/bookings"', '["/bookings", "/erasures"')
+    for name, source in (("billing", "payment"), ("post", "notification")):
+        hotel.run("new-service", name, "--from", source, "--listens-to", "booking.confirmed")
+        assert f'erasure_report("{name}")' in (hotel.services / "booking/booking/events.py").read_text()
+
+
 def erase_with_a_kill(hotel):
     def search(text):
         return places_with(text, hotel.stack, ("bookings", "slots"))

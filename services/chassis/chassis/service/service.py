@@ -93,6 +93,7 @@ class Service:
         if settings.broker.user != contract.service:
             user = f"QS_BROKER_USER is {settings.broker.user} and must be {contract.service}"
             raise SettingsError(f"wrong settings: {user}: other services reject its events from another broker user")
+        sentry.protect()  # scripts and jobs import `app.py` too, and never call `run`
         self._settings = settings
         self._name = contract.service
         self._stopping = asyncio.Event()

@@ -53,6 +53,14 @@ def sentry_options() -> dict[str, Any]:
     return {"auto_enabling_integrations": False, "max_breadcrumbs": 0, "before_send": _Hook(None, _redact_event)}
 
 
+def protect() -> None:
+    """Redact what the SDK sends from now on, if the service has imported it."""
+    if (sdk := sys.modules.get("sentry_sdk")) is not None:
+        _protect()
+        if _protect not in sdk.scope.global_event_processors:  # covers a client that the service creates later
+            sdk.scope.add_global_event_processor(_protect)
+
+
 def start(environment: str) -> None:
     """Initialize the SDK if `SENTRY_DSN` is set, unless the service already has. Forward logged errors to the SDK."""
     dsn = os.environ.get("SENTRY_DSN")
@@ -70,8 +78,7 @@ def start(environment: str) -> None:
         except ValueError:
             get_logger().warning("SENTRY_DSN is invalid, and has no effect: write it as https://KEY@HOST/PROJECT")
             return
-    _protect()
-    sentry_sdk.scope.add_global_event_processor(_protect)  # covers a client that the service creates later
+    protect()
     handler = EventHandler(logging.ERROR)
     handler.addFilter(lambda _: not _makes_events(sentry_sdk.get_client().get_integration("logging")))
     logging.getLogger().addHandler(handler)
