@@ -15,6 +15,7 @@ from uuid import UUID
 
 from pydantic import AwareDatetime, BaseModel, Field
 
+from chassis.telemetry import get_logger
 from chassis.values import amount
 from chassis.webhooks import Sender
 
@@ -247,11 +248,12 @@ class Gateway(ABC):
         """
         return None
 
-    async def add_notes(self, key: UUID, id_: str | None, notes: dict[UUID, Note]) -> None:  # noqa: B027  optional
+    async def add_notes(self, key: UUID, id_: str | None, notes: dict[UUID, Note]) -> None:
         """Store these in the charge's `notes`, in place of those with the same ids. A gateway may omit this.
 
         Once the charge has `repaid_cents`, `void` and `refund` must start no refund, and only return the charge.
         """
+        get_logger().info("the provider keeps no note of a statement", subject=key)
 
     async def hold(self, key: UUID, body: dict[str, Any], id_: str | None = None) -> Charge:
         """Like `charge`, but only reserve the amount: a success is `authorized`. A gateway may omit this."""
