@@ -188,6 +188,11 @@ async def test_a_transaction_stays_serializable_after_its_own_commit_and_rollbac
     assert await lone.upkeep.fetch(LEVEL) == await lone.fetch(LEVEL, pool="replica") == [("read committed",)]
 
 
+@pytest.mark.parametrize(("chosen", "level"), [(DEFAULT, "read committed"), (True, "serializable")])
+async def test_another_applications_database_keeps_its_level(instance, chosen, level):
+    assert await instance(name="postgres", serializable=chosen).fetch(LEVEL) == [(level,)]
+
+
 @pytest.mark.parametrize(("chosen", "level"), [(DEFAULT, False), (True, True)])
 def test_a_sidecar_keeps_the_level_of_its_application(lone_settings, chosen, level):
     database = lone_settings.model_copy(update={"serializable": chosen})

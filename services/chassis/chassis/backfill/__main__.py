@@ -61,7 +61,7 @@ def _create(arguments: argparse.Namespace) -> tuple[Backfill, Collection[Databas
     configure(service, "warning")
     consumer = importlib.import_module(f"{service}.handlers").consumer
     publisher_settings = dict(map(json.loads, os.environ.pop(VARIABLE, "").splitlines()))
-    publishers = {name: Database(DatabaseSettings(**values)) for name, values in publisher_settings.items()}
+    publishers = {name: Database(DatabaseSettings(**values)).upkeep for name, values in publisher_settings.items()}
     if arguments.pause or arguments.cancel:
         if options != Options():
             raise BackfillError("--pause and --cancel take no other option")

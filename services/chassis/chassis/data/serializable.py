@@ -28,24 +28,25 @@ from chassis.telemetry import get_logger
 CONFLICTS_BEFORE_TURN = 2
 TURN_SECONDS = 1  # the longest wait for a turn, and the longest turn
 PAUSE_SECONDS = 10.0  # a wait for a turn stalls the others, so a wait in vain is not repeated for this long
-PEERS_SECONDS = 0.25  # how long the result of `HAS_WEAKER_PEER` is cached
+PEERS_SECONDS = 0.25  # how long the result of `PEERS` is cached
 
 LOCK = "LOCK chassis_migrations IN {} MODE"  # every service has this table, and only migrations write it
 SERIALIZABLE = f"BEGIN ISOLATION LEVEL SERIALIZABLE; {LOCK.format('ROW EXCLUSIVE')}"
 READ_COMMITTED = f"BEGIN ISOLATION LEVEL READ COMMITTED; {LOCK.format('SHARE')}"
-IN_TURN = "BEGIN ISOLATION LEVEL SERIALIZABLE"
+WITHOUT_LOCK = "BEGIN ISOLATION LEVEL SERIALIZABLE"
 # A turn has its own connection, which stays idle. So the server ends the turn in time, even if this process freezes.
 TAKE_TURN = f"""
     BEGIN; SET LOCAL lock_timeout = '{TURN_SECONDS}s';
     SET LOCAL idle_in_transaction_session_timeout = '{TURN_SECONDS}s'; {LOCK.format("EXCLUSIVE")}
 """
 # An instance of any release is recognized by the statements of its `Watch`, which other clients do not send.
-HAS_WEAKER_PEER = f"""
-    SELECT EXISTS (
+PEERS = f"""
+    SELECT to_regclass('chassis_migrations') IS NULL AS is_foreign, EXISTS (
         SELECT FROM pg_stat_get_activity(NULL)
         WHERE datid = (SELECT oid FROM pg_database WHERE datname = current_database())
           AND pg_get_userbyid(usesysid) = session_user AND application_name <> '{SERIALIZABLE_CLIENT}'
-          AND query ~ 'pg_control_system|^LISTEN "chassis_work"' AND query_start > now() - INTERVAL '1 minute')
+          AND query ~ 'pg_control_system|^LISTEN "chassis_work"' AND query_start > now() - INTERVAL '1 minute'
+    ) AS has_weaker
 """  # noqa: S608  a constant
 
 
@@ -61,23 +62,26 @@ class Serializable:
     def __init__(self, spare_engine: AsyncEngine, *, follows_peers: bool) -> None:
         self._spare_engine = spare_engine
         self._follows_peers = follows_peers
-        self._has_weaker_peer = False
+        self._is_foreign = self._has_weaker_peer = False
         self._peers_known_until = self._paused_until = 0.0
         self._queue = asyncio.Lock()  # lets only one claim at a time use a spare connection
 
     async def opening(self, turn: Turn | None, driver: Any) -> str:
         """Return the SQL for this connection. With a `turn`, first wait for it."""
-        if self._follows_peers and time.monotonic() > self._peers_known_until:
+        if time.monotonic() > self._peers_known_until:
             await self._look_for_peers(driver)
+        if self._is_foreign:  # another application's database, whose writers use its default level
+            return "BEGIN" if self._follows_peers else WITHOUT_LOCK
         if self._has_weaker_peer:
             return READ_COMMITTED
         if turn is not None and not turn.is_held and time.monotonic() > self._paused_until:
             await self._wait_for(turn)
-        return IN_TURN if turn is not None and turn.is_held else SERIALIZABLE
+        return WITHOUT_LOCK if turn is not None and turn.is_held else SERIALIZABLE
 
     async def _look_for_peers(self, driver: Any) -> None:
         until = time.monotonic() + PEERS_SECONDS
-        if (found := await driver.fetchval(HAS_WEAKER_PEER)) != self._has_weaker_peer:
+        self._is_foreign, has_weaker = await driver.fetchrow(PEERS)
+        if (found := has_weaker and self._follows_peers) != self._has_weaker_peer:
             level = "READ COMMITTED, as another instance does" if found else "SERIALIZABLE"
             get_logger().info(f"transactions use {level}")
         self._has_weaker_peer, self._peers_known_until = found, until

@@ -19,6 +19,7 @@ from chassis.data.connect import Connector
 from chassis.data.errors import DRIVER_ERRORS
 from chassis.messaging.publishing.outbox import Declared
 from chassis.schema.migrations import upgrade
+from chassis.service.settings import ServiceSettings, SidecarSettings
 from chassis.testing.provisioning import Logins, ProvisioningError, provision
 from chassis.testing.transactions import UndoCommits
 
@@ -67,8 +68,9 @@ def as_owner(database: Database) -> Database:
 def _level(service: str) -> bool | None:
     """Return the value of `serializable` in the service's `settings.py`."""
     module = importlib.util.find_spec(name := f"{service}.settings") and importlib.import_module(name)
-    fields = getattr(getattr(module, "Settings", None), "model_fields", {})
-    return getattr(fields["database"].default, "serializable", None) if "database" in fields else None
+    settings = getattr(module, "Settings", ServiceSettings)
+    level: bool | None = getattr(settings.model_fields["database"].default, "serializable", None)
+    return bool(level) if issubclass(settings, SidecarSettings) else level
 
 
 def _manifest(service: str) -> dict[str, Any]:
