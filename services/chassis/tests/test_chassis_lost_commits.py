@@ -1,6 +1,6 @@
 """What may have been committed is never run again, unless it is declared idempotent."""
 
-from contextlib import nullcontext
+from contextlib import nullcontext, suppress
 from pathlib import Path
 
 import pytest
@@ -10,6 +10,7 @@ from chassis_wire import wire_to_port, wire_to_postgres
 from fastapi import APIRouter
 from sqlalchemy import text
 from sqlalchemy.exc import DBAPIError
+from structlog.testing import capture_logs
 
 from chassis.data import Database
 from chassis.data.ids import uuid7
@@ -108,6 +109,18 @@ async def test_a_commit_that_the_server_has_rolled_back_is_retried(lone, lone_sq
         assert [await lone_sql.fetchval(each) for each in (COUNT, "SELECT last_value FROM commits")] == [1, 2]
     finally:
         await lone_sql.execute("DROP FUNCTION conflict CASCADE; DROP SEQUENCE commits")
+
+
+async def test_a_route_that_swallows_a_failed_statement_reports_no_success(lone):
+    async def swallows(transaction: CurrentTransaction) -> None:
+        await write(transaction)
+        with suppress(DBAPIError):
+            await transaction.execute(text("SELECT 1 / 0"))
+
+    async with serving(lone, swallows) as client:
+        with capture_logs() as lines:
+            assert (await client.post("/")).status == 500
+    assert ["begin_nested" in str(line["exc_info"]) for line in lines if "exc_info" in line] == [True]
 
 
 @pytest.mark.parametrize("idempotent", [False, True])

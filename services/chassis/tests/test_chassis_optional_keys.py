@@ -65,6 +65,7 @@ async def commits_and_fails(transaction: CurrentTransaction):
 async def catches_an_error(transaction: CurrentTransaction):
     with suppress(IntegrityError):
         await write(transaction, REFUSED)
+    return Response(status_code=422)
 
 
 async def sets_a_cookie(transaction: CurrentTransaction, response: Response):
@@ -100,7 +101,7 @@ async def test_a_retry_gets_the_response_which_the_database_cannot_read(lone, lo
     [
         (sets_its_isolation, 201),
         (rolls_back_and_commits, 201),
-        (catches_an_error, 201),
+        (catches_an_error, 422),
         (commits_and_fails, 409),
         (sets_a_cookie, 409),
         (forbids_storing, 409),

@@ -8,12 +8,14 @@ dependency with `yield`, because that would commit too late: either after the re
 from collections.abc import AsyncIterator, Callable, Coroutine
 from contextlib import AsyncExitStack, asynccontextmanager, nullcontext
 from functools import partial
+from http import HTTPStatus
 from typing import Any
 
 from fastapi import Request
+from sqlalchemy.exc import DBAPIError
 from starlette.responses import Response
 
-from chassis.data import Cause, Changes, Database, consistency
+from chassis.data import Cause, Changes, Database, Transaction, consistency
 from chassis.data.database import transient
 from chassis.data.reading import Reading, Reads
 from chassis.http.bodies import JsonRequest
@@ -25,6 +27,7 @@ SERVED_BY_HEADER = "X-Served-By"
 # The ASGI scope's keys for an attempt's transient error, and for the error that a dependency has raised instead.
 TRANSIENT, TRANSLATED = "quicksand.transient", "quicksand.translated"
 SWALLOWED = "a dependency with `yield` has caught the endpoint's error, so there is no response: raise it again"
+ABORTED = "the route has caught a statement's error, which undoes all its changes: run it in `session.begin_nested()`"
 
 Endpoint = Callable[[Request], Coroutine[Any, Any, Response]]
 
@@ -90,8 +93,20 @@ async def run_alone(request: JsonRequest, endpoint: Endpoint, cause: Cause, key:
             response = await key.run(transaction, run)
         else:
             response = await once(transaction, key, run)
+        if response.status_code < HTTPStatus.BAD_REQUEST:
+            await _require_intact(transaction)
     response.headers[consistency.HEADER] = database.token(transaction)
     return response
+
+
+async def _require_intact(transaction: Transaction) -> None:
+    """Raise if the endpoint has caught a statement's error, after which Postgres treats COMMIT as a rollback."""
+    try:
+        await transaction.access.raise_if_aborted()
+    except DBAPIError as error:
+        if transient(error):
+            raise
+        raise RuntimeError(ABORTED) from error
 
 
 async def run_query(endpoint: Endpoint, request: JsonRequest, *, yields: bool, late: bool = False) -> Response:

@@ -32,7 +32,9 @@ def shared_of(request: Request) -> Shared:
 
 
 @dataclass(eq=False)
-class Provider:
+class SharedObject:
+    """The dependency that `provided()` returns."""
+
     kind: type
 
     async def __call__(self, request: Request) -> object:
@@ -45,7 +47,7 @@ def provided(kind: type[T]) -> Any:
     Declare the parameter as `settings: Annotated[Settings, provided(Settings)]`. If the service's registry of objects
     (`Shared`) has no such object, the request fails with 500.
     """
-    return Depends(Provider(kind))
+    return Depends(SharedObject(kind))
 
 
 def identity_of(request: Request) -> str | None:

@@ -33,8 +33,8 @@ from chassis.http.dependencies import (
     REQUEST_STACK,
     WRITING,
     Authentication,
-    Provider,
     Scopes,
+    SharedObject,
     depends_on,
     needs_caller,
     scopes_of,
@@ -180,7 +180,7 @@ def _is_ambiguous(dependency: Dependant) -> bool:
     """Whether a check takes a client, or has neither the token's content, the database nor a `Peer` to decide by."""
     if not _is_check(dependency) or dependency.own_oauth_scopes or isinstance(dependency.call, SecurityBase):
         return False
-    kinds = [each.call.kind for each in walk(dependency) if isinstance(each.call, Provider)]
+    kinds = [each.call.kind for each in walk(dependency) if isinstance(each.call, SharedObject)]
     if not all(isinstance(kind, type) and issubclass(kind, BaseModel | Peer) for kind in kinds):  # settings are models
         return True
     takes_token = any(scopes_of(each) or isinstance(each.call, Scopes) for each in walk(dependency))
