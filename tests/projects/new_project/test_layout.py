@@ -51,7 +51,7 @@ def monitoring(root):
 
 def test_the_first_commit_is_small_and_marks_what_is_generated(starter):
     added = [line.split()[0] for line in git(starter, "show", "--numstat", "--format=")]
-    assert len(added) <= 127
+    assert len(added) <= 128
     assert sum(int(lines) for lines in added if lines != "-") <= 20_000
     assert unmarked(starter) == []
 

@@ -15,6 +15,7 @@ from quicksand.base.checkout import CHECKOUT
 from quicksand.runtimes import docker
 from quicksand.runtimes.compose import mounted, prepare
 from quicksand.runtimes.docker import images, preflight
+from quicksand.runtimes.docker.containers import RISKS_CHECK
 from quicksand.runtimes.docker.images import Images
 from quicksand.runtimes.native import StackError
 
@@ -30,6 +31,7 @@ def test_no_two_services_export_one_tag(services: dict[str, Document]) -> None:
 
 def test_what_no_registry_has_is_not_pulled(services: dict[str, Document]) -> None:
     ours = {name: each.get("pull_policy") for name, each in services.items() if each["image"].startswith(OURS)}
+    assert ours.pop(RISKS_CHECK) == "build"
     assert set(ours.values()) == {"never"}, ours
 
 
