@@ -1,14 +1,11 @@
 """A project's own dashboards, panels, alerts and SLOs: where they go, and how their mistakes are named."""
 
-import json
-
 import pytest
 
 from quicksand.base.errors import StackError
 from quicksand.metrics.declared import declared
 from quicksand.observe import alerts, slos
-from quicksand.observe.boards import boards, find
-from quicksand.observe.boards.former import MERGED, RENAMED
+from quicksand.observe.boards import boards
 
 PANEL = "title: Mine, normal: Flat., unit: none, queries: {all: up}"
 BOARD = f"{{title: Mine, question: Why, panels: [Availability, {{{PANEL}}}]}}"
@@ -52,23 +49,6 @@ def test_panels_go_into_rows(tmp_path):
     written(tmp_path, "services/a/panels.yml", "\n".join(own))
     (mine,) = (board for board in boards(tmp_path) if board.uid == "mine")
     assert [panel.row for panel in mine.panels] == ["", "More", "More", "Other", ""]
-
-
-def test_every_former_title_still_names_a_panel(tmp_path):
-    former = [*RENAMED, *MERGED]
-    written(tmp_path, "grafana/boards/mine.yml", json.dumps({"title": "Mine", "question": "Why", "panels": former}))
-    assert sorted(titles(tmp_path)["mine"]) == sorted({*RENAMED.values(), *MERGED.values()})
-    assert find("Put aside for a person") == find("Dead letters and retries")
-
-
-@pytest.mark.parametrize(
-    ("board", "former", "gone"),
-    [("overview", "Yield", {"Availability"}), ("messaging", "Skew", set()), ("overview", "Faults at work", set())],
-    ids=["renamed", "merged", "moved"],
-)
-def test_a_service_replaces_a_panel_by_its_former_title(tmp_path, board, former, gone):
-    written(tmp_path, "services/a/panels.yml", f"- {{{PANEL}, board: {board}, replaces: {former}}}")
-    assert {*titles(tmp_path)[board]} == {*titles(tmp_path / "none")[board], "Mine"} - gone
 
 
 @pytest.mark.parametrize(

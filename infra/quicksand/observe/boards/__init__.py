@@ -16,7 +16,6 @@ from quicksand.base.checkout import CHECKOUT
 from quicksand.base.errors import StackError
 from quicksand.base.project import PROJECT
 from quicksand.base.services import SERVICES
-from quicksand.observe.boards.former import MERGED, successor
 from quicksand.observe.boards.kit import STRICT, Board, Panel
 from quicksand.observe.slos import AVAILABILITY, HEALTH_CHECKS, OBJECTIVES, REQUEST_LATENCY, selector
 
@@ -81,12 +80,11 @@ def boards(project: Path = CHECKOUT) -> tuple[Board, ...]:
 
 
 def find(title: str) -> tuple[Board, Panel]:
-    """Return the dashboard and the panel with this current or former title. Raises `StackError` if there is none."""
-    for wanted in (title, successor(title)):
-        for board in boards():
-            for panel in board.panels:
-                if panel.title == wanted:
-                    return board, panel
+    """Return the dashboard and the panel with this title. Raises `StackError` if there is none."""
+    for board in boards():
+        for panel in board.panels:
+            if panel.title == title:
+                return board, panel
     raise StackError(f"no dashboard has a panel '{title}': see infra/quicksand/observe/boards")
 
 
@@ -104,11 +102,8 @@ def _board(file: Path, document: object, known: Mapping[str, Panel]) -> Board:
     if not re.fullmatch(UID, file.stem, re.ASCII):
         raise StackError(f"{file}: its name is the dashboard's uid: use at most 40 letters, digits, - and _")
     declared = declarations.validated(BoardFile, document, file)
-    panels: list[Panel] = []
-    for row, entries in {"": declared.panels, **declared.rows}.items():
-        for panel in _panels(entries, row, known, file):
-            if panel not in panels:  # two outdated titles can resolve to the same merged panel
-                panels.append(panel)
+    rows = {"": declared.panels, **declared.rows}
+    panels = [panel for row, entries in rows.items() for panel in _panels(entries, row, known, file)]
     return Board(uid=file.stem, title=declared.title, question=declared.question, panels=panels)
 
 
@@ -118,24 +113,21 @@ def _panels(entries: Sequence[object], row: str, known: Mapping[str, Panel], fil
             within = f"rows.{row}.{place}" if row else f"panels.{place}"
             panel = declarations.validated(Panel, entry, file, within=within)
             yield replace(panel, row=row or panel.row)
-        elif built_in := known.get(entry) or known.get(successor(entry)):
+        elif built_in := known.get(entry):
             yield replace(built_in, row=row)
         else:
             raise StackError(f"{file}: no built-in panel has the title '{entry}': see {BUILT_IN}")
 
 
 def _with_panel(board: Board, panel: OwnPanel, file: Path) -> Board:
-    """Return the dashboard with a service's panel inserted. `successor` maps an outdated title to the current one."""
+    """Return the dashboard with a service's panel inserted."""
     titles, named = [one.title for one in board.panels], panel.before or panel.replaces
     if panel.before and panel.replaces:
         raise StackError(f"{file}: '{panel.title}' has both before and replaces: remove one")
-    other = named if named in titles else successor(named)
-    if other not in titles:
-        if named and named == other:
-            raise StackError(f"{file}: the dashboard {board.uid} has no panel '{named}': correct its title")
-        return replace(board, panels=[*board.panels, panel])  # no panel is named, or it left this dashboard
-    place = titles.index(other)
-    # Keep a merged panel even if `replaces` names one of its predecessors, because it shows other data, too.
-    replaced = bool(panel.replaces) and (named == other or named not in MERGED)
+    if not named:
+        return replace(board, panels=[*board.panels, panel])
+    if named not in titles:
+        raise StackError(f"{file}: the dashboard {board.uid} has no panel '{named}': correct its title")
+    place = titles.index(named)
     panel = replace(panel, row=panel.row or board.panels[place].row)
-    return replace(board, panels=[*board.panels[:place], panel, *board.panels[place + replaced :]])
+    return replace(board, panels=[*board.panels[:place], panel, *board.panels[place + bool(panel.replaces) :]])
