@@ -90,18 +90,6 @@ def test_the_tier_all_runs_every_test_function(selected):
     assert {test.partition("[")[0] for test in selected(None)} - run == set()
 
 
-@pytest.mark.slow
-@pytest.mark.parametrize("alias", MANIFEST.aliases)
-def test_a_former_target_selects_tests(alias, selected):
-    printed = subprocess.check_output(["make", "--dry-run", alias], cwd=ROOT, text=True)
-    commands = [shlex.split(line)[1:] for line in printed.splitlines() if line.startswith("tests/run ")]
-    assert commands
-    for name, *words in commands:
-        options, suite = dict(word.split("=", 1) for word in words), MANIFEST.suites[f"test-{name}"]
-        suite = suite.by_length()[options.get("--length", suite.default)]
-        assert run_by(lanes.only(suite, options["--tests"]) if "--tests" in options else suite, selected)
-
-
 def test_there_are_few_suites():
     assert len(MANIFEST.suites) <= MAX_SUITES
 

@@ -55,7 +55,6 @@ class Suite(BaseModel, extra="forbid", frozen=True):
 class Manifest(BaseModel, extra="forbid", frozen=True):
     needs: dict[str, str]
     suites: dict[str, Suite]
-    aliases: dict[str, str] = {}
 
     @model_validator(mode="after")
     def _check_suites(self) -> Self:

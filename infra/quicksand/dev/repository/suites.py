@@ -41,8 +41,6 @@ def _make_targets(manifest: Manifest) -> Iterator[str]:
         elif name.startswith("test"):
             yield f"\n.PHONY: {name}\n{name}: dev  # {suite.about}"
             yield f"\t@{command} $(call given,--length,LENGTH) $(call given,--tests,TESTS)"
-    for name, arguments in manifest.aliases.items():
-        yield f"\n.PHONY: {name}\n{name}:\n\t@$(MAKE) --no-print-directory {arguments}"
 
 
 def _bash_arrays(manifest: Manifest) -> Iterator[str]:
