@@ -21,8 +21,6 @@ ENTRY = re.compile(r"^## (.+)$|^\| \[([^]]+)\]\(([^)#]+)\)", re.MULTILINE)
 VERBATIM = {".gif", ".html", ".png", ".svg"}  # file types that are copied unchanged, because browsers can display them
 UNLISTED = "---\nsearch: {exclude: true}\nhide: [toc]\n---\n"  # front matter that excludes a page from the search
 DEMOTED = "---\nsearch: {boost: 0.5}\n---\n"  # front matter that ranks a page with many topics lower in the search
-# Matches a stub page that only points to the page's new location.
-MOVED = re.compile(r"# .+\n\nThis page is now \[[^]]+\]\((?P<page>[^)#]+)\.md(?P<anchor>[^)]*)\)")
 
 
 def on_config(config: MkDocsConfig) -> None:
@@ -65,10 +63,6 @@ def _file(path: Path, config: MkDocsConfig, linked: list[Path]) -> File:
         return File.generated(config, _uri(path), abs_src_path=str(path))
     if path.suffix != ".md":
         text = f"{UNLISTED}# `{path.relative_to(ROOT)}`\n\n{_source(path)}\n"
-        return File.generated(config, _uri(path), content=text, inclusion=InclusionLevel.NOT_IN_NAV)
-    if moved := MOVED.match(path.read_text()):
-        redirect = f'<meta http-equiv="refresh" content="0; url={moved["page"]}.html{moved["anchor"]}">'
-        text = f"{UNLISTED}{moved.string}\n{redirect}\n"
         return File.generated(config, _uri(path), content=text, inclusion=InclusionLevel.NOT_IN_NAV)
 
     def to_site(link: re.Match[str]) -> str:

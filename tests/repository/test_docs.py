@@ -68,7 +68,6 @@ ELSEWHERE = (
     *("services/billing", "services/mail/", "services/club", "tests/test_subscription.py"),
     *("services/rental", "tests/test_rental.py"),
 )
-MOVED = {page for page in PAGES if "\n\nThis page is now [" in page.read_text()}  # they keep old links working
 TUTORIAL = {"shipping"}  # the service that its reader makes
 
 
@@ -142,7 +141,7 @@ def test_links_lead_to_a_page_and_a_heading(page: Path) -> None:
 
 
 def test_every_page_is_two_clicks_from_the_readme() -> None:
-    near = linked(CHECKOUT / "README.md") | MOVED
+    near = linked(CHECKOUT / "README.md")
     near |= {page for first in near for page in linked(first)}
     near |= linked(CHECKOUT / "docs" / "reference" / "api" / "README.md")  # generated, with an index of its own
     assert [page.name for page in PAGES if page.is_relative_to(CHECKOUT / "docs") and page not in near] == []

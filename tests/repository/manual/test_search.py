@@ -14,7 +14,6 @@ from quicksand.base.checkout import CHECKOUT
 from web_pages.chromium import chromium
 
 QUESTIONS = yaml.safe_load(Path(__file__).with_name("questions.yml").read_text())
-MOVED = "docs/concepts/cache.html"
 TYPE = """{{
   const box = document.querySelector('.md-search__input');
   box.focus();
@@ -51,11 +50,6 @@ async def test_the_answer_is_among_the_first_three_results(page, question):
     await page.until(f"{RESULTS}.length")
     first = (await page.run(RESULTS))[:3]
     assert any(path.endswith(f"/{name}.html") for path in first for name in QUESTIONS[question]), first
-
-
-async def test_a_moved_page_redirects_to_its_successor(page, site):
-    await page.run(f"document.body.append(Object.assign(document.createElement('iframe'), {{src: '{site}{MOVED}'}}))")
-    await page.until("frames[0].location.href.endsWith('/concepts/consistency.html#redis-cache')")
 
 
 async def test_the_site_loads_nothing_from_other_hosts(page, site):
