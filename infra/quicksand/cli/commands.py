@@ -10,7 +10,6 @@ from quicksand.cli import table
 from quicksand.cli.table import Command
 
 __all__ = ["COMMANDS", "COMPLETE", "NEEDS_DEV", "TABLE_ERROR", "Command", "find", "listed", "next_words"]
-__all__ += ["MISTAKE", "MORE"]
 
 TABLE = Path(__file__).with_name("commands.toml")
 PROJECT_TABLE = CHECKOUT / "loadtest" / "commands.toml"
@@ -34,7 +33,6 @@ def _read() -> tuple[Mapping[str, Command], str]:
 
 
 COMMANDS, TABLE_ERROR = _read()
-MISTAKE, MORE = TABLE_ERROR, NEEDS_DEV  # their names in released versions
 
 
 def find(words: Sequence[str]) -> tuple[Command, list[str]]:

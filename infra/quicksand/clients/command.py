@@ -13,9 +13,7 @@ from quicksand.base.errors import StackError
 from quicksand.base.parser import EXIT_CANNOT_RUN, Parser
 from quicksand.topology.management import ManagementError
 
-__all__ = ["CANNOT", "EXIT_CANNOT_RUN", "Parser", "positive", "sentences"]
-
-CANNOT = EXIT_CANNOT_RUN  # its name in released versions
+__all__ = ["EXIT_CANNOT_RUN", "Parser", "positive", "sentences"]
 
 
 @contextmanager

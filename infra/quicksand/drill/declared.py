@@ -98,7 +98,6 @@ class Switch(Declared):
     seconds: float = 60.0
     query: str
     shows: str
-    measured: tuple[float, float] | None = None  # unused, but drill files of earlier releases may have it
 
     @property
     def off(self) -> Misconfigured:

@@ -8,9 +8,7 @@ from shop.generated.markdown import render
 from shop.isolation import table
 
 GUIDE, CATALOGUE, ISOLATION = "docs/how-to/drills.md", "docs/reference/drills.md", "docs/concepts/fault-isolation.md"
-# The last path is where earlier releases had the guide. It is listed so that a copy that a merge brings back is
-# removed.
-PATTERNS = [GUIDE, CATALOGUE, ISOLATION, "docs/drills.md"]
+PATTERNS = [GUIDE, CATALOGUE, ISOLATION]
 
 
 def files() -> dict[str, str]:
