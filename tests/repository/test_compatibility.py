@@ -46,7 +46,7 @@ CHANGES = (
         '"why"',
         ("GET /payments: 200.payments[].reason is gone",),
     ),
-    ("infra/quicksand/cli/commands.py", "MISTAKE", "ERROR", ()),  # exported, but not in the manual
+    ("infra/quicksand/cli/commands.py", "NEEDS_DEV", "NEEDS_TOOLS", ()),  # exported, but not in the manual
     (  # only the copies of payment import this
         "infra/quicksand/ops/as_service.py",
         "module: str, *command",
