@@ -134,8 +134,8 @@ class Subject:
         self.stripe.repaid += cents if is_new and how == "repaid" else 0
         await self.proceed()
 
-    async def settle_today(self):
-        await settle(self.instance.database, self.gateway, self.system.now.date())
+    async def settle_today(self, plus_days=0):
+        await settle(self.instance.database, self.gateway, self.system.now.date() + timedelta(days=plus_days))
         await self.proceed()
 
     async def proceed(self):

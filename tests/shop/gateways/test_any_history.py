@@ -26,8 +26,21 @@ from payment.settlement import books
 from payment.stripe_gateway import StripeGateway
 from quicksand.system.system import started
 
-PARTS = {"a": 900, "b": 500, "c": 1500, "d": 2000}  # together they exceed the charge
-STEPS = 24
+PARTS = {"a": 900, "b": 500, "c": 1500, "d": 2000, "e": 900}  # together they exceed the charge
+STEPS = (2, 12, 24)
+# Chance seldom leads to these states, so some histories begin in one. Each step is a method of `History`, and its
+# arguments.
+DEBT, PAID, REPORT = ["failing_credit", "a"], ["pay", "repaid"], ["operate"]
+OPENINGS = {
+    1: [DEBT, PAID, ["cancel"], ["dispute", "lost", PRICE], ["deliver_webhook"]],
+    2: [["refund_by_hand", 1000], DEBT, ["pay", "refunded"], REPORT, ["fail_latest"]],
+    3: [["refund_by_hand", 2500, "pending"], ["credit", "a"], PAID, REPORT, ["fail_latest"]],
+    4: [DEBT, PAID, REPORT, ["failing_credit", "e"], ["repeat"]],
+    5: [["dispute", "needs_response", 900], ["credit", "a"], ["dispute", "lost"], ["deliver_webhook"]],
+    6: [["dispute", "lost", PRICE - 38], ["deliver_webhook"]],
+    7: [["credit", "a"], ["fail_latest", True]],
+    9: [DEBT, ["refund_by_hand", PRICE], ["deliver_webhook"]],
+}
 WHOLE, PARTIAL = (
     (PRICE, PRICE - 38, PRICE + 41),
     (900, 1000, 2000),
@@ -79,8 +92,8 @@ class Operator:
             else:
                 self.tasks[name] = Task(name, cents, "exchange rate" in letters)
 
-    async def pay(self, task):
-        task.how = self.history.chance.choice(["retry", "refunded", "repaid"])
+    async def pay(self, task, how=None):
+        task.how = how or self.history.chance.choice(["retry", "refunded", "repaid"])
         if task.is_question:
             task.how = "whole" if self.stripe.disputes[0]["amount"] in WHOLE else "partial"
         elif task.how == "refunded":
@@ -131,7 +144,9 @@ class History:
         self.has_lost_failure = False  # the webhook of a refund that had succeeded
         self.backup = None
         self.operator = Operator(self)
-        self.is_hold = seed % 3 == 2
+        self.is_hold = self.chance.random() < 0.3
+        self.opening = OPENINGS.get(seed % 12, ())
+        self.is_disputed_at_once = seed % 12 == 8 and not self.is_hold
         self.done = []
 
     def __repr__(self):
@@ -144,10 +159,15 @@ class History:
         else:
             self.request(self.subject.charge)
         self.stripe.responses_to_lose = self.chance.choice([0, 0, 1, 2])
-        if not self.is_hold and self.chance.random() < 0.1:
+        if self.is_disputed_at_once:
             await self.dispute_at_once()
         await self.system.advance(seconds=6 if self.is_hold else 3)
         await self.save()
+        self.stripe.responses_to_lose = 0
+        for name, *arguments in self.opening:
+            self.done.append(name)
+            await getattr(self, name)(*arguments)
+            await self.system.settle()
         weights = {
             self.credit: 4,
             self.cancel: 1,
@@ -160,11 +180,11 @@ class History:
             self.unreadable: 1,
             self.wait: 2,
             self.operate: 10,
-            self.operator.repeat: 1,
+            self.repeat: 1,
             self.save: 1,
             self.restore: self.chance.choice([0, 1]),
         }
-        for step in self.chance.choices([*weights], [*weights.values()], k=STEPS):
+        for step in self.chance.choices([*weights], [*weights.values()], k=self.chance.choice(STEPS)):
             self.stripe.statuses = [self.status() for _ in range(8)]
             self.done.append(step.__name__)
             await step()
@@ -181,8 +201,21 @@ class History:
     def refunds(self, status):
         return [each for each in self.stripe.refunds if each["status"] == status]
 
-    async def credit(self):
-        self.request(self.subject.credit, *self.chance.choice([*PARTS.items()]))
+    async def credit(self, key=None):
+        key = key or self.chance.choice([*PARTS])
+        self.request(self.subject.credit, key, PARTS[key])
+
+    async def failing_credit(self, key):
+        self.stripe.statuses = ["failed"] * 3
+        await self.credit(key)
+
+    async def pay(self, how):
+        await self.operator.read()
+        for task in [each for each in self.operator.tasks.values() if not each.how]:
+            await self.operator.pay(task, how)
+
+    async def repeat(self):
+        await self.operator.repeat()
 
     async def cancel(self):
         self.request(self.subject.cancel)
@@ -194,19 +227,25 @@ class History:
 
     async def fail_late(self):
         if succeeded := self.refunds("succeeded"):
-            self.chance.choice(succeeded)["status"], is_lost = "failed", self.chance.random() < 0.3
-            self.has_webhook |= not is_lost
-            self.has_lost_failure |= is_lost
+            await self.fail_latest(self.chance.random() < 0.3, self.chance.choice(succeeded))
 
-    async def refund_by_hand(self):
+    async def fail_latest(self, is_lost=None, refund=None):
+        (refund or self.stripe.refunds[-1])["status"] = "failed"
+        self.has_webhook |= not is_lost
+        self.has_lost_failure |= bool(is_lost)
+
+    async def refund_by_hand(self, cents=None, *statuses):
         if self.stripe.left and self.stripe.is_refundable:
-            self.stripe.refund(min(self.stripe.left, self.chance.choice([300, 1000, 2500, PRICE])))
+            self.stripe.statuses[:0] = statuses
+            self.stripe.refund(min(self.stripe.left, cents or self.chance.choice([300, 1000, 2500, PRICE])))
             self.has_webhook = True
 
-    async def dispute(self):
+    async def dispute(self, status=None, cents=None):
+        is_known = bool(self.stripe.disputes)
         if following := DISPUTE.get(self.stripe.disputes[0]["status"] if self.stripe.disputes else None):
-            self.stripe.dispute(self.chance.choice(following), self.chance.choice(WHOLE + PARTIAL))
-            self.has_webhook = self.is_about_dispute = True
+            self.stripe.dispute(status or self.chance.choice(following), cents or self.chance.choice(WHOLE + PARTIAL))
+            if not (is_known and self.is_disputed_at_once):  # there, polls must make up for the further webhooks
+                self.has_webhook = self.is_about_dispute = True
 
     async def dispute_at_once(self):
         """The webhook comes before the service has learnt of the capture."""
@@ -272,7 +311,7 @@ class History:
             await self.deliver_webhook()
         if self.has_lost_failure:
             self.has_lost_failure = False
-            await self.subject.settle_today()
+            await self.subject.settle_today(plus_days=2)  # on its own day, the refund would be a difference
         await self.system.advance(minutes=2)
 
 
@@ -373,13 +412,18 @@ FAULTS = {
     "a chargeback shows nowhere": (StripeGateway, "disputes", no_disputes),
 }
 
+# To save time, the first ten faults are looked for only among the histories with a fitting opening.
+FIRST_SEEDS = dict(zip(FAULTS, (9, 1, 2, 3, 4, 8, 5, 6, 11, 7), strict=False))
+
 
 @pytest.mark.long
 @pytest.mark.timeout(600)
 @pytest.mark.parametrize("fault", FAULTS)
 async def test_some_history_finds_a_planted_fault(system_host, monkeypatch, fault):
     async def check_histories():
-        for seed in range(200):
+        first = FIRST_SEEDS.get(fault, 0)
+        for seed in range(first, first + 480, 12) if first else range(200):
+            print("seed", seed)  # the last one has found it
             async with started(system_host) as system:
                 with system.paused("order"), system.paused("notification"), monkeypatch.context() as patch:
                     await check_history(Subject(system, patch), seed)
