@@ -21,7 +21,7 @@ def known_debts(payment: Payment, records: Records, notes: Mapping[UUID, Note]) 
 
     # 1.5.0 has only marked a part as paid, and added up the repayments.
     cents = payment.repaid_cents - sum_cents(debts.values(), "repaid", "whole")
-    stated = {debt.claim for debt in debts.values() if debt.how}
+    stated = {debt.claim for debt in debts.values() if debt.how in ("refunded", "repaid")}
     for row in (row for row in records.refunds if row.id not in stated):
         if row.resolution == "refunded":
             _add(debts, next_debt(debts, payment, row.id, row.amount_cents).stated("refunded", ANY_REFUND))

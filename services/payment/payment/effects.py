@@ -207,7 +207,7 @@ class NoteKeeper(ProviderCall[AddNotes]):
         }
         try:
             if notes:
-                await self._provider.add_notes(attempt.subject, effect.provider_id, notes)
+                await self._provider.add_notes(attempt.subject, effect.provider_id or charge.id, notes)
         except RejectedError as error:
             return CallRejected(f"{error}: correct that, then replay")
         return None
