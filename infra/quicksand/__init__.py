@@ -1,5 +1,1 @@
 """The tools that run, test and inspect a stack. They are generic: `base.project` reads what a project declares."""
-
-from quicksand import former
-
-former.install()

@@ -27,8 +27,10 @@ class Release:
     def variables(self, stack: Stack, component: str) -> dict[str, str]:
         """What the release starts an instance with, as its own command says."""
         own = os.pathsep.join(str(self.directory / part) for part in ("infra", "loadtest", "services/chassis"))
+        has_ops = (self.directory / "infra/quicksand/ops/lifecycle.py").exists()
+        module = "quicksand.ops.lifecycle" if has_ops else "quicksand.runtime"
         said = subprocess.run(
-            [PYTHON, "-m", "quicksand.runtime", "env", component, "--json", "--stack", stack.name],
+            [PYTHON, "-m", module, "env", component, "--json", "--stack", stack.name],
             env={**os.environ, "PYTHONPATH": own, "RUNTIME": "native"},
             stdout=subprocess.PIPE,
             check=True,

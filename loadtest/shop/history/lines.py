@@ -8,7 +8,7 @@ from uuid import UUID
 from pydantic import AfterValidator, Field, model_validator
 from pydantic.dataclasses import dataclass
 
-from quicksand.clients.history import STRICT, Fault, Line, Request, Status, unknown  # noqa: F401  re-exported
+from quicksand.clients.history import STRICT, Request, unknown
 from shop.history.spellings import normalize
 
 ACCEPTED, OK = 202, 200

@@ -25,7 +25,6 @@ resilience   optional: timeouts, retries, circuit breakers, bulkheads
 
 check        preflight checks of a service's servers
 backfill     past events for a subscriber
-compat       deprecated APIs, for programs of earlier releases
 cli          `python -m chassis`: serve, migrate, parked, outbox
 one_off      `python -m chassis`: run-script, run-job
 cron_times   the due times of a cron expression

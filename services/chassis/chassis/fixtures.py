@@ -136,13 +136,3 @@ async def transaction(database: "Database") -> "AsyncIterator[Transaction]":
     """
     async with _rolled_back(database) as transaction:
         yield transaction
-
-
-@pytest.fixture
-async def session(database: "Database") -> "AsyncIterator[Transaction]":
-    """Deprecated: use the fixture `transaction`."""
-    from chassis.compat.names import deprecated  # noqa: PLC0415  as above
-
-    deprecated("the fixture `session`", "`transaction`")
-    async with _rolled_back(database) as transaction:
-        yield transaction

@@ -15,10 +15,7 @@ from sqlalchemy import func, select, text
 
 from chassis.cache.redis import Redis
 from chassis.data.database import Database, Transaction
-from chassis.http.former import TransactionSession
-from chassis.http.part import Http, create_api
-from chassis.http.problems import ProblemError
-from chassis.http.routes import (
+from chassis.http import (
     Admin,
     CallerId,
     CommandId,
@@ -29,8 +26,10 @@ from chassis.http.routes import (
     ServiceRoute,
     idempotent,
     provided,
-    shared_of,
 )
+from chassis.http.dependencies import shared_of
+from chassis.http.part import Http, create_api
+from chassis.http.problems import ProblemError
 from chassis.messaging.consuming.worker import Worker
 from chassis.overload.part import LoadShedding, RateLimit
 from chassis.overload.standing_queue import StandingQueue
@@ -133,14 +132,6 @@ async def make_thing_alone(
 ) -> Made:
     """The same in a transaction of its own, in which a test may plan any statement."""
     return await make_thing(wish, customer, id_, changes=transaction, act=act, response=response)
-
-
-@router.post("/former", status_code=201)
-@idempotent
-async def make_thing_formerly(wish: Wish, id_: CommandId, session: TransactionSession) -> Made:
-    """A command of a released service."""
-    make(session, wish.word, id_=id_)
-    return Made(id=id_, word=wish.word)
 
 
 @router.post("/{name}/touch")

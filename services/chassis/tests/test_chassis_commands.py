@@ -84,12 +84,11 @@ async def _wait(shop: Shop, count: int) -> bool:
     return len(shop.shared.get(Commands)._waiting) == count
 
 
-@pytest.mark.parametrize("path", ["/things", "/things/former"])
 async def test_commands_that_arrive_during_a_transaction_share_the_next_one(
-    shop: Shop, database: Database, sql: Sql, path: str
+    shop: Shop, database: Database, sql: Sql
 ) -> None:
     shop.plan(database, noting("held"))
-    answers = await together(shop, sql, *map(str, range(10)), path=path)
+    answers = await together(shop, sql, *map(str, range(10)))
     assert {answer.status for answer in answers} == {201}
     assert len({answer.body["id"] for answer in answers}) == 10
     assert await sql.fetchval("SELECT count(*) FROM things") == 11
@@ -317,7 +316,7 @@ async def test_a_command_that_locks_a_row_gets_a_transaction_of_its_own(
 
 async def test_a_command_that_runs_statements_of_its_own_is_told_to_do_so_alone(shop: Shop, database: Database) -> None:
     async def read(changes: Changes) -> None:
-        with pytest.raises(AttributeError, match="take a `Transaction` instead of `Changes`"):
+        with pytest.raises(AttributeError, match="take a `Transaction`, and use"):
             await changes.execute(text("SELECT 1"))  # type: ignore[attr-defined]
 
     shop.plan(database, read)

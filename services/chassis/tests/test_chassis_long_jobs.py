@@ -13,8 +13,10 @@ from prometheus_client import REGISTRY
 from structlog.testing import capture_logs
 
 from chassis.effects import EffectSettings, RetryableError, request
+from chassis.effects.invocation import Invocation
 from chassis.effects.leases import renew
 from chassis.effects.part import sample
+from chassis.testing import attempt_at, uuid7
 
 DEFAULTS = SimpleNamespace(effect=EffectSettings())
 DONE = "SELECT count(*) = $1 FROM effects WHERE outcome = 'done'"
@@ -258,3 +260,19 @@ async def test_a_plain_perform_that_needs_the_loop_moves_there_with_one_warning(
                 await ask(lone)
                 await eventually(partial(lone_sql.fetchval, DONE, count))
     assert [line["performer"] for line in lines if line["log_level"] == "warning"] == ["Call"]
+
+
+async def test_a_blocking_call_that_needs_the_event_loop_is_made_once_and_told_to_be_async():
+    class OnLoop(Call):
+        def perform(self, effect, attempt):
+            self.performed.append(attempt)
+            return asyncio.get_running_loop().create_future()
+
+    with pytest.raises(RuntimeError, match="write `async def`"):
+        await Invocation(call := OnLoop(), attempt_at(uuid7()), blocking=True).run(Ask())
+    assert len(call.performed) == 1
+
+
+def test_a_performer_whose_settle_would_be_ignored_is_rejected():
+    with pytest.raises(TypeError, match="name it `apply_outcome`"):
+        type("Settling", (Call,), {"settle": Call.apply_outcome})

@@ -204,11 +204,3 @@ async def test_a_savepoint_undoes_changes_in_place_however_many_rows_there_are(t
 async def test_json_that_is_changed_in_place_is_written(tx, lock):
     (await tx.session.get(Yard, ID, with_for_update=lock)).plan["lots"].append(1)
     assert await tx.scalar(select(Yard.plan)) == {"lots": [1]}
-
-
-async def test_values_that_released_versions_stored_are_converted(tx):
-    yard = await tx.locked(Yard, ID)
-    yard.name, yard.partition, yard.plan = ID, "3", {"id": ID}
-    with pytest.warns(DeprecationWarning, match="use the column's type"):
-        found = (await tx.find(Yard, [ID]))[ID]
-    assert (found.name, found.partition, found.plan) == (str(ID), 3, {"id": str(ID)})

@@ -6,10 +6,10 @@ from chassis_shop import served
 from fastapi import APIRouter, Request
 from prometheus_client import REGISTRY
 
+from chassis.http import AdminId, CallerId, ServiceRoute, anonymous, idempotent
 from chassis.http.admission import Admission
 from chassis.http.middleware import MAX_BODY_BYTES, OWN_BODY_LIMIT
 from chassis.http.part import create_api
-from chassis.http.routes import AdminId, CallerId, ServiceRoute, anonymous, idempotent
 from chassis.runtime import Shared
 
 

@@ -86,9 +86,3 @@ CONTRACT = Contract(
     without_subscribers=(RepeatRejected,),
     owners={"orders": "order", "payments": "payment"},
 )
-
-# Earlier releases had these names here, and programs may still import them from this module.
-from notification.outcomes import MailAccepted, MailRefused  # noqa: E402
-from notification.published import NotificationFailed, NotificationSent  # noqa: E402
-
-__all__ = ["MailAccepted", "MailRefused", "NotificationFailed", "NotificationSent"]

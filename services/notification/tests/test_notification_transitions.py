@@ -15,14 +15,15 @@ from chassis.data import ParkError, Transaction
 from chassis.data.orm.plain import is_plain
 from chassis.effects import Effect, EffectSettings, effect_guard
 from chassis.messaging import Event
-from chassis.testing import attempt_at, deliver, emitted, requests, settle, uuid7
+from chassis.testing import apply_outcome, attempt_at, deliver, emitted, requests, uuid7
 from notification import metrics
 from notification.effects import MailSender, SendMail
-from notification.events import MailAccepted, MailRefused, OrderCancelled, OrderConfirmed, PaymentRefunded
+from notification.events import OrderCancelled, OrderConfirmed, PaymentRefunded
 from notification.handlers import consumer
 from notification.inputs import MailRequested
 from notification.mail import Mailer
 from notification.models import TRANSITIONS, Kind, Notification, ResendRequested, Status, notification_id
+from notification.outcomes import MailAccepted, MailRefused
 from notification.templates import compose
 
 SENT, FAILED = "notification.sent.v1", "notification.failed.v1"
@@ -80,7 +81,7 @@ async def when(transaction: Transaction, order_id: UUID, event: type) -> None:
     if event is ResendRequested:
         (await transaction.locked_or_draft(Notification, id_)).apply(ResendRequested(), transaction)
         return
-    await settle(transaction, SENDER, attempt_at(id_), OUTCOMES[event])
+    await apply_outcome(transaction, SENDER, attempt_at(id_), OUTCOMES[event])
 
 
 @pytest.mark.parametrize(("state", "event"), PAIRS, ids=str)

@@ -118,7 +118,3 @@ def own(order: Order | None, order_id: UUID, customer: str) -> Order:
 
 
 erasures = erasure_router()  # the chassis' routes `/erasures`, with which staff erase a customer's personal data
-
-# Earlier releases had these names here, and programs may still import them from this module.
-from order.errors import OrderRejectedError as OrderRejectedError  # noqa: E402, PLC0414
-from order.schemas import *  # noqa: E402, F403

@@ -11,7 +11,7 @@ from prometheus_client import REGISTRY
 
 from chassis.data import ParkError, Transaction
 from chassis.effects import Effect, EffectSettings, Performer, effect_guard
-from chassis.testing import attempt_at, emitted, requests, settle, uuid7
+from chassis.testing import apply_outcome, attempt_at, emitted, requests, uuid7
 from payment import inputs, metrics
 from payment.effects import ChargeCard, Charger, RefundCharge, Refunder, VoidCharge, Voider
 from payment.gateway import Charge, RejectedError
@@ -130,7 +130,7 @@ async def when(transaction: Transaction, payment: Payment | None, event: type) -
         await CHARGER.give_up(attempt_at(id_), transaction)
     else:
         performer, outcome = OUTCOMES[event]
-        await settle(transaction, performer, attempt_at(id_), outcome)
+        await apply_outcome(transaction, performer, attempt_at(id_), outcome)
     await transaction.prepare()
     return await transaction.locked(Payment, id_)
 
@@ -218,7 +218,7 @@ async def rejected_charge(transaction: Transaction, number: int) -> Payment:
     attempt = attempt_at(payment.id, number=number)
     charger = Charger(Rejecting("http://127.0.0.1:9", connections=1), GUARD, give_up_seconds=2)
     charge = ChargeCard(amount_cents=9, currency="EUR", payment_token="tok_ok")
-    await settle(transaction, charger, attempt, await charger.perform(charge, attempt))
+    await apply_outcome(transaction, charger, attempt, await charger.perform(charge, attempt))
     return payment
 
 
@@ -246,7 +246,7 @@ async def test_a_charge_rejected_later_is_voided_because_an_earlier_attempt_may_
 async def test_a_decline_is_one_at_any_attempt(transaction: Transaction) -> None:
     payment = await given(transaction, "pending")
     assert payment is not None
-    await settle(transaction, CHARGER, attempt_at(payment.id, number=2), ChargeDeclined("card_declined"))
+    await apply_outcome(transaction, CHARGER, attempt_at(payment.id, number=2), ChargeDeclined("card_declined"))
     assert (payment.status, payment.reason) == ("declined", "card_declined")
 
 
@@ -262,7 +262,7 @@ async def test_a_decline_without_a_reason_is_published(transaction: Transaction)
     assert payment is not None
     charger = Charger(Wordless("http://127.0.0.1:9", connections=1), GUARD, give_up_seconds=2)
     attempt, charge = attempt_at(payment.id), ChargeCard(amount_cents=9, currency="EUR", payment_token="tok_ok")
-    await settle(transaction, charger, attempt, await charger.perform(charge, attempt))
+    await apply_outcome(transaction, charger, attempt, await charger.perform(charge, attempt))
     assert payment.status == "declined"
     assert [one.type for one in emitted(transaction)] == ["payment.declined.v1"]
 

@@ -8,7 +8,6 @@ from quicksand.base.errors import StackError
 from quicksand.clients import addresses
 from quicksand.load import record, results
 from quicksand.verify import __main__ as verify
-from quicksand.verify import told
 from shop.history import client_record
 
 ID = "01a1fce4-d4af-74a6-8b82-5b43771941ae"
@@ -48,7 +47,3 @@ def test_the_files_of_a_run(saved):
     directory = saved(record.SAGAS, "placed,seconds,status,reason\n1.5,,pending,").parent
     assert list(record.sagas(directory)) == [(1.5, None, "pending", "")]
     assert results.read(saved(results.FILE, '{"a": 1}').parent) == {"a": 1}
-
-
-def test_the_recorder_has_its_released_name():
-    assert told.Recorder is client_record.Recorder

@@ -49,7 +49,7 @@ async def test_doctor_names_a_missing_right_and_a_low_limit_with_the_addresses_a
     stack.sql("REVOKE DELETE ON alembic_version FROM order_app; ALTER ROLE payment_app CONNECTION LIMIT 61", "orders")
     try:
         status, said = await eventually(
-            lambda: typed(stack, "doctor", RUNTIME="remote", **stack.addresses), lambda done: " 61 " in done[1]
+            lambda: typed(stack, "ops.doctor", RUNTIME="remote", **stack.addresses), lambda done: " 61 " in done[1]
         )
     finally:
         stack.sql("GRANT DELETE ON alembic_version TO order_app; ALTER ROLE payment_app CONNECTION LIMIT -1", "orders")
@@ -165,7 +165,7 @@ async def test_an_orders_story_is_told_in_causal_order_from_any_of_its_ids(
     ((correlation, traceparent),) = await books.fetch("orders", first, order)
 
     ids = map(str, (order, correlation, traceparent))
-    stories = await asyncio.gather(*(typed(stack, "runtime", "logs", "--order", id_) for id_ in ids))
+    stories = await asyncio.gather(*(typed(stack, "ops.lifecycle", "logs", "--order", id_) for id_ in ids))
 
     status, said = stories[0]
     steps = [" ".join(line.split()[1:]) for line in said.splitlines()]
@@ -198,7 +198,7 @@ def test_lines_of_all_instances_are_found_and_none_comes_before_its_event(tmp_pa
 
 
 async def test_watch_prints_the_panels_values_and_what_an_empty_one_needs(stack: Stack) -> None:
-    status, said = await typed(stack, "watch", "data", "slo")
+    status, said = await typed(stack, "observe.watch", "data", "slo")
     shown = {line[2:42].strip(): line[43:] for line in said.splitlines()}
     assert status == 0
     assert "availability 99.9 %" in shown["Objectives"]
@@ -207,7 +207,10 @@ async def test_watch_prints_the_panels_values_and_what_an_empty_one_needs(stack:
 
 @pytest.mark.parametrize(
     ("words", "sentence"),
-    [("story 17", "'17' is no id of an order, a correlation or a trace"), ("watch dta", "there is no dashboard dta")],
+    [
+        ("ops.story 17", "'17' is no id of an order, a correlation or a trace"),
+        ("observe.watch dta", "there is no dashboard dta"),
+    ],
 )
 async def test_a_mistake_is_one_sentence(words: str, sentence: str) -> None:
     status, said = await typed(Stack("none"), *words.split())

@@ -37,12 +37,13 @@ COLUMNS = """
     WHERE table_schema = 'public' AND table_name = '{table}' AND is_identity = 'NO' AND is_generated = 'NEVER'
 """
 # A process inherits the peak that `getrusage` reports, so it reads its own.
+MODULES = {"verify": "quicksand.verify", "reconcile": "shop.reconcile"}
 MEASURED = """
 import atexit, re, runpy, sys, time
 {prepare}
 peak = lambda: re.search(r"VmHWM:\\s*(\\d+)", open("/proc/self/status").read())[1]
 atexit.register(lambda: print(peak(), time.process_time(), file=sys.stderr))
-runpy.run_module("quicksand.{tool}", run_name="__main__")
+runpy.run_module("{module}", run_name="__main__")
 """
 
 
@@ -119,7 +120,13 @@ class Copies:
 
     def cost(self, tool: str, *options: str, prepare: str = "") -> Cost:
         """Run it, after the statements in `prepare`. It must succeed."""
-        command = [sys.executable, "-c", MEASURED.format(tool=tool, prepare=prepare), "--stack", self.stack.name]
+        command = [
+            sys.executable,
+            "-c",
+            MEASURED.format(module=MODULES[tool], prepare=prepare),
+            "--stack",
+            self.stack.name,
+        ]
         done = subprocess.run([*command, *options], capture_output=True, text=True, check=False)
         assert done.returncode == 0, done.stdout + done.stderr
         kilobytes, seconds = done.stderr.splitlines()[-1].split()

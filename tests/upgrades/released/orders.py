@@ -8,8 +8,12 @@ from urllib.error import URLError
 from urllib.request import Request, urlopen
 from uuid import uuid4
 
-from quicksand.bearer import Tokens  # the former names: the releases have no others
-from quicksand.native import Stack
+try:  # the only names that the first releases have
+    from quicksand.bearer import Tokens
+    from quicksand.native import Stack
+except ImportError:
+    from quicksand.clients.tokens import Tokens
+    from quicksand.runtimes.native import NativeStack as Stack
 
 DATABASES = {"order": "orders", "payment": "payments", "notification": "notifications"}
 SOON_SECONDS = "150"

@@ -4,36 +4,21 @@ import re
 from pathlib import Path
 
 from outside import examples, one_more_event
-from outside.checkout import run, with_environment
+from outside.checkout import python, run, with_environment
 from outside.project import quicksand
 from quicksand.base.checkout import CHECKOUT
 
 GIT = ("git", "-c", "user.name=test", "-c", "user.email=test@quicksand.example")
 UPGRADING = CHECKOUT / "docs" / "how-to" / "upgrading.md"
 FIRST = "f96d57c"  # its page on services has prose where later ones have examples
-# What that prose has offered.
-HELPERS = '''"""Helpers of a user."""
-
-from uuid import UUID
-
-from sqlalchemy.ext.asyncio import AsyncSession
-
-from chassis.data import Session
-from shipping.models import Shipment
-
-
-async def load(session: AsyncSession, id_: UUID) -> Shipment | None:
-    return await session.get(Shipment, id_)
-
-
-async def is_loaded(session: Session, id_: UUID) -> bool:
-    await session.flush()
-    return await load(session, id_) in session
-
-
-async def locked(session: Session, id_: UUID) -> Shipment | None:
-    return await session.locked(Shipment, id_)
-'''
+# The changelog's table of names, as far as the services of earlier releases use them.
+RENAMED = {
+    "Session": "Changes",
+    "QuerySession": "CurrentQuery",
+    "locked_or_new": "locked_or_draft",
+    "settle": "apply_outcome",
+    "quicksand.verify.database": "quicksand.clients.database",
+}
 
 
 def make(clone: Path, commit: str) -> None:
@@ -43,7 +28,6 @@ def make(clone: Path, commit: str) -> None:
     new_service = examples.command(("make new-service", "quicksand new-service"), page)
     run(clone, *([] if new_service[0] == "make" else [".venv/bin/python", "-m"]), *new_service)
     if commit.startswith(FIRST):
-        (service / "shipping" / "helpers.py").write_text(HELPERS)
         one_more_event.follow(clone, page)
     else:
         for example in examples.of_page(page):
@@ -86,9 +70,25 @@ def upgrade(clone: Path) -> None:
         edited = [f"{one_more_event.SERVICE}/{name}.py" for name in ("events", "mapping")]
         run(clone, "git", "checkout", today, "--", *own, *edited)
         one_more_event.follow(clone, clone / "docs" / "tutorials" / "one-more-event.md", only=edited)
+    _port(clone)
     run(clone, "make", "generate")
     assert not re.findall(r"^UD .*\.py$", run(clone, "git", "status", "--porcelain"), re.MULTILINE), "edits left behind"
     _commit(clone)
+
+
+def _port(clone: Path) -> None:
+    """Take the steps that the changelog has for a service's code."""
+    service = clone / "services" / "shipping"
+    for file in service.rglob("*.py"):
+        text = before = file.read_text()
+        if file.parent.name == "tests" and "session: Session" in text:  # the fixture
+            text = re.sub(r"\bSession\b", "Transaction", re.sub(r"\bsession\b", "transaction", text))
+        for old, new in RENAMED.items():
+            text = re.sub(rf"\b{re.escape(old)}\b", new, text)
+        if text != before:
+            file.write_text(text)
+            python(clone, "-m", "ruff", "check", "--select=I", "--fix", str(file))
+            python(clone, "-m", "ruff", "format", str(file))
 
 
 def _page(clone: Path, *names: str) -> Path:

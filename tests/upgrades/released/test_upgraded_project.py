@@ -26,9 +26,8 @@ BY_THE_CLOCK = {"charging", "overdue"}  # customers whose order ends by how long
 # Both run in the release's Python.
 PRELUDE = """
 import os, runpy
-from quicksand.native import Stack
 orders = runpy.run_path(os.environ["ORDERS"])
-stack = Stack(os.environ["STACK"], base_port=int(os.environ["BASE_PORT"]))
+stack = orders["Stack"](os.environ["STACK"], base_port=int(os.environ["BASE_PORT"]))
 """
 START = f"""{PRELUDE}
 stack.up(settings=orders["SETTINGS"])
@@ -67,7 +66,7 @@ def test_it_passes_its_tests_lint_and_types(clone, database_address):
     run(clone, "git", "grep", "-l", "^<<<<<<< ", status=1)
     assert not (clone / "docs/metrics.md").exists()
     assert not (clone / "docs/reference.md").exists()
-    python(clone, "-m", "quicksand.generate", "--check")
+    python(clone, "-m", "quicksand", "generate", "--check")
     if (CHECKOUT / ".mypy_cache").exists():
         shutil.copytree(CHECKOUT / ".mypy_cache", clone / ".mypy_cache")
     run(clone, "make", "lint", "types")
@@ -128,7 +127,7 @@ def test_its_stack_finishes_the_orders_that_were_half_way_and_restores_its_backu
         "SELECT id FROM shipments WHERE status = 'dispatched'", "shipments"
     )
     if has_backups:
-        assert taken[-1] in typed("quicksand backup --list")
+        assert taken[-1] in typed("quicksand backup list")
         restore = f"quicksand restore --to '{moment}' --in-place"
         if migrated:
             assert "came after that time" in typed(f"! {restore} < /dev/null 2>&1")

@@ -12,7 +12,7 @@ from quicksand.dev.structure import words
 
 SERVICES = KIT / "services"
 CHASSIS = SERVICES / "chassis" / "chassis"
-MAX_NAMES = 24  # public names per package, not counting deprecated ones
+MAX_NAMES = 24  # public names per package
 
 # A facade is a package's public API, its `__all__`. Services may import these (package, name) pairs outside any facade.
 OUTSIDE_FACADES = {
@@ -36,8 +36,8 @@ def violations() -> Iterator[str]:
     """Yield a message for each violation."""
     facades = {file.parent.name: _public(file) for file in sorted(CHASSIS.glob("*/__init__.py"))}
     for package, names in facades.items():
-        if (count := len({*names} - _former(CHASSIS / package / "__init__.py"))) > MAX_NAMES:
-            yield f"{package} has {count} public names, and may have {MAX_NAMES}"
+        if len(names) > MAX_NAMES:
+            yield f"{package} has {len(names)} public names, and may have {MAX_NAMES}"
     yield from _bypasses(facades)
     for file in sorted({*CHASSIS.rglob("*.py")} - {CHASSIS / "__init__.py"}):
         for number, word in domain_words(file.read_text()):
@@ -80,13 +80,6 @@ def _public(file: Path) -> list[str]:
             names: list[str] = ast.literal_eval(node.value)
             return names
     return []
-
-
-def _former(file: Path) -> set[str]:
-    """Return a package's deprecated names, which are those that it imports only for the type checker."""
-    branches = [node for node in ast.parse(file.read_text()).body if isinstance(node, ast.If)]
-    lines = [line for branch in branches for line in branch.body if isinstance(line, ast.ImportFrom)]
-    return {alias.name for line in lines for alias in line.names}
 
 
 def domain_words(source: str) -> Iterator[tuple[int, str]]:

@@ -9,10 +9,6 @@ Other code, such as an `Every` job, opens them with `Database`. Models derive fr
 # To read: `query`. `reading` and `consistency` choose between the primary and the replica.
 # To connect: `database`, `connect`, `watch` and `cluster`. `driver` has the pool and runs the statements.
 
-from typing import TYPE_CHECKING
-
-from chassis.compat.names import former_names
-from chassis.data import former
 from chassis.data.aggregate import Aggregate, Base
 from chassis.data.changes import Cause, Changes
 from chassis.data.connect import ConnectError
@@ -43,7 +39,6 @@ __all__ = [
     "OnCommit",
     "ParkError",
     "Query",
-    "Session",
     "StateMachine",
     "SystemicError",
     "Transaction",
@@ -53,8 +48,3 @@ __all__ = [
     "table",
     "uuid7",
 ]
-
-if TYPE_CHECKING:
-    from chassis.data.former import Session
-else:
-    __getattr__ = former_names(__name__, {"Session": (former.Session, "`Changes`, or `Transaction` to run SQL")})

@@ -14,12 +14,12 @@ from dataclasses import dataclass, field
 from datetime import datetime
 from functools import cached_property, partial
 from types import MappingProxyType
-from typing import Any, Literal, Self, TypeVar
+from typing import TYPE_CHECKING, Any, Literal, Self, TypeVar
 from uuid import UUID
 
 from sqlalchemy import Row
+from sqlalchemy.ext.asyncio import AsyncSession
 
-from chassis.compat.sessions import FormerChanges
 from chassis.data.aggregate import Aggregate, Base
 from chassis.data.cluster import Clock
 from chassis.data.driver.catalog import Catalog
@@ -57,7 +57,7 @@ Rule = Callable[[Any, Sequence["Changes"]], Awaitable[Mapping["Changes", Excepti
 Listener = Callable[["Changes"], None]
 
 
-class Changes(FormerChanges):
+class Changes:
     """The unit of work of one handler or command: its rows, events, effects and timers.
 
     The chassis commits them atomically after the handler returns, and discards them if it raises. A handler may run
@@ -85,6 +85,12 @@ class Changes(FormerChanges):
         self.cause = cause or Cause.new()
         self._shared = shared
         self._begin()
+
+    if not TYPE_CHECKING:  # type checkers would accept every name
+
+        def __getattr__(self, name: str) -> Any:
+            hint = f": take a `Transaction`, and use `transaction.session.{name}`" if name in dir(AsyncSession) else ""
+            raise AttributeError(f"{type(self).__name__} has no `{name}`{hint}")
 
     def _begin(self) -> None:
         self._state: dict[type, Any] = dict(self._shared)

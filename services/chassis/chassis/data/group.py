@@ -16,7 +16,6 @@ from uuid import UUID
 
 from sqlalchemy import Row, TypeDecorator
 
-from chassis.compat.sessions import FormerSession
 from chassis.data.aggregate import Base
 from chassis.data.changes import AggregateT, Cause, Changes, Rule
 from chassis.data.consistency import Position, written
@@ -143,7 +142,7 @@ class Loader:
             return {model: await self._transaction.find(model, keys) for model, keys in requested.items()}
 
 
-class Member(Changes, FormerSession):
+class Member(Changes):
     """The changes of one of the commands that share a transaction."""
 
     def __init__(self, loader: Loader, cause: Cause, shared: Mapping[type, object]) -> None:
@@ -153,6 +152,8 @@ class Member(Changes, FormerSession):
     @property
     def session(self) -> NoReturn:
         raise self.rerun_alone(always=True)
+
+    execute = scalar = scalars = session  # a command that runs alone has these, so they must not fail under load
 
     async def locked(self, model: type[AggregateT], id_: UUID) -> AggregateT | None:
         """Make the command rerun alone: members would overwrite each other's changes, and all wait for the lock."""

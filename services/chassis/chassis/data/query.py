@@ -12,7 +12,6 @@ from sqlalchemy.ext.asyncio import AsyncSession
 from sqlalchemy.orm import DeclarativeBase, Session
 from sqlalchemy.orm.attributes import set_committed_value
 
-from chassis.compat.sessions import FormerQuery
 from chassis.data.driver.access import SessionAccess, catalog_of
 from chassis.data.driver.compiled import Compiled, compiled, converts_input
 from chassis.data.driver.internals import attach_loaded
@@ -23,7 +22,11 @@ from chassis.data.orm.session import announce_begin, as_in_sqlmodel
 from chassis.data.row_security import current_job, require_tenant
 
 CLOSED = "this query is closed, because its request or `async with` block has ended: read before that, or open another"
-NO_CONNECTION = "after its endpoint has returned, a query has no `{name}`: use `execute`, `scalars`, `get` or `find`"
+NO_CONNECTION = "after its endpoint has returned, a query has no `driver`: use `execute`, `scalars`, `get` or `find`"
+ONLY_READS = (
+    "a query has no `{name}`, because it writes nothing and has no session: read with `execute`, `scalars`, `get` or"
+    " `find`, or take the transaction of a command, an event or `database.transaction`"
+)
 
 RowT = TypeVar("RowT")
 T = TypeVar("T")
@@ -40,10 +43,10 @@ def _of_session(name: str) -> Callable[..., Awaitable[Any]]:
 
 
 class NoConnectionError(RuntimeError):
-    """The session or the connection was requested from a query that borrows a connection for each read."""
+    """The connection was requested from a query that borrows a connection for each read."""
 
 
-class Query(FormerQuery):
+class Query:
     """Read access to the database. Each statement is a separate transaction, and sees what was committed before it.
 
     `execute`, `scalar`, `scalars` and `get_one` work like those of SQLAlchemy's `AsyncSession`. Changes to a loaded row
@@ -90,7 +93,9 @@ class Query(FormerQuery):
 
     async def driver(self) -> Any:
         """Return the underlying asyncpg connection. It is valid until the endpoint returns or the block ends."""
-        self.require_session("driver")
+        if self._released:
+            raise RuntimeError(CLOSED) if self.borrow is None else NoConnectionError(NO_CONNECTION)
+        self.expose()
         return await self.connect()
 
     async def connect(self) -> Any:
@@ -158,12 +163,6 @@ class Query(FormerQuery):
         result: T = await self.borrow(read)
         return result
 
-    def require_session(self, name: str) -> None:
-        """Raise if the connection was released, and otherwise mark it for a reset. `name` is for the error message."""
-        if self._released:
-            raise RuntimeError(CLOSED) if self.borrow is None else NoConnectionError(NO_CONNECTION.format(name=name))
-        self.expose()
-
     async def _connect(self) -> Any:
         if self._driver is None:
             self._driver = await self._session.run_sync(lambda each: each.connection().connection.driver_connection)
@@ -212,6 +211,9 @@ class Query(FormerQuery):
     if not TYPE_CHECKING:
         execute, scalar, scalars = map(_of_session, ("execute", "scalar", "scalars"))
         get_one = _get_one
+
+        def __getattr__(self, name: str) -> Any:
+            raise AttributeError(ONLY_READS.format(name=name))
 
 
 @cache

@@ -12,7 +12,6 @@ from sqlalchemy import Row
 from sqlalchemy.ext.asyncio import AsyncEngine
 from sqlalchemy.util import greenlet_spawn
 
-from chassis.compat.sessions import FormerSession
 from chassis.data import row_security
 from chassis.data.aggregate import Aggregate, Base
 from chassis.data.changes import AggregateT, Cause, Changes, Listener
@@ -28,7 +27,7 @@ ROLLED_BACK = "the handler has rolled back a transaction that it shares: raise, 
 HALF_UNDONE = "a savepoint cannot undo `defer`, `check` or `prepare`, and was rolled back: call them after its block"
 
 
-class Transaction(Changes, FormerSession):
+class Transaction(Changes):
     """`Changes` that can also run SQL, through SQLAlchemy's `AsyncSession`.
 
     `execute`, `scalar` and `scalars` are shortcuts to those of `Transaction.session`. Rolling back a savepoint also
@@ -69,6 +68,8 @@ class Transaction(Changes, FormerSession):
         self.spare_engine: AsyncEngine | None = None
         self._is_batch = self._follows_hooks = False
         super().__init__(cause, shared)
+        if TYPE_CHECKING:
+            self.execute, self.scalar, self.scalars = self.session.execute, self.session.scalar, self.session.scalars
 
     @property
     def session(self) -> TransactionSession:

@@ -2,7 +2,6 @@
 
 import asyncio
 import inspect
-import re
 from concurrent.futures import Future
 from contextlib import suppress
 from contextvars import copy_context
@@ -12,11 +11,6 @@ from typing import Any
 from chassis.data import ParkError
 from chassis.effects.effect import Attempt, Effect
 from chassis.effects.performer import Performer
-from chassis.telemetry import get_logger
-
-# The messages of the `RuntimeError` that asyncio, AnyIO and sniffio raise in a thread without an event loop.
-NO_LOOP = re.compile(r"no (running|current) event loop|on any asynchronous event loop|not in async context")
-NEEDS_LOOP = "_needs_event_loop"  # the attribute that marks a performer whose non-async `perform` needs the event loop
 
 
 def is_blocking(performer: Performer[Any, Any]) -> bool:
@@ -30,7 +24,7 @@ class Invocation:
     def __init__(self, performer: Performer[Any, Any], attempt: Attempt, *, blocking: bool) -> None:
         self._performer = performer
         self._attempt = attempt
-        self._blocking = blocking and not hasattr(performer, NEEDS_LOOP)
+        self._blocking = blocking
         self.cancelled = self.has_thread = False
 
     async def run(self, effect: Effect) -> Any:
@@ -47,19 +41,12 @@ class Invocation:
             raise
 
     async def _in_thread(self, effect: Effect) -> Any:
-        """Call `perform` in a thread. If it fails there for lack of an event loop, call it again on the loop."""
         self._start_thread(effect)
         try:
             return await self.join()
         except RuntimeError as error:
-            if not NO_LOOP.search(str(error)):
-                raise
-        name = type(self._performer).__name__
-        get_logger().warning("a plain `perform` needs the event loop, and runs there: make it async", performer=name)
-        outcome = self._performer.perform(effect, self._attempt)
-        if inspect.isawaitable(outcome):  # this `perform` does not block, so later calls need no thread
-            vars(self._performer)[NEEDS_LOOP] = True
-        return outcome
+            error.add_note("a plain `def perform` runs in a thread: if it needs the event loop, write `async def`")
+            raise
 
     async def join(self) -> Any:
         """Wait for the thread, and return its outcome or raise its error."""

@@ -2,7 +2,7 @@
 
 import time
 from abc import ABC, abstractmethod
-from collections.abc import Awaitable, Callable, Coroutine, Sequence
+from collections.abc import Awaitable, Coroutine, Sequence
 from contextlib import suppress
 from dataclasses import dataclass
 from datetime import UTC
@@ -11,7 +11,6 @@ from typing import Any, Generic, Self, TypeAlias, TypeVar
 
 from pydantic import Field
 
-from chassis.compat.names import alias_method
 from chassis.data import ParkError, Transaction
 from chassis.effects.effect import Attempt, Effect
 from chassis.messaging.payloads import parse
@@ -23,7 +22,6 @@ SLOW_SHARE = 0.8  # a call that takes this share of its timeout counts as slow f
 MAX_RETRY_AFTER_SECONDS = 24 * 3600.0
 EffectT = TypeVar("EffectT", bound=Effect)
 OutcomeT = TypeVar("OutcomeT")
-MethodT = TypeVar("MethodT", bound=Callable[..., Any])
 
 
 class EffectSettings(SettingsGroup):
@@ -40,10 +38,6 @@ class EffectSettings(SettingsGroup):
     grace_seconds: float = Field(
         default=5, ge=0, description="time for running calls to finish when an instance stops; the others are repeated"
     )
-
-    def check_times(self) -> Self:
-        """Deprecated, and does nothing."""
-        return self
 
 
 class RetryableError(Exception):
@@ -103,11 +97,6 @@ class Unanswered(Generic[OutcomeT]):
     seconds: float
 
 
-def _required(method: MethodT) -> MethodT:
-    """`abstractmethod`, hidden from type checkers, which would reject a subclass that defines `settle` instead."""
-    return abstractmethod(method)
-
-
 class Performer(ABC, Generic[EffectT, OutcomeT]):
     """The handler of one kind of effect: `perform` makes the call, and `apply_outcome` records its outcome.
 
@@ -152,7 +141,8 @@ class Performer(ABC, Generic[EffectT, OutcomeT]):
 
     def __init_subclass__(cls, **options: Any) -> None:
         super().__init_subclass__(**options)
-        alias_method(cls, former="settle", current="apply_outcome")
+        if "settle" in vars(cls) and "apply_outcome" not in vars(cls):  # an inherited one would run in its place
+            raise TypeError(f"{cls.__name__}.settle is never called: name it `apply_outcome`")
 
     def __init__(self, guard: Guard) -> None:
         self.guard = guard
@@ -181,15 +171,12 @@ class Performer(ABC, Generic[EffectT, OutcomeT]):
         effect supersedes this one, a long async call is cancelled at its next lease renewal.
         """
 
-    @_required
+    @abstractmethod
     async def apply_outcome(self, attempt: Attempt, outcome: OutcomeT, changes: Transaction, /) -> None:
         """Apply the outcome to the aggregate, which is already locked. The changes are committed at most once.
 
         Declare the last parameter as `Changes`, or as a `Transaction` to run SQL.
         """
-
-    async def settle(self, attempt: Attempt, outcome: OutcomeT, session: Transaction) -> None:
-        """Deprecated: use `apply_outcome`."""
 
     async def give_up(self, attempt: Attempt, session: Transaction) -> None:
         """Handle an effect that has no outcome after `give_up_seconds` or `retry_for_seconds`.

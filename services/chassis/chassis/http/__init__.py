@@ -5,10 +5,6 @@ declares what it needs by its parameters' types, such as `CallerId`, `CurrentQue
 clients' view, see docs/reference/http-api.md.
 """
 
-from typing import TYPE_CHECKING
-
-from chassis.compat.names import former_names
-from chassis.http import former
 from chassis.http.authentication import Caller
 from chassis.http.caching import cacheable
 from chassis.http.callers import authenticated_by, bearer_caller
@@ -44,14 +40,10 @@ __all__ = [
     "CurrentReading",
     "CurrentTransaction",
     "FreshQuery",
-    "FreshQuerySession",
     "Http",
     "Peer",
-    "Principal",
     "ProblemError",
-    "QuerySession",
     "ServiceRoute",
-    "TransactionSession",
     "anonymous",
     "authenticated_by",
     "bearer_caller",
@@ -60,16 +52,3 @@ __all__ = [
     "provided",
     "require_scopes",
 ]
-
-if TYPE_CHECKING:
-    from chassis.http.former import FreshQuerySession, Principal, QuerySession, TransactionSession
-else:
-    __getattr__ = former_names(
-        __name__,
-        {
-            "TransactionSession": (former.TransactionSession, "`CurrentChanges`, or `CurrentTransaction` to run SQL"),
-            "QuerySession": (former.QuerySession, "`CurrentQuery`"),
-            "FreshQuerySession": (former.FreshQuerySession, "`FreshQuery`"),
-            "Principal": (former.Principal, "`CallerId`"),
-        },
-    )

@@ -3,11 +3,9 @@
 from collections.abc import Callable
 from typing import Any, TypeVar, overload
 
-from chassis.compat.names import deprecated
 from chassis.http.idempotency import MEANING
 
 KEYED = "__keyed__"
-ALONE = "__alone__"
 ANONYMOUS = "__anonymous__"
 
 EndpointT = TypeVar("EndpointT", bound=Callable[..., Any])
@@ -16,12 +14,8 @@ EndpointT = TypeVar("EndpointT", bound=Callable[..., Any])
 @overload
 def idempotent(endpoint: EndpointT) -> EndpointT: ...
 @overload
-def idempotent(
-    *, alone: bool = False, meaning: Callable[[str], str] | None = None
-) -> Callable[[EndpointT], EndpointT]: ...
-def idempotent(
-    endpoint: EndpointT | None = None, *, alone: bool = False, meaning: Callable[[str], str] | None = None
-) -> Any:
+def idempotent(*, meaning: Callable[[str], str] | None = None) -> Callable[[EndpointT], EndpointT]: ...
+def idempotent(endpoint: EndpointT | None = None, *, meaning: Callable[[str], str] | None = None) -> Any:
     """Decorate a command so that it requires the header `Idempotency-Key`, and takes effect once for each key.
 
     Put this decorator below the router's decorator. A retry gets the stored response. The same key with another path,
@@ -32,17 +26,14 @@ def idempotent(
     rolled back, and the endpoint does not run. docs/reference/http-api.md has the rules.
 
     Concurrent commands share a commit, unless they take a `CurrentTransaction` or a query, lock a row, or have a
-    dependency with `yield`. `alone` is deprecated: take a `CurrentTransaction`.
+    dependency with `yield`.
     """
 
     def mark(endpoint: EndpointT) -> EndpointT:
         setattr(endpoint, KEYED, True)
-        setattr(endpoint, ALONE, alone)
         setattr(endpoint, MEANING, meaning)
         return endpoint
 
-    if alone:
-        deprecated("`alone=True`", "`CurrentTransaction`, which no other command shares")
     return mark if endpoint is None else mark(endpoint)
 
 

@@ -46,7 +46,7 @@ from chassis.http.authentication import Caller
 from chassis.http.bodies import JsonRequest
 from chassis.http.callers import authentication_for
 from chassis.http.commands import Command, Commands
-from chassis.http.decorators import ALONE, ANONYMOUS, KEYED
+from chassis.http.decorators import ANONYMOUS, KEYED
 from chassis.http.dependencies import (
     OUTER_STACK,
     READING,
@@ -162,7 +162,7 @@ class Handler:
         # A subclass may read or decode the body of any request, so the body is then always received into memory.
         self._is_subclassed = type(route) is not ServiceRoute
         self._max_body_bytes = None if self._is_subclassed else included.max_body_size
-        needs_connection = getattr(route.endpoint, ALONE, False) or depends_on(dependant, transaction_of, *READING)
+        needs_connection = depends_on(dependant, transaction_of, *READING)
         # Shared commands run in another task, and a dependency with `yield` must end in the task that began it.
         self._may_share = self._is_idempotent and not (needs_connection or self._yields)
 
@@ -254,49 +254,3 @@ def _prepare_stream(request: Request, response: StreamingResponse, *, committed:
         request.scope[COMMITTED] = True
     if isinstance(response.body_iterator, AsyncGenerator):  # Starlette does not close an unfinished generator
         request.scope[REQUEST_STACK].push_async_callback(response.body_iterator.aclose)
-
-
-# Earlier releases had these names here, and programs may still import them from this module.
-from chassis.http.attempts import SERVED_BY_HEADER  # noqa: E402
-from chassis.http.decorators import anonymous, idempotent  # noqa: E402
-from chassis.http.dependencies import (  # noqa: E402
-    Admin,
-    AdminId,
-    CallerId,
-    CommandId,
-    CurrentChanges,
-    CurrentQuery,
-    CurrentReading,
-    CurrentTransaction,
-    FreshQuery,
-    admin_of,
-    caller_of,
-    needs_service_route,
-    provided,
-)
-
-__all__ = [
-    "ALONE",
-    "ANONYMOUS",
-    "KEYED",
-    "SERVED_BY_HEADER",
-    "Admin",
-    "AdminId",
-    "CallerId",
-    "CommandId",
-    "CurrentChanges",
-    "CurrentQuery",
-    "CurrentReading",
-    "CurrentTransaction",
-    "FreshQuery",
-    "ServiceRoute",
-    "admin_of",
-    "anonymous",
-    "caller_of",
-    "depends_on",
-    "idempotent",
-    "is_query",
-    "needs_service_route",
-    "provided",
-    "shared_of",
-]

@@ -4,10 +4,6 @@ Declare each `Event` in the service's `Contract`, publish it with `emit()`, and 
 docs/concepts/outbox.md and docs/concepts/consumers.md.
 """
 
-from typing import TYPE_CHECKING
-
-from chassis import values
-from chassis.compat.names import former_names
 from chassis.messaging import saga
 from chassis.messaging.consuming.handling import Consumer
 from chassis.messaging.events import Contract, Envelope, Event
@@ -32,12 +28,6 @@ __all__ = [
     "emit",
     "emitted",
     "first_traceparents",
-    "printable",
     "reject_repeat",
     "saga",
 ]
-
-if TYPE_CHECKING:
-    from chassis.values import printable
-else:
-    __getattr__ = former_names(__name__, {"printable": (values.printable, "`chassis.values.printable`")})

@@ -41,7 +41,6 @@ __all__ = [
     "events_of",
     "fire",
     "requests",
-    "settle",
     "uuid7",
 ]
 
@@ -92,13 +91,6 @@ async def apply_outcome(
             await performer.apply_outcome(attempt, outcome, session)
 
     await as_new(session, apply)
-
-
-async def settle(
-    session: Transaction, performer: Performer[Any, OutcomeT], attempt: Attempt, outcome: OutcomeT
-) -> None:
-    """Deprecated: use `apply_outcome()`."""
-    await apply_outcome(session, performer, attempt, outcome)
 
 
 async def fire(transaction: Transaction, timers: "Timers[Any]", *, after: timedelta) -> list[str]:

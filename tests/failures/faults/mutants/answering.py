@@ -20,9 +20,9 @@ from faults.mutants.placing import Fate, forgetting
 from faults.mutants.victims import Hits
 from notification.api import NotificationOut
 from order import api, products
-from order.api import OrderAccepted
 from order.events import CancelRequested
 from order.models import Order
+from order.schemas import OrderAccepted
 from payment.api import PaymentOut
 
 SINGLES = Singles()

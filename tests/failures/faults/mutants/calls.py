@@ -9,7 +9,7 @@ from chassis.effects import Attempt, Effect, Performer, request
 from faults.mutants.mutant import Mutant, Scenario
 from faults.mutants.patching import around, everywhere
 from faults.mutants.victims import name_of, of_order
-from notification.events import MailAccepted
+from notification.outcomes import MailAccepted
 from payment.inputs import ChargeCaptured, ChargeRefunded, ChargeVoided
 
 SERVICES = ("payment", "notification")

@@ -15,7 +15,7 @@ from faults.mutants.patching import around
 from faults.mutants.victims import Hits, alias
 from notification import effects
 from notification.effects import MailSender, SendMail
-from notification.events import MailAccepted, MailRefused
+from notification.outcomes import MailAccepted, MailRefused
 from notification.templates import Mail, write
 
 SINGLES = Singles()

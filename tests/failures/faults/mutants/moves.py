@@ -6,7 +6,6 @@ from collections.abc import Callable, Mapping
 from functools import partial
 from typing import Any
 
-import notification.events as notification
 import order.events as order
 import payment.inputs as payment
 from chassis.data.transitions import Table
@@ -15,6 +14,7 @@ from faults.mutants.patching import around
 from faults.mutants.victims import name_of, of_order
 from notification.inputs import MailRequested, ResendRequested
 from notification.models import TRANSITIONS as NOTIFICATION
+from notification.outcomes import MailAccepted, MailRefused
 from order.models import TRANSITIONS as ORDER
 from payment.models import TRANSITIONS as PAYMENT
 
@@ -59,8 +59,8 @@ MOVES: Mapping[Move, tuple[Scenario, str, tuple[int, ...]]] = {
     ("payment", "refund_pending", payment.ChargeRefunded): ("refunded slowly", "is never told of the refund", (3,)),
     ("payment", "refund_pending", payment.RefundFailed): ("refund fails", "gets no money back", (3,)),
     ("notification", None, MailRequested): ("paid", "gets no mail", (5,)),
-    ("notification", "waiting", notification.MailAccepted): ("paid", "the mail counts as not sent", (5,)),
-    ("notification", "waiting", notification.MailRefused): (
+    ("notification", "waiting", MailAccepted): ("paid", "the mail counts as not sent", (5,)),
+    ("notification", "waiting", MailRefused): (
         "refused",
         "nobody learns that the mail was refused",
         (5,),

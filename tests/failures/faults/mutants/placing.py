@@ -10,8 +10,8 @@ from chassis.data.writes import Write
 from faults.mutants.mutant import Singles
 from faults.mutants.patching import around
 from faults.mutants.victims import Hits
-from order.api import OrderAccepted
 from order.models import Order
+from order.schemas import OrderAccepted
 
 SINGLES = Singles()
 Alter = Callable[[Order], None]

@@ -8,8 +8,8 @@ from faults.mutants.answering import stated
 from faults.mutants.mutant import Singles
 from faults.mutants.patching import around
 from faults.mutants.victims import Hits
-from order.api import OrderOut
 from order.models import Order
+from order.schemas import OrderOut
 from payment.effects import Charger, Checker, Refunder
 from payment.inputs import ActionRequired, ChargeCaptured, ChargeRefunded
 from payment.models import Payment

@@ -96,8 +96,8 @@ def test_the_tools_import_nothing_that_their_lock_has_not() -> None:
         for package, owners in packages_distributions().items()
         if not locked & {canonicalize_name(owner) for owner in owners}
     ]
-    packages = [f"quicksand.{name}.__main__" for name in ("tools", "demo", "verify", "load", "doctor", "story")]
-    modules = [*packages, "quicksand.ops.partitions", "quicksand.observe.watch"]
+    packages = [f"quicksand.{name}.__main__" for name in ("demo", "verify", "load", "ops.doctor", "ops.story")]
+    modules = [*packages, "quicksand.cli.container", "quicksand.ops.partitions", "quicksand.observe.watch"]
     program = (
         f"import importlib, sys; sys.modules.update(dict.fromkeys({of_others}))\n"
         f"for module in {modules}: importlib.import_module(module)"

@@ -1,6 +1,5 @@
 """Selects the pages, names and members of the API reference. griffe parses the source without importing it."""
 
-import ast
 import tomllib
 from collections.abc import Iterator
 from dataclasses import dataclass, field
@@ -33,7 +32,6 @@ class Page:
     intro: str
     module: str = ""
     entries: list[Entry] = field(default_factory=list)
-    successors: dict[str, str] = field(default_factory=dict)  # the replacement of each deprecated name
 
 
 class Contents:
@@ -83,10 +81,8 @@ class Contents:
         return target
 
     def _package_page(self, module: griffe.Module) -> Page:
-        successors = _successors(module)
-        names = (name for name in module.exports or () if name not in successors)
-        entries = [self._entry(f"{module.path}.{name}") for name in names]
-        return Page(module.name, f"`{module.path}`", docstring(module), module.path, entries, successors)
+        entries = [self._entry(f"{module.path}.{name}") for name in module.exports or ()]
+        return Page(module.name, f"`{module.path}`", docstring(module), module.path, entries)
 
     def _entries(self, path: str) -> list[Entry]:
         """Return the entries for a module's exports or fixtures, or else the one entry for the object itself."""
@@ -145,16 +141,3 @@ def _is_public(member: griffe.Object) -> bool:
 
 def _parameters(member: object) -> list[str]:
     return [each.name for each in getattr(member, "parameters", ())]
-
-
-def _successors(module: griffe.Module) -> dict[str, str]:
-    """Return each deprecated name's replacement, from the call of `former_names` in the package's source."""
-    for node in ast.walk(ast.parse(module.source)):
-        match node:
-            case ast.Call(ast.Name("former_names"), [_, ast.Dict(names, pairs)]):
-                return {
-                    ast.literal_eval(name): ast.literal_eval(pair.elts[1])
-                    for name, pair in zip(names, pairs, strict=True)
-                    if name and isinstance(pair, ast.Tuple)
-                }
-    return {}

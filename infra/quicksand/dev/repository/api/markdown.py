@@ -78,9 +78,6 @@ class Reference:
             )
         for entry in entries:
             yield from self._entry(entry, page)
-        if page.successors:
-            yield "## Deprecated names"
-            yield "\n".join(f"- `{name}`: use {self._linked(new, page)}." for name, new in page.successors.items())
 
     def _entry(self, entry: Entry, page: Page) -> Iterator[str]:
         source = entry.source

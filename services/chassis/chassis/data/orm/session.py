@@ -30,7 +30,6 @@ from sqlalchemy.types import Indexable, TypeDecorator
 from sqlalchemy.util import await_only, greenlet_spawn
 from sqlalchemy.util.concurrency import in_greenlet
 
-from chassis.compat.values import coerce_values
 from chassis.data.aggregate import Aggregate
 from chassis.data.driver.access import DriverAccess
 from chassis.data.driver.internals import GuardedConnection, lock_clause, save_in_sequence
@@ -162,7 +161,6 @@ class TrackingSession(Session):
         written = [self._watched[state] for state in pending if state in self._watched]
         for snapshot in written:
             snapshot.flag_changes()
-            coerce_values(snapshot.row)
         super().flush(objects)
         for snapshot in written:
             snapshot.renew()

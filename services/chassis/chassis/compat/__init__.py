@@ -1,1 +1,0 @@
-"""Deprecated APIs that keep programs of earlier releases working. Each use warns, and names its replacement."""
