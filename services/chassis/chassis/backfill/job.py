@@ -35,8 +35,7 @@ from chassis.timers.scheduling import Schedule
 AWAIT_CONSUMERS = "LOCK TABLE inbox IN SHARE MODE"  # this lock waits for all running consumer transactions
 COUNT_PARKED = text("SELECT count(*) FROM parked WHERE id = ANY(CAST(:ids AS uuid[]))")
 UNCONFIRMED = (
-    "nothing was changed. For each missing event, the handler's events, effects and timers are real, such as an email:"
-    " confirm with --yes"
+    "nothing was changed. For each missing event, the handler's events, effects and timers are real: confirm with --yes"
 )
 
 
