@@ -447,6 +447,14 @@ async def test_a_route_that_checks_no_token_is_rejected_unless_it_is_anonymous(l
         assert "salaries" in await (await client.get("/reports/")).text()
 
 
+async def test_a_route_that_is_declared_after_its_router_was_passed_is_rejected_too(lone):
+    http = Http(router := APIRouter())
+    router.get("/reports")(lambda: "salaries")
+    with pytest.raises(TypeError, match="/reports would be served without a token"):
+        async with site(lone, http):
+            pass
+
+
 def test_a_frontend_is_rejected(tmp_path):
     inner, outer = APIRouter(), APIRouter()
     inner.frontend("/", directory=tmp_path)

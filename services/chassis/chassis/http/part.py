@@ -82,6 +82,7 @@ class Http(Part):
     @asynccontextmanager
     async def application(self) -> AsyncIterator[FastAPI]:
         """Yield the application, inside the lifespans of its routers."""
+        check_routers(self._routers)  # a route may have been declared after its router was passed
         api = create_api(self._shared, self._routers, self._middleware, self._handlers, self._streams)
         async with api.router.lifespan_context(api) as state:
             if state:
