@@ -23,6 +23,7 @@ from chassis_kit import REFUSED, Sql, eventually, make
 from chassis_shop import served
 from fastapi import APIRouter, HTTPException, Request
 from prometheus_client import REGISTRY
+from pydantic import SecretStr
 from sqlalchemy import event, text
 
 from chassis.data import Database, DatabaseSettings, DomainError, Transaction
@@ -141,6 +142,35 @@ async def site(lone_settings: DatabaseSettings, lone_sql: Sql) -> AsyncIterator[
             event.listen(engine.sync_engine, "checkout", site.count_checkout)
         await site.serve()
         yield site
+
+
+@pytest.fixture
+async def secured(site: Site, lone_settings: DatabaseSettings) -> AsyncIterator[None]:
+    """Serves with a role to which the policy of the table `parcels` applies."""
+    await site.sql.execute("""
+        CREATE ROLE webhooks_app LOGIN PASSWORD 'test'; GRANT pg_read_all_data, pg_write_all_data TO webhooks_app;
+        CREATE TABLE parcels AS SELECT text 'acme' AS tenant; ALTER TABLE parcels ENABLE ROW LEVEL SECURITY;
+        CREATE POLICY own ON parcels USING (tenant = current_setting('app.tenant', true))
+    """)
+    site.database = Database(lone_settings.model_copy(update={"user": "webhooks_app", "password": SecretStr("test")}))
+    await site.serve()
+    yield
+    await site.database.close()
+    await site.sql.execute("DROP TABLE parcels; DROP ROLE webhooks_app")
+
+
+@pytest.mark.usefixtures("secured")
+async def test_a_delivery_is_not_handled_without_the_tenant_that_a_policy_needs(site: Site) -> None:
+    tenants = iter(["", "acme"])
+
+    async def read_parcels(transaction: Transaction) -> None:
+        await transaction.execute(text("SELECT set_config('app.tenant', :tenant, true)"), {"tenant": next(tenants)})
+        await transaction.execute(text("TABLE parcels"))
+
+    site.acts += [read_parcels, read_parcels]
+    body = body_of()
+    assert ((await site.post(body))[0], await site.written()) == (500, 0)
+    assert await site.post(body) == (200, "handled")
 
 
 def test_the_signature_is_that_of_the_specifications_test_vector() -> None:

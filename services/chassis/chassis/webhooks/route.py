@@ -154,6 +154,7 @@ class Receiver:
                     TRANSACTION_RETRIES.labels("http").inc()
                 async with database.command(cause) as transaction:
                     if fresh := await inbox.record(transaction, id_, self._sender.name, delivery):
+                        transaction.needs_tenant = True
                         async with transaction.atomic():
                             await self._handle(delivery, transaction)
                 return "handled" if fresh else "duplicate"
