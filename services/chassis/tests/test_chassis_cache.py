@@ -25,7 +25,7 @@ from chassis.data.database import Database
 from chassis.data.group import CommandTransaction
 from chassis.data.ids import uuid7
 from chassis.data.reading import Reading
-from chassis.http import Caller, CurrentReading, ServiceRoute, authenticated_by
+from chassis.http import Caller, CurrentReading, ServiceRoute, anonymous, authenticated_by
 from chassis.resilience import State
 from chassis.testing.routes import _http, exchange
 from quicksand.runtimes.native import Stack
@@ -402,6 +402,33 @@ async def test_a_service_gets_at_no_others_keys(redis: Redis) -> None:
         await redis.call(lambda client: client.get("payment:x"))
     with pytest.raises(RedisAwayError, match=r"(?i)permission"):
         await redis.call(lambda client: client.flushall())
+
+
+@pytest.mark.parametrize("place", ["host", "x-api-key", "path", "query"])
+async def test_requests_that_name_other_organizations_share_no_entry(database, redis, settings, place):
+    organization = ContextVar[str]("organization")
+
+    async def load(_: Query, key: str) -> Row:
+        return Row(1, organization.get().encode())
+
+    rows = CachedRows(f"files-{uuid7()}", load, keys=None)
+    router = APIRouter(route_class=ServiceRoute)
+
+    @router.get("/{path}")
+    @anonymous
+    async def read(
+        request: Request, reading: CurrentReading, files: Annotated[CacheReader, cached(rows)], path: str, query: str
+    ) -> Response:
+        organization.set({**request.headers, "path": path, "query": query}[place])
+        return Response(await files.read(reading, "1") + (b"!" if reading.served_by == "cache" else b""))
+
+    seen, readers = [], Readers({rows.name: CacheReader(rows, redis, reads_of(database))})
+    async with _http(router, database, settings().token, readers).application() as api:
+        for name in "abab":
+            sent = {"path": "same", "query": "same", place: name, "x-correlation-id": str(uuid7())}
+            target = f"/{sent.pop('path')}?query={sent.pop('query')}"
+            seen.append((await exchange(api, "GET", target, sent, b""))[1]["body"])
+    assert seen == [b"a", b"b", b"a!", b"b!"]
 
 
 @pytest.mark.parametrize("told", ["tenant", "claim", "nothing", "public"])

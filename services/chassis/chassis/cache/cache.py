@@ -43,8 +43,8 @@ class CachedRows:
 
     `load(query, key)` returns one `Row`, or `None` if the key does not exist. `keys(query)` lists all existing keys.
 
-    Each caller has its own entries, so `load` may depend on the caller and its tenant. In a service with SQLAlchemy
-    listeners, a caller without `Caller.tenant` always reads from the database, because its tenant is unknown.
+    Only GET requests with the same caller, URL and headers share an entry, so `load` may depend on those. In a service
+    with SQLAlchemy listeners, a caller without `Caller.tenant` always reads from the database: its tenant is unknown.
 
     Set `is_public` if all callers get the same rows. They then share the entries, the replica loads them, and `keys`
     fills a Bloom filter, so that most requests for unknown keys need no query.
@@ -206,7 +206,7 @@ class CacheReader:
 
 
 class CallerCache(CacheReader):
-    """One caller's view of a cache that is not public. `scope` identifies the caller; `None` caches nothing.
+    """One caller's view of a cache that is not public. `scope` identifies the request; `None` caches nothing.
 
     An invalidation does not know who has read its row. So an entry's name includes the *generation* of its key, which
     an invalidation ends. The row is loaded after the generation was read, from the primary, so it is at least as new.

@@ -7,6 +7,7 @@ This is the outbox pattern, but with a separate table, for two reasons. No other
 Redis outage must not delay the real outbox, because the service sheds load when that outbox falls behind.
 """
 
+import re
 from collections.abc import Collection, Mapping
 from typing import Any
 
@@ -52,6 +53,8 @@ DELETE = text("""
     WHERE noted.cache = told.cache AND noted.key = told.key AND noted.version = told.version
 """)
 
+# The headers that differ among a client's requests for the same data.
+PER_REQUEST = re.compile("x-(correlation-id|request-id|consistency-token)|(sentry-)?trace.*|baggage|if-none-match")
 RESULTS = ("hit", "negative", "absent", "miss", "behind", "replaced", "away")
 
 
@@ -171,6 +174,10 @@ def cached(rows: CachedRows) -> Any:
             return reader
         if not (caller and caller.tenant) and has_listeners(shared.get(Database).engines["api"]):
             return CallerCache(reader, None)  # a listener may take the tenant from anywhere
-        return CallerCache(reader, repr(caller and (caller.identity, caller.token, caller.scopes, caller.claims)))
+        # The route may take the organization, or an anonymous caller's credentials, from any part of the request.
+        headers = sorted(each for each in request.headers.items() if not PER_REQUEST.fullmatch(each[0]))
+        who = caller and (caller.identity, caller.token, caller.scopes, caller.claims)
+        target = request.scope["path"], request.scope["query_string"]
+        return CallerCache(reader, repr((who, target, headers)) if request.method in ("GET", "HEAD") else None)
 
     return Depends(find)
