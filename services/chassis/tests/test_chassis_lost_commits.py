@@ -58,6 +58,11 @@ async def opens_a_transaction(query: CurrentQuery, database: Database = provided
     await query.scalar(AFTERWARDS)
 
 
+async def writes_by_fetch(database: Database = provided(Database)) -> None:  # noqa: B008  likewise
+    await database.fetch(text("INSERT INTO notes (subject, word) VALUES (gen_random_uuid(), 'once')"))
+    await database.fetch(AFTERWARDS)
+
+
 async def fails_after_its_commit(transaction: CurrentTransaction) -> None:
     await commits_its_session(transaction)
     raise ZeroDivisionError
@@ -76,6 +81,7 @@ def serving(database, endpoint):
         (commits_its_session, b"afterwards", 503),
         (commits_its_connection, b"", 503),
         (opens_a_transaction, b"afterwards", 503),
+        (writes_by_fetch, b"afterwards", 503),
         (fails_after_its_commit, b"", 500),
     ],
 )

@@ -38,6 +38,10 @@ async def updates_in_sql(query: CurrentQuery):
     await query.execute(text("UPDATE read_pages SET title = 'new'"))
 
 
+async def updates_after_with(query: CurrentQuery):
+    await query.execute(text("WITH changed AS (UPDATE read_pages SET title = 'new' RETURNING id) TABLE changed"))
+
+
 async def reads(query: CurrentQuery):
     page = await query.get(Page, 1)
     page.title = page.title
@@ -59,7 +63,7 @@ async def send(lone, lone_sql):
     assert title == "old"
 
 
-@pytest.mark.parametrize("endpoint", [assigns, appends, updates, updates_in_sql])
+@pytest.mark.parametrize("endpoint", [assigns, appends, updates, updates_in_sql, updates_after_with])
 async def test_a_write_fails_and_names_the_repair(send, endpoint):
     with capture_logs() as lines:
         assert await send("POST", endpoint) == 500

@@ -1,6 +1,7 @@
 """By default, concurrent transactions give a result that they could give one after the other."""
 
 import asyncio
+from contextlib import suppress
 from datetime import timedelta
 from functools import partial
 
@@ -10,6 +11,7 @@ from chassis_requests import post
 from sqlalchemy import text
 from sqlalchemy.exc import DBAPIError
 
+from chassis.cron import Cron
 from chassis.data import Database, DatabaseSettings, serializable
 from chassis.data.ids import uuid7
 from chassis.effects import Effect, request
@@ -17,6 +19,7 @@ from chassis.effects.requests import HandOver
 from chassis.http import CurrentChanges, CurrentTransaction, ProblemError, idempotent
 from chassis.messaging import Consumer
 from chassis.messaging.consuming.processing import Processor
+from chassis.runtime.contexts import in_own_context
 from chassis.service.settings import SidecarSettings
 from chassis.timers import Timer, schedule
 from chassis.timers.table import StoredTimer
@@ -126,6 +129,51 @@ async def test_a_conflict_is_retried_although_the_code_catches_it(lone, lone_sql
                 await (transaction.session.commit() if reaction == "commit" else transaction.session.rollback())
 
     await run(lone, add_point)
+    assert await lone_sql.fetchval("SELECT points FROM payers") == 11
+
+
+async def test_a_conflict_in_a_savepoint_is_retried_although_the_route_goes_on_and_commits(lone, lone_sql):
+    async def add_point(transaction):
+        await transaction.execute(text(PAID))
+        await lone_sql.execute("UPDATE payers SET points = 10 WHERE points = 0")
+        with suppress(DBAPIError):
+            async with transaction.session.begin_nested():
+                await transaction.execute(ADD_POINT)
+        await transaction.session.commit()
+
+    await by_route(lone, add_point)
+    assert await lone_sql.fetchval("SELECT points FROM payers") == 11
+
+
+async def test_code_that_repeats_its_work_after_a_conflict_may_commit_it(lone, lone_sql):
+    async with lone.transaction("test") as transaction:
+        await transaction.execute(text(PAID))
+        await lone_sql.execute("UPDATE payers SET points = 10")
+        with pytest.raises(DBAPIError):
+            await transaction.execute(ADD_POINT)
+        await transaction.session.rollback()
+        transaction.session.add(Note(subject=uuid7(), word="again"))
+        await transaction.session.commit()
+    assert await lone_sql.fetchval("SELECT word FROM notes") == "again"
+
+
+async def test_a_conflict_does_not_repeat_a_statement_that_the_route_has_committed_by_fetch(lone, lone_sql):
+    async def endpoint(transaction: CurrentTransaction) -> None:
+        await transaction.execute(text(PAID))
+        await lone.fetch(PAY)
+        await lone_sql.execute("UPDATE payers SET points = 10 WHERE points = 0")
+        await transaction.execute(ADD_POINT)
+
+    assert (await post(lone, endpoint, str(uuid7())), await lone_sql.fetchval(PAID)) == ([503], 80)
+
+
+async def test_a_job_that_is_run_by_hand_is_retried_after_a_conflict(lone, lone_sql):
+    @(cron := Cron()).job("points", "@daily", missed="all")
+    async def add_point(_, transaction):
+        await lone_sql.execute("UPDATE payers SET points = 10 WHERE points = 0")
+        await transaction.execute(ADD_POINT)
+
+    await in_own_context(cron.firing.jobs["cron:points"].run_now(lone))
     assert await lone_sql.fetchval("SELECT points FROM payers") == 11
 
 

@@ -16,6 +16,7 @@ from sqlalchemy import text
 
 from chassis.cron_times import Schedule
 from chassis.data import Database, Transaction
+from chassis.data.database import retrying
 from chassis.data.errors import is_serialization_failure
 from chassis.data.row_security import current_job
 from chassis.data.serializable import CONFLICTS_BEFORE_TURN
@@ -150,7 +151,7 @@ class Job:
         """Do an additional run with all its batches, and return its due time: by default, the database's time.
 
         The due time is cut to a whole second, as for a scheduled run. Each transaction waits to lock the job's row, but
-        does not change the row. Raises the job's exception, without a retry.
+        does not change the row. Raises the job's exception: only a conflict is retried.
         """
         [stored] = await database.fetch(STORED, {"kinds": [self.kind]})
         if stored.next_attempt_at is None:
@@ -158,10 +159,12 @@ class Job:
         time: datetime = (due or stored.now).replace(microsecond=0)
         more = True
         while more:
-            async with database.transaction("timers") as transaction:
-                if rows := await transaction.access.fetch(LOCK, {"kind": self.kind}):
-                    transaction.now = rows[0].now
-                    more = await self._call(time, transaction)
+            async for attempt in retrying(database.retry_seconds, when=is_serialization_failure):
+                with attempt:
+                    async with database.transaction("timers") as transaction:
+                        if rows := await transaction.access.fetch(LOCK, {"kind": self.kind}):
+                            transaction.now = rows[0].now
+                        more = not rows or await self._call(time, transaction)
             if not rows:
                 get_logger().info("waiting for another run of the job", job=self.name)
                 await asyncio.sleep(WAIT_SECONDS)

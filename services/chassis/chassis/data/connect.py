@@ -318,6 +318,6 @@ def _add_listeners(engine: AsyncEngine, role: Role) -> None:
         if context.connection is not None:
             failed_connections.add(context.connection)
             if is_serialization_failure(context.original_exception):
-                context.connection.conflict = context.sqlalchemy_exception
+                context.connection.conflict, context.connection.has_restarted = context.sqlalchemy_exception, False
         if getattr(context.original_exception, "sqlstate", None) in WRONG_ROLE_STATES:
             context.is_disconnect = True

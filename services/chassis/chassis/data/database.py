@@ -23,10 +23,10 @@ from chassis.data import autocommit
 from chassis.data.aggregate import Aggregate, Base
 from chassis.data.changes import Cause, Listener
 from chassis.data.cluster import TIMELINE, Clock, Cluster
-from chassis.data.connect import Connector, NoNodeError, Role, create_engine
+from chassis.data.connect import ConnectError, Connector, NoNodeError, Role, create_engine
 from chassis.data.consistency import token_of
 from chassis.data.driver.access import SESSION_OPTIONS, DriverAccess, SessionAccess
-from chassis.data.driver.compiled import Statement, compiled
+from chassis.data.driver.compiled import Statement, compiled, writes
 from chassis.data.driver.listeners import has_listeners
 from chassis.data.errors import (
     DRIVER_ERRORS,
@@ -37,6 +37,7 @@ from chassis.data.errors import (
     is_serialization_failure,
     lock_timed_out,
     retryable,
+    rolled_back,
 )
 from chassis.data.group import CommandTransaction
 from chassis.data.orm.session import Contended
@@ -198,8 +199,8 @@ class Database:
                 self._conflicts[task] = transaction.contended, failures + 1 if is_serialization_failure(error) else 0
             raise error  # noqa: B904  each keeps its own cause
         finally:
-            if transaction.may_have_committed and boundary != "fetch":  # mostly a read, which must not prevent a retry
-                self._commit_counts[task] = self._commit_counts.get(task, 0) + 1
+            if transaction.may_have_committed and boundary != "fetch":  # `fetch` counts only its writes
+                self._count_commit()
             async with turn or nullcontext():
                 await transaction.end()
 
@@ -207,6 +208,9 @@ class Database:
     def commit_count(self) -> int:
         """How many transactions of the current task have committed, or may have."""
         return self._commit_counts.get(asyncio.current_task(), 0)
+
+    def _count_commit(self) -> None:
+        self._commit_counts[asyncio.current_task()] = self.commit_count + 1
 
     async def fetch(
         self,
@@ -231,26 +235,39 @@ class Database:
         rows = await database.fetch(text("SELECT id FROM bookings WHERE slot = :slot"), {"slot": "a"})
         ```
         """
+        may_have_committed = not self._is_upkeep and writes(statement)
+        try:
+            return await self._fetch(statement, parameters or {}, pool, reset=reset)
+        except Exception as error:
+            may_have_committed &= not (isinstance(error, ConnectError | PoolTimeoutError) or rolled_back(error))
+            raise
+        finally:
+            if may_have_committed:
+                self._count_commit()
+
+    async def _fetch(
+        self, statement: Statement, parameters: Mapping[str, Any], pool: Pool, *, reset: bool
+    ) -> Sequence[Row[*tuple[Any, ...]]]:
         serializable = self.is_serializable and pool != "replica"  # a standby has no such level, and takes no writes
         if (serializable or self._has_listeners()) and not NO_TENANT.match(getattr(statement, "text", "")):
             try:
                 if serializable:
                     repeat = retrying(self.retry_seconds, when=is_serialization_failure)
-                    return await repeat(self._fetch_serializable, statement, parameters or {}, pool, reset=reset)
+                    return await repeat(self._fetch_serializable, statement, parameters, pool, reset=reset)
                 async with self.query(pool) as query:
-                    return await SessionAccess(query).fetch(statement, parameters or {})  # type: ignore[arg-type]  # it has `execute`
+                    return await SessionAccess(query).fetch(statement, parameters)  # type: ignore[arg-type]  # it has `execute`
             except DBAPIError as error:
                 if not autocommit.needs_autocommit(error):
                     raise
             async with AsyncSession(self._queries[pool], **SESSION_OPTIONS) as session:
-                return await autocommit.fetch(session, statement, parameters or {})
+                return await autocommit.fetch(session, statement, parameters)
         if compiled(statement) is None:
             async with AsyncSession(self._queries[pool], **SESSION_OPTIONS) as session:
-                return await SessionAccess(session).fetch(statement, parameters or {})
+                return await SessionAccess(session).fetch(statement, parameters)
         access = DriverAccess(self.engine(pool), autocommit=True)
         access.needs_reset |= reset
         try:
-            return await access.fetch(statement, parameters or {})
+            return await access.fetch(statement, parameters)
         finally:
             await access.close()
 

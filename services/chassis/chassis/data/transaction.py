@@ -248,11 +248,10 @@ class Transaction(Changes):
         if self.is_atomic:  # a handler has called this, and the chassis will commit later
             await self._flush_instead_of_commit()
             return
-        if conflict := self.access.conflict:  # it was caught, and the work is lost unless the code has repeated it
-            if self.is_final:
-                raise conflict
-            await self.access.raise_if_aborted()
         await self._write_last()
+        # A conflict was caught. Its work is lost, unless the code has begun again, and now commits that itself.
+        if (conflict := self.access.conflict) and (self.is_final or not self.access.has_restarted):
+            raise conflict
         await self._check_tenants()
         if not self.is_final:  # the caller goes on after this commit, and may use its rows again
             await greenlet_spawn(self.rows.session().sync_session.remember_locked)

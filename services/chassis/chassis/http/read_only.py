@@ -1,15 +1,13 @@
 """Rejects the writes of a route that is not a GET but takes only a query, as it has no transaction to store them."""
 
-import re
 from contextlib import AsyncExitStack
-from typing import Any
 
 from sqlalchemy import event
 from sqlalchemy.orm import ORMExecuteState
 
 from chassis.data import Query
+from chassis.data.driver.compiled import writes
 
-WRITING_SQL = re.compile(r"\s*(insert|update|delete|merge)\b", re.IGNORECASE)
 ONLY_READS = (
     "this route takes only a query, so it cannot {what}: add a parameter `CurrentTransaction` to write,"
     " or build the response from a copy"
@@ -23,8 +21,7 @@ def reject_writes(query: Query, stack: AsyncExitStack) -> None:
 
     @event.listens_for(session, "do_orm_execute")
     def check_statement(execution: ORMExecuteState) -> None:
-        statement: Any = execution.statement
-        if statement.is_dml or WRITING_SQL.match(getattr(statement, "text", "")):
+        if writes(execution.statement):
             raise RuntimeError(ONLY_READS.format(what="run a statement that writes"))
 
     @event.listens_for(session, "loaded_as_persistent")

@@ -89,6 +89,11 @@ class DriverAccess:
         """The connection's latest serialization failure since a commit, even if the service's code has caught it."""
         return None if self._connection is None else self._connection.conflict
 
+    @property
+    def has_restarted(self) -> bool:
+        """Whether a new transaction has begun since `conflict`."""
+        return self._connection is not None and self._connection.has_restarted
+
     async def connect(self) -> Connection:
         """Take a connection from the pool, unless already done. Raises if it was lost within this transaction."""
         if self._connection is None:

@@ -1,6 +1,7 @@
 """Compiles a statement once with SQLAlchemy, so that the driver can run it directly."""
 
 import json
+import re
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass
 from functools import lru_cache
@@ -25,6 +26,13 @@ def dump_json(value: object) -> str:
 DIALECT = asyncpg_dialect(json_serializer=dump_json)  # type: ignore[no-untyped-call]  # SQLAlchemy's own
 
 Statement = TextClause | Select[Any]
+
+WRITING_SQL = re.compile(r"(?is)\s*(--[^\n]*\n\s*)*(call|(with\b.*[()]\s*)?(insert|update|delete|merge))\b")
+
+
+def writes(statement: Any) -> bool:
+    """Whether a statement visibly changes rows. What a function does that it calls is not known."""
+    return statement.is_dml or bool(WRITING_SQL.match(getattr(statement, "text", "")))
 
 
 @dataclass(frozen=True)

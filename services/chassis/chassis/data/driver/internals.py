@@ -126,8 +126,10 @@ class GuardedConnection(sqlalchemy.Connection):
     opening: Opening | None = None
     guard: Callable[[str], None] | None = None
     conflict: Exception | None = None  # the latest serialization failure since a commit
+    has_restarted = False  # whether a transaction has begun since `conflict`
 
     def _begin_impl(self, transaction: Any) -> None:
+        self.has_restarted = True
         if self.opening:
             driver: Any = self.connection.driver_connection
             driver.opening = self.opening
