@@ -1,6 +1,6 @@
 """Reads a project's uv workspace and its `uv.lock`. Needs the standard library only.
 
-Quicksand's own repository, and projects that were created before 1.3, have requirements files instead.
+Quicksand's own repository has requirements files instead.
 """
 
 import re

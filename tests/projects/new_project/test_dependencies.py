@@ -1,4 +1,4 @@
-"""A project's libraries: its uv workspace, and the requirements files of a project from before 1.3."""
+"""A project's libraries: its uv workspace."""
 
 import re
 import shutil
@@ -16,13 +16,11 @@ import pytest
 from new_project.test_init import GIT, changed, later
 from outside.checkout import python, run
 from outside.project import made, quicksand
-from quicksand.base.checkout import CHECKOUT, PYTHON
-from quicksand.dev.project import requirements
-from released import project as released
+from quicksand.base.checkout import PYTHON
+from quicksand.dev.project import uv_lock
 
 UV = str(PYTHON.with_name("uv"))
-TESTED = (CHECKOUT / requirements.DEV).read_text()
-BEFORE_WORKSPACES = "d407c4cf"
+TESTED = uv_lock.TESTED.read_text()
 
 
 @pytest.fixture(scope="module")
@@ -40,7 +38,7 @@ def uv(project, *words, **variables):
 
 
 def pins(text):
-    return {(name, version) for name, version, _ in requirements.PIN.findall(text)}
+    return {(name, version) for name, version, _ in uv_lock.PIN.findall(text)}
 
 
 def locked(project):
@@ -69,7 +67,7 @@ def commit(project):
 
 def with_older_idna(project, directory):
     """A later Quicksand that was tested with idna 3.10, so that the index always has a newer one."""
-    return later(project, directory, {requirements.DEV: re.sub(r"(?m)^idna==\S+", "idna==3.10", TESTED).encode()})
+    return later(project, directory, {uv_lock.TESTED.name: re.sub(r"(?m)^idna==\S+", "idna==3.10", TESTED).encode()})
 
 
 def test_the_lock_starts_at_the_tested_versions_and_takes_no_name_of_ours_from_an_index(starter):
@@ -199,39 +197,7 @@ def test_one_machines_mirror_does_not_get_into_an_existing_lock(project, tmp_pat
     assert "127.0.0.1" not in (project / "uv.lock").read_text()
 
 
-@pytest.mark.long
-def test_an_older_project_takes_a_newer_library_and_becomes_a_workspace_on_request(starter, tmp_path):
-    (tmp_path / "a folder").mkdir()
-    project = released.init(tmp_path / "a folder", BEFORE_WORKSPACES)
-    dev, slot = project / requirements.DEV, project / "services/slot/requirements.txt"
-    before = pins(dev.read_text())
-    quicksand(project, "upgrade", with_older_idna(starter, tmp_path))
-    assert pins(dev.read_text()) <= before | pins(TESTED)
-    assert len(re.findall("(?m)^cryptography==", slot.read_text())) == 2
-    assert not {"pyproject.toml", "uv.lock"} & {*changed(project)}
-
-    quicksand(project, "lock", "--upgrade-package", "idna==3.11")
-    quicksand(project, "new-service", "roof")
-    assert installed(project, "idna") == "3.11"
-    for file in (slot, project / "requirements.txt", project / "services/roof/requirements.txt"):
-        assert ("idna", "3.11") in pins(file.read_text())
-
-    file = slot.with_name("pyproject.toml")
-    original = file.read_text()
-    require(project, "slot", "idna>3.11")
-    assert "a requirements.txt is out of date" in quicksand(project, "generate", "--check", status=1)
-    assert "async-timeout==" in slot.read_text()  # only for Python 3.11
-    file.write_text(original.replace(">=3.11", ">=3.12"))
-    quicksand(project, "lock")
-    assert "async-timeout==" not in slot.read_text()
-    file.write_text(original)
-
-    uv(project, "init", "--lib", "--no-workspace", "--no-pin-python", "libs/money")
-    require(project, "slot", "money")
-    assert "to share it, run quicksand lock --workspace" in quicksand(project, "lock", status=2)
-    quicksand(project, "lock", "--workspace")
-    assert ("idna", "3.11") in locked(project)
-    assert "libs/money/src" in python(project, "-c", "import money; print(money.__file__)")
-    assert "libs/money" in (project / "services/Dockerfile").read_text()
-    assert [file for file in (dev, slot) if file.exists()] == []
-    quicksand(project, "generate", "--check")
+def test_a_project_without_a_workspace_is_told_how_to_get_one(project):
+    (project / "pyproject.toml").write_text("")
+    code = "from quicksand.dev.project import dependencies; dependencies.update()"
+    assert "run quicksand lock --workspace" in run(project, ".venv/bin/python", "-c", code, status=1)

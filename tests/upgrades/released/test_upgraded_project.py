@@ -18,7 +18,7 @@ from released.orders import ENDS
 pytestmark = [pytest.mark.long, pytest.mark.upgrade]
 
 WITH_CHASSIS = RELEASES[1:]
-WITH_INIT = RELEASES[3:]
+WITH_INIT = RELEASES[5:]  # those whose projects are uv workspaces
 WAIT_SECONDS = "120"
 ORDERS = "SELECT customer, status, reason FROM orders"
 MIGRATIONS = ("services/*/*/migrations/*.py", "services/chassis/chassis/schema/versions/*.py")

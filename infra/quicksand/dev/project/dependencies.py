@@ -1,4 +1,4 @@
-"""Keeps a project's lock and environment in step with its packages, in a uv workspace or with requirements files."""
+"""Keeps a project's lock and environment in step with the packages of its uv workspace."""
 
 import os
 import re
@@ -10,8 +10,9 @@ from pathlib import Path
 from launcher import write
 from quicksand.base import workspace
 from quicksand.base.checkout import CHECKOUT, KIT, PYTHON
+from quicksand.base.errors import StackError
 from quicksand.cli import environment
-from quicksand.dev.project import members, requirements, uv_lock
+from quicksand.dev.project import members, uv_lock
 
 IMPORT = re.compile(r"^\s*(?:from|import) (\w+)", re.MULTILINE)
 
@@ -25,9 +26,7 @@ def update() -> None:
         return
     with restoring_locks():
         _write_members()
-        if not workspace.exists():
-            requirements.copy_to_new_services()
-        if not _is_locked():
+        if not uv_lock.is_current():
             lock()
     if environment.make("dev"):
         sys.stdout.flush()
@@ -38,16 +37,13 @@ def lock(options: Sequence[str] = (), *, at_least_tested: bool = False) -> None:
     """Lock with these uv options. `at_least_tested` makes Quicksand's tested library versions the minimum."""
     environment.provide_uv()
     _write_members()
-    if workspace.exists():
-        uv_lock.lock(options, at_least_tested=at_least_tested)
-    else:
-        requirements.lock(options)
+    uv_lock.lock(options, at_least_tested=at_least_tested)
 
 
 @contextmanager
 def restoring_locks() -> Iterator[None]:
-    """Restore the lock files and the root `pyproject.toml` if the block fails."""
-    paths = (workspace.LOCK, workspace.ROOT, *requirements.paths())
+    """Restore the lock and the root `pyproject.toml` if the block fails."""
+    paths = (workspace.LOCK, workspace.ROOT)
     before = {file: file.read_bytes() if file.exists() else None for file in paths}
     try:
         yield
@@ -60,18 +56,9 @@ def restoring_locks() -> Iterator[None]:
         raise
 
 
-def files() -> dict[str, str]:
-    """Return the dependency files that count as generated, by path."""
-    if workspace.exists():
-        return members.files()
-    return {name: workspace.content(CHECKOUT / name) for name in requirements.COMMON}
-
-
 def drift() -> str | None:
     """Return the name of the lock file if that file is out of date, else None."""
-    if KIT == CHECKOUT or _is_locked():
-        return None
-    return "uv.lock" if workspace.exists() else "a requirements.txt"
+    return None if KIT == CHECKOUT or uv_lock.is_current() else workspace.LOCK.name
 
 
 def warnings() -> Iterator[str]:
@@ -87,16 +74,13 @@ def warnings() -> Iterator[str]:
                 yield f"{member.path} imports {min(used)}, which images lack until it is declared: {command}"
 
 
-def _is_locked() -> bool:
-    return uv_lock.is_current() if workspace.exists() else requirements.is_current()
-
-
 def _write_members() -> None:
     """Write the generated members of the uv workspace, and update the root `pyproject.toml`."""
-    if workspace.exists():
-        _update(workspace.ROOT, members.root())
-        for name, text in members.files().items():
-            _update(CHECKOUT / name, text)
+    if not workspace.exists():
+        raise StackError("this project is no uv workspace: on Quicksand 1.5.0, run quicksand lock --workspace first")
+    _update(workspace.ROOT, members.root())
+    for name, text in members.files().items():
+        _update(CHECKOUT / name, text)
 
 
 def _update(file: Path, text: str) -> None:

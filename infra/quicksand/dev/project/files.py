@@ -11,7 +11,7 @@ from pathlib import Path, PurePosixPath
 from quicksand.base import extras
 from quicksand.base.checkout import CHECKOUT, KIT, located
 from quicksand.base.errors import StackError
-from quicksand.dev.project import dependencies, images, pin, selection
+from quicksand.dev.project import images, members, pin, selection
 
 SERVERS = (
     "alertmanager",
@@ -58,7 +58,7 @@ def complete(files: Mapping[str, bytes]) -> dict[str, bytes]:
     if extras.are_listed():  # extras are optional groups of files. An older project lists none, and keeps all files
         files = selection.committed(files, extras.chosen())
     found = {name: _adapted(name, content, pinned) for name, content in files.items()}
-    found |= {name: lock.encode() for name, lock in dependencies.files().items()}
+    found |= {name: lock.encode() for name, lock in members.files().items()}
     names = sorted(found.keys() - set(USERS_OWN))
     _reject_overwriting({CHECKOUT / name: found[name] for name in names})
     return found | {MANIFEST: "\n".join([f"# {NOTICE}", "# These files are generated, too:", *names, ""]).encode()}
@@ -68,17 +68,16 @@ def _reject_overwriting(files: Mapping[Path, bytes]) -> None:
     """Raise `StackError` if a generated file would overwrite a file that the user has written."""
     known = {*listed()}
     for file, content in files.items() if known else ():
-        is_lock = file.match("requirements*.txt")
-        if file not in known and not is_lock and file.is_file() and file.read_bytes() != content:
+        if file not in known and file.is_file() and file.read_bytes() != content:
             raise StackError(f"{file.relative_to(CHECKOUT)} is yours, and a generated file needs its name: rename it")
 
 
 def listed() -> Iterator[Path]:
-    """Yield the files of the previous manifest, except the services' locks, which the user may now maintain."""
+    """Yield the files of the previous manifest."""
     manifest = CHECKOUT / MANIFEST
     for name in manifest.read_text().splitlines() if manifest.exists() else ():
         file = (CHECKOUT / name).resolve()
-        if file.is_file() and file.is_relative_to(CHECKOUT) and not file.match("services/*/requirements.txt"):
+        if file.is_file() and file.is_relative_to(CHECKOUT):
             yield file
 
 

@@ -63,7 +63,7 @@ def adapted(path: PurePosixPath, text: str, pinned: Pin) -> str:
     """Rewrite a Dockerfile, .dockerignore or Compose file for a project. Any other file is returned unchanged."""
     if path.suffix == ".yml":
         return WATCHED_SERVICE.sub(_with_rebuilds, WATCH.sub("", MOUNT.sub("", text)))
-    if path.name == ".dockerignore" and workspace.exists():
+    if path.name == ".dockerignore":
         sources = ("pyproject.toml", "uv.lock", workspace.PINNED, "packages", *_shared_elsewhere())
         hidden = "".join(f"{folder}/**/.*\n" for folder in sources[3:])
         return text.replace("!requirements.txt\n", "".join(f"!{source}\n" for source in sources)) + hidden
@@ -76,7 +76,7 @@ def adapted(path: PurePosixPath, text: str, pinned: Pin) -> str:
         text = _with_pinned_target(text)
     first = FIRST_STAGE.search(text)
     assert first
-    if workspace.exists() and REQUIREMENTS.search(first[0]):
+    if REQUIREMENTS.search(first[0]):
         head, blank, comment = text[: first.start()].rpartition("\n\n")
         installing = REQUIREMENTS.sub("COPY --from=workspace /requirements.txt ", first[0]).rstrip("\n") + SHARED
         return f"{head}{blank}{_stage(first[1], pinned)}\n{_workspace()}{comment}{installing}{text[first.end() :]}"

@@ -18,7 +18,6 @@ from pathlib import Path
 from launcher import INSTALLED, LOCK, RENAMED, UNPACKED, PinError, git, write
 from quicksand.base import home
 from quicksand.base.checkout import KIT
-from quicksand.dev.project import requirements
 
 WHEELS = "wheels"
 # A user may have put secrets into these files, so a wheel gets their content from git's HEAD.
@@ -116,7 +115,7 @@ def _released_files() -> Iterator[tuple[str, bytes]]:
                 yield name, git("-C", KIT, "show", f"HEAD:{name}")
         elif (KIT / name).is_file():
             yield name, (KIT / name).read_bytes()
-        elif name in (*requirements.COMMON, "services/chassis/requirements.txt"):
+        elif name in ("requirements.txt", "requirements-dev.txt", "services/chassis/requirements.txt"):
             raise PinError(f"{KIT / name} is missing: restore it with git restore {name}")
 
 

@@ -13,8 +13,14 @@ from launcher import write
 from quicksand.base import toml_file, uv, workspace
 from quicksand.base.checkout import CHECKOUT, KIT
 from quicksand.base.errors import StackError
-from quicksand.dev.project import members, requirements
+from quicksand.dev.project import members
 
+TESTED = KIT / "requirements-dev.txt"
+PIN = re.compile(r"^([a-z0-9][a-z0-9.-]*)==(\S+)(?: ; (.*?))?(?: \\)?$", re.MULTILINE)  # name, version, marker
+UNRESOLVED = "the libraries cannot be locked: correct the pyproject.toml that requires them, or check the network"
+# Intel Macs are resolved separately, so that they can keep the last cryptography that has a wheel for them.
+INTEL_MAC = "platform_machine == 'x86_64' and sys_platform == 'darwin'"
+NOT_INTEL_MAC = "platform_machine != 'x86_64' or sys_platform != 'darwin'"
 ENTRY = re.compile(
     r'^\[\[package\]\]\nname = "(.+)"\nversion = "(.+)"\nsource = \{ (?:registry|git) = .*\n'
     r"(?:resolution-markers = \[\n(?: .*\n)+\]\n)?",
@@ -41,9 +47,7 @@ def lock(options: Sequence[str] = (), *, at_least_tested: bool = False) -> None:
     before, variables = workspace.content(workspace.LOCK), uv.lock_settings()
     sides = (workspace.CONFLICT.sub(side, before) for side in (r"\1", r"\2"))
     locked = {(entry[1], entry[2]): entry[0] for side in sides for entry in ENTRY.finditer(side)}
-    tested = _entries(workspace.content(KIT / requirements.DEV))
-    if not locked:  # an older project that becomes a workspace keeps its versions
-        locked = _entries(workspace.content(CHECKOUT / requirements.DEV))
+    tested = _entries(workspace.content(TESTED))
     names = {name for name, _ in locked} | {package.name for package in workspace.packages()}
     # Tested libraries that the lock does not have yet.
     unused = {key: entry for key, entry in tested.items() if key[0] not in names}
@@ -54,7 +58,7 @@ def lock(options: Sequence[str] = (), *, at_least_tested: bool = False) -> None:
     else:
         start = _minimal_lock(((tested if at_least_tested else unused) | locked).values())
     write(workspace.LOCK, start.encode())
-    uv.run("lock", *options, advice=requirements.UNRESOLVED, variables=variables)
+    uv.run("lock", *options, advice=UNRESOLVED, variables=variables)
 
 
 def _reject_undeclared_packages() -> None:
@@ -71,7 +75,7 @@ def _reject_undeclared_packages() -> None:
 
 def _entries(requirements_file: str) -> Entries:
     """Convert the pins of a requirements file to minimal entries of a `uv.lock`."""
-    pins = requirements.PIN.findall(requirements_file)
+    pins = PIN.findall(requirements_file)
     counts = Counter(name for name, _, _ in pins)
     return {
         (name, version): f'[[package]]\nname = "{name}"\nversion = "{version}"\n'
@@ -83,5 +87,5 @@ def _entries(requirements_file: str) -> Entries:
 
 def _minimal_lock(entries: Iterable[str]) -> str:
     python = members.declared(CHECKOUT).get("requires-python", ">=3.11")
-    platforms = json.dumps([requirements.NOT_INTEL_MAC, requirements.INTEL_MAC])
+    platforms = json.dumps([NOT_INTEL_MAC, INTEL_MAC])
     return "\n".join([f'version = 1\nrequires-python = "{python}"\nresolution-markers = {platforms}\n', *entries])
