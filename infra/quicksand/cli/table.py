@@ -65,10 +65,6 @@ class Command(NamedTuple):
                 alternative = f"docker compose run --rm tools {self.name}" if self.container else alternative
                 raise StackError(f"quicksand {self.name} needs {need}: use {alternative}")
 
-    def refuse_unfit(self) -> None:
-        """The name of `check_requirements` in released versions."""
-        self.check_requirements()
-
 
 def _matches(pattern: str) -> Callable[[Any], bool]:
     return lambda value: isinstance(value, str) and re.fullmatch(pattern, value) is not None

@@ -105,10 +105,6 @@ class Stack(Protocol):
     def check_requirements(self) -> str:
         """Check that this host can run the stack, and describe what was found. Raises `StackError` if it cannot."""
 
-    def fitness(self) -> str:
-        """The name of `check_requirements` in released versions."""
-        return self.check_requirements()
-
     def prepare(self) -> None:
         """Install the runtime's prerequisites, as far as that is possible on this host."""
 

@@ -23,8 +23,8 @@ try:
 except BrokenTemplateError as error:
     raise SettingsError(str(error)) from None
 mailer = Mailer(
-    settings.smtp_host,
-    settings.smtp_port,
+    settings.smtp.host,
+    settings.smtp.port,
     settings.effect.timeout_seconds,
     answer_seconds=settings.mail_seconds("mail_answer_seconds"),
     retry_seconds=settings.mail_seconds("mail_retry_seconds"),

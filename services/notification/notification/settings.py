@@ -121,11 +121,3 @@ class Settings(ServiceSettings):
     def custom_templates(self) -> Path | None:
         """The directory of custom templates. A relative path starts at this package, not at the working directory."""
         return Path(__file__).parent / self.mail_templates_dir if self.mail_templates_dir else None
-
-    @property
-    def smtp_host(self) -> str:
-        return self.smtp.host
-
-    @property
-    def smtp_port(self) -> int:
-        return self.smtp.port

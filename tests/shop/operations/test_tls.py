@@ -357,11 +357,9 @@ def test_tls_is_implicit_on_port_465_unless_configured_otherwise(variables, port
     assert Settings.load().smtp.implicit_tls is implicit
 
 
-def test_the_mail_servers_address_has_its_former_names(
-    variables: Callable[..., None], monkeypatch: pytest.MonkeyPatch
-) -> None:
+def test_the_mail_servers_address_is_required(variables: Callable[..., None], monkeypatch: pytest.MonkeyPatch) -> None:
     variables(SMTP_PORT="587")
-    assert (Settings.load().smtp_host, Settings.load().smtp_port) == (HOST, 587)
+    assert (Settings.load().smtp.host, Settings.load().smtp.port) == (HOST, 587)
     monkeypatch.delenv("QS_SMTP_HOST")
     monkeypatch.delenv("QS_SMTP_PORT")
     with pytest.raises(SettingsError, match="QS_SMTP_HOST is not set; QS_SMTP_PORT is not set"):

@@ -50,9 +50,7 @@ def _parser() -> Parser:
     commands = root.add_subparsers(dest="command", required=True, metavar="command")
     take = commands.add_parser("take", parents=[shared], description="Take a base backup, and list all of them.")
     take.add_argument("action", nargs="?", choices=["list"], help="only list each cluster's recovery window")
-    what = take.add_mutually_exclusive_group()
-    what.add_argument("--full", action="store_true", help="a full backup, not a differential one")
-    what.add_argument("--list", action="store_true", help="the same as list")
+    take.add_argument("--full", action="store_true", help="a full backup, not a differential one")
     back = commands.add_parser("restore", parents=[shared], description="Point-in-time recovery of the databases.")
     back.add_argument(
         "--to", required=True, metavar="TIME", help="'2026-12-22 19:30:05' (UTC, or add a zone), or latest"
@@ -75,7 +73,7 @@ def _stack(arguments: argparse.Namespace) -> Stack:
 
 
 def _take(arguments: argparse.Namespace) -> None:
-    only_list = arguments.list or arguments.action
+    only_list = arguments.action == "list"
     if only_list and arguments.full:
         raise StackError("list takes no backup: leave out either list or --full")
     stack = _stack(arguments)

@@ -45,8 +45,9 @@ class Invocation:
         try:
             return await self.join()
         except RuntimeError as error:
-            error.add_note("a plain `def perform` runs in a thread: if it needs the event loop, write `async def`")
-            raise
+            if type(error) is not RuntimeError:
+                raise
+            raise RuntimeError(f"{error} (a plain `perform` has no event loop: for one, write `async def`)") from error
 
     async def join(self) -> Any:
         """Wait for the thread, and return its outcome or raise its error."""
