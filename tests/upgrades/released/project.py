@@ -72,6 +72,8 @@ def upgrade(clone: Path) -> None:
         one_more_event.follow(clone, clone / "docs" / "tutorials" / "one-more-event.md", only=edited)
     _port(clone)
     run(clone, "make", "generate")
+    for tidy in ("check --select=I --fix", "format"):  # the new names sort and wrap differently
+        python(clone, "-m", "ruff", *tidy.split(), "services/shipping")
     assert not re.findall(r"^UD .*\.py$", run(clone, "git", "status", "--porcelain"), re.MULTILINE), "edits left behind"
     _commit(clone)
 
@@ -80,15 +82,12 @@ def _port(clone: Path) -> None:
     """Take the steps that the changelog has for a service's code."""
     service = clone / "services" / "shipping"
     for file in service.rglob("*.py"):
-        text = before = file.read_text()
+        text = file.read_text()
         if file.parent.name == "tests" and "session: Session" in text:  # the fixture
             text = re.sub(r"\bSession\b", "Transaction", re.sub(r"\bsession\b", "transaction", text))
         for old, new in RENAMED.items():
             text = re.sub(rf"\b{re.escape(old)}\b", new, text)
-        if text != before:
-            file.write_text(text)
-            python(clone, "-m", "ruff", "check", "--select=I", "--fix", str(file))
-            python(clone, "-m", "ruff", "format", str(file))
+        file.write_text(text)
 
 
 def _page(clone: Path, *names: str) -> Path:
