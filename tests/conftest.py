@@ -15,7 +15,7 @@ from outside.release import Release
 from outside.shop import EDGE_SECONDS, Shop, fresh
 from quicksand.clients.tokens import Tokens
 from quicksand.dev.compatibility.release import RELEASES
-from quicksand.runtimes.native import Stack
+from quicksand.runtimes.native import NativeStack
 
 CONNECTIONS = 500  # more than any test has requests at once
 
@@ -29,38 +29,38 @@ async def session() -> AsyncIterator[aiohttp.ClientSession]:
 
 
 @pytest.fixture(scope="session")
-def shop(stack: Stack, session: aiohttp.ClientSession, tokens: Tokens) -> Shop:
+def shop(stack: NativeStack, session: aiohttp.ClientSession, tokens: Tokens) -> Shop:
     """The shop's API, at the edge."""
     return Shop(session, stack.url("edge"), tokens)
 
 
 @pytest.fixture(scope="session")
-def provider(stack: Stack, session: aiohttp.ClientSession) -> Provider:
+def provider(stack: NativeStack, session: aiohttp.ClientSession) -> Provider:
     """The payment provider."""
     return Provider(session, stack.url("provider"))
 
 
 @pytest.fixture(scope="session")
-def mailbox(stack: Stack, session: aiohttp.ClientSession) -> Mailbox:
+def mailbox(stack: NativeStack, session: aiohttp.ClientSession) -> Mailbox:
     """The mail server."""
     return Mailbox(session, stack.url("mailsink"))
 
 
 @pytest.fixture(scope="session")
-async def books(stack: Stack) -> AsyncIterator[Books]:
+async def books(stack: NativeStack) -> AsyncIterator[Books]:
     """The three databases."""
     async with open_books(stack) as books:
         yield books
 
 
 @pytest.fixture(scope="session")
-def meters(stack: Stack, session: aiohttp.ClientSession) -> Meters:
+def meters(stack: NativeStack, session: aiohttp.ClientSession) -> Meters:
     """What the services say about themselves."""
     return Meters(stack, session)
 
 
 @pytest.fixture(scope="session")
-def bus(stack: Stack) -> Bus:
+def bus(stack: NativeStack) -> Bus:
     """The broker."""
     return Bus(stack)
 

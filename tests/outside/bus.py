@@ -4,12 +4,12 @@ import aio_pika
 
 from chassis.messaging.events import Envelope
 from outside.books import CONTRACTS
-from quicksand.runtimes.native import Stack
+from quicksand.runtimes.native import NativeStack
 
 VHOSTS = {contract.service: contract.vhost for contract in CONTRACTS}
 
 
-def address(stack: Stack, user: str, vhost: str) -> str:
+def address(stack: NativeStack, user: str, vhost: str) -> str:
     """Where this user connects to a vhost."""
     return f"amqp://{user}:{stack.secret(user)}@{stack.places['rabbitmq']}/{vhost}"
 
@@ -17,7 +17,7 @@ def address(stack: Stack, user: str, vhost: str) -> str:
 class Bus:
     """Publishes, and returns once the broker has confirmed."""
 
-    def __init__(self, stack: Stack) -> None:
+    def __init__(self, stack: NativeStack) -> None:
         self._stack = stack
 
     async def publish(self, *envelopes: Envelope, only_to: str | None = None) -> None:

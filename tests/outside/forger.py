@@ -9,7 +9,7 @@ import jwt
 from cryptography.hazmat.primitives.asymmetric import ec
 
 from quicksand.clients.tokens import Tokens
-from quicksand.runtimes.native import Stack
+from quicksand.runtimes.native import NativeStack
 from quicksand.runtimes.native.tokens import signing_key
 
 Claims = dict[str, object]
@@ -18,7 +18,7 @@ Claims = dict[str, object]
 class Forger:
     """Somebody who has seen a good token and the public keys."""
 
-    def __init__(self, stack: Stack, tokens: Tokens) -> None:
+    def __init__(self, stack: NativeStack, tokens: Tokens) -> None:
         self._tokens = tokens
         self._public_keys = signing_key(stack.layout).with_name("token_keys.json")
 

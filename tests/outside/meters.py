@@ -6,13 +6,13 @@ import aiohttp
 from prometheus_client.parser import text_string_to_metric_families
 from prometheus_client.samples import Sample
 
-from quicksand.runtimes.native import Stack
+from quicksand.runtimes.native import NativeStack
 
 
 class Meters:
     """All instances of each service, added up."""
 
-    def __init__(self, stack: Stack, session: aiohttp.ClientSession) -> None:
+    def __init__(self, stack: NativeStack, session: aiohttp.ClientSession) -> None:
         self._stack = stack
         self._session = session
 

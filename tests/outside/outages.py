@@ -4,11 +4,11 @@ import asyncio
 from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager
 
-from quicksand.runtimes.native import Stack, rabbitmq
+from quicksand.runtimes.native import NativeStack, rabbitmq
 
 
 @asynccontextmanager
-async def away(stack: Stack, *components: str) -> AsyncIterator[None]:
+async def away(stack: NativeStack, *components: str) -> AsyncIterator[None]:
     """Inside, these are stopped (gracefully); afterwards they serve again."""
     try:
         await asyncio.gather(*(asyncio.to_thread(stack.stop, component) for component in components))
@@ -18,7 +18,7 @@ async def away(stack: Stack, *components: str) -> AsyncIterator[None]:
 
 
 @asynccontextmanager
-async def no_memory(stack: Stack) -> AsyncIterator[None]:
+async def no_memory(stack: NativeStack) -> AsyncIterator[None]:
     """Inside, the broker blocks whoever publishes."""
     await asyncio.to_thread(rabbitmq.control, stack.layout, stack.plan, *rabbitmq.NO_MEMORY)
     try:
@@ -28,7 +28,7 @@ async def no_memory(stack: Stack) -> AsyncIterator[None]:
 
 
 @asynccontextmanager
-async def without_leader(stack: Stack, vhost: str, queue: str) -> AsyncIterator[None]:
+async def without_leader(stack: NativeStack, vhost: str, queue: str) -> AsyncIterator[None]:
     """Inside, a quorum queue does not answer: its only member is suspended."""
     member = f"{{'{vhost}_{queue}', node()}}"
     await _evaluate(stack, f"sys:suspend({member}).")
@@ -38,5 +38,5 @@ async def without_leader(stack: Stack, vhost: str, queue: str) -> AsyncIterator[
         await _evaluate(stack, f"sys:resume({member}).")
 
 
-async def _evaluate(stack: Stack, expression: str) -> None:
+async def _evaluate(stack: NativeStack, expression: str) -> None:
     await asyncio.to_thread(rabbitmq.control, stack.layout, stack.plan, "eval", expression)

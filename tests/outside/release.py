@@ -7,7 +7,7 @@ from pathlib import Path
 
 from quicksand.base.checkout import PYTHON
 from quicksand.dev.compatibility import release
-from quicksand.runtimes.native import Stack, jobs, passwords, postgres
+from quicksand.runtimes.native import NativeStack, jobs, passwords, postgres
 
 
 class Release:
@@ -24,7 +24,7 @@ class Release:
         """A PYTHONPATH with these packages of the release. All others are today's."""
         return os.pathsep.join(str(self.directory / "services" / package) for package in packages)
 
-    def variables(self, stack: Stack, component: str) -> dict[str, str]:
+    def variables(self, stack: NativeStack, component: str) -> dict[str, str]:
         """What the release starts an instance with, as its own command says."""
         own = os.pathsep.join(str(self.directory / part) for part in ("infra", "loadtest", "services/chassis"))
         has_ops = (self.directory / "infra/quicksand/ops/lifecycle.py").exists()
@@ -38,7 +38,7 @@ class Release:
         variables: dict[str, str] = json.loads(said.stdout)
         return variables
 
-    def migrate(self, stack: Stack, service: str) -> None:
+    def migrate(self, stack: NativeStack, service: str) -> None:
         """Run the release's own job on today's database, as whoever goes back to it does."""
         secrets = passwords.directory(stack.layout, f"migrate-{service}")
         variables = {

@@ -2,7 +2,7 @@
 
 from collections.abc import Iterable
 
-from quicksand.runtimes.native import Stack
+from quicksand.runtimes.native import NativeStack
 
 # A row's text shows `bytea` in hexadecimal. A slow search must not write its own text into the server's log.
 TABLES = """
@@ -20,7 +20,7 @@ KEYS = """
 """
 
 
-def places_with(text: str, stack: Stack, databases: Iterable[str]) -> set[str]:
+def places_with(text: str, stack: NativeStack, databases: Iterable[str]) -> set[str]:
     """The tables, Redis keys and logs that have this text."""
     query = TABLES.format(text, text.encode().hex())
     tables = {name: stack.sql(query, name).removeprefix("SET").split() for name in databases}

@@ -13,7 +13,7 @@ from pamqp.common import FieldValue
 from chassis.messaging.events import Envelope
 from chassis.messaging.publishing.message import SEVERAL, events_in
 from quicksand.clients.broker import Count, count
-from quicksand.runtimes.native import Stack
+from quicksand.runtimes.native import NativeStack
 from quicksand.topology.definitions import DELIVERY_LIMIT
 
 PARTITION: dict[str, FieldValue] = {"x-queue-type": "quorum", "x-single-active-consumer": True}
@@ -106,7 +106,7 @@ class Broker:
 
 
 @asynccontextmanager
-async def own_broker(stack: Stack, name: str) -> AsyncIterator[Broker]:
+async def own_broker(stack: NativeStack, name: str) -> AsyncIterator[Broker]:
     """The vhost, for as long as the block lasts."""
     login = {"Authorization": aiohttp.encode_basic_auth("topology", stack.secret("topology"))}
     async with aiohttp.ClientSession(stack.url("rabbitmq"), headers=login) as http:

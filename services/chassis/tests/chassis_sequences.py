@@ -17,7 +17,7 @@ from chassis.messaging.consuming.delivery import Delivery
 from chassis.messaging.consuming.subscription import Receiver, Subscription
 from chassis.messaging.publishing.relay import Relay
 from chassis.runtime.loop import Loop
-from quicksand.runtimes.native import Stack
+from quicksand.runtimes.native import NativeStack
 
 
 class Pair:
@@ -94,7 +94,7 @@ class Pair:
 
 @asynccontextmanager
 async def pair(
-    number: int, stack: Stack, settings: SettingsOf, broker: Broker, database: Database
+    number: int, stack: NativeStack, settings: SettingsOf, broker: Broker, database: Database
 ) -> AsyncIterator[Pair]:
     """Both at work on partition `number`, until the block ends."""
     queue = f"sequences-{broker.name}-{number}"

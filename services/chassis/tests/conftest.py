@@ -26,19 +26,19 @@ from chassis.messaging.broker import Publisher
 from chassis.schema import chassis_migrations, create_chassis_tables
 from chassis.testing.databases import _recreate, settings_at
 from quicksand.clients.tokens import Tokens
-from quicksand.runtimes.native import Stack, passwords
+from quicksand.runtimes.native import NativeStack, passwords
 
 NAME = f"alone_chassis_{os.getpid()}"
 
 
 @pytest.fixture(scope="session")
-def socket(stack: Stack) -> Path:
+def socket(stack: NativeStack) -> Path:
     """The directory of the primary's socket."""
     return Path(stack.layout.postgres_socket("postgres-primary"))
 
 
 @pytest.fixture(scope="session")
-def new_database(stack: Stack) -> Iterator[Callable[[str], str]]:
+def new_database(stack: NativeStack) -> Iterator[Callable[[str], str]]:
     """Makes a database with the chassis' tables; it is gone at the end."""
     made: list[str] = []
 
@@ -56,7 +56,7 @@ def new_database(stack: Stack) -> Iterator[Callable[[str], str]]:
 
 
 @pytest.fixture(scope="session")
-async def database_name(stack: Stack, socket: Path, new_database: Callable[[str], str]) -> str:
+async def database_name(stack: NativeStack, socket: Path, new_database: Callable[[str], str]) -> str:
     """The database of most tests."""
     template = await asyncio.to_thread(new_database, "template")
     hosts = f"{socket}:{stack.ports['postgres-primary']}"
@@ -117,7 +117,7 @@ async def lone(lone_settings: DatabaseSettings, lone_sql: object) -> AsyncIterat
 
 
 @pytest.fixture(scope="session")
-def settings(stack: Stack, socket: Path, database_name: str) -> SettingsOf:
+def settings(stack: NativeStack, socket: Path, database_name: str) -> SettingsOf:
     """Makes the settings of a service on the tests' own database and vhost."""
     own = {
         "http_port": 1,
@@ -146,7 +146,7 @@ def settings(stack: Stack, socket: Path, database_name: str) -> SettingsOf:
 
 
 @pytest.fixture(scope="session")
-async def connection(database_name: str, socket: Path, stack: Stack) -> AsyncIterator[Sql]:
+async def connection(database_name: str, socket: Path, stack: NativeStack) -> AsyncIterator[Sql]:
     """The test's own view of the database."""
     port = stack.ports["postgres-primary"]
     connection: Sql = await asyncpg.connect(host=str(socket), port=port, user="postgres", database=database_name)
@@ -177,14 +177,16 @@ async def _is_idle(database: Database) -> bool:
 
 
 @pytest.fixture
-async def wire(tmp_path: Path, socket: Path, stack: Stack) -> AsyncIterator[Wire]:
+async def wire(tmp_path: Path, socket: Path, stack: NativeStack) -> AsyncIterator[Wire]:
     """What `wired` is at the end of."""
     async with wire_to_postgres(tmp_path, socket, stack.ports["postgres-primary"]) as wire:
         yield wire
 
 
 @pytest.fixture
-async def wired(settings: SettingsOf, sql: object, wire: Wire, tmp_path: Path, stack: Stack) -> AsyncIterator[Database]:
+async def wired(
+    settings: SettingsOf, sql: object, wire: Wire, tmp_path: Path, stack: NativeStack
+) -> AsyncIterator[Database]:
     """The database as a service has it, at the end of a wire that the test can cut."""
     database = Database(settings(database_hosts=f"{tmp_path}:{stack.ports['postgres-primary']}").database)
     yield database
@@ -193,7 +195,7 @@ async def wired(settings: SettingsOf, sql: object, wire: Wire, tmp_path: Path, s
 
 
 @pytest.fixture(scope="session")
-async def broker(stack: Stack) -> AsyncIterator[Broker]:
+async def broker(stack: NativeStack) -> AsyncIterator[Broker]:
     """The vhost."""
     async with own_broker(stack, NAME) as broker:
         yield broker
@@ -227,7 +229,7 @@ async def publisher(settings: SettingsOf, broker: Broker) -> AsyncIterator[Publi
 
 
 @pytest.fixture
-def node(stack: Stack) -> Callable[[str], Node]:
+def node(stack: NativeStack) -> Callable[[str], Node]:
     """The address of the primary or the replica."""
 
     def of(role: str) -> Node:
@@ -238,7 +240,7 @@ def node(stack: Stack) -> Callable[[str], Node]:
 
 
 @pytest.fixture(scope="session")
-async def on_the_replica(stack: Stack, settings: SettingsOf) -> None:
+async def on_the_replica(stack: NativeStack, settings: SettingsOf) -> None:
     """The tests' database has reached the replica."""
     host, port = stack.layout.postgres_socket("postgres-replica"), stack.ports["postgres-replica"]
     replica = Connector(settings(database_hosts=f"{host}:{port}").database, "replica", Cluster())

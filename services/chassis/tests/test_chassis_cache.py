@@ -28,7 +28,7 @@ from chassis.data.reading import Reading
 from chassis.http import Caller, CurrentReading, ServiceRoute, anonymous, authenticated_by
 from chassis.resilience import State
 from chassis.testing.routes import _http, exchange
-from quicksand.runtimes.native import Stack
+from quicksand.runtimes.native import NativeStack
 
 FLUSHED = text("SELECT set_config('synchronous_commit', 'on', true)")
 CHANGE = text("UPDATE things SET label = :label, version = version + 1 WHERE id = :id RETURNING version")
@@ -178,7 +178,7 @@ async def test_everybody_sees_the_change_once_it_is_announced_although_the_repli
 
 
 async def test_an_announcement_is_forgotten_only_once_the_cache_knows(
-    things: Things, sql: Sql, settings: SettingsOf, stack: Stack
+    things: Things, sql: Sql, settings: SettingsOf, stack: NativeStack
 ) -> None:
     key = await things.create()
     async with wire_to_port(stack.ports["redis"]) as wire:
@@ -320,7 +320,7 @@ async def test_entries_end_and_not_together(things: Things, redis: Redis, monkey
 
 
 @pytest.fixture
-async def wire(stack: Stack) -> AsyncIterator[Wire]:
+async def wire(stack: NativeStack) -> AsyncIterator[Wire]:
     async with wire_to_port(stack.ports["redis"]) as wire:
         yield wire
 

@@ -19,7 +19,7 @@ from chassis.cache.redis import Redis, RedisAwayError, Script
 from chassis.data.consistency import ANYTHING, PRIMARY_ONLY, Position
 from chassis.data.ids import uuid7
 from chassis.data.reading import Reading, ServedBy
-from quicksand.runtimes.native import Stack
+from quicksand.runtimes.native import NativeStack
 
 T = TypeVar("T")
 ROUNDS = 10_000
@@ -136,7 +136,7 @@ async def test_a_load_that_races_a_change_never_brings_the_old_row_back(cache: P
 
 
 async def test_without_the_comparison_it_would(
-    cache: PlayedCache, settings: SettingsOf, stack: Stack, monkeypatch: pytest.MonkeyPatch
+    cache: PlayedCache, settings: SettingsOf, stack: NativeStack, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     anybody = Direct(settings(redis_user="default", redis_password=stack.secret("redis")).redis)  # may run any script
     monkeypatch.setattr(cache.entries, "_redis", anybody)
@@ -145,7 +145,9 @@ async def test_without_the_comparison_it_would(
     await anybody.close()
 
 
-async def test_a_service_runs_no_script_but_those_that_redis_begins_with(settings: SettingsOf, stack: Stack) -> None:
+async def test_a_service_runs_no_script_but_those_that_redis_begins_with(
+    settings: SettingsOf, stack: NativeStack
+) -> None:
     patient = settings(redis_timeout_seconds=10).redis
     redis = Redis(patient)
     with pytest.raises(RedisAwayError, match="no permissions to run the 'evalsha' command"):

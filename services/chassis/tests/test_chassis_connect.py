@@ -18,7 +18,7 @@ from chassis.data.connect import AccessDeniedError, Connector, NoNodeError, Role
 from chassis.data.database import Database
 from chassis.data.settings import DatabaseSettings
 from chassis.data.systemic import cause_of
-from quicksand.runtimes.native import Stack
+from quicksand.runtimes.native import NativeStack
 
 LIMIT_SECONDS = 1.0
 
@@ -163,7 +163,7 @@ async def test_a_reader_on_the_primary_looks_for_a_replica_again_after_a_while(
     wire: Wire,
     tmp_path: Path,
     node: Callable[[str], Node],
-    stack: Stack,
+    stack: NativeStack,
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
     async with wire_to_postgres(tmp_path, Path(node("replica")[0]), node("replica")[1]) as to_replica:
@@ -213,7 +213,7 @@ async def test_no_address_is_ever_used_with_jit(database: Database) -> None:
         assert await query.scalar(text("SHOW jit")) == "off"
 
 
-async def test_too_many_connections_are_named_first_and_are_systemic(stack: Stack) -> None:
+async def test_too_many_connections_are_named_first_and_are_systemic(stack: NativeStack) -> None:
     hosts = ",".join(f"127.0.0.1:{stack.ports[name]}" for name in ("postgres-replica", "postgres-primary"))
     password = SecretStr(stack.secret("verifier"))
     connector = Connector(

@@ -16,7 +16,7 @@ from chassis.data.database import Database, Transaction, transient
 from chassis.data.errors import TRANSIENT_STATES
 from chassis.data.ids import uuid7
 from chassis.messaging.publishing.outbox import emit
-from quicksand.runtimes.native import Stack
+from quicksand.runtimes.native import NativeStack
 
 RAISE = "DO $$ BEGIN RAISE EXCEPTION 'on purpose' USING ERRCODE = '{}'; END $$"
 
@@ -160,7 +160,7 @@ async def test_a_connection_lost_in_the_middle_costs_an_attempt(database: Databa
 
 
 async def test_a_process_that_was_frozen_until_its_transaction_was_ended_runs_it_again(
-    database: Database, sql: Sql, stack: Stack
+    database: Database, sql: Sql, stack: NativeStack
 ) -> None:
     attempts = 0
     async for attempt in database.retrying():
@@ -176,7 +176,7 @@ async def test_a_process_that_was_frozen_until_its_transaction_was_ended_runs_it
     assert await words(sql) == ["attempt 2", "attempt 2"]
 
 
-def stand_still_until_ended(stack: Stack, pid: object) -> None:
+def stand_still_until_ended(stack: NativeStack, pid: object) -> None:
     """The whole process, as under SIGSTOP, until there is no such session any more."""
     deadline = time.monotonic() + PATIENCE_SECONDS
     while stack.sql(f"SELECT count(*) FROM pg_stat_activity WHERE pid = {pid}") != "0":  # noqa: S608  a number

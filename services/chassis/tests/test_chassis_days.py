@@ -10,7 +10,7 @@ import asyncpg
 import pytest
 from chassis_kit import Sql, make_days
 
-from quicksand.runtimes.native import Stack
+from quicksand.runtimes.native import NativeStack
 
 FIRST = date(2031, 3, 1)
 INBOX = "INSERT INTO inbox (id, source, type, subject, sequence, handled_at) VALUES ($1, 's', 't', $1, 1, '2001-01-01')"
@@ -22,7 +22,7 @@ OUTBOX = (
 
 @pytest.fixture(scope="module")
 async def connect(
-    stack: Stack, socket: Path, database_name: str, new_database: Callable[[str], str]
+    stack: NativeStack, socket: Path, database_name: str, new_database: Callable[[str], str]
 ) -> Callable[[], "asyncio.Future[Sql]"]:
     """Connects to a database of these tests' own."""
     name = await asyncio.to_thread(new_database, "days")

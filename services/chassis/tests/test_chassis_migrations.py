@@ -16,7 +16,7 @@ from chassis_kit import SettingsOf, Sql, eventually
 from chassis.data.database import Database
 from chassis.schema.migrations import APPLIED_TABLE, NoDatabaseError, NotMigratedError, UnreadableError, check_migrated
 from outside.privileges import require_root
-from quicksand.runtimes.native import Stack, postgres
+from quicksand.runtimes.native import NativeStack, postgres
 
 pytestmark = pytest.mark.slow
 
@@ -45,7 +45,7 @@ LEFT_BYTES = 200_000  # a third of what the tables take when they are empty
 
 
 @pytest.fixture
-async def empty(stack: Stack, settings: SettingsOf) -> AsyncIterator[Sql]:
+async def empty(stack: NativeStack, settings: SettingsOf) -> AsyncIterator[Sql]:
     """A database with nothing in it."""
     await asyncio.to_thread(stack.sql, f'CREATE DATABASE "{NAME}"')
     ((host, port),) = settings().database.nodes

@@ -19,13 +19,13 @@ from chassis.messaging.consuming.delivery import SUSPICIOUS_REDELIVERIES
 from chassis.messaging.consuming.subscription import Receiver, Subscription
 from chassis.messaging.consuming.worker import Worker
 from chassis.messaging.events import Envelope
-from quicksand.runtimes.native import Stack
+from quicksand.runtimes.native import NativeStack
 
 pytestmark = pytest.mark.slow
 
 
 @pytest.fixture
-async def to_broker(stack: Stack) -> AsyncIterator[Wire]:
+async def to_broker(stack: NativeStack) -> AsyncIterator[Wire]:
     """What the worker's connection to the broker goes through."""
     async with wire_to_port(stack.ports["rabbitmq"]) as wire:
         yield wire

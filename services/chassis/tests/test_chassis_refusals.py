@@ -21,7 +21,7 @@ from chassis.messaging.publishing.message import Message
 from chassis.messaging.publishing.outbox import emit
 from chassis.messaging.publishing.relay import Relay
 from outside.outages import no_memory, without_leader
-from quicksand.runtimes.native import Stack
+from quicksand.runtimes.native import NativeStack
 
 pytestmark = pytest.mark.slow
 
@@ -168,7 +168,7 @@ async def test_an_event_is_flagged_only_when_its_confirm_has_arrived(
     broker: Broker,
     queue: str,
     sql: Sql,
-    stack: Stack,
+    stack: NativeStack,
 ) -> None:
     async with wire_to_port(stack.ports["rabbitmq"]) as wire:
         publisher = Publisher(settings(broker_port=wire.port).broker, broker.name)
@@ -217,7 +217,7 @@ async def test_a_broker_that_confirms_slowly_gets_every_event_in_order(
 
 
 async def test_a_broker_that_keeps_its_connections_and_confirms_nothing_is_noticed(
-    impatient: Database, publisher: Publisher, broker: Broker, partition: str, queue: str, sql: Sql, stack: Stack
+    impatient: Database, publisher: Publisher, broker: Broker, partition: str, queue: str, sql: Sql, stack: NativeStack
 ) -> None:
     """As one that is cut off from its cluster: no quorum queue has a leader that it can reach."""
     await (await broker.channel.get_queue(partition)).bind(EXCHANGE, "p00.#")
@@ -233,7 +233,7 @@ async def test_a_broker_that_keeps_its_connections_and_confirms_nothing_is_notic
 
 
 async def test_a_queue_without_a_leader_does_not_hold_back_the_other_partitions(
-    impatient: Database, publisher: Publisher, broker: Broker, partition: str, queue: str, sql: Sql, stack: Stack
+    impatient: Database, publisher: Publisher, broker: Broker, partition: str, queue: str, sql: Sql, stack: NativeStack
 ) -> None:
     await (await broker.channel.get_queue(partition)).bind(EXCHANGE, "p00.#")
     stuck = await emitting(impatient, 1, partition=0)
@@ -281,7 +281,7 @@ async def _is_replaced(publisher: Publisher, link: Link | None) -> bool:
 
 
 async def test_a_pass_ends_as_soon_as_the_broker_says_that_it_blocks_publishers(
-    database: Database, settings: SettingsOf, broker: Broker, queue: str, sql: Sql, stack: Stack
+    database: Database, settings: SettingsOf, broker: Broker, queue: str, sql: Sql, stack: NativeStack
 ) -> None:
     """It says so only after a connection's first publish."""
     (subject,) = await emitting(database, 1)
@@ -318,7 +318,7 @@ async def test_what_was_confirmed_before_the_connection_broke_is_flagged(
 
 
 async def test_the_relay_goes_on_by_itself_after_its_connection_broke(
-    database: Database, settings: SettingsOf, broker: Broker, queue: str, sql: Sql, stack: Stack
+    database: Database, settings: SettingsOf, broker: Broker, queue: str, sql: Sql, stack: NativeStack
 ) -> None:
     async with wire_to_port(stack.ports["rabbitmq"]) as wire:
         publisher = Publisher(settings(broker_port=wire.port).broker, broker.name)

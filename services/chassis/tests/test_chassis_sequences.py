@@ -16,7 +16,7 @@ from chassis_sequences import Pair, pair
 
 from chassis.data.database import Database
 from outside.outages import no_memory
-from quicksand.runtimes.native import Stack
+from quicksand.runtimes.native import NativeStack
 
 BLOCKED = "blocked"
 ORDERS = list(permutations((BLOCKED, "closed", "frozen", "restarted")))
@@ -24,7 +24,7 @@ ORDERS = list(permutations((BLOCKED, "closed", "frozen", "restarted")))
 
 @pytest.fixture(scope="module")
 async def lost(
-    stack: Stack, settings: SettingsOf, broker: Broker, connection: object
+    stack: NativeStack, settings: SettingsOf, broker: Broker, connection: object
 ) -> AsyncIterator[dict[tuple[str, ...], set[UUID]]]:
     """What had not arrived at the end, by order of the outages."""
     database = Database(settings(database_pool_size=12).database)
@@ -41,7 +41,7 @@ async def lost(
     await database.close()
 
 
-async def gone_through(stack: Stack, pairs: dict[tuple[str, ...], Pair]) -> None:
+async def gone_through(stack: NativeStack, pairs: dict[tuple[str, ...], Pair]) -> None:
     """Every order from its first outage to its last, with an event before, in the middle and after."""
     await emit(pairs)
     await asyncio.gather(*(suffer(pair, order[: order.index(BLOCKED)]) for order, pair in pairs.items()))

@@ -26,7 +26,7 @@ from chassis.schema.migrations import APPLIED_TABLE
 from chassis.schema.tables import PARTITIONS
 from chassis.service.service import report_error
 from quicksand.clients.tokens import Tokens
-from quicksand.runtimes.native import Stack, free_base
+from quicksand.runtimes.native import NativeStack, free_base
 from quicksand.stack.probes import parse_waiting
 
 pytestmark = pytest.mark.slow
@@ -63,7 +63,7 @@ class Maker:
 
 @pytest.fixture(scope="module")
 async def settings_of_maker(
-    settings: SettingsOf, broker: Broker, new_database: Callable[[str], str], stack: Stack
+    settings: SettingsOf, broker: Broker, new_database: Callable[[str], str], stack: NativeStack
 ) -> AsyncIterator[AllSettings]:
     """All it needs: a database at its version, its queues, two ports."""
     name = await asyncio.to_thread(new_database, "maker")
@@ -202,7 +202,7 @@ async def _unready(maker: Maker) -> bool:
 
 
 async def test_a_process_that_ends_lets_a_commit_wait_for_its_standby(
-    settings_of_maker: AllSettings, broker: Broker, made: Sql, tmp_path: Path, tokens: Tokens, stack: Stack
+    settings_of_maker: AllSettings, broker: Broker, made: Sql, tmp_path: Path, tokens: Tokens, stack: NativeStack
 ) -> None:
     """Cancelled, it would be committed on the primary only, and its retry would be acknowledged without waiting."""
     await made.execute(f'ALTER DATABASE "{settings_of_maker.database.name}" SET synchronous_commit = on')
@@ -296,7 +296,11 @@ async def stopped(maker: Maker) -> list[dict]:
 
 
 async def test_a_service_waits_for_each_thing_that_is_not_there_yet_and_starts_by_itself(
-    settings_of_maker: AllSettings, broker: Broker, new_database: Callable[[str], str], stack: Stack, tmp_path: Path
+    settings_of_maker: AllSettings,
+    broker: Broker,
+    new_database: Callable[[str], str],
+    stack: NativeStack,
+    tmp_path: Path,
 ) -> None:
     name, permissions = settings_of_maker.database.name.replace("maker", "late"), f"permissions/{broker.name}/{SERVICE}"
     await broker.channel.queue_delete("maker.p03")

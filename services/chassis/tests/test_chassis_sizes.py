@@ -15,13 +15,13 @@ from chassis.messaging.broker import Publisher
 from chassis.messaging.publishing.message import Message
 from chassis.messaging.publishing.outbox import emit, emitted
 from chassis.messaging.publishing.relay import Relay
-from quicksand.runtimes.native import Stack, rabbitmq
+from quicksand.runtimes.native import NativeStack, rabbitmq
 
 MIB = 2**20
 
 
 @asynccontextmanager
-async def max_message_size(stack: Stack, publisher: Publisher, size_bytes: int) -> AsyncIterator[None]:
+async def max_message_size(stack: NativeStack, publisher: Publisher, size_bytes: int) -> AsyncIterator[None]:
     """Inside, the broker has this limit. RabbitMQ 3 reads it when a channel opens, 4 has it in a persistent term."""
 
     async def limit(value: int) -> None:
@@ -44,7 +44,7 @@ async def publish_all(relay: Relay) -> None:
 
 
 async def test_only_the_subject_of_an_event_over_the_brokers_limit_waits(
-    stack: Stack, *, database: Database, publisher: Publisher, broker: Broker, queue: str, sql: Sql
+    stack: NativeStack, *, database: Database, publisher: Publisher, broker: Broker, queue: str, sql: Sql
 ) -> None:
     relay = Relay(contract_of(broker.name), database, publisher)
     relay.block_seconds = 60
@@ -70,7 +70,7 @@ async def test_only_the_subject_of_an_event_over_the_brokers_limit_waits(
 
 @pytest.mark.parametrize("count", [20, pytest.param(1000, marks=pytest.mark.long)])
 async def test_a_limit_below_the_size_of_a_shared_message_blocks_only_oversized_events(
-    stack: Stack, *, database: Database, publisher: Publisher, broker: Broker, queue: str, sql: Sql, count: int
+    stack: NativeStack, *, database: Database, publisher: Publisher, broker: Broker, queue: str, sql: Sql, count: int
 ) -> None:
     async with database.command() as transaction:
         for _ in range(count):

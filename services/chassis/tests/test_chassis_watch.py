@@ -19,7 +19,7 @@ from chassis.data.connect import KERNEL_LIMITS, Connector, NoNodeError
 from chassis.data.database import Database, Transaction, transient
 from chassis.data.ids import uuid7
 from chassis.data.settings import DatabaseSettings
-from quicksand.runtimes.native import Stack
+from quicksand.runtimes.native import NativeStack
 
 HANGS_SECONDS = 0.2
 
@@ -159,7 +159,7 @@ async def test_a_primary_that_was_replaced_is_not_written_to(settings: SettingsO
         await connector.connect()
 
 
-async def test_the_kernel_ends_a_connection_to_a_host_that_is_gone(stack: Stack) -> None:
+async def test_the_kernel_ends_a_connection_to_a_host_that_is_gone(stack: NativeStack) -> None:
     over_tcp = DatabaseSettings(
         hosts=f"127.0.0.1:{stack.ports['postgres-primary']}",
         name="orders",

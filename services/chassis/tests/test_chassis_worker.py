@@ -15,7 +15,7 @@ from chassis.messaging.broker import TopologyError
 from chassis.messaging.consuming.acknowledging import Acknowledgements
 from chassis.messaging.consuming.processing import BATCH
 from chassis.messaging.consuming.subscription import PREFETCH
-from quicksand.runtimes.native import Stack
+from quicksand.runtimes.native import NativeStack
 
 
 @pytest.fixture
@@ -204,7 +204,7 @@ async def test_messages_in_the_line_when_the_connection_breaks_are_handled_once_
     partition: str,
     sql: Sql,
     listening: Listening,
-    stack: Stack,
+    stack: NativeStack,
 ) -> None:
     words = ["wait", *(str(number) for number in range(120))]
     await broker.put(partition, *said(*words))
@@ -250,7 +250,7 @@ async def test_a_worker_outlives_an_outage_of_database_and_broker_at_once(
     partition: str,
     sql: Sql,
     listening: Listening,
-    stack: Stack,
+    stack: NativeStack,
 ) -> None:
     wired.patience_seconds = 0.1
     async with wire_to_port(stack.ports["rabbitmq"]) as to_broker:

@@ -11,7 +11,7 @@ from quicksand.drill import results
 from quicksand.drill.declared import Drill, chosen, drills
 from quicksand.drill.running import LONGEST_SECONDS
 from quicksand.load.runs import RUNS
-from quicksand.runtimes.native import Stack, free_base
+from quicksand.runtimes.native import NativeStack, free_base
 
 
 def selected() -> list[Drill]:
@@ -35,10 +35,10 @@ async def recording(tmp_path_factory: pytest.TempPathFactory) -> Recording:
     """CAMPAIGN_STACK gives its stack another name."""
     if run := os.environ.get("RECORDING"):
         return Recording(RUNS / run)
-    stack = Stack(os.environ.get("CAMPAIGN_STACK", "campaign"))
+    stack = NativeStack(os.environ.get("CAMPAIGN_STACK", "campaign"))
     with lock_stack(stack, "CAMPAIGN_STACK"):
         stack.down(volumes=True)  # what an interrupted run has left
-        stack = Stack(stack.name, base_port=free_base())
+        stack = NativeStack(stack.name, base_port=free_base())
         try:
             stack.up()
             return Recording(await record(stack, list(SELECTED), tmp_path_factory.mktemp("browser")))

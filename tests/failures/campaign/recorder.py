@@ -19,7 +19,7 @@ from quicksand.load.runs import new_directory
 from quicksand.metrics import tell
 from quicksand.observe.boards import find
 from quicksand.observe.preview import draw_all
-from quicksand.runtimes.native import Stack
+from quicksand.runtimes.native import NativeStack
 from web_pages.chromium import chromium
 from web_pages.room import SENTENCE, Room
 
@@ -36,7 +36,7 @@ RECORD_HEADLINES = f"""
 """
 
 
-async def record(stack: Stack, drills: Sequence[str], scratch: Path) -> Path:
+async def record(stack: NativeStack, drills: Sequence[str], scratch: Path) -> Path:
     """Returns the run's directory. A drill that fails is recorded like any other."""
     directory, began, sizes = new_directory(None, "campaign"), time.time(), []
     async with chromium(scratch) as page, Room.opened(page, stack.url("edge")) as room:
@@ -73,7 +73,7 @@ async def record(stack: Stack, drills: Sequence[str], scratch: Path) -> Path:
 
 
 @asynccontextmanager
-async def _drilling(stack: Stack, drills: Sequence[str], run: Path) -> AsyncIterator[asyncio.subprocess.Process]:
+async def _drilling(stack: NativeStack, drills: Sequence[str], run: Path) -> AsyncIterator[asyncio.subprocess.Process]:
     options = ("--stack", stack.name, "--rate", str(RATE), "--id", run.name)
     process = await asyncio.create_subprocess_exec(PYTHON, DRILL, run / CUSTOMERS, "run", *options, *drills)
     try:
@@ -105,7 +105,7 @@ def _label_values(prometheus: Prometheus) -> dict[str, int]:
     return {label: len(found) for label, found in values.items()}
 
 
-async def _alert_emails(stack: Stack) -> list[str]:
+async def _alert_emails(stack: NativeStack) -> list[str]:
     url = f"{stack.url('mailsink')}/api/v1/search?query=to:on-call@quicksand.example&limit=1000"
     async with aiohttp.ClientSession() as session, session.get(url) as response:
         return [message["Subject"] for message in (await response.json())["messages"]]

@@ -11,7 +11,7 @@ from outside.waiting import eventually
 from quicksand.base.checkout import PYTHON
 from quicksand.base.ports import split_instance
 from quicksand.base.services import SERVICES
-from quicksand.runtimes.native import Stack, jobs, processes
+from quicksand.runtimes.native import NativeStack, jobs, processes
 
 STARTS_WITHIN_SECONDS = 60.0
 DIES_WITHIN_SECONDS = 60.0
@@ -23,7 +23,7 @@ class ByHand:
 
     def __init__(
         self,
-        stack: Stack,
+        stack: NativeStack,
         component: str,
         *,
         fault: str = "",
@@ -117,7 +117,7 @@ class ByHand:
 
 
 @asynccontextmanager
-async def all_by_hand(stack: Stack, mutant: str) -> AsyncIterator[dict[str, ByHand]]:
+async def all_by_hand(stack: NativeStack, mutant: str) -> AsyncIterator[dict[str, ByHand]]:
     """Inside, every instance of every service runs as this mutant. Afterwards the supervised ones run again."""
     names = [name for service in SERVICES for name in stack.plan.instances(service)]
     instances = {name: ByHand(stack, name, mutant=mutant) for name in names}

@@ -21,7 +21,7 @@ from outside.recording import RecordingShop
 from outside.waiting import eventually
 from quicksand.clients.history import record_fault
 from quicksand.clients.tokens import Tokens
-from quicksand.runtimes.native import Stack, free_base, passwords, postgres
+from quicksand.runtimes.native import NativeStack, free_base, passwords, postgres
 from quicksand.stack import Settings
 from shop.history.client_record import read
 
@@ -34,7 +34,7 @@ PAUSE_SECONDS = 0.02
 class Clustered:
     """The stack, orders at a steady rate, and a writer that measures for how long nobody could write."""
 
-    stack: Stack
+    stack: NativeStack
     shop: RecordingShop
     load: Load
     told: Path
@@ -98,7 +98,7 @@ async def clustered(
     skus: tuple[str, ...] = SKUS,
 ) -> AsyncIterator[Clustered]:
     """Up, with products on the shelf; gone at the end."""
-    stack = Stack(os.environ.get("FAULTS_STACK", "faults") + name, base_port=free_base())
+    stack = NativeStack(os.environ.get("FAULTS_STACK", "faults") + name, base_port=free_base())
     try:
         await asyncio.to_thread(stack.up, settings=settings, replicas=replicas)
         async with aiohttp.ClientSession(connector=aiohttp.TCPConnector(limit=500)) as session:
@@ -112,6 +112,6 @@ async def clustered(
         await asyncio.to_thread(stack.down, volumes=True)
 
 
-def _as_order_service(stack: Stack) -> DatabaseSettings:
+def _as_order_service(stack: NativeStack) -> DatabaseSettings:
     password = SecretFile(passwords.directory(stack.layout, "order") / "database_password")
     return DatabaseSettings(hosts=postgres.hosts(stack.plan), name="orders", user="order_app", password=password)

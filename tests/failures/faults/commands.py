@@ -4,12 +4,12 @@ import asyncio
 import subprocess
 
 from quicksand.base.checkout import PYTHON
-from quicksand.runtimes.native import Stack, jobs
+from quicksand.runtimes.native import NativeStack, jobs
 
 TIMEOUT_SECONDS = 60
 
 
-async def chassis(stack: Stack, service: str, *words: str) -> str:
+async def chassis(stack: NativeStack, service: str, *words: str) -> str:
     """Run it with the service's own settings; what it printed. `words` without the service: ("parked", "list")."""
     command, action, *rest = words
     variables = jobs.environment(stack.layout) | stack.variables(service)

@@ -17,7 +17,7 @@ from outside.measured import measured
 from outside.shop import Shop
 from quicksand.clients.tokens import Tokens
 from quicksand.dev.stacks import lock_stack
-from quicksand.runtimes.native import Stack, free_base
+from quicksand.runtimes.native import NativeStack, free_base
 
 # Every time is shortened: call < lease < charge give-up < order expiry. A broker hands the queues of a frozen consumer
 # on after two to three heartbeats.
@@ -40,19 +40,19 @@ def faults_seed(request: pytest.FixtureRequest) -> str:
 
 
 @pytest.fixture(scope="package")
-def faults_stack() -> Iterator[Stack]:
+def faults_stack() -> Iterator[NativeStack]:
     """FAULTS_STACK gives it another name. Its Postgres nodes are a plain pair."""
     with own_stack(os.environ.get("FAULTS_STACK", "faults"), patroni=False) as stack:
         yield stack
 
 
 @contextmanager
-def own_stack(name: str, *, patroni: bool) -> Iterator[Stack]:
+def own_stack(name: str, *, patroni: bool) -> Iterator[NativeStack]:
     """Two replicas of each service; KEEP_STACK=1 leaves them running."""
-    stack = Stack(name)
+    stack = NativeStack(name)
     with lock_stack(stack, "FAULTS_STACK"):
         if not stack.running:
-            stack = Stack(name, base_port=free_base())
+            stack = NativeStack(name, base_port=free_base())
         stack.up(replicas=2, settings=measured(SETTINGS), patroni=patroni)
         yield stack
         if "KEEP_STACK" not in os.environ:
@@ -60,7 +60,7 @@ def own_stack(name: str, *, patroni: bool) -> Iterator[Stack]:
 
 
 @pytest.fixture(scope="package")
-async def faults_system(faults_stack: Stack, request: pytest.FixtureRequest) -> AsyncIterator[System]:
+async def faults_system(faults_stack: NativeStack, request: pytest.FixtureRequest) -> AsyncIterator[System]:
     """The stack with its outside world, and a third of its capacity as the pace."""
     connector = aiohttp.TCPConnector(limit=CONNECTIONS)
     async with aiohttp.ClientSession(connector=connector) as session, open_books(faults_stack) as books:

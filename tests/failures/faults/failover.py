@@ -8,20 +8,20 @@ import asyncpg
 
 from outside.waiting import eventually
 from quicksand.base.ports import HOST
-from quicksand.runtimes.native import Stack, jobs, postgres
+from quicksand.runtimes.native import NativeStack, jobs, postgres
 
 PATIENCE_SECONDS = 60.0
 STREAMS = "SELECT count(*) FROM pg_stat_replication WHERE state = 'streaming'"
 
 
-async def destroy_primary(stack: Stack) -> None:
+async def destroy_primary(stack: NativeStack) -> None:
     """kill -9, and its disk is gone, too."""
     await asyncio.to_thread(stack.kill, postgres.PRIMARY)
     await asyncio.to_thread(stack.stop, postgres.PRIMARY)
     await asyncio.to_thread(shutil.rmtree, postgres.cluster(stack.layout, postgres.PRIMARY))
 
 
-async def promote_standby(stack: Stack) -> None:
+async def promote_standby(stack: NativeStack) -> None:
     """It has to be awake. Returns when it takes writes."""
     standby = await _superuser(stack)
     await standby.execute("SELECT pg_promote()")
@@ -31,7 +31,7 @@ async def promote_standby(stack: Stack) -> None:
     await standby.close()
 
 
-async def rebuild(stack: Stack) -> None:
+async def rebuild(stack: NativeStack) -> None:
     """A new standby in the old primary's place. Returns when it streams."""
     layout, port = stack.layout, stack.ports[postgres.REPLICA]
     passwords = layout.config / postgres.REPLICA / "pgpass"
@@ -46,7 +46,7 @@ async def rebuild(stack: Stack) -> None:
     await primary.close()
 
 
-async def _superuser(stack: Stack) -> "asyncpg.Connection[asyncpg.Record]":
+async def _superuser(stack: NativeStack) -> "asyncpg.Connection[asyncpg.Record]":
     """On the node that was the standby."""
     socket = str(stack.layout.postgres_socket(postgres.REPLICA))
     return await asyncpg.connect(host=socket, port=stack.ports[postgres.REPLICA], user="postgres", database="postgres")

@@ -18,7 +18,7 @@ from quicksand.base.ports import HOST, split_instance
 from quicksand.base.services import SERVICES
 from quicksand.clients.history import record_fault
 from quicksand.clients.tokens import Tokens
-from quicksand.runtimes.native import Stack, rabbitmq
+from quicksand.runtimes.native import NativeStack, rabbitmq
 from quicksand.topology.management import Management
 from shop.history.client_record import read
 
@@ -30,7 +30,7 @@ STOCKED = MANY = 1_000_000
 class System:
     """One stack with two replicas of each service."""
 
-    def __init__(self, stack: Stack, session: aiohttp.ClientSession, books: Books, per_second: float) -> None:
+    def __init__(self, stack: NativeStack, session: aiohttp.ClientSession, books: Books, per_second: float) -> None:
         self.stack = stack
         self.session = session
         self.books = books

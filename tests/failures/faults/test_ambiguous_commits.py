@@ -22,7 +22,7 @@ from outside.recording import RecordingShop
 from quicksand.base.ports import HOST
 from quicksand.clients.history import record_fault
 from quicksand.clients.tokens import Tokens
-from quicksand.runtimes.native import Ports, Stack, free_base, postgres
+from quicksand.runtimes.native import NativeStack, Ports, free_base, postgres
 
 PER_SECOND = 10.0
 CALM_SECONDS, AMBIGUOUS_SECONDS, AFTERWARDS_SECONDS = 3.0, 5.0, 8.0
@@ -45,10 +45,10 @@ class Swallower:
 
 
 @pytest.fixture
-async def swallower_and_stack() -> AsyncIterator[tuple[Swallower, Proxy, Stack]]:
+async def swallower_and_stack() -> AsyncIterator[tuple[Swallower, Proxy, NativeStack]]:
     """A stack of its own, because its primary will be lost; its services reach the primary through the proxy."""
     ports = Ports(free_base())
-    stack = Stack(os.environ.get("FAULTS_STACK", "faults") + "-commits", base_port=ports.base)
+    stack = NativeStack(os.environ.get("FAULTS_STACK", "faults") + "-commits", base_port=ports.base)
     async with proxied(ports[postgres.PRIMARY]) as proxy:
         hosts = {"QS_DATABASE_HOSTS": f"{HOST}:{proxy.port},{HOST}:{ports[postgres.REPLICA]}"}
         settings = {service: {**values, **hosts} for service, values in SETTINGS.items()}
@@ -61,7 +61,7 @@ async def swallower_and_stack() -> AsyncIterator[tuple[Swallower, Proxy, Stack]]
 
 @pytest.mark.long
 async def test_no_order_is_doubled_or_lost_when_the_primary_is_lost_in_the_middle_of_its_commits(
-    swallower_and_stack: tuple[Swallower, Proxy, Stack], faults_seed: str, tmp_path: Path
+    swallower_and_stack: tuple[Swallower, Proxy, NativeStack], faults_seed: str, tmp_path: Path
 ) -> None:
     swallower, proxy, stack = swallower_and_stack
     told = tmp_path / "told.jsonl"

@@ -11,7 +11,7 @@ from faults.system import SKUS, System
 from outside.shop import fresh
 from outside.waiting import eventually
 from quicksand.ops.doctor.examination import ExaminedStack, examine
-from quicksand.runtimes.native import Stack
+from quicksand.runtimes.native import NativeStack
 
 pytestmark = pytest.mark.long
 
@@ -45,7 +45,7 @@ async def test_events_that_were_lost_with_the_brokers_data_arrive_in_order(syste
         assert "rabbitmq: has no queues" in await doctor(system)
         said: list[str] = []
         plan = stack.plan
-        up = Stack(stack.name, report=said.append).up
+        up = NativeStack(stack.name, report=said.append).up
         await asyncio.to_thread(up, replicas=plan.replicas, settings=plan.settings, patroni=plan.patroni)
 
         verdict = await system.verified()

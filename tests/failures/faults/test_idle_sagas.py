@@ -20,7 +20,7 @@ from quicksand.clients.history import Recorder
 from quicksand.clients.tokens import Tokens
 from quicksand.demo.chain import Chains
 from quicksand.dev.stacks import lock_stack
-from quicksand.runtimes.native import Stack, free_base
+from quicksand.runtimes.native import NativeStack, free_base
 from shop.demo import stories
 from shop.demo.shop import Shop
 
@@ -46,7 +46,7 @@ PARKED = "SELECT count(*) FROM parked WHERE subject = $1"
 
 @pytest.fixture(scope="module")
 def own_stack():
-    stack = Stack(f"{os.environ.get('FAULTS_STACK', 'faults')}-idle", base_port=free_base())
+    stack = NativeStack(f"{os.environ.get('FAULTS_STACK', 'faults')}-idle", base_port=free_base())
     with lock_stack(stack, "FAULTS_STACK"):
         yield stack
         stack.down(volumes=True)

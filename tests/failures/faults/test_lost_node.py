@@ -14,7 +14,7 @@ import pytest
 
 from faults.clustered import Clustered, clustered
 from outside.waiting import eventually
-from quicksand.runtimes.native import Stack, StackError
+from quicksand.runtimes.native import NativeStack, StackError
 
 ORDERS = 20
 WRITE_LOG = """
@@ -91,7 +91,7 @@ async def test_a_synchronous_standby_takes_over_however_far_it_lags(faults_seed:
         await eventually(lambda: primary(system), lambda now: now == new, seconds=TAKEN_OVER_SECONDS)
 
 
-async def patroni(stack: Stack, path: str, changes: Mapping[str, object] | None = None) -> dict[str, Any]:
+async def patroni(stack: NativeStack, path: str, changes: Mapping[str, object] | None = None) -> dict[str, Any]:
     """What the standby's Patroni answers; with `changes`, after them."""
     headers = {"Authorization": aiohttp.encode_basic_auth("patroni", stack.secret("patroni"))}
     standby = stack.url(f"{stack.nodes[1]}-api")
@@ -103,13 +103,13 @@ async def patroni(stack: Stack, path: str, changes: Mapping[str, object] | None 
         return found
 
 
-async def lag(stack: Stack) -> int:
+async def lag(stack: NativeStack) -> int:
     """How many bytes the standby is behind what its leader has last told etcd."""
     members = (await patroni(stack, "/cluster"))["members"]
     return next(int(member["lag"]) for member in members if member["name"] == stack.nodes[1])
 
 
-def long_checkpoint(stack: Stack, node: str) -> None:
+def long_checkpoint(stack: NativeStack, node: str) -> None:
     """Make one that ends in another segment of the log than it began in: `pg_rewind` removes the first one."""
     while stack.control(node, "-Atc", IS_LONG).strip() != "t":
         with ThreadPoolExecutor() as pool:
@@ -118,7 +118,7 @@ def long_checkpoint(stack: Stack, node: str) -> None:
             writing.result()
 
 
-def leads(stack: Stack, node: str) -> bool:
+def leads(stack: NativeStack, node: str) -> bool:
     """Whether it accepts writes."""
     return stack.control(node, "-Atc", "SELECT pg_is_in_recovery()").strip() == "f"
 

@@ -20,7 +20,7 @@ from outside.waiting import eventually
 from quicksand.base.passwords import FILES
 from quicksand.base.ports import HOST
 from quicksand.clients.tokens import Tokens
-from quicksand.runtimes.native import Stack, passwords, postgres
+from quicksand.runtimes.native import NativeStack, passwords, postgres
 from quicksand.stack.rotation import KINDS, rotate
 
 ORDERS = 10
@@ -30,7 +30,7 @@ PER_SECOND = 4.0
 
 
 @asynccontextmanager
-async def connecting(stack: Stack) -> AsyncIterator[Counter[str]]:
+async def connecting(stack: NativeStack) -> AsyncIterator[Counter[str]]:
     """Inside, somebody opens one connection after the other to each server, as the order service. None is refused."""
     own, opened = passwords.directory(stack.layout, "order"), Counter[str]()
     database, broker, redis = (SecretFile(own / f"{name}_password") for name in ("database", "broker", "redis"))

@@ -11,19 +11,19 @@ import pytest
 from faults.system import SKUS, STOCKED, System
 from outside.books import open_books
 from quicksand.dev.stacks import lock_stack
-from quicksand.runtimes.native import Stack, free_base
+from quicksand.runtimes.native import NativeStack, free_base
 from quicksand.stack import remembered
 
 ORDERS_A_SECOND = 1.0
 
 
 @pytest.fixture(scope="package")
-def oncall_stack() -> Iterator[Stack]:
+def oncall_stack() -> Iterator[NativeStack]:
     """ONCALL_STACK gives it another name, and KEEP_STACK=1 leaves it running."""
-    stack = Stack(os.environ.get("ONCALL_STACK", "oncall"))
+    stack = NativeStack(os.environ.get("ONCALL_STACK", "oncall"))
     with lock_stack(stack, "ONCALL_STACK"):
         if not stack.running:
-            stack = Stack(stack.name, base_port=free_base())
+            stack = NativeStack(stack.name, base_port=free_base())
         stack.up()
         yield stack
         if "KEEP_STACK" not in os.environ:
@@ -32,7 +32,7 @@ def oncall_stack() -> Iterator[Stack]:
 
 
 @pytest.fixture
-async def system(oncall_stack: Stack, request: pytest.FixtureRequest, tmp_path: Path) -> AsyncIterator[System]:
+async def system(oncall_stack: NativeStack, request: pytest.FixtureRequest, tmp_path: Path) -> AsyncIterator[System]:
     """It with its outside world, and with products on the shelf. After a failed test, the next gets a new stack."""
     failed = request.session.testsfailed
     async with aiohttp.ClientSession() as session, open_books(oncall_stack) as books:
@@ -43,4 +43,4 @@ async def system(oncall_stack: Stack, request: pytest.FixtureRequest, tmp_path: 
         yield system
     if request.session.testsfailed > failed and "KEEP_STACK" not in os.environ:  # its incident may not be repaired
         await asyncio.to_thread(oncall_stack.down, volumes=True)
-        await asyncio.to_thread(Stack(oncall_stack.name, base_port=free_base()).up)
+        await asyncio.to_thread(NativeStack(oncall_stack.name, base_port=free_base()).up)

@@ -18,11 +18,11 @@ from outside.certificates import Authority
 from quicksand.base.ports import HOST
 from quicksand.base.waiting import until
 from quicksand.clients.prometheus import Prometheus
-from quicksand.runtimes.native import Stack, components
+from quicksand.runtimes.native import NativeStack, components
 from quicksand.runtimes.native.supervisor import render
 
 Placeholders = dict[str, str]  # what stands for a runbook's words in capitals
-Cause = Callable[[Stack], AbstractAsyncContextManager[Placeholders]]
+Cause = Callable[[NativeStack], AbstractAsyncContextManager[Placeholders]]
 
 RECONNECT = "SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE usename = 'order_app'"
 MIB = 2**20
@@ -42,12 +42,12 @@ class Incident:
     alert: str
     named: str
     repair: str
-    manual: Callable[[Stack], object] = lambda _: None
+    manual: Callable[[NativeStack], object] = lambda _: None
 
 
-def done(action: Callable[[Stack], object]) -> Cause:
+def done(action: Callable[[NativeStack], object]) -> Cause:
     @asynccontextmanager
-    async def cause(stack: Stack) -> AsyncIterator[Placeholders]:
+    async def cause(stack: NativeStack) -> AsyncIterator[Placeholders]:
         await asyncio.to_thread(action, stack)
         yield {"POLICY": POLICY, "STATEMENT": INDEX}
 
@@ -63,7 +63,7 @@ def rabbitmqctl(*words: str) -> Cause:
 
 
 @asynccontextmanager
-async def forgotten_lock(stack: Stack) -> AsyncIterator[Placeholders]:
+async def forgotten_lock(stack: NativeStack) -> AsyncIterator[Placeholders]:
     settings = {"application_name": "forgotten", "idle_in_transaction_session_timeout": "0", "lock_timeout": "0"}
     connection = await asyncpg.connect(stack.dsn("payment_owner", "payments"), server_settings=settings)
     try:
@@ -73,7 +73,7 @@ async def forgotten_lock(stack: Stack) -> AsyncIterator[Placeholders]:
         connection.terminate()
 
 
-def restart_with(stack: Stack, name: str, **variables: str) -> None:
+def restart_with(stack: NativeStack, name: str, **variables: str) -> None:
     """Adds variables to a component, in its supervisor's file. The next `up` removes them."""
     programs = components.supervised(stack.layout, stack.plan)
     programs[name] = replace(programs[name], environment={**programs[name].environment, **variables})
@@ -83,7 +83,7 @@ def restart_with(stack: Stack, name: str, **variables: str) -> None:
 
 
 @asynccontextmanager
-async def odd_replica(stack: Stack) -> AsyncIterator[Placeholders]:
+async def odd_replica(stack: NativeStack) -> AsyncIterator[Placeholders]:
     """Somebody has tried a setting on one replica, in its supervisor's file, and has forgotten it."""
 
     try:
@@ -94,14 +94,14 @@ async def odd_replica(stack: Stack) -> AsyncIterator[Placeholders]:
         await asyncio.to_thread(stack.up)
 
 
-def install_certificate(stack: Stack, last_day: int = 90) -> Path:
+def install_certificate(stack: NativeStack, last_day: int = 90) -> Path:
     with TemporaryDirectory() as directory:
         issued = Authority(Path(directory)).issue(days=(-90, last_day))
         return Path(shutil.copy(issued.both, stack.layout.config / "certificate.pem"))
 
 
 @asynccontextmanager
-async def expired_certificate(stack: Stack) -> AsyncIterator[Placeholders]:
+async def expired_certificate(stack: NativeStack) -> AsyncIterator[Placeholders]:
     """The native runtime has no option for HTTPS, so its edge gets the variables that it has in containers."""
     bind, file = f"{HOST}:{stack.plan.ports['loadtest']}", install_certificate(stack, last_day=-1)
     try:
@@ -111,14 +111,14 @@ async def expired_certificate(stack: Stack) -> AsyncIterator[Placeholders]:
         await asyncio.to_thread(restart_with, stack, "edge")
 
 
-def mount_samples(stack: Stack, options: str) -> None:
+def mount_samples(stack: NativeStack, options: str) -> None:
     subprocess.run(
         ["mount", "-t", "tmpfs", "-o", options, "small", stack.layout.data("prometheus") / "tsdb"], check=True
     )
 
 
 @asynccontextmanager
-async def full_prometheus(stack: Stack) -> AsyncIterator[Placeholders]:
+async def full_prometheus(stack: NativeStack) -> AsyncIterator[Placeholders]:
     """Prometheus has a volume of its own, as on Kubernetes, and another file fills it."""
     volume, prometheus = stack.layout.data("prometheus") / "tsdb", Prometheus(stack.url("prometheus"))
 
@@ -140,7 +140,7 @@ async def full_prometheus(stack: Stack) -> AsyncIterator[Placeholders]:
 
 
 @asynccontextmanager
-async def full_etcd(stack: Stack) -> AsyncIterator[Placeholders]:
+async def full_etcd(stack: NativeStack) -> AsyncIterator[Placeholders]:
     """Another client rewrites a key until its revisions have used up a small quota."""
 
     def fill() -> None:

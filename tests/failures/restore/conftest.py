@@ -7,7 +7,7 @@ import aiohttp
 import pytest
 
 from quicksand.dev.stacks import lock_stack
-from quicksand.runtimes.native import Stack, free_base
+from quicksand.runtimes.native import NativeStack, free_base
 from restore.bucket import bucket
 from restore.story import Scene
 
@@ -19,8 +19,8 @@ def s3() -> Iterator[dict[str, str]]:
 
 
 @pytest.fixture(scope="module")
-def restore_stack() -> Iterator[Stack]:
-    stack = Stack("restore", base_port=free_base())
+def restore_stack() -> Iterator[NativeStack]:
+    stack = NativeStack("restore", base_port=free_base())
     with lock_stack(stack, "QUICKSAND_STATE"):
         stack.down(volumes=True)
         stack.up()
@@ -30,6 +30,6 @@ def restore_stack() -> Iterator[Stack]:
 
 
 @pytest.fixture(scope="module")
-async def scene(restore_stack: Stack, tmp_path_factory: pytest.TempPathFactory) -> AsyncIterator[Scene]:
+async def scene(restore_stack: NativeStack, tmp_path_factory: pytest.TempPathFactory) -> AsyncIterator[Scene]:
     async with aiohttp.ClientSession() as session:
         yield Scene(restore_stack, session, tmp_path_factory.mktemp("restore"))

@@ -13,7 +13,7 @@ from oncall.typed import run
 from outside.waiting import eventually
 from quicksand.clients.prometheus import Prometheus
 from quicksand.ops.backup.catalog import survey
-from quicksand.runtimes.native import Stack, StackError, postgres
+from quicksand.runtimes.native import NativeStack, StackError, postgres
 from restore.bucket import lines
 from restore.signalled import restoring
 from restore.story import NOW, Scene, deleted_and_restored, failing_migrations, restored_beside
@@ -62,7 +62,7 @@ async def test_deleted_orders_are_restored_and_those_since_are_paid_back(scene: 
     await deleted_and_restored(scene)
 
 
-async def test_a_restore_that_fails_opens_the_shop_as_it_was(scene: Scene, restore_stack: Stack) -> None:
+async def test_a_restore_that_fails_opens_the_shop_as_it_was(scene: Scene, restore_stack: NativeStack) -> None:
     await scene.typed("quicksand backup")
     orders, newest = await scene.orders(), survey(scene.stack).backups[-1].row
     place = restore_stack.layout.backups / "backup" / str(newest["stanza"]) / str(newest["label"])
@@ -178,7 +178,7 @@ async def test_a_killed_restore_is_completed_as_it_has_advised(scene: Scene) -> 
     await order(scene)
 
 
-async def test_the_backups_outlive_both_nodes_disks(scene: Scene, restore_stack: Stack) -> None:
+async def test_the_backups_outlive_both_nodes_disks(scene: Scene, restore_stack: NativeStack) -> None:
     """Without etcd's data the stack comes up empty then, and takes backups of that."""
     orders, moment = await scene.orders(), await scene.sql(NOW)
     await scene.sql("UPDATE heartbeat SET at = now()")  # recovery stops at a commit after its moment
@@ -201,7 +201,7 @@ async def test_the_backups_outlive_both_nodes_disks(scene: Scene, restore_stack:
 
 
 async def test_the_machine_is_gone_and_the_bucket_is_left(
-    scene: Scene, restore_stack: Stack, s3: dict[str, str], tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+    scene: Scene, restore_stack: NativeStack, s3: dict[str, str], tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     """The steps of docs/how-to/backups.md. Last, because it deletes the stack."""
 

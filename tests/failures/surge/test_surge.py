@@ -25,7 +25,7 @@ from quicksand.base.checkout import PYTHON
 from quicksand.clients.history import Recorder
 from quicksand.clients.tokens import Tokens
 from quicksand.load import cpu
-from quicksand.runtimes.native import Stack, free_base
+from quicksand.runtimes.native import NativeStack, free_base
 from surge.clients import Asked, Crowd, of, typical
 
 CLIENTS = 64
@@ -52,9 +52,9 @@ pytestmark = pytest.mark.surge
 
 
 @pytest.fixture(scope="module")
-def surge_stack() -> Iterator[Stack]:
+def surge_stack() -> Iterator[NativeStack]:
     """One instance of everything, with its default settings."""
-    stack = Stack("surge", base_port=free_base())
+    stack = NativeStack("surge", base_port=free_base())
     stack.down(volumes=True)
     stack.up()
     yield stack
@@ -62,13 +62,13 @@ def surge_stack() -> Iterator[Stack]:
 
 
 @pytest.fixture(scope="module")
-async def books(surge_stack: Stack) -> AsyncIterator[Books]:
+async def books(surge_stack: NativeStack) -> AsyncIterator[Books]:
     async with open_books(surge_stack) as books:
         yield books
 
 
 @pytest.fixture(scope="module")
-async def shop(surge_stack: Stack, tmp_path_factory: pytest.TempPathFactory) -> AsyncIterator[RecordingShop]:
+async def shop(surge_stack: NativeStack, tmp_path_factory: pytest.TempPathFactory) -> AsyncIterator[RecordingShop]:
     async with aiohttp.ClientSession() as session:
         shop = RecordingShop(session, surge_stack.url("edge"), Tokens.load(surge_stack.name))
         shop.told = tmp_path_factory.mktemp("surge") / "told.jsonl"
@@ -110,7 +110,7 @@ async def idle_latency(shop: Shop, books: Books, sku: str) -> float:
     return median(took)
 
 
-def verified(stack: Stack, told: Path, asked: Iterable[Asked]) -> "subprocess.CompletedProcess[str]":
+def verified(stack: NativeStack, told: Path, asked: Iterable[Asked]) -> "subprocess.CompletedProcess[str]":
     """Whether everything that was promised was kept."""
     with Recorder(told) as recorder:
         for each in asked:
@@ -147,7 +147,7 @@ class Phase:
         )
 
 
-async def phase(stack: Stack, books: Books, crowd: Coroutine[None, None, list[Asked]]) -> Phase:
+async def phase(stack: NativeStack, books: Books, crowd: Coroutine[None, None, list[Asked]]) -> Phase:
     """One, and then everything that was accepted comes to its end."""
     before = cpu.sample(stack.cpu_seconds())
     crowding = asyncio.create_task(crowd)
@@ -161,7 +161,7 @@ async def phase(stack: Stack, books: Books, crowd: Coroutine[None, None, list[As
 
 
 async def test_a_surge_is_refused_early_and_most_of_the_goodput_stays(
-    surge_stack: Stack, books: Books, shop: RecordingShop
+    surge_stack: NativeStack, books: Books, shop: RecordingShop
 ) -> None:
     skus = [await eventually(lambda: shop.stock_up(1_000_000), bool) for _ in range(PRODUCTS)]
     crowd = Crowd(surge_stack.ports["edge"], skus, shop.tokens)
@@ -204,7 +204,7 @@ async def test_a_surge_is_refused_early_and_most_of_the_goodput_stays(
 
 
 async def test_a_surge_is_refused_early_although_the_service_refuses_nothing(
-    surge_stack: Stack, books: Books, shop: RecordingShop
+    surge_stack: NativeStack, books: Books, shop: RecordingShop
 ) -> None:
     await asyncio.to_thread(surge_stack.up, settings=PATIENT)
     skus = [await eventually(lambda: shop.stock_up(1_000_000), bool) for _ in range(PRODUCTS)]

@@ -18,7 +18,7 @@ from outside.checkout import run
 from outside.project import quicksand
 from quicksand.base.tokens import Signer
 from quicksand.base.waiting import until
-from quicksand.runtimes.native import Stack
+from quicksand.runtimes.native import NativeStack
 from quicksand.topology.management import Management
 
 CUSTOMERS = 2
@@ -30,7 +30,7 @@ class Hotel:
     """Paths are below `services/`."""
 
     def __init__(self, root: Path) -> None:
-        self.root, self.services, self.stack = root, root / "services", Stack(root.name)
+        self.root, self.services, self.stack = root, root / "services", NativeStack(root.name)
 
     def run(self, *words: str, status: int = 0) -> str:
         return quicksand(self.root, *words, status=status)

@@ -12,14 +12,14 @@ from outside.shop import Shop, fresh
 from outside.waiting import eventually
 from quicksand.base.checkout import CHECKOUT
 from quicksand.clients.tokens import Tokens
-from quicksand.runtimes.native import Stack
+from quicksand.runtimes.native import NativeStack
 
 NAME = "notification"
 STARTED = '"started"'
 
 
 @pytest.mark.long
-async def test_it_serves_from_here_and_gives_its_place_back(stack: Stack, tokens: Tokens, tmp_path: Path) -> None:
+async def test_it_serves_from_here_and_gives_its_place_back(stack: NativeStack, tokens: Tokens, tmp_path: Path) -> None:
     [launch] = json.loads((CHECKOUT / ".vscode" / "launch.json").read_text())["configurations"]
     arguments = [word.replace("${input:service}", NAME) for word in launch["args"]]
     output, customer = tmp_path / "output", fresh("customer")

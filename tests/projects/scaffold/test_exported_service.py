@@ -26,7 +26,7 @@ from quicksand.base.compose_files import below, merged, texts
 from quicksand.base.plain_yaml import dump
 from quicksand.base.services import SERVICES
 from quicksand.dev.scaffold import dependency, documents, pruned
-from quicksand.runtimes.native import Stack
+from quicksand.runtimes.native import NativeStack
 from quicksand.stack import probes
 from quicksand.topology.contracts import load
 from simulator.testing import free_port
@@ -137,7 +137,7 @@ def test_its_tests_pass_there(repository: Path, python: str, database_address: s
 
 
 @pytest.fixture
-def started(repository: Path, python: str, stack: Stack) -> Iterator[int]:
+def started(repository: Path, python: str, stack: NativeStack) -> Iterator[int]:
     """It, beside the stack's own instances; its internal port."""
     ports = {"QS_HTTP_PORT": str(free_port()), "QS_INTERNAL_PORT": str(internal := free_port())}
     code = os.pathsep.join(str(repository / "services" / package) for package in PACKAGES)

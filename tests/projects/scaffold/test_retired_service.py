@@ -7,7 +7,7 @@ import pytest
 
 from quicksand.dev.scaffold import retire as retiring
 from quicksand.dev.scaffold.retire import retire
-from quicksand.runtimes.native import Stack, StackError, rabbitmq
+from quicksand.runtimes.native import NativeStack, StackError, rabbitmq
 from quicksand.topology.files import read_definitions
 from quicksand.topology.management import Management
 
@@ -29,7 +29,7 @@ ROLES = "SELECT count(*) FROM pg_roles WHERE rolname LIKE 'shipping%'"
 
 
 @pytest.fixture
-def broker(stack: Stack) -> Iterator[Management]:
+def broker(stack: NativeStack) -> Iterator[Management]:
     """With what a shipping service has left in the broker, in Postgres and in Redis."""
     broker = Management(stack.url("rabbitmq"), "topology", stack.secret("topology"))
     broker.post("definitions", body=LEFT)
@@ -47,7 +47,7 @@ def broker(stack: Stack) -> Iterator[Management]:
 
 
 def test_it_is_warned_of_and_removed_only_if_somebody_types_its_name(
-    stack: Stack, broker: Management, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
+    stack: NativeStack, broker: Management, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
 ) -> None:
     [warning] = rabbitmq.apply_topology(stack.layout, stack.plan)
     assert warning.startswith(f"warning: {NAME} is gone, but its queues are still there")
@@ -80,7 +80,7 @@ def test_it_is_warned_of_and_removed_only_if_somebody_types_its_name(
         ("topology", "nothing"),
     ],
 )
-def test_what_is_no_service_that_is_gone_is_left_alone(stack: Stack, name: str, sentence: str) -> None:
+def test_what_is_no_service_that_is_gone_is_left_alone(stack: NativeStack, name: str, sentence: str) -> None:
     with pytest.raises(StackError, match=sentence):
         retire(stack, name, volumes=True)
 

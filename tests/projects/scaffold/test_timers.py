@@ -11,7 +11,7 @@ from outside.shop import Shop
 from outside.waiting import eventually
 from quicksand.base.checkout import CHECKOUT
 from quicksand.clients.tokens import Tokens
-from quicksand.runtimes.native import Stack, free_base
+from quicksand.runtimes.native import NativeStack, free_base
 
 pytestmark = pytest.mark.phase("no_stack")
 
@@ -46,10 +46,10 @@ async def test_a_timer_that_fails_fires_the_alert_and_takes_effect_after_the_rep
     declaration.write_text(declaration.read_text() + 'QS_CARRIER_URL = "http://{mail}/"\n')
     python(copy, "-m", "quicksand.dev.generate")
     variables = {"RUNTIME": "native", "STACK": NAME, "BASE_PORT": str(free_base())}
-    Stack(NAME).down(volumes=True)
+    NativeStack(NAME).down(volumes=True)
     try:
         await asyncio.to_thread(run, copy, "make", "up", variables=variables)
-        stack = Stack(NAME)
+        stack = NativeStack(NAME)
 
         async def sql(statement):
             return await asyncio.to_thread(stack.sql, statement, "shipments")
@@ -71,4 +71,4 @@ async def test_a_timer_that_fails_fires_the_alert_and_takes_effect_after_the_rep
         await eventually(lambda: sql("SELECT status FROM shipments"), lambda said: "refused" in said, seconds=120)
         assert (await sql("SELECT count(*) FROM timers")).strip() == "0"
     finally:
-        Stack(NAME).down(volumes=True)
+        NativeStack(NAME).down(volumes=True)

@@ -22,7 +22,7 @@ from outside.waiting import eventually
 from quicksand.base.checkout import CHECKOUT
 from quicksand.clients.prometheus import Prometheus
 from quicksand.clients.tokens import Tokens
-from quicksand.runtimes.native import Stack, free_base
+from quicksand.runtimes.native import NativeStack, free_base
 from quicksand.topology.management import Management
 
 pytestmark = pytest.mark.phase("no_stack")
@@ -44,9 +44,9 @@ def checkout(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Path]:
 @pytest.fixture(scope="module")
 def reader() -> Iterator[dict[str, str]]:
     """The variables in the reader's shell."""
-    Stack(NAME).down(volumes=True)
+    NativeStack(NAME).down(volumes=True)
     yield {"STACK": NAME, "BASE_PORT": str(free_base())}
-    Stack(NAME).down(volumes=True)
+    NativeStack(NAME).down(volumes=True)
 
 
 def does_what_the_page_says(checkout: Path, reader: dict[str, str], step: int) -> None:
@@ -68,7 +68,7 @@ def test_every_command_has_its_output() -> None:
 async def open_shop() -> AsyncIterator[None]:
     """Inside, orders flow, and each is accepted."""
     async with aiohttp.ClientSession() as session:
-        shop = Shop(session, Stack(NAME).url("edge"), Tokens.load(NAME))
+        shop = Shop(session, NativeStack(NAME).url("edge"), Tokens.load(NAME))
         async with orders_flowing(shop, await shop.stock_up(100_000)) as statuses:
             yield
         assert set(statuses) == {202}, Counter(statuses)
@@ -76,7 +76,7 @@ async def open_shop() -> AsyncIterator[None]:
 
 @pytest.mark.parametrize("step", range(len(STEPS) - 1), ids=lambda step: STEPS[step][0].split("\n")[-2][:40])
 async def test_a_step(checkout: Path, reader: dict[str, str], step: int) -> None:
-    if "quicksand up" in STEPS[step][0] and Stack(NAME).running:
+    if "quicksand up" in STEPS[step][0] and NativeStack(NAME).running:
         async with open_shop():  # here, because `verify` waits until no order is on its way
             await asyncio.to_thread(run, checkout, "make", "up", variables={"RUNTIME": "native", **reader})
     await asyncio.to_thread(does_what_the_page_says, checkout, reader, step)
@@ -85,7 +85,7 @@ async def test_a_step(checkout: Path, reader: dict[str, str], step: int) -> None
 async def test_a_service_whose_code_has_changed_is_replaced_while_orders_flow(
     checkout: Path, reader: dict[str, str]
 ) -> None:
-    stack = Stack(NAME)
+    stack = NativeStack(NAME)
     before = stack.pid("order")
     with (checkout / "services" / "order" / "order" / "api.py").open("a") as code:
         code.write("# One more line.\n")
@@ -97,7 +97,7 @@ async def test_a_service_whose_code_has_changed_is_replaced_while_orders_flow(
 
 
 async def test_code_that_does_not_start_leaves_the_shop_open(checkout: Path, reader: dict[str, str]) -> None:
-    stack, code = Stack(NAME), checkout / "services" / "order" / "order" / "api.py"
+    stack, code = NativeStack(NAME), checkout / "services" / "order" / "order" / "api.py"
     before, text = stack.pid("order"), code.read_text()
     code.write_text(f"{text}raise SystemExit('a mistake')\n")
     async with open_shop():
@@ -110,7 +110,7 @@ async def test_code_that_does_not_start_leaves_the_shop_open(checkout: Path, rea
 async def test_a_shipment_can_be_read_and_is_counted_and_verify_misses_the_one_that_was_lost(
     checkout: Path, reader: dict[str, str]
 ) -> None:
-    stack, customer = Stack(NAME), fresh("customer")
+    stack, customer = NativeStack(NAME), fresh("customer")
     broker = Management(stack.url("rabbitmq-management"), "topology", stack.secret("topology"))
     async with aiohttp.ClientSession() as session:
         shop = Shop(session, stack.url("edge"), Tokens.load(NAME))

@@ -29,7 +29,7 @@ from quicksand.load.target import Target
 from quicksand.load.verdict import Check
 from quicksand.observe import pictures
 from quicksand.observe.preview import boards
-from quicksand.runtimes.native import Stack, free_base, passwords
+from quicksand.runtimes.native import NativeStack, free_base, passwords
 from quicksand.runtimes.native.postgres import NODES
 
 CALM_SHARE = 0.3  # of the time, before the fault
@@ -76,7 +76,7 @@ class Incident:
 
 
 @contextmanager
-def exporters(stack: Stack, program: Path) -> Iterator[None]:
+def exporters(stack: NativeStack, program: Path) -> Iterator[None]:
     """A Postgres exporter for each node, as under Compose. The native runtime has none."""
     ports = {node: stack.ports["edge"] + FIRST_EXPORTER_PORT + number for number, node in enumerate(NODES)}
     with ExitStack() as running:
@@ -112,9 +112,9 @@ def main() -> None:
     arguments = parser.parse_args()
     with sentences(), ExitStack() as running:
         chosen([arguments.drill])  # a wrong name is rejected before the stack starts
-        if Stack(arguments.stack).exists:
+        if NativeStack(arguments.stack).exists:
             parser.error(f"there already is a stack {arguments.stack}: choose another name with --stack")
-        stack = Stack(arguments.stack, base_port=free_base())
+        stack = NativeStack(arguments.stack, base_port=free_base())
         running.callback(stack.down, volumes=True)
         stack.up()
         if arguments.exporter:

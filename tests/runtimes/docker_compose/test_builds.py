@@ -10,7 +10,7 @@ import pytest
 
 from docker_compose.conftest import compose_config
 from quicksand.base.checkout import CHECKOUT
-from quicksand.runtimes.compose import Stack
+from quicksand.runtimes.compose import ComposeStack
 from quicksand.runtimes.docker import building, containers
 
 
@@ -27,7 +27,7 @@ def _no_engine(monkeypatch: pytest.MonkeyPatch) -> Iterator[None]:
 
 def secret(name: str) -> Path:
     """The file that Compose passes to builds when `quicksand` calls it."""
-    done = compose_config(**Stack("builds").environment())
+    done = compose_config(**ComposeStack("builds").environment())
     return Path(json.loads(done.stdout)["secrets"][name]["file"])
 
 

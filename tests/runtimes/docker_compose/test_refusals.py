@@ -17,7 +17,7 @@ from quicksand.base.ports import HOST
 from quicksand.clients.tokens import Tokens
 from quicksand.ops import lifecycle, starting
 from quicksand.runtimes import select
-from quicksand.runtimes.compose import Stack
+from quicksand.runtimes.compose import ComposeStack
 from quicksand.runtimes.docker import containers, engine, images, preflight, pulling
 from quicksand.runtimes.docker.images import Images
 from quicksand.runtimes.native import NativeStack, StackError, postgres
@@ -296,13 +296,13 @@ def test_a_project_that_has_stopped_may_become_a_native_stack(docker: Path) -> N
 def test_a_project_that_runs_stays_on_its_images(docker: Path, image: str, files: tuple[Path, ...]) -> None:
     running(docker, image)
     answers(docker, image=everything(images.OFFLINE if image.startswith("redis") else images.OFFICIAL))
-    assert Stack("x").image_set.files == files
+    assert ComposeStack("x").image_set.files == files
 
 
 def test_a_project_that_runs_on_neither_set_gets_what_can_be_had(docker: Path) -> None:
     running(docker, "x-order")
     answers(docker, image=everything(images.OFFICIAL))
-    assert Stack("x").image_set == images.choose()
+    assert ComposeStack("x").image_set == images.choose()
 
 
 def test_without_an_engine_make_up_starts_the_native_stack_and_says_why(docker: Path) -> None:
@@ -483,7 +483,7 @@ def test_another_projects_compose_file_is_not_started(
     kept: bool,  # noqa: FBT001  a table's column
 ) -> None:
     monkeypatch.setenv("COMPOSE_FILE", files)
-    assert Stack("x").environment().get("COMPOSE_FILE") == (files if kept else None)
+    assert ComposeStack("x").environment().get("COMPOSE_FILE") == (files if kept else None)
 
 
 def test_runtime_forces_one(docker: Path, monkeypatch: pytest.MonkeyPatch) -> None:

@@ -20,7 +20,7 @@ from outside.managed import for_postgres, open_directory, pooler, run, serving
 from quicksand.base.checkout import PYTHON
 from quicksand.base.ports import HOST
 from quicksand.base.services import SERVICES
-from quicksand.runtimes.native import Stack, free_base
+from quicksand.runtimes.native import NativeStack, free_base
 from quicksand.runtimes.native.program import installed
 from quicksand.topology.management import Management
 from simulator.testing import free_port
@@ -38,7 +38,7 @@ class Managed:
     `operator` are the variables of whoever runs `verify` and `doctor`.
     """
 
-    stack: Stack
+    stack: NativeStack
     settings: dict[str, dict[str, str]]
     administrator: dict[str, str]
     operator: dict[str, str]
@@ -55,8 +55,8 @@ def quicksand(variables: Mapping[str, str], *words: str, module: str = "quicksan
 
 
 @pytest.fixture(scope="module")
-def own_stack() -> Iterator[Stack]:
-    stack = Stack("managed", base_port=free_base())
+def own_stack() -> Iterator[NativeStack]:
+    stack = NativeStack("managed", base_port=free_base())
     stack.down(volumes=True)
     try:
         stack.up(patroni=False)
@@ -79,7 +79,7 @@ def authority(place: Path) -> Authority:
 
 
 @pytest.fixture(scope="module")
-async def smtp_port(own_stack: Stack, authority: Authority) -> AsyncIterator[int]:
+async def smtp_port(own_stack: NativeStack, authority: Authority) -> AsyncIterator[int]:
     """It takes nothing but EHLO and STARTTLS, and then passes the connection on to the mail server."""
     context = authority.issue().serving()
 
@@ -109,7 +109,7 @@ async def _pipe(reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> N
 
 
 @pytest.fixture(scope="module")
-def managed(own_stack: Stack, place: Path, authority: Authority, smtp_port: int) -> Iterator[Managed]:
+def managed(own_stack: NativeStack, place: Path, authority: Authority, smtp_port: int) -> Iterator[Managed]:
     stack, client = own_stack, authority.issue()
     administrator = _administrators(stack, place, authority.issue())
     roles = {f"Shop {name} {kind}": stack.secret(f"{name}_{kind}") for name in SERVICES for kind in ("app", "owner")}
@@ -169,7 +169,7 @@ def _names(service: str) -> dict[str, str]:
     }
 
 
-def _administrators(stack: Stack, place: Path, issued: Issued) -> dict[str, str]:
+def _administrators(stack: NativeStack, place: Path, issued: Issued) -> dict[str, str]:
     """Make the servers as they are handed over."""
     password = secrets.token_hex()
     (place / "pg_hba.conf").write_text(HBA)
@@ -194,7 +194,7 @@ def _administrators(stack: Stack, place: Path, issued: Issued) -> dict[str, str]
     }
 
 
-def _proxy(stack: Stack, place: Path, authority: Authority, fronts: dict[str, int]) -> Path:
+def _proxy(stack: NativeStack, place: Path, authority: Authority, fronts: dict[str, int]) -> Path:
     tls = f"ssl crt {authority.issue().both} ca-file {authority.file} verify required"
     sections = [
         "global\n maxconn 500\ndefaults\n mode tcp\n timeout connect 5s\n timeout client 1h\n timeout server 1h"

@@ -19,7 +19,7 @@ from outside.recording import RecordingShop
 from outside.rotated import use_copy_of_secrets
 from outside.shop import EDGE_SECONDS
 from quicksand.clients.tokens import Tokens
-from quicksand.runtimes.swarm import Stack, lab
+from quicksand.runtimes.swarm import SwarmStack, lab
 from quicksand.runtimes.swarm.machine import CGROUPS, HOME
 from quicksand.stack import StackError
 from quicksand.topology.management import Management
@@ -41,21 +41,21 @@ class EveryEdge(RecordingShop):
         return await super().ask(method, path, **options)
 
 
-def quorum_queues(stack: Stack) -> list[dict[str, Any]]:
+def quorum_queues(stack: SwarmStack) -> list[dict[str, Any]]:
     """What the broker's management says of each."""
     queues = Management(stack.url("rabbitmq"), "monitor", stack.secret("monitor")).get("queues")
     return [queue for queue in queues if queue["type"] == "quorum"]
 
 
 @pytest.fixture(scope="session")
-def swarm(request: pytest.FixtureRequest) -> Iterator[Stack]:
+def swarm(request: pytest.FixtureRequest) -> Iterator[SwarmStack]:
     """Three machines and everything on them, up."""
     try:
         lab.check_requirements()
     except StackError as error:
         pytest.fail(str(error), pytrace=False)
     have_images()
-    stack = Stack(NAME, report=lambda line: say(request, line))
+    stack = SwarmStack(NAME, report=lambda line: say(request, line))
     if "KEEP_STACK" not in os.environ:
         stack.down(volumes=True)  # what a run that was broken off has left
     use_copy_of_secrets(request, NAME, anew=not stack.exists)
@@ -90,7 +90,7 @@ def told(tmp_path_factory: pytest.TempPathFactory) -> Path:
 
 
 @pytest.fixture(scope="session")
-async def shop(swarm: Stack, told: Path) -> AsyncIterator[EveryEdge]:
+async def shop(swarm: SwarmStack, told: Path) -> AsyncIterator[EveryEdge]:
     """The shop, at whichever edge answers."""
     timeout = aiohttp.ClientTimeout(EDGE_SECONDS, sock_connect=CONNECT_SECONDS)
     async with aiohttp.ClientSession(connector=aiohttp.TCPConnector(limit=500), timeout=timeout) as session:

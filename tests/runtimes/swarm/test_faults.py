@@ -8,7 +8,7 @@ import pytest
 
 from outside.waiting import eventually
 from quicksand.runtimes import docker
-from quicksand.runtimes.swarm import Stack, nodes
+from quicksand.runtimes.swarm import SwarmStack, nodes
 from quicksand.stack import StackError
 from swarm.conftest import EveryEdge
 from swarm.watched import HEALED_SECONDS, LOOK_SECONDS, Watched, under_load
@@ -16,7 +16,7 @@ from swarm.watched import HEALED_SECONDS, LOOK_SECONDS, Watched, under_load
 LEADS = "SELECT NOT pg_is_in_recovery()"
 
 
-def leading(stack: Stack) -> list[str]:
+def leading(stack: SwarmStack) -> list[str]:
     """The Postgres nodes that would accept writes, cut off or not."""
     nodes = []
     for node in stack.postgres:
@@ -26,7 +26,7 @@ def leading(stack: Stack) -> list[str]:
     return nodes
 
 
-def machine_with(stack: Stack, role: str) -> str:
+def machine_with(stack: SwarmStack, role: str) -> str:
     """The machine of the primary, or of a standby: of the synchronous one, if possible.
 
     Never the provider's, because without payments no orders are accepted after a while.
@@ -42,7 +42,7 @@ def machine_with(stack: Stack, role: str) -> str:
 @pytest.mark.parametrize("fault", ["killed", "partitioned", "drained"])
 @pytest.mark.parametrize("role", ["primary", "standby"])
 async def test_a_node_fault_loses_no_order(
-    swarm: Stack, shop: EveryEdge, told: Path, request: pytest.FixtureRequest, role: str, fault: str
+    swarm: SwarmStack, shop: EveryEdge, told: Path, request: pytest.FixtureRequest, role: str, fault: str
 ) -> None:
     inject = {"killed": lost, "partitioned": cut_off, "drained": drained}[fault]
     async with under_load(swarm, shop, told, request) as watched:
@@ -51,7 +51,7 @@ async def test_a_node_fault_loses_no_order(
 
 @pytest.mark.long
 async def test_nothing_is_lost_with_the_providers_machine(
-    swarm: Stack, shop: EveryEdge, told: Path, request: pytest.FixtureRequest
+    swarm: SwarmStack, shop: EveryEdge, told: Path, request: pytest.FixtureRequest
 ) -> None:
     async with under_load(swarm, shop, told, request) as watched:
         await lost(watched, await asyncio.to_thread(machine_of, swarm, "provider"))
@@ -59,7 +59,7 @@ async def test_nothing_is_lost_with_the_providers_machine(
 
 @pytest.mark.long
 async def test_nothing_is_lost_in_an_update(
-    swarm: Stack, shop: EveryEdge, told: Path, request: pytest.FixtureRequest
+    swarm: SwarmStack, shop: EveryEdge, told: Path, request: pytest.FixtureRequest
 ) -> None:
     async with under_load(swarm, shop, told, request) as watched:
         await updated(watched)
@@ -132,10 +132,10 @@ def state(machine: str) -> str:
     return nodes.state(found)
 
 
-def role_on(stack: Stack, machine: str) -> str:
+def role_on(stack: SwarmStack, machine: str) -> str:
     return "the primary" if machine_of(stack, stack.primary) == machine else "a standby"
 
 
-def machine_of(stack: Stack, component: str) -> str:
+def machine_of(stack: SwarmStack, component: str) -> str:
     """Where it runs."""
     return stack.containers[component].machine.name

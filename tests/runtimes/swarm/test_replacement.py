@@ -6,7 +6,7 @@ from pathlib import Path
 import pytest
 
 from outside.waiting import eventually
-from quicksand.runtimes.swarm import Stack, images, lab, replacement, services
+from quicksand.runtimes.swarm import SwarmStack, images, lab, replacement, services
 from quicksand.runtimes.swarm.clusters import MEMBERS
 from quicksand.stack import StackError
 from swarm.conftest import EveryEdge, quorum_queues
@@ -16,7 +16,7 @@ pytestmark = pytest.mark.long
 
 
 async def test_an_empty_machine_takes_the_place_of_a_lost_one(
-    swarm: Stack, shop: EveryEdge, told: Path, request: pytest.FixtureRequest
+    swarm: SwarmStack, shop: EveryEdge, told: Path, request: pytest.FixtureRequest
 ) -> None:
     machine = lab.MACHINES[0]
 

@@ -9,7 +9,7 @@ import pytest
 
 from outside.waiting import eventually
 from quicksand.runtimes import docker
-from quicksand.runtimes.swarm import Stack
+from quicksand.runtimes.swarm import SwarmStack
 from quicksand.stack import StackError
 from restore.story import Scene, deleted_and_restored, failing_migrations
 
@@ -18,13 +18,13 @@ pytestmark = [pytest.mark.long, pytest.mark.phase("data_loss")]
 LOCKS = "SELECT pid FROM pg_locks WHERE locktype = 'advisory' AND objid = CAST(hashtext('migrations') AS oid) AND"
 
 
-def test_a_migration_job_that_fails_is_reported(swarm: Stack) -> None:
+def test_a_migration_job_that_fails_is_reported(swarm: SwarmStack) -> None:
     with failing_migrations(swarm), pytest.raises(StackError, match=r"docker service logs .*_migrate-notification"):
         swarm.migrate("notification")
     swarm.migrate("notification")
 
 
-async def test_a_migration_job_that_runs_is_not_started_again(swarm: Stack) -> None:
+async def test_a_migration_job_that_runs_is_not_started_again(swarm: SwarmStack) -> None:
     """A restore repeats the step after a signal."""
     sql = partial(asyncio.to_thread, swarm.sql, database="notifications")
     blocking = asyncio.create_task(sql("SELECT pg_advisory_lock(hashtext('migrations')), pg_sleep(600)"))
@@ -49,6 +49,6 @@ async def test_a_migration_job_that_runs_is_not_started_again(swarm: Stack) -> N
         await blocking
 
 
-async def test_deleted_orders_are_restored_and_those_since_are_paid_back(swarm: Stack, tmp_path: Path) -> None:
+async def test_deleted_orders_are_restored_and_those_since_are_paid_back(swarm: SwarmStack, tmp_path: Path) -> None:
     async with aiohttp.ClientSession() as session:
         await deleted_and_restored(Scene(swarm, session, tmp_path))

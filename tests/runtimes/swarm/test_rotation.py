@@ -13,7 +13,7 @@ from outside.shop import fresh
 from outside.waiting import eventually
 from quicksand.clients.tokens import Tokens
 from quicksand.runtimes.docker.production import make_secrets
-from quicksand.runtimes.swarm import Stack, lab
+from quicksand.runtimes.swarm import SwarmStack, lab
 from quicksand.runtimes.swarm.__main__ import check_passwords, edge_port
 from quicksand.stack import StackError
 from quicksand.stack.rotation import rotate
@@ -31,11 +31,11 @@ def interrupt(_: str) -> None:
     raise InterruptedError
 
 
-def instances(stack: Stack) -> dict[str, str]:
+def instances(stack: SwarmStack) -> dict[str, str]:
     return {name: one.id for name, one in stack.containers.items()}
 
 
-def test_nothing_is_replaced_with_other_secrets_or_without_all_machines(swarm: Stack, tmp_path: Path) -> None:
+def test_nothing_is_replaced_with_other_secrets_or_without_all_machines(swarm: SwarmStack, tmp_path: Path) -> None:
     make_secrets(tmp_path)
     assert "does not use the secrets" in rotate_by_hand(swarm, "all", *MANAGERS, SECRETS=str(tmp_path)).stderr
     stale = shutil.copytree(swarm.secrets, tmp_path / "stale")
@@ -46,7 +46,7 @@ def test_nothing_is_replaced_with_other_secrets_or_without_all_machines(swarm: S
 
 
 async def test_secrets_are_replaced_while_orders_flow(
-    swarm: Stack, shop: EveryEdge, told: Path, request: pytest.FixtureRequest
+    swarm: SwarmStack, shop: EveryEdge, told: Path, request: pytest.FixtureRequest
 ) -> None:
     old = passwords(swarm)
     async with (
@@ -54,7 +54,7 @@ async def test_secrets_are_replaced_while_orders_flow(
         watched.fault("all secrets are replaced", unnoticed=True),
     ):
         with pytest.raises(InterruptedError):
-            await asyncio.to_thread(rotate, Stack(swarm.name, report=interrupt), ["rabbitmq"])
+            await asyncio.to_thread(rotate, SwarmStack(swarm.name, report=interrupt), ["rabbitmq"])
         done = await asyncio.to_thread(rotate_by_hand, swarm, "all", *MANAGERS)
         say(request, done.stdout)
         assert done.returncode == 0, done.stderr
@@ -63,7 +63,7 @@ async def test_secrets_are_replaced_while_orders_flow(
     assert await admitted(swarm, passwords(swarm)) == old.keys()
 
 
-def test_the_next_deploy_replaces_nothing(swarm: Stack) -> None:
+def test_the_next_deploy_replaces_nothing(swarm: SwarmStack) -> None:
     check_passwords(swarm.name, lab.manager().docker, swarm.secrets)
     assert edge_port(swarm.name, lab.manager().docker) == str(swarm.published["edge"])
     before = instances(swarm)
@@ -71,7 +71,7 @@ def test_the_next_deploy_replaces_nothing(swarm: Stack) -> None:
     assert instances(swarm) == before
 
 
-async def test_a_stack_that_was_removed_goes_on_with_other_secrets(swarm: Stack, shop: EveryEdge) -> None:
+async def test_a_stack_that_was_removed_goes_on_with_other_secrets(swarm: SwarmStack, shop: EveryEdge) -> None:
     """What docs/how-to/secrets.md says. Only so does etcd get another key."""
     old, sku, customer = passwords(swarm), await shop.stock_up(), fresh("customer")
     shutil.rmtree(swarm.secrets)

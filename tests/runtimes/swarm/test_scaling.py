@@ -9,7 +9,7 @@ import pytest
 from docker_compose.live.conftest import say
 from outside.autoscale import autoscale
 from outside.waiting import eventually
-from quicksand.runtimes.swarm import Stack
+from quicksand.runtimes.swarm import SwarmStack
 from swarm.conftest import EveryEdge
 from swarm.watched import HEALED_SECONDS, LOOK_SECONDS, under_load
 
@@ -17,7 +17,7 @@ pytestmark = pytest.mark.long
 
 
 async def test_an_instance_comes_and_goes_unnoticed(
-    swarm: Stack, shop: EveryEdge, told: Path, tmp_path: Path, request: pytest.FixtureRequest
+    swarm: SwarmStack, shop: EveryEdge, told: Path, tmp_path: Path, request: pytest.FixtureRequest
 ) -> None:
     log = tmp_path / "autoscale.log"
 

@@ -17,7 +17,7 @@ from faults.verdict import verify
 from outside.rotated import other_than_overload, reasons
 from outside.waiting import eventually
 from quicksand.clients.history import record_fault, unknown
-from quicksand.runtimes.swarm import Stack
+from quicksand.runtimes.swarm import SwarmStack
 from shop.history.client_record import read
 from swarm.conftest import EveryEdge
 
@@ -36,7 +36,13 @@ class Watched:
     """A stack under load: what its customers notice of a fault is printed, as it goes."""
 
     def __init__(
-        self, stack: Stack, shop: EveryEdge, load: Load, told: Path, request: pytest.FixtureRequest, per_second: float
+        self,
+        stack: SwarmStack,
+        shop: EveryEdge,
+        load: Load,
+        told: Path,
+        request: pytest.FixtureRequest,
+        per_second: float,
     ) -> None:
         self.stack = stack
         self._shop = shop
@@ -98,7 +104,7 @@ class Watched:
 
 @asynccontextmanager
 async def under_load(
-    stack: Stack, shop: EveryEdge, told: Path, request: pytest.FixtureRequest
+    stack: SwarmStack, shop: EveryEdge, told: Path, request: pytest.FixtureRequest
 ) -> AsyncIterator[Watched]:
     """Orders flow inside, at a share of the measured throughput. Afterwards `verify` must find nothing wrong."""
     pace = await capacity.of_cluster(stack, shop)

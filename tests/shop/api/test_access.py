@@ -20,7 +20,7 @@ from outside.http import PROBLEM, Answer
 from outside.shop import Shop, email_of, fresh
 from outside.waiting import eventually
 from quicksand.clients.tokens import Tokens
-from quicksand.runtimes.native import Stack
+from quicksand.runtimes.native import NativeStack
 from quicksand.runtimes.native import tokens as stack_tokens
 
 ROUTERS = (
@@ -127,7 +127,7 @@ async def ask(shop: Shop, case: Case, world: World, authorization: str | None) -
 
 
 @pytest.fixture(scope="module")
-def forger(stack: Stack, tokens: Tokens) -> Forger:
+def forger(stack: NativeStack, tokens: Tokens) -> Forger:
     """Makes bad tokens; its claims would be those of the owner, and of the shop itself."""
     return Forger(stack, tokens)
 
@@ -215,7 +215,7 @@ def ids(answer: Answer) -> set[str]:
 
 
 @pytest.fixture
-def rotated(stack: Stack, shop: Shop) -> tuple[Tokens, Tokens]:
+def rotated(stack: NativeStack, shop: Shop) -> tuple[Tokens, Tokens]:
     """Tokens of the key before, and tokens of the key now; the tests after this one sign with the key now."""
     before = Tokens.load(stack.name)
     before.of("me")

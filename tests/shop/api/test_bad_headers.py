@@ -9,7 +9,7 @@ from outside.books import Books
 from outside.http import Answer
 from outside.refusals import assert_refused, nothing_written
 from outside.shop import Shop, email_of, fresh
-from quicksand.runtimes.native import Stack
+from quicksand.runtimes.native import NativeStack
 
 KEYS = {"missing": None, "empty": "", "too long": "k" * 256}
 BROKEN = {
@@ -62,7 +62,7 @@ async def test_a_correlation_id_that_is_none_is_replaced(shop: Shop, customer: s
     assert UUID(answer.headers["X-Correlation-Id"]).version == 7
 
 
-async def post_raw(stack: Stack, shop: Shop, customer: str, sku: str, lines: bytes) -> Answer:
+async def post_raw(stack: NativeStack, shop: Shop, customer: str, sku: str, lines: bytes) -> Answer:
     """An order with these header lines, exactly as they are."""
     body = {"items": [{"sku": sku, "quantity": 1}], "payment_token": "tok_ok", "email": email_of(customer)}
     content = json.dumps(body).encode()
@@ -74,7 +74,7 @@ async def post_raw(stack: Stack, shop: Shop, customer: str, sku: str, lines: byt
 
 @pytest.mark.parametrize("name", BROKEN)
 async def test_a_request_that_is_no_http_is_refused(
-    *, name: str, stack: Stack, shop: Shop, books: Books, customer: str, sku: str
+    *, name: str, stack: NativeStack, shop: Shop, books: Books, customer: str, sku: str
 ) -> None:
     async with nothing_written(books, shop, customer, sku):
         answer = await post_raw(stack, shop, customer, sku, BROKEN[name])
@@ -85,7 +85,9 @@ async def test_a_request_that_is_no_http_is_refused(
 @pytest.mark.parametrize(
     "line", [b"GET /products/\xc3\xa4 HTTP/1.1", b"GET http://elsewhere/products HTTP/1.1"], ids=["UTF-8", "elsewhere"]
 )
-async def test_a_url_that_is_not_encoded_or_of_another_host_is_refused(shop: Shop, stack: Stack, line: bytes) -> None:
+async def test_a_url_that_is_not_encoded_or_of_another_host_is_refused(
+    shop: Shop, stack: NativeStack, line: bytes
+) -> None:
     answer = await shop.raw(stack.ports["edge"], line + b"\r\nHost: shop\r\nConnection: close\r\n\r\n")
 
     assert answer.status == 400  # by the same parser
@@ -93,7 +95,7 @@ async def test_a_url_that_is_not_encoded_or_of_another_host_is_refused(shop: Sho
 
 @pytest.mark.parametrize("name", TOO_LARGE)
 async def test_headers_that_are_too_large_are_refused_as_a_problem(
-    *, name: str, stack: Stack, shop: Shop, books: Books, customer: str, sku: str
+    *, name: str, stack: NativeStack, shop: Shop, books: Books, customer: str, sku: str
 ) -> None:
     async with nothing_written(books, shop, customer, sku):
         answer = await post_raw(stack, shop, customer, sku, TOO_LARGE[name])
@@ -101,7 +103,9 @@ async def test_headers_that_are_too_large_are_refused_as_a_problem(
     assert_refused(answer, 431, "100 headers", "65536 bytes")
 
 
-async def test_as_many_headers_as_are_allowed_are_taken(stack: Stack, shop: Shop, customer: str, sku: str) -> None:
+async def test_as_many_headers_as_are_allowed_are_taken(
+    stack: NativeStack, shop: Shop, customer: str, sku: str
+) -> None:
     own = 6  # those that are sent anyway, and these two
     lines = b"Content-Type: application/json\r\nIdempotency-Key: %s\r\n" % fresh("key").encode()
     lines += b"".join(b"X-%d: %s\r\n" % (number, b"v" * 500) for number in range(100 - own))
@@ -112,7 +116,7 @@ async def test_as_many_headers_as_are_allowed_are_taken(stack: Stack, shop: Shop
     await shop.ended(customer, UUID(answer.json()["id"]))
 
 
-async def test_two_keys_are_refused(*, stack: Stack, shop: Shop, books: Books, customer: str, sku: str) -> None:
+async def test_two_keys_are_refused(*, stack: NativeStack, shop: Shop, books: Books, customer: str, sku: str) -> None:
     async with nothing_written(books, shop, customer, sku):
         answer = await post_raw(stack, shop, customer, sku, b"Idempotency-Key: a\r\nIdempotency-Key: b\r\n")
 
@@ -121,7 +125,7 @@ async def test_two_keys_are_refused(*, stack: Stack, shop: Shop, books: Books, c
 
 @pytest.mark.parametrize(("version", "status"), [("1.1", 400), ("1.0", 200)])
 async def test_a_request_without_a_host_is_refused_where_the_version_demands_one(
-    shop: Shop, stack: Stack, version: str, status: int
+    shop: Shop, stack: NativeStack, version: str, status: int
 ) -> None:
     line = f"GET /products?limit=1 HTTP/{version}\r\nConnection: close\r\n\r\n".encode()
 

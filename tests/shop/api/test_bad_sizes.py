@@ -11,7 +11,7 @@ from outside.books import Books
 from outside.http import Answer
 from outside.refusals import assert_refused, nothing_written
 from outside.shop import Shop, email_of, fresh
-from quicksand.runtimes.native import Stack
+from quicksand.runtimes.native import NativeStack
 
 LIMIT_BYTES = 64 * 1024
 PART_BYTES = 10_000
@@ -32,7 +32,7 @@ async def in_parts(content: bytes) -> AsyncIterator[bytes]:
 
 
 @pytest.fixture(params=["edge", "order"])
-def door(request: pytest.FixtureRequest, stack: Stack) -> str:
+def door(request: pytest.FixtureRequest, stack: NativeStack) -> str:
     """Where the request is sent: through the edge, or to a service directly."""
     return stack.url(request.param)
 
@@ -104,7 +104,7 @@ async def test_a_body_without_end_is_not_read_to_its_end(
     assert_refused(answer, 413)
 
 
-async def dribble(stack: Stack, head: bytes, piece: bytes) -> int:
+async def dribble(stack: NativeStack, head: bytes, piece: bytes) -> int:
     """Sends the head, and then piece after piece. Returns the status of the response."""
     reader, writer = await asyncio.open_connection("127.0.0.1", stack.ports["edge"])
     writer.write(head)
@@ -117,7 +117,7 @@ async def dribble(stack: Stack, head: bytes, piece: bytes) -> int:
     return int(answering.result().split()[1])
 
 
-async def test_a_client_that_dribbles_is_given_up_before_a_service_hears_of_it(stack: Stack) -> None:
+async def test_a_client_that_dribbles_is_given_up_before_a_service_hears_of_it(stack: NativeStack) -> None:
     post = b"POST /orders HTTP/1.1\r\nHost: shop\r\nContent-Type: application/json\r\n"
     statuses = await asyncio.gather(
         dribble(stack, post + b"Content-Length: 60000\r\n\r\n", b"1\r\n \r\n"),

@@ -11,7 +11,7 @@ from contextlib import suppress
 import pytest
 
 from outside.shop import Shop
-from quicksand.runtimes.native import Stack
+from quicksand.runtimes.native import NativeStack
 
 pytestmark = pytest.mark.slow
 
@@ -49,7 +49,7 @@ async def flood(port: int) -> bytes:
 
 
 async def test_an_address_that_floods_the_edge_is_refused_with_the_time_to_wait_and_others_are_served(
-    stack: Stack, shop: Shop
+    stack: NativeStack, shop: Shop
 ) -> None:
     head, _, body = (await flood(stack.ports["edge"])).partition(b"\r\n\r\n")
     assert b"retry-after: 10" in head.lower()
@@ -58,7 +58,7 @@ async def test_an_address_that_floods_the_edge_is_refused_with_the_time_to_wait_
     assert (await shop.ask("GET", "/products")).status == 200
 
 
-async def test_a_crowd_behind_one_address_is_served_but_keeps_few_idle_connections(stack: Stack) -> None:
+async def test_a_crowd_behind_one_address_is_served_but_keeps_few_idle_connections(stack: NativeStack) -> None:
     closed, writers = 0, []
     for _ in range(HELD + 100):
         reader, writer = await asyncio.open_connection("127.0.0.1", stack.ports["edge"], local_addr=(OFFICE, 0))
@@ -95,7 +95,7 @@ def is_refused(connection: socket.socket) -> bool:
 
 
 async def test_an_address_that_holds_connections_is_refused_more_and_others_are_served(
-    stack: Stack, shop: Shop
+    stack: NativeStack, shop: Shop
 ) -> None:
     held: list[socket.socket] = []
     for connection in hold(stack.ports["edge"]):
@@ -125,7 +125,7 @@ async def statuses(port: int, address: str, together: asyncio.Event) -> list[byt
     return found
 
 
-async def test_however_many_ask_at_once_each_is_answered(stack: Stack) -> None:
+async def test_however_many_ask_at_once_each_is_answered(stack: NativeStack) -> None:
     together = asyncio.Event()
     asking = [statuses(stack.ports["edge"], f"127.0.2.{number % 200 + 1}", together) for number in range(CROWD)]
     crowd = asyncio.gather(*asking)

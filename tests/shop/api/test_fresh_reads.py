@@ -18,7 +18,7 @@ from outside.meters import Meters
 from outside.shop import TOKEN, Shop, fresh
 from outside.waiting import eventually, lasted
 from quicksand.clients.tokens import Tokens
-from quicksand.runtimes.native import Stack, StackError
+from quicksand.runtimes.native import NativeStack, StackError
 
 pytestmark = pytest.mark.long
 
@@ -32,19 +32,19 @@ ASKING = 40  # at the same time: no more than even the smallest limit of an inst
 
 
 @pytest.fixture
-def forgetful(stack: Stack, session: aiohttp.ClientSession) -> Shop:
+def forgetful(stack: NativeStack, session: aiohttp.ClientSession) -> Shop:
     """At the edge, without a token."""
     return Shop(session, stack.url("edge"), Tokens.load(stack.name), forgetful=True)
 
 
 @pytest.fixture
-def behind_edge(stack: Stack, session: aiohttp.ClientSession) -> Shop:
+def behind_edge(stack: NativeStack, session: aiohttp.ClientSession) -> Shop:
     """At a service, without a token."""
     return Shop(session, stack.url("order"), Tokens.load(stack.name), forgetful=True)
 
 
 @pytest.fixture
-async def replica(stack: Stack) -> AsyncIterator["asyncpg.Connection[asyncpg.Record]"]:
+async def replica(stack: NativeStack) -> AsyncIterator["asyncpg.Connection[asyncpg.Record]"]:
     """The replica, as superuser; its replay goes on at the end, and services read from it again."""
     name = "postgres-replica"
     socket, port = str(stack.layout.postgres_socket(name)), stack.ports[name]
@@ -65,7 +65,7 @@ async def read_price(shop: Shop, sku: str) -> int:
 
 
 async def test_writers_read_what_they_wrote_while_the_replica_stands_still(
-    stack: Stack, session: aiohttp.ClientSession, replica: "asyncpg.Connection[asyncpg.Record]"
+    stack: NativeStack, session: aiohttp.ClientSession, replica: "asyncpg.Connection[asyncpg.Record]"
 ) -> None:
     """Products are cached, orders are not."""
     shops = [Shop(session, stack.url("edge"), Tokens.load(stack.name)) for _ in range(WRITERS)]
@@ -174,7 +174,7 @@ async def test_stock_is_never_kept(shop: Shop, forgetful: Shop, customer: str) -
 
 
 @pytest.fixture
-def redis(stack: Stack) -> Iterator[None]:
+def redis(stack: NativeStack) -> Iterator[None]:
     """Redis is well again at the end."""
     yield
     if stack.is_ready("redis"):
@@ -206,7 +206,7 @@ async def products(shop: Shop, behind_edge: Shop) -> list[str]:
     return skus
 
 
-async def test_with_redis_killed_no_read_fails(stack: Stack, shop: Shop, behind_edge: Shop, redis: None) -> None:
+async def test_with_redis_killed_no_read_fails(stack: NativeStack, shop: Shop, behind_edge: Shop, redis: None) -> None:
     skus = await products(shop, behind_edge)
     reading = asyncio.create_task(reads(behind_edge, skus, 4))
     for _ in range(2):
@@ -217,7 +217,7 @@ async def test_with_redis_killed_no_read_fails(stack: Stack, shop: Shop, behind_
 
 @pytest.mark.timed
 async def test_with_redis_hanging_few_reads_wait_for_it_and_the_others_take_hardly_longer(
-    stack: Stack, shop: Shop, behind_edge: Shop, meters: Meters, redis: None
+    stack: NativeStack, shop: Shop, behind_edge: Shop, meters: Meters, redis: None
 ) -> None:
     skus = await products(shop, behind_edge)
     waited = partial(meters.total, "order", "guarded_calls_total", dependency="redis", result="timeout")
@@ -237,7 +237,7 @@ async def test_with_redis_hanging_few_reads_wait_for_it_and_the_others_take_hard
 
 
 async def test_with_the_replica_killed_no_read_fails(
-    stack: Stack, shop: Shop, behind_edge: Shop, customer: str
+    stack: NativeStack, shop: Shop, behind_edge: Shop, customer: str
 ) -> None:
     sku = await shop.stock_up(10)
     order_id = await shop.placed(customer, {sku: 1})

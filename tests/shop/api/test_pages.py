@@ -15,7 +15,7 @@ from outside.shop import Shop, fresh
 from outside.waiting import eventually
 from quicksand.base import addresses
 from quicksand.base.checkout import CHECKOUT, INFRA
-from quicksand.runtimes.native import Stack, edge, free_base, tokens
+from quicksand.runtimes.native import NativeStack, edge, free_base, tokens
 from quicksand.runtimes.native.layout import Layout
 from quicksand.runtimes.native.plan import Plan
 from quicksand.stack import probes
@@ -23,7 +23,9 @@ from quicksand.stack import probes
 PATHS = ("/", "/docs", "/openapi.json", "/front/token")
 
 
-async def test_every_address_that_is_printed_answers_with_a_page(stack: Stack, session: aiohttp.ClientSession) -> None:
+async def test_every_address_that_is_printed_answers_with_a_page(
+    stack: NativeStack, session: aiohttp.ClientSession
+) -> None:
     printed = [line.split()[0] for line in addresses.lines(stack.places)]
     assert stack.url("edge") in printed
     for url in printed:
@@ -31,7 +33,7 @@ async def test_every_address_that_is_printed_answers_with_a_page(stack: Stack, s
             assert (answer.status, answer.content_type) == (200, "text/html"), url
 
 
-async def test_what_a_page_needs_is_there(stack: Stack, session: aiohttp.ClientSession) -> None:
+async def test_what_a_page_needs_is_there(stack: NativeStack, session: aiohttp.ClientSession) -> None:
     for page in (stack.url("edge") + "/", stack.url("edge") + "/docs", stack.url("provider"), stack.url("mailsink")):
         async with session.get(page) as answer:
             needed = re.findall(r'(?:src|href)="(/[^"]+)"', await answer.text())
@@ -42,7 +44,9 @@ async def test_what_a_page_needs_is_there(stack: Stack, session: aiohttp.ClientS
 
 
 @pytest.mark.slow
-async def test_the_front_page_knows_how_many_instances_are_ready(stack: Stack, session: aiohttp.ClientSession) -> None:
+async def test_the_front_page_knows_how_many_instances_are_ready(
+    stack: NativeStack, session: aiohttp.ClientSession
+) -> None:
     async def ready() -> Any:
         async with session.get(f"{stack.url('edge')}/front/services") as answer:
             return await answer.json()

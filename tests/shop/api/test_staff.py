@@ -3,7 +3,7 @@
 from outside.provider import Provider
 from outside.shop import NO_TOKEN, Shop, email_of, fresh
 from outside.waiting import eventually
-from quicksand.runtimes.native import Stack
+from quicksand.runtimes.native import NativeStack
 
 
 async def test_a_withdrawal_reaches_every_cache(shop: Shop, customer: str) -> None:
@@ -23,7 +23,7 @@ async def test_a_withdrawal_reaches_every_cache(shop: Shop, customer: str) -> No
 
 
 async def test_staff_find_and_refund_an_order(
-    shop: Shop, customer: str, sku: str, provider: Provider, stack: Stack
+    shop: Shop, customer: str, sku: str, provider: Provider, stack: NativeStack
 ) -> None:
     order_id = await shop.placed(customer, {sku: 1})
     await shop.ended(customer, order_id)

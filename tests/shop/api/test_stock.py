@@ -9,7 +9,7 @@ import aiohttp
 from outside.books import Books
 from outside.shop import Document, Shop, fresh
 from outside.waiting import eventually
-from quicksand.runtimes.native import Stack
+from quicksand.runtimes.native import NativeStack
 
 DEADLOCKS = "SELECT CAST(sum(deadlocks) AS int) FROM pg_stat_database"
 ORDERS = 200
@@ -17,7 +17,7 @@ PIECES, BUYERS = 10, 100
 
 
 async def test_orders_for_the_same_products_in_opposite_order_never_deadlock(
-    shop: Shop, books: Books, stack: Stack, customer: str
+    shop: Shop, books: Books, stack: NativeStack, customer: str
 ) -> None:
     skus = [await shop.stock_up(10_000) for _ in range(4)]
     forwards, backwards = dict.fromkeys(skus, 2), dict.fromkeys(reversed(skus), 2)
@@ -39,7 +39,7 @@ async def test_orders_for_the_same_products_in_opposite_order_never_deadlock(
     assert all(count > answered[name] for name, count in (await answered_by(stack)).items())
 
 
-async def answered_by(stack: Stack) -> dict[str, float]:
+async def answered_by(stack: NativeStack) -> dict[str, float]:
     """How many requests the edge sent to each instance of the order service."""
     name = 'haproxy_server_sessions_total{proxy="order",server="'
     async with aiohttp.ClientSession() as session, session.get(stack.url("edge-metrics") + "/metrics") as answer:

@@ -14,13 +14,13 @@ from chassis.http.peers import POLICY
 from outside.meters import Meters
 from outside.shop import Shop
 from outside.waiting import eventually
-from quicksand.runtimes.native import Stack
+from quicksand.runtimes.native import NativeStack
 
 Document = dict[str, Any]
 
 
 @asynccontextmanager
-async def frozen(stack: Stack, service: str) -> AsyncIterator[None]:
+async def frozen(stack: NativeStack, service: str) -> AsyncIterator[None]:
     """No instance of this service does anything inside; all connections stay open."""
     instances = stack.plan.instances(service)
     try:
@@ -59,7 +59,7 @@ async def test_a_timeline_holds_what_every_service_knows(shop: Shop, customer: s
 
 @pytest.mark.parametrize(("service", "part"), [("payment", "payments"), ("notification", "notifications")])
 async def test_a_service_that_hangs_is_missing_in_time_and_is_there_again_when_it_goes_on(
-    *, service: str, part: str, shop: Shop, customer: str, order_id: UUID, stack: Stack, meters: Meters
+    *, service: str, part: str, shop: Shop, customer: str, order_id: UUID, stack: NativeStack, meters: Meters
 ) -> None:
     await eventually(lambda: timeline(shop, customer, order_id), whole)
     missing = {"result": "answered", "service": service}
@@ -84,7 +84,7 @@ async def test_a_service_that_hangs_is_missing_in_time_and_is_there_again_when_i
 
 
 async def test_calls_between_services_are_not_counted_as_public_requests(
-    shop: Shop, customer: str, order_id: UUID, stack: Stack
+    shop: Shop, customer: str, order_id: UUID, stack: NativeStack
 ) -> None:
     async def internal_requests() -> float:
         name = 'haproxy_frontend_http_requests_total{proxy="edge.internal"} '

@@ -9,7 +9,7 @@ import pytest
 from outside.waiting import eventually
 from quicksand.base.errors import StackError
 from quicksand.clients.tokens import ADMIN, Tokens
-from quicksand.runtimes.native import Stack, free_base
+from quicksand.runtimes.native import NativeStack, free_base
 
 pytestmark = pytest.mark.slow
 
@@ -17,7 +17,7 @@ VICTIM = "notification-2"
 BRIEF = aiohttp.ClientTimeout(total=0.5)
 
 
-def internal(stack: Stack) -> str:
+def internal(stack: NativeStack) -> str:
     return f"http://127.0.0.1:{stack.ports.internal(VICTIM)}"
 
 
@@ -32,7 +32,7 @@ async def status(session: aiohttp.ClientSession, url: str) -> int:
 
 @pytest.mark.parametrize("action", ["kill", "freeze", "bug"])
 async def test_nobody_but_an_administrator_may(
-    stack: Stack, session: aiohttp.ClientSession, tokens: Tokens, action: str
+    stack: NativeStack, session: aiohttp.ClientSession, tokens: Tokens, action: str
 ) -> None:
     before = stack.pid(VICTIM)
     for headers, refusal in (({}, 401), (tokens.header("somebody"), 403)):
@@ -42,7 +42,7 @@ async def test_nobody_but_an_administrator_may(
 
 
 async def test_a_killed_process_is_gone_at_once_and_is_started_again(
-    stack: Stack, session: aiohttp.ClientSession, tokens: Tokens
+    stack: NativeStack, session: aiohttp.ClientSession, tokens: Tokens
 ) -> None:
     before = stack.pid(VICTIM)
     async with session.post(f"{internal(stack)}/kill", headers=tokens.header(ADMIN)) as answer:
@@ -52,7 +52,7 @@ async def test_a_killed_process_is_gone_at_once_and_is_started_again(
 
 
 async def test_a_frozen_process_lives_and_does_nothing_until_a_connection_to_it_is_closed(
-    stack: Stack, session: aiohttp.ClientSession, tokens: Tokens
+    stack: NativeStack, session: aiohttp.ClientSession, tokens: Tokens
 ) -> None:
     before = stack.pid(VICTIM)
     async with session.post(f"{internal(stack)}/freeze", headers=tokens.header(ADMIN)) as answer:
@@ -63,7 +63,7 @@ async def test_a_frozen_process_lives_and_does_nothing_until_a_connection_to_it_
     assert stack.pid(VICTIM) == before
 
 
-async def test_production_has_no_such_paths(stack: Stack, session: aiohttp.ClientSession, tokens: Tokens) -> None:
+async def test_production_has_no_such_paths(stack: NativeStack, session: aiohttp.ClientSession, tokens: Tokens) -> None:
     base = free_base()
     extra = stack.start_extra("notification", base, base + 1, {"ENVIRONMENT": "production"})
     try:
@@ -86,6 +86,6 @@ async def test_production_has_no_such_paths(stack: Stack, session: aiohttp.Clien
         ("error", "body: Invalid JSON"),
     ],
 )
-def test_a_wrong_bug_is_rejected_in_a_sentence(stack: Stack, tokens: Tokens, body: str, sentence: str) -> None:
+def test_a_wrong_bug_is_rejected_in_a_sentence(stack: NativeStack, tokens: Tokens, body: str, sentence: str) -> None:
     with pytest.raises(StackError, match=f"responded 422.*{sentence}"):
         stack.post_internal(VICTIM, "/bug", tokens.of(ADMIN, ADMIN), body)

@@ -20,7 +20,7 @@ from quicksand.base.errors import StackError
 from quicksand.clients.tokens import Tokens
 from quicksand.runtimes.docker import preflight
 from quicksand.runtimes.docker.production import make_secrets
-from quicksand.runtimes.native import Stack, jobs, postgres
+from quicksand.runtimes.native import NativeStack, jobs, postgres
 from quicksand.topology.environment import read_secret
 from simulator.testing import free_port
 
@@ -46,7 +46,7 @@ def test_patronis_start_leaves_them_out(secrets: Path) -> None:
     }
 
 
-def test_psql_leaves_them_out(stack: Stack, secrets: Path) -> None:
+def test_psql_leaves_them_out(stack: NativeStack, secrets: Path) -> None:
     text = (INFRA / "postgres" / "service.sql").read_text()
     (line,) = [line for line in text.splitlines() if line.startswith("\\set app_password ")]
     command = [*postgres.client(stack.layout, stack.plan, stack.primary), "-q", "-f", "-"]

@@ -6,7 +6,7 @@ import pytest
 
 from quicksand.base.checkout import PYTHON
 from quicksand.base.waiting import until
-from quicksand.runtimes.native import Stack, jobs, passwords, postgres
+from quicksand.runtimes.native import NativeStack, jobs, passwords, postgres
 from quicksand.stack import StackError
 
 pytestmark = pytest.mark.slow
@@ -14,7 +14,7 @@ pytestmark = pytest.mark.slow
 REJECTED = 'role "order_owner" is not permitted to log in'
 
 
-def test_a_rejected_login_is_retried_only_with_wait_seconds(stack: Stack) -> None:
+def test_a_rejected_login_is_retried_only_with_wait_seconds(stack: NativeStack) -> None:
     secrets = passwords.directory(stack.layout, "migrate-order")
     variables = {"QS_DATABASE_HOSTS": postgres.hosts(stack.plan), "QS_SECRETS_DIR": str(secrets)}
 

@@ -11,7 +11,7 @@ from outside.checkout import copy_code
 from outside.flowing import orders_flowing
 from outside.shop import Shop
 from quicksand.base.checkout import CHECKOUT, PYTHON
-from quicksand.runtimes.native import Stack, free_base, jobs, passwords, postgres
+from quicksand.runtimes.native import NativeStack, free_base, jobs, passwords, postgres
 
 pytestmark = pytest.mark.long
 
@@ -37,7 +37,7 @@ UNDO = """
 
 
 @pytest.fixture
-def migrate(stack: Stack, tmp_path: Path) -> Iterator[Callable[..., str]]:
+def migrate(stack: NativeStack, tmp_path: Path) -> Iterator[Callable[..., str]]:
     """Runs the next version's job, whose migration has this line in it; undone at the end. Returns what it prints."""
     before = stack.sql("SELECT version_num FROM alembic_version", "orders")
     copy_code(CHECKOUT / "services" / "order" / "order", tmp_path / "order")
@@ -55,7 +55,7 @@ def migrate(stack: Stack, tmp_path: Path) -> Iterator[Callable[..., str]]:
 
 
 async def test_an_expanding_migration_runs_while_orders_flow_and_the_code_of_before_starts_beside_it(
-    stack: Stack, migrate: Callable[..., str], shop: Shop, sku: str
+    stack: NativeStack, migrate: Callable[..., str], shop: Shop, sku: str
 ) -> None:
     async with orders_flowing(shop, sku) as statuses:
         await asyncio.to_thread(migrate, 'compatible_from = "{before}"')
@@ -65,7 +65,7 @@ async def test_an_expanding_migration_runs_while_orders_flow_and_the_code_of_bef
 
 
 async def test_the_code_of_before_does_not_start_on_a_contracting_migration_and_says_what_to_do(
-    stack: Stack, migrate: Callable[..., str]
+    stack: NativeStack, migrate: Callable[..., str]
 ) -> None:
     assert await asyncio.to_thread(migrate, "", "--while-serving") == "9999\n"
     assert "9999" not in stack.sql("SELECT revision FROM applied_migrations", "orders")

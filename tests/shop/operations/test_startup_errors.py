@@ -16,7 +16,7 @@ import pytest
 from quicksand.base.checkout import PYTHON
 from quicksand.base.ports import HOST, free_base
 from quicksand.base.waiting import until
-from quicksand.runtimes.native import Stack
+from quicksand.runtimes.native import NativeStack
 from quicksand.stack import probes
 
 pytestmark = pytest.mark.long
@@ -84,7 +84,7 @@ Ended = subprocess.CompletedProcess[str]
 
 
 @pytest.fixture(scope="module")
-def places(stack: Stack) -> dict[str, object]:
+def places(stack: NativeStack) -> dict[str, object]:
     """What the settings and the sentences may name."""
     return {
         "order": stack.ports["order"],
@@ -95,7 +95,7 @@ def places(stack: Stack) -> dict[str, object]:
 
 
 @pytest.fixture(scope="module")
-def empty_database(stack: Stack) -> Iterator[None]:
+def empty_database(stack: NativeStack) -> Iterator[None]:
     """A database in which nothing was migrated."""
     stack.sql(f"DROP DATABASE IF EXISTS {EMPTY} WITH (FORCE)")
     stack.sql(f"CREATE DATABASE {EMPTY}")
@@ -104,7 +104,9 @@ def empty_database(stack: Stack) -> Iterator[None]:
 
 
 @pytest.fixture(scope="module")
-def started(stack: Stack, places: dict[str, object], empty_database: None) -> Iterator[dict[str, "Future[Ended]"]]:
+def started(
+    stack: NativeStack, places: dict[str, object], empty_database: None
+) -> Iterator[dict[str, "Future[Ended]"]]:
     """Every mistake made, as many at a time as there are processors: mostly they import what they need."""
     base = free_base()
     with ThreadPoolExecutor(os.cpu_count()) as threads:
@@ -114,7 +116,7 @@ def started(stack: Stack, places: dict[str, object], empty_database: None) -> It
         }
 
 
-def settings(stack: Stack, mistake: Mistake, port: int, places: dict[str, object]) -> dict[str, str]:
+def settings(stack: NativeStack, mistake: Mistake, port: int, places: dict[str, object]) -> dict[str, str]:
     """What the stack would tell it, changed by the mistake."""
     given: dict[str, str | None] = dict(stack.variables(mistake.service))
     if mistake.command == "migrate":

@@ -9,7 +9,7 @@ from outside.meters import Meters
 from outside.provider import Provider
 from outside.shop import Shop
 from outside.waiting import eventually
-from quicksand.runtimes.native import Stack
+from quicksand.runtimes.native import NativeStack
 
 POLICY = effect_guard("unused", EffectSettings(timeout_seconds=0.5)).policy
 ORDERS = 60
@@ -32,7 +32,7 @@ def is_open(meters: Meters) -> Awaitable[list[float]]:
 
 
 async def test_breaker_limits_calls_to_a_failing_provider_until_it_recovers(
-    shop: Shop, customer: str, sku: str, provider: Provider, meters: Meters, stack: Stack
+    shop: Shop, customer: str, sku: str, provider: Provider, meters: Meters, stack: NativeStack
 ) -> None:
     half_open, failed = await changes(meters, "half_open"), await calls_made(meters)
     async with provider.faults(error_rate=1.0):

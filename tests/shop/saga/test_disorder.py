@@ -6,14 +6,22 @@ from outside.mailbox import Mailbox, message_id
 from outside.provider import Provider
 from outside.shop import Shop
 from outside.waiting import eventually
-from quicksand.runtimes.native import Stack
+from quicksand.runtimes.native import NativeStack
 
 # The reversal was ours: without this `verify` would rightly name it as events that went backwards.
 FORGET_REVERSAL = "UPDATE inbox SET position = DEFAULT WHERE subject = '{}' AND type = 'order.cancelled.v1'"
 
 
 async def test_cancellation_that_overtakes_its_order_prevents_the_charge(
-    *, shop: Shop, books: Books, bus: Bus, provider: Provider, mailbox: Mailbox, stack: Stack, customer: str, sku: str
+    *,
+    shop: Shop,
+    books: Books,
+    bus: Bus,
+    provider: Provider,
+    mailbox: Mailbox,
+    stack: NativeStack,
+    customer: str,
+    sku: str,
 ) -> None:
     async with books.silence("orders"):
         order_id = await shop.placed(customer, {sku: 1})

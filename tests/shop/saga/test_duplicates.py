@@ -10,7 +10,7 @@ from outside.mailbox import Mailbox
 from outside.provider import Provider
 from outside.shop import Shop
 from outside.waiting import eventually
-from quicksand.runtimes.native import Stack
+from quicksand.runtimes.native import NativeStack
 
 STORIES = {  # the card, and whether the order is cancelled once it is confirmed
     "a confirmed order": ("tok_ok", False),
@@ -45,7 +45,7 @@ async def test_events_delivered_twice_change_nothing(
 
 
 async def test_a_repeat_that_differs_is_rejected_by_an_event_and_later_emails_follow(
-    *, stack: Stack, shop: Shop, books: Books, bus: Bus, mailbox: Mailbox, customer: str, sku: str
+    *, stack: NativeStack, shop: Shop, books: Books, bus: Bus, mailbox: Mailbox, customer: str, sku: str
 ) -> None:
     order_id = await shop.placed(customer, {sku: 1})
     await shop.ended(customer, order_id)

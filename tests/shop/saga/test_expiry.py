@@ -10,7 +10,7 @@ from outside.mailbox import Mailbox, message_id
 from outside.outages import away
 from outside.provider import Provider
 from outside.shop import Shop, fresh
-from quicksand.runtimes.native import Stack
+from quicksand.runtimes.native import NativeStack
 
 pytestmark = pytest.mark.long
 
@@ -26,7 +26,7 @@ class Unpaid:
 
 
 @pytest.fixture(scope="module")
-async def unpaid(stack: Stack, shop: Shop) -> Unpaid:
+async def unpaid(stack: NativeStack, shop: Shop) -> Unpaid:
     customer, sku = fresh("customer"), await shop.stock_up(10)
     async with away(stack, "payment", "payment-2"):
         expired, cancelled = [await shop.placed(customer, {sku: 4}) for _ in range(2)]

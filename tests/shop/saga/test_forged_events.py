@@ -13,7 +13,7 @@ from outside.bus import address
 from outside.provider import Provider
 from outside.shop import Shop, fresh
 from outside.waiting import eventually
-from quicksand.runtimes.native import Stack
+from quicksand.runtimes.native import NativeStack
 
 PARKED = "SELECT reason FROM parked WHERE source = 'notifications' AND position(CAST($1 AS bytea) IN body) > 0"
 FORGED = "its source is payment, but in vhost notifications only notification publishes"
@@ -21,13 +21,13 @@ DROP = "DELETE FROM parked WHERE source = 'notifications'"
 
 
 @pytest.fixture(autouse=True)
-def dropped(stack: Stack) -> Iterator[None]:
+def dropped(stack: NativeStack) -> Iterator[None]:
     """What was forged is dropped at the end, as a person would: the whole run is to end with nothing parked."""
     yield
     stack.sql(DROP, "orders")
 
 
-async def publish(stack: Stack, user: str, vhost: str, key: str, envelope: Envelope) -> None:
+async def publish(stack: NativeStack, user: str, vhost: str, key: str, envelope: Envelope) -> None:
     """Publish it as this user, who says so."""
     connection = await aio_pika.connect(address(stack, user, vhost))
     async with connection:
@@ -38,7 +38,7 @@ async def publish(stack: Stack, user: str, vhost: str, key: str, envelope: Envel
 
 
 async def test_forged_payment_event_does_not_confirm_an_order(
-    shop: Shop, stack: Stack, provider: Provider, books: Books
+    shop: Shop, stack: NativeStack, provider: Provider, books: Books
 ) -> None:
     customer, sku = fresh("customer"), await shop.stock_up(10)
     async with provider.faults(down=True):

@@ -9,13 +9,13 @@ from outside.mailbox import Mailbox, message_id
 from outside.outages import away
 from outside.shop import Shop, fresh
 from outside.waiting import eventually
-from quicksand.runtimes.native import Stack
+from quicksand.runtimes.native import NativeStack
 
 CONFIRMED = "order_confirmed"
 
 
 async def test_mail_server_outage_delays_emails_but_not_orders(
-    shop: Shop, mailbox: Mailbox, stack: Stack, sku: str
+    shop: Shop, mailbox: Mailbox, stack: NativeStack, sku: str
 ) -> None:
     customers = [fresh("customer") for _ in range(3)]
     async with away(stack, "mailsink"):
@@ -30,7 +30,7 @@ async def test_mail_server_outage_delays_emails_but_not_orders(
 
 
 async def test_permanently_rejected_email_fails_until_it_is_resent(
-    shop: Shop, mailbox: Mailbox, stack: Stack, customer: str, sku: str
+    shop: Shop, mailbox: Mailbox, stack: NativeStack, customer: str, sku: str
 ) -> None:
     async with mailbox.refusing(550):
         order_id = await shop.placed(customer, {sku: 1})

@@ -11,7 +11,7 @@ from outside.books import Books
 from outside.collector import Collector, Span
 from outside.shop import Shop
 from outside.waiting import eventually
-from quicksand.runtimes.native import Stack
+from quicksand.runtimes.native import NativeStack
 
 Killed = Callable[[str], Awaitable[tuple[UUID, str]]]
 
@@ -52,7 +52,9 @@ async def placed(shop: Shop, customer: str, sku: str) -> tuple[UUID, str]:
 
 
 @pytest.fixture
-def killed(stack: Stack, session: aiohttp.ClientSession, books: Books, shop: Shop, customer: str, sku: str) -> Killed:
+def killed(
+    stack: NativeStack, session: aiohttp.ClientSession, books: Books, shop: Shop, customer: str, sku: str
+) -> Killed:
     """Place an order that kills the notification service at a crash point; its replicas go on when they are back."""
 
     async def place(point: str) -> tuple[UUID, str]:

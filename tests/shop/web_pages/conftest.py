@@ -8,7 +8,7 @@ from urllib.parse import urlsplit
 import pytest
 
 from quicksand.dev.stacks import lock_stack
-from quicksand.runtimes.native import Stack, free_base
+from quicksand.runtimes.native import NativeStack, free_base
 from web_pages.chromium import Page, chromium
 from web_pages.room import Room
 
@@ -26,14 +26,14 @@ async def page(tmp_path: Path) -> AsyncIterator[Page]:
 
 
 @pytest.fixture(scope="session")
-def room_stack() -> Iterator[Stack]:
+def room_stack() -> Iterator[NativeStack]:
     """With two instances of each service, or ROOM_REPLICAS. ROOM_STACK names it, and KEEP_STACK=1 leaves it running."""
-    stack, keep = Stack(os.environ.get("ROOM_STACK", "room")), "KEEP_STACK" in os.environ
+    stack, keep = NativeStack(os.environ.get("ROOM_STACK", "room")), "KEEP_STACK" in os.environ
     with lock_stack(stack, "ROOM_STACK"):
         if not keep:
             stack.down(volumes=True)  # what a run that was broken off has left
         if not stack.running:
-            stack = Stack(stack.name, base_port=free_base())
+            stack = NativeStack(stack.name, base_port=free_base())
         stack.up(replicas=int(os.environ.get("ROOM_REPLICAS", "2")))
         yield stack
         if not keep:
@@ -41,7 +41,7 @@ def room_stack() -> Iterator[Stack]:
 
 
 @pytest.fixture
-async def room(room_stack: Stack, page: Page) -> AsyncIterator[Room]:
+async def room(room_stack: NativeStack, page: Page) -> AsyncIterator[Room]:
     """Its control room, open, with everything working."""
     async with Room.opened(page, room_stack.url("edge")) as room:
         yield room

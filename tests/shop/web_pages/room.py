@@ -7,7 +7,7 @@ from contextlib import asynccontextmanager
 from typing import Self
 
 from outside.waiting import eventually
-from quicksand.runtimes.native import Stack
+from quicksand.runtimes.native import NativeStack
 from web_pages.chromium import Page
 
 DESK = (1440, 900)
@@ -67,7 +67,7 @@ class Room:
         reduced = {"name": "prefers-reduced-motion", "value": "reduce"}
         await self.page.tell("Emulation.setEmulatedMedia", features=[reduced])
 
-    async def sizes(self, stack: Stack) -> dict[str, float]:
+    async def sizes(self, stack: NativeStack) -> dict[str, float]:
         """The memory of the server and of the page, after a garbage collection."""
         await self.page.tell("Network.disable")  # the browser would keep the whole stream for us
         await self.page.tell("Performance.enable")

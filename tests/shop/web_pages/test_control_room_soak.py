@@ -15,7 +15,7 @@ import pytest
 from outside.waiting import eventually
 from quicksand.base.checkout import PYTHON
 from quicksand.clients.prometheus import Prometheus
-from quicksand.runtimes.native import Stack
+from quicksand.runtimes.native import NativeStack
 from web_pages.room import DRILL_SECONDS, MOST_SERVER_MB, Room
 
 SECONDS = 60 * float(os.environ.get("SOAK_MINUTES", "20"))
@@ -32,7 +32,7 @@ async def accepted(room: Room) -> int:
     return int((await room.text(".sum b")).replace(",", ""))
 
 
-async def watched(room: Room, stack: Stack) -> list[dict[str, float]]:
+async def watched(room: Room, stack: NativeStack) -> list[dict[str, float]]:
     """The sizes at each look, from now until the time is over."""
     began, orders, cpu, seen = time.monotonic(), await accepted(room), stack.cpu_seconds(), []
     for look in range(1, LOOKS + 1):
@@ -52,7 +52,7 @@ def fired(prometheus: Prometheus, since: float) -> set[str]:
     return {alert.labels["alertname"] for alert in prometheus.at(ever, time.time())}
 
 
-async def test_memory_stays_flat_and_no_alert_fires(room: Room, room_stack: Stack) -> None:
+async def test_memory_stays_flat_and_no_alert_fires(room: Room, room_stack: NativeStack) -> None:
     prometheus = Prometheus(room_stack.url("prometheus"))
     # To Prometheus a slow start looks like an outage.
     await eventually(lambda: asyncio.to_thread(prometheus.alerts), lambda alerts: not alerts, seconds=DRILL_SECONDS)

@@ -10,7 +10,7 @@ from outside.waiting import eventually
 from quicksand.drill.declared import drills
 from quicksand.metrics import faults
 from quicksand.metrics.gateway import groups
-from quicksand.runtimes.native import Stack
+from quicksand.runtimes.native import NativeStack
 from web_pages.accessibility import violations
 from web_pages.chromium import chromium
 from web_pages.room import DESK, DRILL_SECONDS, WORKS, Room
@@ -96,7 +96,9 @@ async def test_two_people_see_one_drill_which_outlasts_a_reload_and_either_repai
         assert page.complaints == []
 
 
-async def test_a_fault_ends_when_nobody_looks(room: Room, room_stack: Stack, session: aiohttp.ClientSession) -> None:
+async def test_a_fault_ends_when_nobody_looks(
+    room: Room, room_stack: NativeStack, session: aiohttp.ClientSession
+) -> None:
     await room.harm("provider", "freeze")
     await room.says("^The card provider hangs")
     await room.page.open("about:blank")
@@ -110,7 +112,7 @@ async def test_a_fault_ends_when_nobody_looks(room: Room, room_stack: Stack, ses
     await room.page.until("document.querySelector('[data-rate=\"0\"][aria-pressed=true]')")
 
 
-async def test_a_fault_from_the_command_line_is_seen(room: Room, room_stack: Stack) -> None:
+async def test_a_fault_from_the_command_line_is_seen(room: Room, room_stack: NativeStack) -> None:
     async with drills()["mail-refused"].fault.at_work(room_stack):
         await room.says("^The mail server rejects emails")
         await eventually(lambda: room.text(".elsewhere"), lambda words: "errors mailsink" in words)
@@ -118,7 +120,7 @@ async def test_a_fault_from_the_command_line_is_seen(room: Room, room_stack: Sta
 
 
 async def test_the_page_goes_on_when_the_stack_is_stopped_in_a_drill_and_started_behind_it(
-    room: Room, room_stack: Stack
+    room: Room, room_stack: NativeStack
 ) -> None:
     await room.play("broker-closed")
     await room.says(r"^RabbitMQ is unreachable\. \d+ orders wait safely")

@@ -12,7 +12,7 @@ from outside.provider import Provider
 from outside.shop import Shop
 from quicksand.base.checkout import CHECKOUT
 from quicksand.clients.tokens import Tokens
-from quicksand.runtimes.native import Stack
+from quicksand.runtimes.native import NativeStack
 from web_pages import storefront
 from web_pages.accessibility import violations
 from web_pages.chromium import Page
@@ -43,7 +43,7 @@ async def look(page: Page, keep: Keep, name: str) -> None:
 
 
 async def test_the_storefront_sells_and_refunds_and_charges_once_through_reloads(
-    page: Page, room_stack: Stack, session: aiohttp.ClientSession, keep: Keep
+    page: Page, room_stack: NativeStack, session: aiohttp.ClientSession, keep: Keep
 ) -> None:
     edge, provider = room_stack.url("edge"), Provider(session, room_stack.url("provider"))
     shop, visitor = Shop(session, edge, Tokens.load(room_stack.name)), Storefront(page, edge)
@@ -91,7 +91,7 @@ async def test_the_control_room_follows_an_order_and_a_drill(room: Room, keep: K
     await look(page, keep, "verdict")
 
 
-async def test_every_dashboard_is_drawn(page: Page, room_stack: Stack, keep: Keep) -> None:
+async def test_every_dashboard_is_drawn(page: Page, room_stack: NativeStack, keep: Keep) -> None:
     for file in sorted((CHECKOUT / "grafana" / "dashboards").glob("*.json")):
         uid = json.loads(file.read_text())["uid"]
         await page.screen(DESK)

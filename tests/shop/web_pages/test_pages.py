@@ -12,7 +12,7 @@ from mailsink.testing import RunningMailsink
 from outside.waiting import eventually
 from provider.testing import RunningProvider
 from quicksand.clients.tokens import ADMIN, Tokens
-from quicksand.runtimes.native import Stack
+from quicksand.runtimes.native import NativeStack
 from web_pages.chromium import Page
 from web_pages.conftest import DESK, PHONE, Keep
 
@@ -35,7 +35,9 @@ async def faults(url: str) -> set[str]:
         return {name for name, value in (await answer.json()).items() if value}
 
 
-async def test_an_order_is_placed_from_the_documentation(stack: Stack, page: Page, tokens: Tokens, keep: Keep) -> None:
+async def test_an_order_is_placed_from_the_documentation(
+    stack: NativeStack, page: Page, tokens: Tokens, keep: Keep
+) -> None:
     await page.open(f"{stack.url('edge')}/docs")
     await page.until("document.getElementById('token')?.value")
     customer = await page.run("document.getElementById('token').value")

@@ -8,7 +8,7 @@ import pytest
 
 from outside.provider import Provider
 from outside.shop import Shop, fresh
-from quicksand.runtimes.native import Stack
+from quicksand.runtimes.native import NativeStack
 from web_pages import storefront
 from web_pages.chromium import Page, tab
 from web_pages.conftest import Keep
@@ -22,7 +22,7 @@ AGE_THE_ORDER = """{
 
 
 @pytest.fixture
-async def buyer(page: Page, session: aiohttp.ClientSession, shop: Shop, stack: Stack) -> AsyncIterator[Customer]:
+async def buyer(page: Page, session: aiohttp.ClientSession, shop: Shop, stack: NativeStack) -> AsyncIterator[Customer]:
     await shop.opened()
     async with storefront.new_customer(page, session, shop, stack.url("edge")) as buyer:
         yield buyer
@@ -42,7 +42,7 @@ def look(page: Page, keep: Keep) -> Look:
 
 
 async def test_a_visitor_buys_a_ticket_reads_the_email_and_cancels(
-    page: Page, stack: Stack, shop: Shop, provider: Provider, look: Look
+    page: Page, stack: NativeStack, shop: Shop, provider: Provider, look: Look
 ) -> None:
     await shop.opened()
     visitor = Storefront(page, stack.url("edge"))
@@ -83,7 +83,7 @@ async def test_a_visitor_buys_a_ticket_reads_the_email_and_cancels(
 
 
 @pytest.fixture
-def patient_orders(stack: Stack) -> Iterator[None]:
+def patient_orders(stack: NativeStack) -> Iterator[None]:
     """On the tests' stack an order would expire before payment has restarted on a busy machine."""
     with stack.configured("order", {"QS_ORDER_TTL_SECONDS": "120"}):
         yield
@@ -91,7 +91,7 @@ def patient_orders(stack: Stack) -> Iterator[None]:
 
 @pytest.mark.usefixtures("patient_orders")
 async def test_a_double_click_and_reloads_while_payment_is_killed_charge_once(
-    buyer: Customer, stack: Stack, provider: Provider
+    buyer: Customer, stack: NativeStack, provider: Provider
 ) -> None:
     await storefront.buy_while_payment_is_killed(buyer, stack, provider)
 
@@ -182,7 +182,7 @@ async def test_an_order_keeps_its_key_through_a_401_and_an_old_one_waits_for_the
 
 
 async def test_the_page_loads_and_keeps_an_order_while_the_order_service_is_killed(
-    buyer: Customer, sku: str, stack: Stack, provider: Provider, look: Look
+    buyer: Customer, sku: str, stack: NativeStack, provider: Provider, look: Look
 ) -> None:
     await buyer.go(f"checkout/{sku}")
     await buyer.says("Pay €12.50")
@@ -266,7 +266,7 @@ async def test_a_withdrawn_product_is_not_sold_and_its_cancelled_order_keeps_its
     await look("cancelled-by-staff")
 
 
-async def test_the_quota_is_explained(buyer: Customer, stack: Stack, shop: Shop, sku: str, look: Look) -> None:
+async def test_the_quota_is_explained(buyer: Customer, stack: NativeStack, shop: Shop, sku: str, look: Look) -> None:
     with stack.configured("order", {"QS_MAX_UNPAID_UNITS": "2"}):
         await shop.opened()
         await shop.placed(buyer.name, {sku: 2}, token="tok_3ds")

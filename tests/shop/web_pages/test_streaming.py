@@ -13,7 +13,7 @@ from outside.checkout import copied, python, run
 from outside.shop import Shop
 from quicksand.base.checkout import CHECKOUT
 from quicksand.clients.tokens import Tokens
-from quicksand.runtimes.native import Stack, free_base
+from quicksand.runtimes.native import NativeStack, free_base
 from web_pages.chromium import chromium
 
 pytestmark = pytest.mark.phase("no_stack")
@@ -46,23 +46,23 @@ def copy(tmp_path_factory):
         app.write_text(routers.replace("import api,", "import api, streams,"))
         python(checkout, "-m", "quicksand.dev.generate")
         variables = {"RUNTIME": "native", "STACK": NAME, "BASE_PORT": str(free_base()), "REPLICAS": "2"}
-        Stack(NAME).down(volumes=True)
+        NativeStack(NAME).down(volumes=True)
         try:
             run(checkout, "make", "up", variables=variables)
             yield checkout
         finally:
-            Stack(NAME).down(volumes=True)
+            NativeStack(NAME).down(volumes=True)
 
 
 @pytest.fixture
 async def session(copy):
-    async with aiohttp.ClientSession(Stack(NAME).url("edge"), connector=aiohttp.TCPConnector(limit=0)) as session:
+    async with aiohttp.ClientSession(NativeStack(NAME).url("edge"), connector=aiohttp.TCPConnector(limit=0)) as session:
         yield session
 
 
 @pytest.fixture
 def shop(session):
-    return Shop(session, Stack(NAME).url("edge"), Tokens.load(NAME))
+    return Shop(session, NativeStack(NAME).url("edge"), Tokens.load(NAME))
 
 
 async def test_the_export_has_every_order_of_the_caller(shop, session):
@@ -96,7 +96,7 @@ async def test_a_quiet_stream_lasts_until_a_deployment_and_the_browser_reconnect
         session.get(path, headers=bob) as quiet,
         session.get("/orders/exports/endless", headers=bob) as download,
     ):
-        await page.open(f"{Stack(NAME).url('edge')}/products")
+        await page.open(f"{NativeStack(NAME).url('edge')}/products")
         await page.until("location.pathname == '/products'")
         token = json.dumps(bob["Authorization"].split()[1])
         await page.run(f"{blocks('js')}; var seen = []; void followOrder('{path}', () => {token}, (s) => seen.push(s))")

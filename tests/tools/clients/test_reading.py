@@ -6,12 +6,12 @@ from typing import Any
 import asyncpg
 import pytest
 
-from quicksand.runtimes.native import Stack
+from quicksand.runtimes.native import NativeStack
 from shop.bench.watch import Reading
 
 
 async def test_who_is_cancelled_while_connecting_leaves_nothing_open(
-    stack: Stack, monkeypatch: pytest.MonkeyPatch
+    stack: NativeStack, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     connect = asyncpg.connect
     opened: list[asyncpg.Connection[Any]] = []

@@ -12,7 +12,7 @@ from quicksand.base.ports import HOST
 from quicksand.clients.addresses import Addresses
 from quicksand.clients.database import connect
 from quicksand.load.resources import ResourceSampler
-from quicksand.runtimes.native import Stack
+from quicksand.runtimes.native import NativeStack
 from quicksand.runtimes.native.postgres import PRIMARY
 from shop.bench.watch import Watch
 
@@ -40,19 +40,19 @@ def shell(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
         monkeypatch.setenv(name, value)
 
 
-async def test_bench_and_load_look_at_the_stacks_own_databases(stack: Stack) -> None:
+async def test_bench_and_load_look_at_the_stacks_own_databases(stack: NativeStack) -> None:
     async with Watch(stack) as watch, ResourceSampler(stack) as system:
         await watch.wait_until_done(0)
         assert await system.primary.fetchval("SELECT current_database()") == "orders"
 
 
-async def test_verify_reads_both_nodes(stack: Stack) -> None:
+async def test_verify_reads_both_nodes(stack: NativeStack) -> None:
     async with connect(Addresses.load(stack.name, {})) as databases:
         assert await databases.primary["order"].fetchval("SELECT pg_is_in_recovery()") is False
         assert await databases.replica["order"].fetchval("SELECT pg_is_in_recovery()") is True
 
 
-async def test_a_service_that_is_started_by_hand_finds_its_primary(stack: Stack) -> None:
+async def test_a_service_that_is_started_by_hand_finds_its_primary(stack: NativeStack) -> None:
     hosts, password = f"{HOST}:{stack.ports[PRIMARY]}", SecretStr(stack.secret("order_app"))
     settings = DatabaseSettings(hosts=hosts, name="orders", user="order_app", password=password)
     connection = await Connector(settings, "primary", Cluster()).connect()
@@ -60,5 +60,5 @@ async def test_a_service_that_is_started_by_hand_finds_its_primary(stack: Stack)
     await connection.close()
 
 
-def test_the_superusers_statements_go_to_the_stack(stack: Stack) -> None:
+def test_the_superusers_statements_go_to_the_stack(stack: NativeStack) -> None:
     assert stack.sql("SHOW port") == str(stack.ports[PRIMARY])

@@ -6,10 +6,10 @@ from dataclasses import replace
 from quicksand.base.failures import Failures
 from quicksand.control_room.databases import Databases
 from quicksand.control_room.places import Places
-from quicksand.runtimes.native import Stack
+from quicksand.runtimes.native import NativeStack
 
 
-async def test_a_standby_that_hangs_delays_one_query_and_not_each(stack: Stack) -> None:
+async def test_a_standby_that_hangs_delays_one_query_and_not_each(stack: NativeStack) -> None:
     """One update of the page takes dozens of queries, and the edge closes a stream that is silent."""
     accepted = []
     places = Places.load(stack.variables("room"))

@@ -13,7 +13,7 @@ from quicksand.drill.declared import drills
 from quicksand.drill.journal import Record
 from quicksand.metrics import faults
 from quicksand.metrics.gateway import groups
-from quicksand.runtimes.native import Stack
+from quicksand.runtimes.native import NativeStack
 from quicksand.topology.management import Management
 
 pytestmark = pytest.mark.long
@@ -21,17 +21,17 @@ SECONDS = 200.0
 
 
 @asynccontextmanager
-async def watching(stack: Stack) -> AsyncIterator[aiohttp.ClientResponse]:
+async def watching(stack: NativeStack) -> AsyncIterator[aiohttp.ClientResponse]:
     """The stream of an open page."""
     async with aiohttp.ClientSession() as http, http.get(f"{stack.url('room')}/room/stream") as stream:
         yield stream
 
 
-def bands(stack: Stack) -> list[str]:
+def bands(stack: NativeStack) -> list[str]:
     return [group["drill"] for group in groups(stack.url("pushgateway"), faults.JOB) or ()]
 
 
-async def interrupt(stack: Stack, session: aiohttp.ClientSession, drill: str, how: Callable[[str], None]) -> None:
+async def interrupt(stack: NativeStack, session: aiohttp.ClientSession, drill: str, how: Callable[[str], None]) -> None:
     """Run this drill from the page, and do that to the control room while its fault is active."""
 
     async def start() -> int:
@@ -47,7 +47,7 @@ async def interrupt(stack: Stack, session: aiohttp.ClientSession, drill: str, ho
 
 
 async def test_after_a_kill_the_fault_is_repaired_and_reported_as_its_own(
-    stack: Stack, session: aiohttp.ClientSession
+    stack: NativeStack, session: aiohttp.ClientSession
 ) -> None:
     await interrupt(stack, session, "freeze-notification", stack.kill)
     await asyncio.to_thread(stack.wait_ready, "room")
@@ -59,7 +59,7 @@ async def test_after_a_kill_the_fault_is_repaired_and_reported_as_its_own(
 
 
 async def test_the_fault_ends_although_the_control_room_stays_down(
-    stack: Stack, session: aiohttp.ClientSession
+    stack: NativeStack, session: aiohttp.ClientSession
 ) -> None:
     try:
         await interrupt(stack, session, "stop-notification", stack.lose)
@@ -70,7 +70,7 @@ async def test_the_fault_ends_although_the_control_room_stays_down(
 
 
 async def test_without_a_watchdog_it_repairs_its_fault_at_the_start_and_no_other(
-    stack: Stack,
+    stack: NativeStack,
 ) -> None:
     api, gateway = Management(stack.url("rabbitmq"), "topology", stack.secret("topology")), stack.url("pushgateway")
     record = Record(name="broker-closed", fault=drills()["broker-closed"].fault.model_dump(), others=["other redis"])

@@ -23,7 +23,7 @@ from quicksand.control_room.snapshot import Alert, Fault, Flow, Instance, Lane, 
 from quicksand.control_room.verification import VerifyResult
 from quicksand.drill.declared import AnyFault, drills
 from quicksand.drill.offers import offers
-from quicksand.runtimes.native import Stack
+from quicksand.runtimes.native import NativeStack
 from quicksand.verify import checks
 from shop import invariants
 from shop.control_room.rules import RULES
@@ -165,7 +165,7 @@ def test_every_drills_fault_can_be_read_from_the_journal() -> None:
     assert TypeAdapter(list[AnyFault]).validate_python(written) == faults
 
 
-def test_every_drill_has_a_curve_that_prometheus_can_draw(stack: Stack) -> None:
+def test_every_drill_has_a_curve_that_prometheus_can_draw(stack: NativeStack) -> None:
     curves = {offer.name: offer.curve for offer in offers(stack) if offer.curve}
     assert curves.keys() == drills().keys()
     for curve in set(curves.values()):
@@ -224,7 +224,7 @@ def test_it_does_not_run_in_production() -> None:
     ],
 )
 async def test_only_its_own_page_may_use_it(
-    stack: Stack, session: aiohttp.ClientSession, headers: dict[str, str], status: int
+    stack: NativeStack, session: aiohttp.ClientSession, headers: dict[str, str], status: int
 ) -> None:
     host = stack.places["edge"]
     told = {name: value.format(host=host) for name, value in headers.items()}
@@ -234,7 +234,7 @@ async def test_only_its_own_page_may_use_it(
             assert answer.status == status
 
 
-async def test_what_it_does_not_know_is_refused(stack: Stack, session: aiohttp.ClientSession) -> None:
+async def test_what_it_does_not_know_is_refused(stack: NativeStack, session: aiohttp.ClientSession) -> None:
     url = f"{stack.url('edge')}/room"
     for method, path, body, status in (
         ("PUT", "/visitors", {"per_second": 51}, 422),
@@ -259,7 +259,7 @@ def events_of(order: str, line: bytes) -> list[str]:
     return [event[0] for each in shown if each["id"] == order for event in each["events"]]
 
 
-async def test_an_order_is_seen_from_the_click_to_the_mail(stack: Stack, session: aiohttp.ClientSession) -> None:
+async def test_an_order_is_seen_from_the_click_to_the_mail(stack: NativeStack, session: aiohttp.ClientSession) -> None:
     url = f"{stack.url('edge')}/room"
     async with session.get(f"{url}/stream") as stream:
         async with session.post(f"{url}/orders", json={"card": "pays"}) as answer:

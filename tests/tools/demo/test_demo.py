@@ -9,7 +9,7 @@ from collections.abc import Iterator
 
 import pytest
 
-from quicksand.runtimes.native import Stack
+from quicksand.runtimes.native import NativeStack
 from quicksand.runtimes.native.processes import is_frozen
 
 pytestmark = pytest.mark.long
@@ -21,13 +21,13 @@ LIMIT_SECONDS = 90
 
 
 @pytest.fixture
-def faults(stack: Stack) -> Iterator[dict[str, float]]:
+def faults(stack: NativeStack) -> Iterator[dict[str, float]]:
     """What somebody has set at the provider before."""
     yield set_faults(stack, b'{"jitter_ms": 2}')
     set_faults(stack, b"{}")
 
 
-def set_faults(stack: Stack, body: bytes) -> dict[str, float]:
+def set_faults(stack: NativeStack, body: bytes) -> dict[str, float]:
     url, headers = f"{stack.url('provider')}/faults", {"Content-Type": "application/json"}
     change = urllib.request.Request(url, data=body, method="PUT", headers=headers)  # noqa: S310  our own provider
     with urllib.request.urlopen(change, timeout=5) as answer:  # noqa: S310
@@ -35,20 +35,22 @@ def set_faults(stack: Stack, body: bytes) -> dict[str, float]:
     return given
 
 
-def in_force(stack: Stack) -> dict[str, float]:
+def in_force(stack: NativeStack) -> dict[str, float]:
     """What is set there now."""
     with urllib.request.urlopen(f"{stack.url('provider')}/faults", timeout=5) as answer:  # noqa: S310
         found: dict[str, float] = json.load(answer)
     return found
 
 
-def start(stack: Stack) -> subprocess.Popen[str]:
+def start(stack: NativeStack) -> subprocess.Popen[str]:
     """The demonstration."""
     command = [sys.executable, "-u", "-m", "quicksand.demo", "--stack", stack.name]
     return subprocess.Popen(command, stdout=subprocess.PIPE, stderr=subprocess.PIPE, text=True)
 
 
-def test_the_demonstration_shows_every_end_of_an_order_and_verifies_it(stack: Stack, faults: dict[str, float]) -> None:
+def test_the_demonstration_shows_every_end_of_an_order_and_verifies_it(
+    stack: NativeStack, faults: dict[str, float]
+) -> None:
     told, complaints = start(stack).communicate(timeout=LIMIT_SECONDS)
     assert "every invariant holds" in told, told + complaints
     for end in (
@@ -68,7 +70,7 @@ def test_the_demonstration_shows_every_end_of_an_order_and_verifies_it(stack: St
     assert in_force(stack) == faults
 
 
-def test_interrupted_it_leaves_nothing_frozen_and_no_faults(stack: Stack, faults: dict[str, float]) -> None:
+def test_interrupted_it_leaves_nothing_frozen_and_no_faults(stack: NativeStack, faults: dict[str, float]) -> None:
     demo = start(stack)
     assert demo.stdout is not None
     while "No response in time" not in demo.stdout.readline():

@@ -33,7 +33,7 @@ from quicksand.load.results import ACCEPTED, OFFERED
 from quicksand.load.runs import RUNS, exclusive_run
 from quicksand.load.verdict import judge
 from quicksand.runtimes import compose
-from quicksand.runtimes.native import Stack
+from quicksand.runtimes.native import NativeStack
 from quicksand.runtimes.native.supervisor import Supervisor
 from quicksand.stack import StackError
 from quicksand.verify.checks import run as verify
@@ -217,11 +217,11 @@ def test_a_services_pattern_hits_no_service_with_a_longer_name() -> None:
 
 def test_a_clock_that_a_container_cannot_have_is_refused() -> None:
     with pytest.raises(StackError, match="use RUNTIME=native"):
-        drills()["clock-off"].fault.check(compose.Stack("contained"))
+        drills()["clock-off"].fault.check(compose.ComposeStack("contained"))
 
 
 def test_one_drill_at_a_time_and_none_on_what_is_not_there(
-    stack: Stack, drill: Call, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+    stack: NativeStack, drill: Call, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     with exclusive_run(stack.name):
         status, said = drill("run", "payment-killed", "--stack", stack.name)
@@ -233,7 +233,7 @@ def test_one_drill_at_a_time_and_none_on_what_is_not_there(
 
 @pytest.mark.long
 def test_a_drill_on_a_stack_names_what_was_not_seen(
-    stack: Stack, drill: Call, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+    stack: NativeStack, drill: Call, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     fault = {"simulator": "provider", "faults": {"latency_ms": 1}}
     declare(tmp_path, monkeypatch, fault=fault, alerts=["RelayHung"], recovery=0.001)
@@ -281,7 +281,7 @@ def test_a_drill_waits_for_a_standby_that_restarts_when_verify_begins(stack, dri
 
 
 def test_a_fault_that_cannot_begin_is_refused_in_a_sentence(
-    stack: Stack, drill: Call, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+    stack: NativeStack, drill: Call, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     declare(tmp_path, monkeypatch, fault={"server": "leader", "begin": ["-c", "SELECT nothing"], "end": ["-c", ""]})
     status, said = drill("run", NAME, "--stack", stack.name, "--rate", "5", "--id", NAME)
@@ -290,14 +290,14 @@ def test_a_fault_that_cannot_begin_is_refused_in_a_sentence(
 
 
 @pytest.mark.parametrize("name", ["settlement-differs", "settlement-missed"])
-async def test_a_drill_that_writes_rows_can_be_repeated(stack: Stack, name: str) -> None:
+async def test_a_drill_that_writes_rows_can_be_repeated(stack: NativeStack, name: str) -> None:
     for _ in range(2):
         async with drills()[name].fault.at_work(stack):
             pass
 
 
 @pytest.mark.long
-def test_a_pattern_is_off_for_a_while_by_a_setting_of_its_service(stack: Stack, monkeypatch) -> None:
+def test_a_pattern_is_off_for_a_while_by_a_setting_of_its_service(stack: NativeStack, monkeypatch) -> None:
     def read(supervisor, read=Supervisor.read):
         """As if order's code had been edited since the last `up`."""
         changes = read(supervisor)
@@ -311,14 +311,14 @@ def test_a_pattern_is_off_for_a_while_by_a_setting_of_its_service(stack: Stack, 
     assert stack.supervisor.process("order")["pid"] == order
 
 
-def mails_at_once(stack: Stack) -> float:
+def mails_at_once(stack: NativeStack) -> float:
     """The limit of the notification service's bulkhead."""
     text = read(f"http://127.0.0.1:{stack.ports.internal('notification')}/metrics")
     return float(text.partition('bulkhead_limit{dependency="smtp"} ')[2].split()[0])
 
 
-def test_no_pattern_is_off_in_production(stack: Stack, drill: Call, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(Stack, "variables", lambda *_: {"ENVIRONMENT": "production"})
+def test_no_pattern_is_off_in_production(stack: NativeStack, drill: Call, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(NativeStack, "variables", lambda *_: {"ENVIRONMENT": "production"})
     status, said = drill("without", "payment-gone", "--stack", stack.name)
     assert (status, "in production" in said) == (2, True), said
 
@@ -332,7 +332,7 @@ def declare(directory: Path, monkeypatch: pytest.MonkeyPatch, **changes: object)
 
 
 def test_a_fault_without_a_drill_ends_by_itself(
-    stack: Stack, drill: Call, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+    stack: NativeStack, drill: Call, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     declare(tmp_path, monkeypatch, fault={"simulator": "provider", "faults": {"latency_ms": 1}})
     seen: list[dict[str, object]] = []
@@ -346,7 +346,7 @@ def test_a_fault_without_a_drill_ends_by_itself(
 
 @pytest.mark.long
 def test_an_interrupted_drill_undoes_its_fault(
-    stack: Stack, drill: Call, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+    stack: NativeStack, drill: Call, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     declare(tmp_path, monkeypatch, fault={"simulator": "provider", "faults": {"latency_ms": 1}})
 
@@ -365,7 +365,7 @@ def test_an_interrupted_drill_undoes_its_fault(
     assert faults(stack) == {}
 
 
-def begun(stack: Stack) -> dict[str, object]:
+def begun(stack: NativeStack) -> dict[str, object]:
     """The provider's faults as soon as there are any, or none if that takes too long."""
     deadline = time.monotonic() + PATIENCE_SECONDS
     while not (found := faults(stack)) and time.monotonic() < deadline:
@@ -373,7 +373,7 @@ def begun(stack: Stack) -> dict[str, object]:
     return found
 
 
-def faults(stack: Stack) -> dict[str, object]:
+def faults(stack: NativeStack) -> dict[str, object]:
     """Those of the provider that are in force."""
     return {name: value for name, value in json.loads(read(f"{stack.url('provider')}/faults")).items() if value}
 

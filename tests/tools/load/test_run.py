@@ -20,7 +20,7 @@ from quicksand.load.profiles import PROFILES
 from quicksand.load.record import TOLD
 from quicksand.load.runs import RUNS, exclusive_run
 from quicksand.load.verdict import judge
-from quicksand.runtimes.native import Stack
+from quicksand.runtimes.native import NativeStack
 from shop.history import client_record
 from shop.history.lines import Placed
 from tools.verify.world import confirmation, harmed, mail_copied
@@ -58,7 +58,7 @@ def load(monkeypatch: pytest.MonkeyPatch, capfd: pytest.CaptureFixture[str]) -> 
 
 
 @pytest.fixture(scope="module")
-def finished(stack: Stack) -> Iterator[Path]:
+def finished(stack: NativeStack) -> Iterator[Path]:
     """The directory of a short run."""
     shutil.rmtree(RUNS / NAME, ignore_errors=True)
     command = [str(PYTHON), "-c", COMMAND, *WORDS, "--stack", stack.name]
@@ -87,7 +87,7 @@ def test_a_run_passes_and_has_a_report(finished: Path) -> None:
 
 
 def test_the_verdict_names_a_wrong_stock_a_lost_payment_a_mail_too_many_and_a_lost_order(
-    stack: Stack, finished: Path, load: Load
+    stack: NativeStack, finished: Path, load: Load
 ) -> None:
     unpaid, copied, lost = confirmed(stack, finished)
     elsewhere = next(sku for sku in skus(finished) if sku not in lost.items)
@@ -113,7 +113,7 @@ def test_the_verdict_names_a_wrong_stock_a_lost_payment_a_mail_too_many_and_a_lo
         assert any(words in line and str(name) in line for line in broken), said
 
 
-def confirmed(stack: Stack, finished: Path) -> list[Placed]:
+def confirmed(stack: NativeStack, finished: Path) -> list[Placed]:
     """Three orders that visitors were promised, that were paid, and whose one mail was sent at the first attempt."""
     promised = {str(id_): line for id_, line in client_record.read(finished / TOLD).accepted.items()}
     paid = stack.sql(CONFIRMED.format(",".join(promised)), "orders").split()
@@ -141,7 +141,7 @@ def test_a_run_can_be_a_background_job_of_a_terminal(stack):
     assert done.returncode == 0, done.stdout
 
 
-def test_a_run_is_not_overwritten_and_serves_others(stack: Stack, finished: Path, load: Load) -> None:
+def test_a_run_is_not_overwritten_and_serves_others(stack: NativeStack, finished: Path, load: Load) -> None:
     status, said = load(*WORDS, "--stack", stack.name)
     assert (status, f"there is a run '{NAME}' already" in said) == (2, True)
     status, said = load("capacity", "--orders-per-day", "100000", "--run", NAME)
@@ -171,7 +171,7 @@ def test_what_cannot_be_done_is_refused_in_a_sentence(words, sentence, load, tmp
     assert list(tmp_path.iterdir()) == []
 
 
-def test_a_stack_is_loaded_by_one_run_at_a_time(stack: Stack, load: Load) -> None:
+def test_a_stack_is_loaded_by_one_run_at_a_time(stack: NativeStack, load: Load) -> None:
     with exclusive_run(stack.name):
         status, said = load("run", "smoke", "--stack", stack.name, "--rate", "5", "--id", NAME + "-second")
     assert (status, f"another load test of '{stack.name}' is running" in said) == (2, True), said
@@ -179,7 +179,7 @@ def test_a_stack_is_loaded_by_one_run_at_a_time(stack: Stack, load: Load) -> Non
 
 
 def test_a_token_that_the_shop_does_not_know_is_refused(
-    stack: Stack, tmp_path: Path, monkeypatch: pytest.MonkeyPatch, load: Load
+    stack: NativeStack, tmp_path: Path, monkeypatch: pytest.MonkeyPatch, load: Load
 ) -> None:
     (tmp_path / "key.json").write_text(json.dumps(keys.new_key()))
     monkeypatch.setenv("TOKEN_SIGNING_KEY", str(tmp_path / "key.json"))
@@ -190,7 +190,9 @@ def test_a_token_that_the_shop_does_not_know_is_refused(
     assert not (RUNS / f"{NAME}-stranger").exists()
 
 
-def test_an_edge_that_is_another_one_is_refused(stack: Stack, monkeypatch: pytest.MonkeyPatch, load: Load) -> None:
+def test_an_edge_that_is_another_one_is_refused(
+    stack: NativeStack, monkeypatch: pytest.MonkeyPatch, load: Load
+) -> None:
     monkeypatch.setenv("EDGE_URL", "http://127.0.0.1:9")
     status, said = load("run", "smoke", "--stack", stack.name, "--rate", "5", "--id", NAME + "-nowhere")
     assert (status, "nothing responds at http://127.0.0.1:9" in said) == (2, True), said

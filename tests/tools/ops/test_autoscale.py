@@ -82,7 +82,7 @@ def test_the_smallest_server_has_connections_for_the_instances_that_it_is_sized_
 
 def test_plain_processes_are_refused() -> None:
     with pytest.raises(StackError, match="autoscale needs Compose, Swarm or Kubernetes"):
-        engines.for_stack(native.Stack("plain"), print)
+        engines.for_stack(native.NativeStack("plain"), print)
 
 
 @pytest.mark.parametrize(

@@ -26,13 +26,13 @@ from quicksand.ops.doctor.findings import broken, warning
 from quicksand.ops.doctor.overdue import Overdue
 from quicksand.ops.doctor.project import Declared, declarations
 from quicksand.ops.story import logs
-from quicksand.runtimes.native import Stack, StackError
+from quicksand.runtimes.native import NativeStack, StackError
 from quicksand.topology.management import Management
 
 pytestmark = pytest.mark.slow
 
 
-async def typed(stack: Stack, module: str, *words: str, **variables: str) -> tuple[int | None, str]:
+async def typed(stack: NativeStack, module: str, *words: str, **variables: str) -> tuple[int | None, str]:
     """Its exit status, and what it printed."""
     process = await asyncio.create_subprocess_exec(
         *(str(PYTHON), "-m", f"quicksand.{module}", *words),
@@ -44,7 +44,7 @@ async def typed(stack: Stack, module: str, *words: str, **variables: str) -> tup
     return process.returncode, said.decode()
 
 
-async def test_doctor_names_a_missing_right_and_a_low_limit_with_the_addresses_alone(stack: Stack) -> None:
+async def test_doctor_names_a_missing_right_and_a_low_limit_with_the_addresses_alone(stack: NativeStack) -> None:
     """The services never delete a version, and the limit is just one below what two instances may need."""
     stack.sql("REVOKE DELETE ON alembic_version FROM order_app; ALTER ROLE payment_app CONNECTION LIMIT 61", "orders")
     try:
@@ -60,7 +60,7 @@ async def test_doctor_names_a_missing_right_and_a_low_limit_with_the_addresses_a
 
 
 async def test_a_locked_product_gets_503_is_named_and_does_not_make_the_edge_throttle_others(
-    stack: Stack, shop: Shop, sku: str
+    stack: NativeStack, shop: Shop, sku: str
 ) -> None:
     locked, rejected, over = await shop.stock_up(), 0, False
 
@@ -88,7 +88,7 @@ async def test_a_locked_product_gets_503_is_named_and_does_not_make_the_edge_thr
     await shop.placed(fresh("customer"), {locked: 1})
 
 
-async def test_doctor_names_an_operator_policy_until_it_is_gone(stack: Stack) -> None:
+async def test_doctor_names_an_operator_policy_until_it_is_gone(stack: NativeStack) -> None:
     broker, patient = (
         Management(stack.url("rabbitmq"), "topology", stack.secret("topology")),
         ExaminedStack.load(stack.name),
@@ -156,7 +156,7 @@ def test_the_runbooks_that_doctor_names_exist() -> None:
 
 
 async def test_an_orders_story_is_told_in_causal_order_from_any_of_its_ids(
-    stack: Stack, shop: Shop, books: Books, customer: str, sku: str
+    stack: NativeStack, shop: Shop, books: Books, customer: str, sku: str
 ) -> None:
     order = await shop.placed(customer, {sku: 1})
     await books.notified(order, "order_confirmed")
@@ -197,7 +197,7 @@ def test_lines_of_all_instances_are_found_and_none_comes_before_its_event(tmp_pa
     assert steps[0].words == "warning: a handler raised; error=first"
 
 
-async def test_watch_prints_the_panels_values_and_what_an_empty_one_needs(stack: Stack) -> None:
+async def test_watch_prints_the_panels_values_and_what_an_empty_one_needs(stack: NativeStack) -> None:
     status, said = await typed(stack, "observe.watch", "data", "slo")
     shown = {line[2:42].strip(): line[43:] for line in said.splitlines()}
     assert status == 0
@@ -213,7 +213,7 @@ async def test_watch_prints_the_panels_values_and_what_an_empty_one_needs(stack:
     ],
 )
 async def test_a_mistake_is_one_sentence(words: str, sentence: str) -> None:
-    status, said = await typed(Stack("none"), *words.split())
+    status, said = await typed(NativeStack("none"), *words.split())
     assert (status, len(said.splitlines())) == (2, 1)
     assert sentence in said
 

@@ -8,7 +8,7 @@ import pytest
 from quicksand.base.checkout import PYTHON
 from quicksand.clients.tokens import Tokens
 from quicksand.runtimes import compose
-from quicksand.runtimes.native import Stack
+from quicksand.runtimes.native import NativeStack
 from quicksand.stack import StackError
 from quicksand.topology.drift import differences
 from quicksand.topology.files import read_definitions
@@ -79,7 +79,7 @@ def test_pieces_beyond_the_shelf_are_oversold() -> None:
 @pytest.mark.long
 @pytest.mark.parametrize("kind", [DualWrite, Minimal])
 async def test_a_baseline_serves_every_order_while_nothing_breaks_and_leaves_nothing(
-    stack: Stack, kind: type[Baseline]
+    stack: NativeStack, kind: type[Baseline]
 ) -> None:
     orders = draw(seed=1, count=40)
     with kind.running(stack) as baseline:
@@ -100,7 +100,10 @@ async def test_a_baseline_serves_every_order_while_nothing_breaks_and_leaves_not
 
 
 def test_beside_containers_the_usual_way_says_what_it_needs() -> None:
-    with pytest.raises(StackError, match="needs the native runtime"), DualWrite.running(compose.Stack("contained")):
+    with (
+        pytest.raises(StackError, match="needs the native runtime"),
+        DualWrite.running(compose.ComposeStack("contained")),
+    ):
         pass
 
 

@@ -8,7 +8,7 @@ from uuid import uuid4
 import pytest
 
 from quicksand.base.checkout import PYTHON
-from quicksand.runtimes.native import Stack
+from quicksand.runtimes.native import NativeStack
 from shop.experiments.twophase import run
 from shop.experiments.twophase.ways import TwoPhaseCommit
 from shop.experiments.twophase.workspace import PRODUCTS, addresses, prepared
@@ -20,13 +20,13 @@ SCHEMAS = "SELECT count(*) FROM pg_namespace WHERE nspname = 'two_phase'"
 PATIENCE_SECONDS = 30.0
 
 
-def left(stack: Stack) -> list[str]:
+def left(stack: NativeStack) -> list[str]:
     """How much of it is in the databases."""
     return [stack.sql(PREPARED), *(stack.sql(SCHEMAS, database) for database in ("orders", "payments"))]
 
 
 async def test_everybody_waits_for_a_dead_coordinator_and_nobody_for_a_dead_step_of_a_saga(
-    stack: Stack, monkeypatch: pytest.MonkeyPatch
+    stack: NativeStack, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(run, "TURN_SECONDS", 0.1)
     monkeypatch.setattr(run, "IN_DOUBT_SECONDS", 3.0)
@@ -36,7 +36,7 @@ async def test_everybody_waits_for_a_dead_coordinator_and_nobody_for_a_dead_step
     assert left(stack) == ["0", "0", "0"]
 
 
-async def test_what_one_database_has_committed_an_operator_commits_in_the_other(stack: Stack) -> None:
+async def test_what_one_database_has_committed_an_operator_commits_in_the_other(stack: NativeStack) -> None:
     order, way = uuid4(), TwoPhaseCommit()
     async with prepared(addresses(stack)) as databases:
         await way.begin(databases, order, sku=0)
@@ -45,7 +45,7 @@ async def test_what_one_database_has_committed_an_operator_commits_in_the_other(
         assert await databases.payments.fetchval("SELECT order_id FROM charges") == order
 
 
-def test_who_interrupts_it_finds_nothing_left(stack: Stack) -> None:
+def test_who_interrupts_it_finds_nothing_left(stack: NativeStack) -> None:
     command = [str(PYTHON), "-m", "shop.experiments.twophase", "--stack", stack.name]
     with subprocess.Popen(command, stderr=subprocess.PIPE, text=True) as program:
         deadline = time.monotonic() + PATIENCE_SECONDS

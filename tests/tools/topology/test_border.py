@@ -10,7 +10,7 @@ from outside import attempts, border
 from outside.attempts import outcome
 from outside.border import ALLOWED, REFUSED, Attempt
 from quicksand.base.services import SERVICES
-from quicksand.runtimes.native import Stack
+from quicksand.runtimes.native import NativeStack
 from quicksand.topology.apply import USER
 from quicksand.topology.contracts import load
 from quicksand.topology.files import Row, read_definitions
@@ -23,16 +23,16 @@ def named(attempt: Attempt) -> str:
     return f"{attempt.user} in {attempt.vhost}: {attempt}"
 
 
-async def outcome_of(attempt: Attempt, stack: Stack) -> str:
+async def outcome_of(attempt: Attempt, stack: NativeStack) -> str:
     return await outcome(attempt, "127.0.0.1", stack.ports["rabbitmq"], stack.secret(attempt.user))
 
 
 @pytest.mark.parametrize("attempt", border.attempts(load()), ids=named)
-async def test_a_user_can_do_what_it_must_and_nothing_else(attempt: Attempt, stack: Stack) -> None:
+async def test_a_user_can_do_what_it_must_and_nothing_else(attempt: Attempt, stack: NativeStack) -> None:
     assert await outcome_of(attempt, stack) == attempt.expected
 
 
-async def test_a_refused_connection_is_closed_and_not_left_to_the_garbage_collector(stack: Stack) -> None:
+async def test_a_refused_connection_is_closed_and_not_left_to_the_garbage_collector(stack: NativeStack) -> None:
     attempt = Attempt("payment", "notifications", "connect_to", "notifications", REFUSED)
     gc.disable()
     try:
@@ -59,7 +59,7 @@ def test_every_service_is_tried_at_every_vhost_in_every_way() -> None:
 
 
 @pytest.fixture(scope="module")
-def open_vhost(stack: Stack) -> Iterator[Management]:
+def open_vhost(stack: NativeStack) -> Iterator[Management]:
     """A copy of the orders vhost that lets payment do everything, by a mistake in its permissions."""
     copy: dict[str, list[Row]] = {"vhosts": [{"name": OPEN}]}
     for section, rows in read_definitions().items():
@@ -72,7 +72,7 @@ def open_vhost(stack: Stack) -> Iterator[Management]:
     management.delete("vhosts", OPEN)
 
 
-async def test_an_open_border_is_noticed_and_not_harmed_by_looking(stack: Stack, open_vhost: Management) -> None:
+async def test_an_open_border_is_noticed_and_not_harmed_by_looking(stack: NativeStack, open_vhost: Management) -> None:
     before = held(open_vhost)
     for attempt in border.attempts(load()):
         if (attempt.user, attempt.vhost) == ("payment", "orders"):
@@ -86,7 +86,7 @@ def held(management: Management) -> object:
     return management.get("definitions", OPEN)
 
 
-def test_the_monitor_sees_every_queue_and_takes_nothing_out(stack: Stack) -> None:
+def test_the_monitor_sees_every_queue_and_takes_nothing_out(stack: NativeStack) -> None:
     monitor = Management(stack.url("rabbitmq"), "monitor", stack.secret("monitor"))
     for vhost in ("orders", "payments", "notifications"):
         assert {"order.p00", "payment.p00", "notification.p00"} & {row["name"] for row in monitor.get("queues", vhost)}
@@ -110,10 +110,10 @@ def test_the_monitor_sees_every_queue_and_takes_nothing_out(stack: Stack) -> Non
         ("publish_past_exchanges_to", "payment.p99"),
     ],
 )
-async def test_the_monitor_changes_nothing_over_amqp(verb: str, target: str, stack: Stack) -> None:
+async def test_the_monitor_changes_nothing_over_amqp(verb: str, target: str, stack: NativeStack) -> None:
     assert await outcome_of(Attempt("monitor", "orders", verb, target, REFUSED), stack) == REFUSED
 
 
-def test_a_services_password_does_not_open_the_management_api(stack: Stack) -> None:
+def test_a_services_password_does_not_open_the_management_api(stack: NativeStack) -> None:
     with pytest.raises(ManagementError):
         Management(stack.url("rabbitmq"), "order", stack.secret("order")).get("queues")

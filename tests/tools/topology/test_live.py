@@ -15,7 +15,7 @@ from unittest.mock import patch
 import psutil
 import pytest
 
-from quicksand.runtimes.native import Stack
+from quicksand.runtimes.native import NativeStack
 from quicksand.topology import apply
 from quicksand.topology.contracts import load
 from quicksand.topology.definitions import build
@@ -52,12 +52,12 @@ def definitions() -> Definitions:
 
 
 @pytest.fixture(scope="module")
-def management(stack: Stack) -> Management:
+def management(stack: NativeStack) -> Management:
     return Management(stack.url("rabbitmq"), apply.USER, stack.secret(apply.USER))
 
 
 @pytest.fixture(autouse=True)
-def settings(stack: Stack, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def settings(stack: NativeStack, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     (tmp_path / "topology_password").write_text(stack.secret(apply.USER))
     monkeypatch.setenv("QS_SECRETS_DIR", str(tmp_path))
     monkeypatch.setenv("QS_MANAGEMENT_URL", stack.url("rabbitmq"))
@@ -231,7 +231,7 @@ def test_a_broker_that_hangs_does_not_stretch_the_time(
 
 
 def test_another_server_at_the_address_is_named(
-    definitions: Definitions, stack: Stack, monkeypatch: pytest.MonkeyPatch
+    definitions: Definitions, stack: NativeStack, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setenv("QS_MANAGEMENT_URL", f"{stack.url('rabbitmq')}/elsewhere")
     with pytest.raises(

@@ -13,7 +13,7 @@ from quicksand.base.errors import StackError
 from quicksand.clients import broker
 from quicksand.clients.broker import Broker
 from quicksand.clients.http import session
-from quicksand.runtimes.native import Stack
+from quicksand.runtimes.native import NativeStack
 from quicksand.topology.apply import USER
 from quicksand.topology.definitions import DELIVERY_LIMIT
 from quicksand.topology.files import Definitions, Row, read_definitions
@@ -24,7 +24,7 @@ SECONDS = 10
 
 
 @pytest.fixture(scope="module")
-def vhost(stack: Stack) -> Iterator[str]:
+def vhost(stack: NativeStack) -> Iterator[str]:
     """A copy of the orders vhost in which no service listens."""
     whole: Definitions = read_definitions()
     copy: dict[str, list[Row]] = {"vhosts": [{"name": VHOST}]}
@@ -37,7 +37,7 @@ def vhost(stack: Stack) -> Iterator[str]:
 
 
 @pytest.fixture
-async def channel(stack: Stack, vhost: str) -> AsyncIterator[AbstractChannel]:
+async def channel(stack: NativeStack, vhost: str) -> AsyncIterator[AbstractChannel]:
     """The topology's own user may do everything here."""
     connection = await aio_pika.connect(
         host="127.0.0.1", port=stack.ports["rabbitmq"], login=USER, password=stack.secret(USER), virtualhost=vhost
@@ -47,7 +47,7 @@ async def channel(stack: Stack, vhost: str) -> AsyncIterator[AbstractChannel]:
 
 
 @pytest.fixture
-async def queues(stack: Stack, vhost: str) -> AsyncIterator[Broker]:
+async def queues(stack: NativeStack, vhost: str) -> AsyncIterator[Broker]:
     """Counts what is in the queues, as `verify` does."""
     connection = await aio_pika.connect(
         host="127.0.0.1", port=stack.ports["rabbitmq"], login=USER, password=stack.secret(USER), virtualhost=vhost
@@ -102,7 +102,7 @@ async def test_an_event_republished_for_one_subscriber_reaches_only_it(
 
 
 async def test_a_full_queue_whose_leader_does_not_answer_is_not_taken_for_an_empty_one(
-    channel: AbstractChannel, queues: Broker, stack: Stack, monkeypatch: pytest.MonkeyPatch
+    channel: AbstractChannel, queues: Broker, stack: NativeStack, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     await publish(channel, "payment.p02.order.cancelled.v1")
     async with without_leader(stack, VHOST, "payment.p02"):
@@ -129,7 +129,7 @@ async def test_what_a_subscriber_gives_up_on_is_in_its_dead_letters(channel: Abs
 
 
 async def test_a_message_that_kills_its_consumer_as_often_as_the_limit_says_is_in_the_dead_letters(
-    channel: AbstractChannel, stack: Stack, vhost: str
+    channel: AbstractChannel, stack: NativeStack, vhost: str
 ) -> None:
     id_ = await publish(channel, "p01.order.placed.v1")
     counts = [await die_with_a_message(stack, vhost) for _ in range(DELIVERY_LIMIT + 1)]
@@ -140,7 +140,7 @@ async def test_a_message_that_kills_its_consumer_as_often_as_the_limit_says_is_i
     await dead.ack()
 
 
-async def die_with_a_message(stack: Stack, vhost: str) -> int:
+async def die_with_a_message(stack: NativeStack, vhost: str) -> int:
     """Take one and lose the connection. Returns how often it was delivered before."""
     connection = await aio_pika.connect(
         host="127.0.0.1",

@@ -14,7 +14,7 @@ from notification.templates import compose
 from outside.recording import RecordingShop
 from quicksand.clients.addresses import Addresses
 from quicksand.clients.tokens import Tokens
-from quicksand.runtimes.native import Stack
+from quicksand.runtimes.native import NativeStack
 from quicksand.verify import checks
 from tools.verify.world import simulator
 
@@ -57,14 +57,14 @@ class Cost(NamedTuple):
 class Copies:
     """The ids of a copy end with its number, and are the original's otherwise."""
 
-    stack: Stack
+    stack: NativeStack
     told: Path
     order: UUID
     count: int = 1
     past: int = 0
 
     @classmethod
-    async def of_one_order(cls, stack: Stack, told: Path) -> Self:
+    async def of_one_order(cls, stack: NativeStack, told: Path) -> Self:
         """On a stack that has no other."""
         async with aiohttp.ClientSession() as session:
             shop = RecordingShop(session, stack.url("edge"), Tokens.load(stack.name))

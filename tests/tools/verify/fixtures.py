@@ -11,7 +11,7 @@ from quicksand.clients.addresses import Addresses
 from quicksand.clients.http import ask, session
 from quicksand.clients.tokens import Tokens
 from quicksand.demo.chain import Chains
-from quicksand.runtimes.native import Stack
+from quicksand.runtimes.native import NativeStack
 from quicksand.verify import quiescence
 from shop.demo import stories
 from shop.demo.shop import Shop
@@ -22,13 +22,13 @@ from tools.verify.world import UNMAILABLE, World
 
 
 @pytest.fixture(scope="session")
-def addresses(stack: Stack) -> Addresses:
+def addresses(stack: NativeStack) -> Addresses:
     """Where the tests' stack is."""
     return Addresses.load(stack.name)
 
 
 @pytest.fixture(scope="session")
-async def stage(stack: Stack, addresses: Addresses, record: Path) -> AsyncIterator[Stage]:
+async def stage(stack: NativeStack, addresses: Addresses, record: Path) -> AsyncIterator[Stage]:
     """What the demonstration's stories are played with."""
     with client_record.Recorder(record) as recorder:
         async with database.connect(addresses) as databases, aiohttp.ClientSession() as http:
@@ -46,7 +46,7 @@ def record(tmp_path_factory: pytest.TempPathFactory) -> Path:
 
 
 @pytest.fixture(scope="session")
-async def world(stack: Stack, addresses: Addresses, stage: Stage, record: Path) -> World:
+async def world(stack: NativeStack, addresses: Addresses, stage: Stage, record: Path) -> World:
     """One order of every kind, each at its end."""
     played = [
         await story(stage)

@@ -20,7 +20,7 @@ from quicksand.clients.addresses import Addresses
 from quicksand.clients.history import stream
 from quicksand.clients.tokens import Tokens
 from quicksand.ops.doctor import overdue
-from quicksand.runtimes.native import Stack
+from quicksand.runtimes.native import NativeStack
 from quicksand.verify import checks
 from quicksand.verify.bounds import Bounds
 from tools.verify.world import harmed, red, simulator
@@ -42,7 +42,7 @@ CHECK = """
 
 @dataclass
 class Scene:
-    stack: Stack
+    stack: NativeStack
     addresses: Addresses
     shop: RecordingShop
     provider: Provider

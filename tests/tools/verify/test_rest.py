@@ -16,7 +16,7 @@ from outside.waiting import eventually
 from quicksand.base.errors import StackError
 from quicksand.clients import broker, database
 from quicksand.clients.addresses import Addresses
-from quicksand.runtimes.native import Stack
+from quicksand.runtimes.native import NativeStack
 from quicksand.runtimes.native.postgres import REPLICA, binaries
 from quicksand.verify import quiescence, replication
 from quicksand.verify.quiescence import Sample, take_sample, wait
@@ -36,7 +36,7 @@ async def sampler(addresses: Addresses) -> AsyncIterator[Callable[[], Awaitable[
 
 
 @contextmanager
-def replay_paused(stack: Stack) -> Iterator[None]:
+def replay_paused(stack: NativeStack) -> Iterator[None]:
     """The replica receives and keeps what the primary writes, but shows nothing of it."""
     socket, port = stack.layout.postgres_socket(REPLICA), stack.ports[REPLICA]
 

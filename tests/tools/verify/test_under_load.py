@@ -15,7 +15,7 @@ import pytest
 
 from quicksand.base.errors import StackError
 from quicksand.clients.tokens import Tokens
-from quicksand.runtimes.native import Stack
+from quicksand.runtimes.native import NativeStack
 from quicksand.verify.report import UUIDS
 from shop.bench.run import own_stack
 from shop.demo.shop import Product, Shop
@@ -37,7 +37,7 @@ VICTIM = """
 """
 
 
-async def verify(stack: Stack, *options: str) -> dict[int, set[str]] | None:
+async def verify(stack: NativeStack, *options: str) -> dict[int, set[str]] | None:
     """By violated invariant, the orders and products that it names; `None` if the command could not check."""
     command = ("-m", "quicksand.verify", "--stack", stack.name, "--json", *options)
     process = await asyncio.create_subprocess_exec(sys.executable, *command, stdout=asyncio.subprocess.PIPE)
@@ -81,7 +81,7 @@ async def customers(shop: Shop) -> None:
             visits.create_task(visit(number))
 
 
-def plant(stack: Stack, lasting: ExitStack) -> Iterator[tuple[int, str]]:
+def plant(stack: NativeStack, lasting: ExitStack) -> Iterator[tuple[int, str]]:
     """Each step plants a fault, and gives the invariant that it violates and the culprit."""
 
     def victim() -> UUID:
@@ -102,7 +102,7 @@ def plant(stack: Stack, lasting: ExitStack) -> Iterator[tuple[int, str]]:
     yield 6, str(order)
 
 
-def faults(stack: Stack) -> Iterator[Callable[[], None]]:
+def faults(stack: NativeStack) -> Iterator[Callable[[], None]]:
     kills = [lambda name=name: stack.kill(stack.instances(name)[0]) for name in ("payment", "order", "notification")]
     yield from (*kills, stack.failover)
     yield from cycle(kills)

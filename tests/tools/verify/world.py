@@ -12,7 +12,7 @@ from pathlib import Path
 from uuid import UUID, uuid5
 
 from quicksand.clients.addresses import Addresses
-from quicksand.runtimes.native import Stack
+from quicksand.runtimes.native import NativeStack
 from quicksand.verify import checks
 from quicksand.verify.bounds import UNBOUNDED, Bounds
 from quicksand.verify.report import Report
@@ -26,7 +26,7 @@ UNMAILABLE = "refused-for-good@mail.example"  # the mail sink refuses whoever is
 class World:
     """A stack at rest, what was ordered there, and the record of what the clients were told."""
 
-    stack: Stack
+    stack: NativeStack
     addresses: Addresses
     record: Path
     paid: UUID
@@ -55,7 +55,7 @@ COLUMNS = """
 
 
 @contextmanager
-def harmed(stack: Stack, name: str, table: str, where: str, harm: str) -> Iterator[None]:
+def harmed(stack: NativeStack, name: str, table: str, where: str, harm: str) -> Iterator[None]:
     """One row is changed or deleted by `harm`, and is as it was after the block."""
     row = stack.sql(f"SELECT row_to_json(t) FROM {table} AS t WHERE {where}", name)
     assert row.count("\n") == 0, f"not one row: {row}"
@@ -71,7 +71,7 @@ def harmed(stack: Stack, name: str, table: str, where: str, harm: str) -> Iterat
 
 
 @contextmanager
-def mail_copied(stack: Stack, sent_as: str, recipient: str) -> Iterator[None]:
+def mail_copied(stack: NativeStack, sent_as: str, recipient: str) -> Iterator[None]:
     """A mail arrives at the mail server once more."""
     mail = EmailMessage()
     mail["From"], mail["To"], mail["Message-ID"] = "a@mail.example", recipient, f"<{sent_as}>"
@@ -86,7 +86,7 @@ def mail_copied(stack: Stack, sent_as: str, recipient: str) -> Iterator[None]:
 
 
 @contextmanager
-def charged_again(stack: Stack, order: UUID) -> Iterator[str]:
+def charged_again(stack: NativeStack, order: UUID) -> Iterator[str]:
     """The provider has captured an order's amount once more, under the key that this gives."""
     key = f"{order}-again"
     with simulator(stack, "provider", "ledger.sqlite3") as db:
@@ -100,7 +100,7 @@ def charged_again(stack: Stack, order: UUID) -> Iterator[str]:
 
 
 @contextmanager
-def simulator(stack: Stack, name: str, file: str) -> Iterator[sqlite3.Connection]:
+def simulator(stack: NativeStack, name: str, file: str) -> Iterator[sqlite3.Connection]:
     """A simulator's own database, opened behind its back."""
     db = sqlite3.connect(stack.layout.data(name) / file, timeout=5, isolation_level=None, check_same_thread=False)
     try:

@@ -17,7 +17,7 @@ from outside.project import made
 from outside.waiting import eventually
 from quicksand.base.checkout import CHECKOUT
 from quicksand.base.ports import HOST, free_base
-from quicksand.runtimes.compose import Stack
+from quicksand.runtimes.compose import ComposeStack
 
 NAME = "ageing-types"
 TYPES = [f"subscription.change_{number}.v1" for number in range(200)]
@@ -49,7 +49,7 @@ def add_types(file: Path) -> None:
 
 
 async def becomes(database: str, query: str, value: str) -> None:
-    await eventually(lambda: asyncio.to_thread(Stack(NAME).sql, query, database), value.__eq__, seconds=120)
+    await eventually(lambda: asyncio.to_thread(ComposeStack(NAME).sql, query, database), value.__eq__, seconds=120)
 
 
 @pytest.fixture(scope="module")
@@ -66,7 +66,7 @@ def project(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Path]:
 
 
 async def test_a_jump_needs_confirmation_if_a_queue_may_hold_what_the_outbox_has_dropped(project: Path) -> None:
-    stack = Stack(NAME)
+    stack = ComposeStack(NAME)
     stack.stop("slot")
     stack.sql("SELECT nextval(pg_get_serial_sequence('outbox', 'seq'))", "bookings")  # as if event 1 were dropped
     token = quicksand(project, "token", "ann").strip()
@@ -87,7 +87,7 @@ async def test_a_jump_needs_confirmation_if_a_queue_may_hold_what_the_outbox_has
 
 
 async def test_a_service_with_200_types_publishes_them_but_not_as_another_service(project: Path) -> None:
-    stack = Stack(NAME)
+    stack = ComposeStack(NAME)
     if stack.control("rabbitmq", "version").startswith("3."):  # this test runs alone
         quicksand(project, *UPGRADE, "--confirm", NAME)
     version = stack.control("rabbitmq", "version").strip()

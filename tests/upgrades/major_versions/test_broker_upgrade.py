@@ -18,7 +18,7 @@ from outside.waiting import eventually
 from quicksand.base.checkout import CHECKOUT, PYTHON
 from quicksand.clients.tokens import Tokens
 from quicksand.dev.stacks import lock_stack
-from quicksand.runtimes.native import Stack, free_base
+from quicksand.runtimes.native import NativeStack, free_base
 from quicksand.stack import remembered
 from quicksand.topology.management import Management
 
@@ -59,20 +59,20 @@ def killed_at(line: str, *arguments: str, broker: Mapping[str, str]) -> None:
     assert command.returncode == -signal.SIGKILL
 
 
-def api(stack: Stack) -> Management:
+def api(stack: NativeStack) -> Management:
     return Management(stack.url("rabbitmq"), "topology", stack.secret("topology"))
 
 
-def disabled_flags(stack: Stack) -> set[str]:
+def disabled_flags(stack: NativeStack) -> set[str]:
     flags = api(stack).get("feature-flags")
     return {flag["name"] for flag in flags if (flag["state"], flag["stability"]) == ("disabled", "stable")}
 
 
-async def becomes_zero(stack: Stack, query: str) -> None:
+async def becomes_zero(stack: NativeStack, query: str) -> None:
     await eventually(lambda: asyncio.to_thread(stack.sql, query, "orders"), "0".__eq__, seconds=120, poll_seconds=1)
 
 
-async def leave_in_queues(stack: Stack) -> None:
+async def leave_in_queues(stack: NativeStack) -> None:
     """Stop payment, and place orders until each of its queues holds some."""
     stack.stop("payment")
     async with aiohttp.ClientSession() as session:
@@ -83,7 +83,7 @@ async def leave_in_queues(stack: Stack) -> None:
     await becomes_zero(stack, UNPUBLISHED)
 
 
-async def dead_letter_one(stack: Stack) -> None:
+async def dead_letter_one(stack: NativeStack) -> None:
     """Make the broker move an event to payment's dead-letter queue."""
     async with await aio_pika.connect(address(stack, "payment", "orders")) as connection:
         channel = await connection.channel()
@@ -93,9 +93,9 @@ async def dead_letter_one(stack: Stack) -> None:
 
 
 @pytest.fixture
-def empty() -> Iterator[Stack]:
+def empty() -> Iterator[NativeStack]:
     """A stack without data, which the test starts."""
-    stack = Stack(NAME)
+    stack = NativeStack(NAME)
     with lock_stack(stack, "NAME in this file"):
         stack.down(volumes=True)
         yield stack
@@ -103,7 +103,7 @@ def empty() -> Iterator[Stack]:
         remembered.deleted(NAME, named=True)
 
 
-async def test_a_jump_from_3_10_to_4_loses_no_event(empty: Stack, tmp_path: Path) -> None:
+async def test_a_jump_from_3_10_to_4_loses_no_event(empty: NativeStack, tmp_path: Path) -> None:
     stack, four, data = empty, rabbitmq("4.2.5", tmp_path), empty.layout.data("rabbitmq")
     quicksand(*UP, "--base-port", str(free_base()))
     assert api(stack).get("overview")["rabbitmq_version"].startswith("3.10."), "this test needs Debian 12's RabbitMQ"
@@ -138,7 +138,7 @@ async def test_a_jump_from_3_10_to_4_loses_no_event(empty: Stack, tmp_path: Path
     assert "has no undo" in quicksand(*UP, "--undo-upgrade", "rabbitmq", broker=four, status=1)
 
 
-async def test_series_by_series_the_queues_stay(empty: Stack, tmp_path: Path) -> None:
+async def test_series_by_series_the_queues_stay(empty: NativeStack, tmp_path: Path) -> None:
     stack = empty
     first, second, third = (rabbitmq(version, tmp_path) for version in ("3.12.13", "3.13.7", "4.1.3"))
     quicksand(*UP, "--base-port", str(free_base()), broker=first)

@@ -10,7 +10,7 @@ from major_versions.upgraded import ORDERS, PENDING, Operator, commands
 from quicksand.base.checkout import CHECKOUT
 from quicksand.clients.history import TOKEN
 from quicksand.runtimes import docker
-from quicksand.runtimes.compose import Stack
+from quicksand.runtimes.compose import ComposeStack
 from quicksand.runtimes.native import free_base
 from quicksand.stack import remembered
 
@@ -52,7 +52,7 @@ def image_of_18() -> str:
 @pytest.fixture(scope="module")
 def operator():
     have_images()
-    stack = Stack(NAME)
+    stack = ComposeStack(NAME)
     shell = {"RUNTIME": "compose", "BASE_PORT": str(free_base()), "COMPOSE_PROJECT_NAME": NAME}
     operator, new = Operator(stack, shell), image_of_18()
     stack.down(volumes=True)

@@ -17,7 +17,7 @@ import pytest
 
 from quicksand.base.waiting import until
 from quicksand.ops.doctor import components
-from quicksand.runtimes.native import Stack, StackError, free_base, lifecycle, postgres
+from quicksand.runtimes.native import NativeStack, StackError, free_base, lifecycle, postgres
 from quicksand.runtimes.native.plan import Plan
 from quicksand.runtimes.native.program import installed
 from quicksand.runtimes.native.starting import Start
@@ -38,12 +38,12 @@ class Seed:
     names: dict[str, str]
     identifier: str
 
-    def plant(self, stack: Stack, *lost: str) -> None:
+    def plant(self, stack: NativeStack, *lost: str) -> None:
         erase(stack)
         for part in {*PARTS} - {*lost}:
             copy(self.copy / self.names[part], data(stack, self.names[part]))
 
-    def start_first(self, stack: Stack, part: str) -> None:
+    def start_first(self, stack: NativeStack, part: str) -> None:
         """Start etcd and this node alone, and give the node the time to do whatever it would do."""
         node = self.names[part]
         stack.start("etcd")
@@ -55,7 +55,7 @@ class Seed:
         assert until(decided, READY_SECONDS)
 
 
-def data(stack: Stack, server: str) -> Path:
+def data(stack: NativeStack, server: str) -> Path:
     return stack.layout.data(server) / ("data" if server == "etcd" else "cluster")
 
 
@@ -63,12 +63,12 @@ def copy(source: Path, target: Path) -> None:
     subprocess.run(["cp", "-a", source, target], check=True)
 
 
-def cut_power(stack: Stack) -> None:
+def cut_power(stack: NativeStack) -> None:
     for server in SERVERS:
         stack.lose(server)
 
 
-def erase(stack: Stack) -> None:
+def erase(stack: NativeStack) -> None:
     cut_power(stack)
     for parent in (*map(stack.layout.data, SERVERS), stack.layout.backups):
         for place in parent.glob("*/"):
@@ -77,25 +77,25 @@ def erase(stack: Stack) -> None:
         (postgres.directory(stack.layout, node) / "patroni" / "waiting").unlink(missing_ok=True)
 
 
-def up(stack: Stack) -> None:
+def up(stack: NativeStack) -> None:
     steps = Start(stack.layout, stack.plan, stack.programs).steps()
     run_all((step for step in steps if step.name in {*SERVERS, "postgres"}), print)
 
 
-def reset_etcd(stack: Stack) -> None:
+def reset_etcd(stack: NativeStack) -> None:
     """As the runbook NoPrimary does."""
     etcdctl = [installed("etcdctl"), f"--endpoints=127.0.0.1:{stack.ports['etcd']}"]
     subprocess.run([*etcdctl, "del", "--prefix", "/service/quicksand/"], check=True)
 
 
-def diagnosis(stack: Stack) -> list[str]:
+def diagnosis(stack: NativeStack) -> list[str]:
     gone, unready = components.down_and_unready(stack)
     return [f"{one.where} {one.what}" for one in (*gone, *unready) if one.runbook == "NoPrimary"]
 
 
 @pytest.fixture(scope="module")
-def databases() -> Iterator[Stack]:
-    stack = Stack("test-lost-data")
+def databases() -> Iterator[NativeStack]:
+    stack = NativeStack("test-lost-data")
     stack.down(volumes=True)
     try:
         with lifecycle.locked(stack.layout):
@@ -106,7 +106,7 @@ def databases() -> Iterator[Stack]:
 
 
 @pytest.fixture(autouse=True)
-def _logs(databases: Stack) -> Iterator[None]:
+def _logs(databases: NativeStack) -> Iterator[None]:
     """Print what the nodes have logged during a test, for pytest's report of a failure."""
     logs = {log: log.stat().st_size if log.exists() else 0 for log in map(databases.layout.log, postgres.NODES)}
     yield
@@ -115,7 +115,7 @@ def _logs(databases: Stack) -> Iterator[None]:
 
 
 @pytest.fixture(scope="module")
-def seeds(databases: Stack, tmp_path_factory: pytest.TempPathFactory) -> dict[str, Seed]:
+def seeds(databases: NativeStack, tmp_path_factory: pytest.TempPathFactory) -> dict[str, Seed]:
     """`current` is of a power failure. In `behind`, the standby was stopped before the primary's last commit."""
 
     def seed() -> Seed:
@@ -137,7 +137,7 @@ def seeds(databases: Stack, tmp_path_factory: pytest.TempPathFactory) -> dict[st
 
 @pytest.mark.parametrize("first", ["primary", "standby"])
 @pytest.mark.parametrize("lost", [lost for count in range(4) for lost in combinations(PARTS, count)], ids="+".join)
-def test_a_cluster_begins_anew_only_if_all_is_lost(databases: Stack, seeds, lost, first) -> None:
+def test_a_cluster_begins_anew_only_if_all_is_lost(databases: NativeStack, seeds, lost, first) -> None:
     (seed := seeds["current"]).plant(databases, *lost)
     seed.start_first(databases, first)
     if lost == ("primary", "standby"):
@@ -152,7 +152,7 @@ def test_a_cluster_begins_anew_only_if_all_is_lost(databases: Stack, seeds, lost
         assert (databases.sql(IDENTIFIER), databases.sql(NOTES)) == (seed.identifier, "first")
 
 
-def test_without_etcd_a_standby_that_is_behind_waits_for_the_primary(databases: Stack, seeds) -> None:
+def test_without_etcd_a_standby_that_is_behind_waits_for_the_primary(databases: NativeStack, seeds) -> None:
     (seed := seeds["behind"]).plant(databases, "etcd")
     seed.start_first(databases, "standby")
     assert f"waits for {seed.names['primary']}" in databases.waiting(seed.names["standby"])
@@ -160,7 +160,7 @@ def test_without_etcd_a_standby_that_is_behind_waits_for_the_primary(databases: 
     assert databases.sql(NOTES) == "first second"
 
 
-def test_a_standby_that_is_behind_takes_over_only_after_a_reset_of_etcd(databases: Stack, seeds) -> None:
+def test_a_standby_that_is_behind_takes_over_only_after_a_reset_of_etcd(databases: NativeStack, seeds) -> None:
     (seed := seeds["behind"]).plant(databases, "primary")
     with pytest.raises(StackError, match=f"{seed.names['standby']} may lack its last commits"):
         up(databases)
@@ -169,7 +169,7 @@ def test_a_standby_that_is_behind_takes_over_only_after_a_reset_of_etcd(database
     assert databases.sql(NOTES) == "first"
 
 
-def test_up_and_doctor_name_different_system_identifiers(databases: Stack, seeds) -> None:
+def test_up_and_doctor_name_different_system_identifiers(databases: NativeStack, seeds) -> None:
     erase(databases)
     up(databases)
     other, (_, standby) = databases.sql(IDENTIFIER), databases.nodes
@@ -193,7 +193,7 @@ def test_up_and_doctor_name_different_system_identifiers(databases: Stack, seeds
     assert databases.sql(NOTES) == "first"
 
 
-def test_no_cluster_is_founded_beside_data_that_a_restore_has_moved_aside(databases: Stack, seeds) -> None:
+def test_no_cluster_is_founded_beside_data_that_a_restore_has_moved_aside(databases: NativeStack, seeds) -> None:
     (seed := seeds["current"]).plant(databases, "etcd", "standby")
     live = data(databases, seed.names["primary"])
     live.rename(live.with_name("replaced"))
@@ -207,7 +207,7 @@ def test_no_cluster_is_founded_beside_data_that_a_restore_has_moved_aside(databa
     assert databases.sql(NOTES) == "first"
 
 
-def test_a_running_node_that_loses_its_data_and_etcd_founds_no_cluster(databases: Stack, seeds) -> None:
+def test_a_running_node_that_loses_its_data_and_etcd_founds_no_cluster(databases: NativeStack, seeds) -> None:
     (seed := seeds["current"]).plant(databases)
     up(databases)
     primary, standby = databases.nodes
@@ -221,7 +221,7 @@ def test_a_running_node_that_loses_its_data_and_etcd_founds_no_cluster(databases
     assert databases.sql(IDENTIFIER) == seed.identifier
 
 
-def test_a_first_start_that_was_killed_before_initdb_is_repeated(databases: Stack) -> None:
+def test_a_first_start_that_was_killed_before_initdb_is_repeated(databases: NativeStack) -> None:
     erase(databases)
     databases.start("etcd")
     key = b64encode(b"/service/quicksand/initialize").decode()  # Patroni writes it before initdb, without a value

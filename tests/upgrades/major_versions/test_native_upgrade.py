@@ -12,7 +12,7 @@ from major_versions.upgraded import ORDERS, PENDING, Operator, commands
 from outside.checkout import run
 from quicksand.base.checkout import CHECKOUT
 from quicksand.dev.stacks import lock_stack
-from quicksand.runtimes.native import Stack, free_base, processes
+from quicksand.runtimes.native import NativeStack, free_base, processes
 from quicksand.runtimes.native.reaper import send
 from quicksand.stack import remembered
 from quicksand.topology.management import Management
@@ -51,7 +51,7 @@ pathlib.Path("requests.json").write_text(json.dumps([*customer.placed.values()])
 @pytest.fixture(scope="module")
 def operator(tmp_path_factory):
     debian13.require_debian12()
-    clone, stack = tmp_path_factory.mktemp("release") / "clone", Stack("ageing-servers")
+    clone, stack = tmp_path_factory.mktemp("release") / "clone", NativeStack("ageing-servers")
     shell = {"RUNTIME": "native", "STACK": stack.name, "BASE_PORT": str(free_base())}
     operator = Operator(stack, shell | rabbitmq("4.2.5", clone.parent))
     project.check_out(clone, RELEASE)

@@ -4,7 +4,7 @@ import json
 from urllib.parse import urlsplit
 from urllib.request import Request, urlopen
 
-from quicksand.runtimes.native import Stack
+from quicksand.runtimes.native import NativeStack
 from released.orders import LIMIT_SECONDS, Customer, until
 
 REFUND_DELAY_MS = 60_000  # the simulator's limit; it is frozen before that
@@ -15,7 +15,7 @@ ENDS = {  # like those of orders.py, after `confirm_at_the_bank(stack, "authenti
 }
 
 
-def leave_payments(stack: Stack, customer: Customer) -> None:
+def leave_payments(stack: NativeStack, customer: Customer) -> None:
     """One payment that a webhook has completed, one that waits for 3-D Secure, and one whose refund is pending."""
     customer.place("authenticated", "tok_3ds")
     customer.place("authenticating", "tok_3ds")
@@ -29,13 +29,13 @@ def leave_payments(stack: Stack, customer: Customer) -> None:
     _ask_provider(stack, "PUT", "/faults", {})
 
 
-def confirm_at_the_bank(stack: Stack, customer: str) -> None:
+def confirm_at_the_bank(stack: NativeStack, customer: str) -> None:
     """At the path that this customer's order has stored. Its port may be another stack's."""
     url = stack.sql(f"SELECT action ->> 'url' FROM orders WHERE customer = '{customer}'", "orders").strip()  # noqa: S608
     _ask_provider(stack, "POST", urlsplit(url).path, {"confirmed": True})
 
 
-def _ask_provider(stack: Stack, method: str, path: str, body: object) -> None:
+def _ask_provider(stack: NativeStack, method: str, path: str, body: object) -> None:
     url, headers = f"{stack.url('provider')}{path}", {"Content-Type": "application/json"}
     request = Request(url, json.dumps(body).encode(), headers, method=method)  # noqa: S310  our own
     urlopen(request, timeout=LIMIT_SECONDS).close()  # noqa: S310  likewise

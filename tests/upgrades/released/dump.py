@@ -12,7 +12,7 @@ from pathlib import Path
 import aio_pika
 
 from quicksand.base.checkout import INFRA
-from quicksand.runtimes.native import Stack, free_base
+from quicksand.runtimes.native import NativeStack, free_base
 from quicksand.topology.files import is_marker
 from released import sidecar
 from released.asynchronous import leave_payments
@@ -30,7 +30,7 @@ DROP_EMPTY_DAYS = """
 """
 
 
-async def waiting_messages(stack: Stack) -> list[dict[str, str]]:
+async def waiting_messages(stack: NativeStack) -> list[dict[str, str]]:
     """What waits in the broker's queues, and stays there."""
     found = []
     for queue in json.loads((INFRA / "rabbitmq" / "definitions.json").read_text())["queues"]:
@@ -58,7 +58,7 @@ def contents(file: Path) -> str:
     return "\n".join(copy.iterdump()) + "\n"
 
 
-def write(directory: Path, stack: Stack, customer: Customer, messages: list[dict[str, str]]) -> None:
+def write(directory: Path, stack: NativeStack, customer: Customer, messages: list[dict[str, str]]) -> None:
     directory.mkdir(parents=True, exist_ok=True)
     for name in DATABASES.values():
         stack.sql(DROP_EMPTY_DAYS, name)
@@ -75,7 +75,7 @@ def main() -> None:
     parser = argparse.ArgumentParser(prog="python -m released.dump", description=__doc__)
     parser.add_argument("directory", type=Path)
     chosen = parser.parse_args()
-    stack = Stack("released-make", base_port=free_base())
+    stack = NativeStack("released-make", base_port=free_base())
     stack.up(replicas=1, patroni=False, settings=SETTINGS)
     customer = Customer(stack)
     finish_orders(stack, customer)

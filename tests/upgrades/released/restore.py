@@ -8,7 +8,7 @@ from typing import Any
 import aio_pika
 
 from outside.bus import address
-from quicksand.runtimes.native import Stack, postgres
+from quicksand.runtimes.native import NativeStack, postgres
 from released.dump import STORES
 from released.orders import DATABASES
 
@@ -16,7 +16,7 @@ from released.orders import DATABASES
 REFRESH = "UPDATE public.idempotency SET created_at = now() WHERE isfinite(created_at)"
 
 
-def restore(stack: Stack, directory: Path) -> None:
+def restore(stack: NativeStack, directory: Path) -> None:
     """Instead of what the stack has stored. Its services and simulators are stopped afterwards."""
     for component in (*DATABASES, *STORES):
         stack.stop(component)
@@ -32,7 +32,7 @@ def restore(stack: Stack, directory: Path) -> None:
             database.executescript((directory / f"{store}.sql").read_text())
 
 
-async def send(stack: Stack, directory: Path) -> None:
+async def send(stack: NativeStack, directory: Path) -> None:
     """The messages that waited, each to its queue alone."""
     for waiting in json.loads((directory / "messages.json").read_text()):
         event: dict[str, Any] = json.loads(waiting["body"])

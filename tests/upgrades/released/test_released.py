@@ -23,7 +23,7 @@ from quicksand.base.checkout import PYTHON
 from quicksand.clients.tokens import Tokens
 from quicksand.dev.compatibility.release import RELEASES
 from quicksand.dev.stacks import lock_stack
-from quicksand.runtimes.native import Stack, StackError, free_base, services
+from quicksand.runtimes.native import NativeStack, StackError, free_base, services
 from released import asynchronous
 from released.dump import ALL_ERASED, STORES
 from released.orders import DATABASES, ENDS, until
@@ -61,12 +61,12 @@ SCHEMA = """
 
 
 @pytest.fixture(scope="module")
-def own_stack() -> Iterator[Stack]:
+def own_stack() -> Iterator[NativeStack]:
     """One that may lose what it has stored."""
-    stack = Stack(f"{os.environ.get('TEST_STACK', 'tests')}-released")
+    stack = NativeStack(f"{os.environ.get('TEST_STACK', 'tests')}-released")
     with lock_stack(stack, "TEST_STACK"):
         if not stack.running:
-            stack = Stack(stack.name, base_port=free_base())
+            stack = NativeStack(stack.name, base_port=free_base())
         stack.up(replicas=1, patroni=False)
         yield stack
         if "KEEP_STACK" not in os.environ:
@@ -74,18 +74,18 @@ def own_stack() -> Iterator[Stack]:
 
 
 @pytest.fixture(scope="module")
-def new(own_stack: Stack) -> dict[str, set[str]]:
+def new(own_stack: NativeStack) -> dict[str, set[str]]:
     """The schemas of new databases."""
     return schemas(own_stack)
 
 
-def schemas(stack: Stack) -> dict[str, set[str]]:
+def schemas(stack: NativeStack) -> dict[str, set[str]]:
     return {name: set(stack.sql(SCHEMA, name).splitlines()) for name in DATABASES.values()}
 
 
 @pytest.mark.parametrize("directory", RELEASED, ids=lambda path: path.name)
 async def test_what_a_released_version_has_stored_opens_and_comes_to_its_end(
-    own_stack: Stack, new: dict[str, set[str]], directory: Path, session: ClientSession
+    own_stack: NativeStack, new: dict[str, set[str]], directory: Path, session: ClientSession
 ) -> None:
     restore(own_stack, directory)
     await send(own_stack, directory)
@@ -116,7 +116,7 @@ async def test_what_a_released_version_has_stored_opens_and_comes_to_its_end(
 
 @pytest.mark.long
 async def test_the_last_release_serves_while_its_databases_are_migrated(
-    own_stack: Stack, session: ClientSession, tmp_path: Path
+    own_stack: NativeStack, session: ClientSession, tmp_path: Path
 ) -> None:
     release = Release(tmp_path, RELEASES[-1].commit)
     restore(own_stack, RELEASED[0])
@@ -162,7 +162,7 @@ async def test_the_last_release_serves_while_its_databases_are_migrated(
         "GRANT SELECT ON TABLE",
     ],
 )
-def test_a_dump_that_was_cut_off_is_refused(own_stack: Stack, tmp_path: Path, missing: str) -> None:
+def test_a_dump_that_was_cut_off_is_refused(own_stack: NativeStack, tmp_path: Path, missing: str) -> None:
     """By the job that migrates: psql takes it without a word."""
     directory = tmp_path / "dump"
     shutil.copytree(RELEASED[-1], directory)
@@ -174,7 +174,7 @@ def test_a_dump_that_was_cut_off_is_refused(own_stack: Stack, tmp_path: Path, mi
         services.migrate(own_stack.layout, own_stack.plan, "order")
 
 
-async def until_order_accepts(stack: Stack, session: ClientSession) -> None:
+async def until_order_accepts(stack: NativeStack, session: ClientSession) -> None:
     """Each dump has an old unpublished event. Order sheds load until it is published, and the outbox sampled again."""
     unpublished = partial(stack.sql, "SELECT id FROM outbox WHERE published_at IS NULL", "orders")
     await eventually(lambda: asyncio.to_thread(unpublished), lambda ids: not ids)
@@ -182,7 +182,7 @@ async def until_order_accepts(stack: Stack, session: ClientSession) -> None:
     await eventually(backlog, lambda seconds: seconds == 0)
 
 
-def command(stack: Stack, module: str, *words: str) -> str:
+def command(stack: NativeStack, module: str, *words: str) -> str:
     kept = {name: os.environ[name] for name in ("PATH", "QUICKSAND_STATE") if name in os.environ}
     environment = kept | stack.variables("payment")
     done = subprocess.run([PYTHON, "-m", module, *words], env=environment, capture_output=True, text=True, check=False)

@@ -11,7 +11,7 @@ from outside.project import quicksand
 from quicksand.base.checkout import CHECKOUT, PYTHON
 from quicksand.dev.compatibility.release import RELEASES
 from quicksand.dev.stacks import lock_stack
-from quicksand.runtimes.native import Stack, free_base
+from quicksand.runtimes.native import NativeStack, free_base
 from released import project
 from released.orders import ENDS
 
@@ -50,7 +50,7 @@ def clone(request, tmp_path):
 
 @pytest.fixture
 def own_stack():
-    stack = Stack(f"{os.environ.get('TEST_STACK', 'tests')}-upgraded")
+    stack = NativeStack(f"{os.environ.get('TEST_STACK', 'tests')}-upgraded")
     with lock_stack(stack, "TEST_STACK"):
         stack.down(volumes=True)
         yield stack

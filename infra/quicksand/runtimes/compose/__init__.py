@@ -2,6 +2,4 @@
 
 from quicksand.runtimes.compose.stack import ComposeStack
 
-Stack = ComposeStack  # its released name
-
-__all__ = ["ComposeStack", "Stack"]
+__all__ = ["ComposeStack"]

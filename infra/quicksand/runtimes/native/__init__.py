@@ -4,6 +4,4 @@ from quicksand.base.ports import Ports, free_base
 from quicksand.runtimes.native.stack import NativeStack
 from quicksand.stack import StackError
 
-Stack = NativeStack  # an alias, because released versions export the class under this name
-
-__all__ = ["NativeStack", "Ports", "Stack", "StackError", "free_base"]
+__all__ = ["NativeStack", "Ports", "StackError", "free_base"]

@@ -2,6 +2,4 @@
 
 from quicksand.runtimes.swarm.stack import SwarmStack
 
-Stack = SwarmStack  # its released name
-
-__all__ = ["Stack", "SwarmStack"]
+__all__ = ["SwarmStack"]

@@ -18,7 +18,7 @@ from outside.rotated import use_copy_of_secrets
 from quicksand.base.checkout import CHECKOUT
 from quicksand.clients.history import record_fault
 from quicksand.runtimes import docker
-from quicksand.runtimes.compose import Stack
+from quicksand.runtimes.compose import ComposeStack
 from quicksand.runtimes.docker import engine, images, pulling
 from quicksand.runtimes.native import free_base
 
@@ -27,13 +27,13 @@ APART = ("unshare", "--net", "--mount", "--pid", "--fork", "--kill-child", "--mo
 
 
 @pytest.fixture(scope="session")
-def project(request: pytest.FixtureRequest) -> Iterator[Stack]:
+def project(request: pytest.FixtureRequest) -> Iterator[ComposeStack]:
     """Everything, up."""
     say(request, engine.check_requirements())
-    project = Stack(NAME, report=lambda line: say(request, line))
+    project = ComposeStack(NAME, report=lambda line: say(request, line))
     use_copy_of_secrets(request, NAME, anew=not project.running)
     if not project.running:
-        project = Stack(NAME, base_port=free_base(), report=lambda line: say(request, line))
+        project = ComposeStack(NAME, base_port=free_base(), report=lambda line: say(request, line))
         project.down(volumes=True)  # what a run that was broken off has left
     have_images()
     try:
@@ -53,7 +53,7 @@ def _secrets_of_this_folder() -> Iterator[None]:
 
 
 @pytest.fixture(scope="module")
-async def books(project: Stack) -> AsyncIterator[Books]:
+async def books(project: ComposeStack) -> AsyncIterator[Books]:
     """The three databases. A rotation replaces the password that they are read with."""
     async with open_books(project) as books:
         yield books
@@ -90,13 +90,13 @@ def need_own_engine() -> None:
         pytest.fail("this test starts an engine of its own: run it as root, with dockerd installed", pytrace=False)
 
 
-def inside(project: Stack, component: str, *command: str) -> subprocess.CompletedProcess[str]:
+def inside(project: ComposeStack, component: str, *command: str) -> subprocess.CompletedProcess[str]:
     """Run a command in a component's container."""
     words = ["docker", "exec", project.find(component).id, *command]
     return subprocess.run(words, capture_output=True, text=True, check=False, timeout=60)
 
 
-def compose(project: Stack, *arguments: str, **variables: str) -> subprocess.CompletedProcess[str]:
+def compose(project: ComposeStack, *arguments: str, **variables: str) -> subprocess.CompletedProcess[str]:
     """`docker compose` for this project, on the images it runs on."""
     words = ["docker", "compose", *project.image_set.options, *arguments]
     environment = {**project.environment(), **variables}
@@ -113,12 +113,12 @@ def say(request: pytest.FixtureRequest, words: str) -> None:
         print(f"\n{words}", end="", flush=True)
 
 
-def starts(project: Stack) -> set[tuple[str, float]]:
+def starts(project: ComposeStack) -> set[tuple[str, float]]:
     """Each component, and when it was started."""
     return {(name, one.started) for name, one in project.containers.items()}
 
 
-def memory(project: Stack) -> dict[str, str]:
+def memory(project: ComposeStack) -> dict[str, str]:
     """What each container uses now, in Docker's words."""
     names = {one.id[:12]: name for name, one in project.containers.items()}
     return {names[row["ID"]]: row["MemUsage"] for row in docker.rows("stats", "--no-stream") if row["ID"] in names}

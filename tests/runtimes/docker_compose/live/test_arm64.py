@@ -19,7 +19,7 @@ from quicksand.base.checkout import CHECKOUT
 from quicksand.clients.tokens import Tokens
 from quicksand.runtimes import docker
 from quicksand.runtimes.docker import building
-from quicksand.runtimes.native import Stack, free_base
+from quicksand.runtimes.native import NativeStack, free_base
 
 pytestmark = [pytest.mark.long, pytest.mark.phase("no_stack")]
 
@@ -82,9 +82,9 @@ def image(emulation: None, tmp_path: Path) -> Iterator[str]:
 
 
 @pytest.fixture
-def emulated(image: str) -> Iterator[Stack]:
+def emulated(image: str) -> Iterator[NativeStack]:
     """A native stack whose only instance of the order service is a container of that image."""
-    stack = Stack(NAME, base_port=free_base())
+    stack = NativeStack(NAME, base_port=free_base())
     with ExitStack() as undo:
         undo.callback(stack.down, volumes=True)
         stack.up(replicas=1, patroni=False)
@@ -99,7 +99,7 @@ def emulated(image: str) -> Iterator[Stack]:
         yield stack
 
 
-async def test_an_image_for_arm64_confirms_an_order(emulated: Stack) -> None:
+async def test_an_image_for_arm64_confirms_an_order(emulated: NativeStack) -> None:
     assert (await asyncio.to_thread(docker.run, "exec", NAME, "uname", "-m")).strip() == "aarch64"
     async with aiohttp.ClientSession() as session:
         shop, customer = Shop(session, emulated.url("edge"), Tokens.load(emulated.name)), fresh("customer")

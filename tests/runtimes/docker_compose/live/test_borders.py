@@ -3,7 +3,7 @@
 import pytest
 
 from docker_compose.live.conftest import compose, inside
-from quicksand.runtimes.compose import Stack
+from quicksand.runtimes.compose import ComposeStack
 
 pytestmark = pytest.mark.phase("healthy")
 
@@ -30,13 +30,13 @@ wait
 """
 
 
-def addresses(project: Stack, component: str) -> list[str]:
+def addresses(project: ComposeStack, component: str) -> list[str]:
     """Its name, and its addresses in every network: a name that is not resolved is no wall."""
     return [component, *inside(project, component, "hostname", "-i").stdout.split()]
 
 
 @pytest.fixture(scope="module")
-def targets(project: Stack) -> list[str]:
+def targets(project: ComposeStack) -> list[str]:
     """What there is to be reached: name, host, port."""
     return [
         f"{name} {host} {port}"
@@ -46,7 +46,7 @@ def targets(project: Stack) -> list[str]:
 
 
 @pytest.fixture(scope="module")
-def reached(project: Stack, targets: list[str]) -> dict[str, set[str]]:
+def reached(project: ComposeStack, targets: list[str]) -> dict[str, set[str]]:
     """What accepts a connection, from the edge and from each service."""
     sources = ("edge", "order", "payment", "notification")
     return {
@@ -65,13 +65,13 @@ def test_one_service_alone_reaches_the_outside_world(reached: dict[str, set[str]
 
 
 @pytest.mark.server_version
-def test_a_service_runs_no_script_of_its_own_in_redis(project: Stack) -> None:
+def test_a_service_runs_no_script_of_its_own_in_redis(project: ComposeStack) -> None:
     script = """REDISCLI_AUTH=$(cat /run/secrets/user-order) redis-cli --user order eval 'return 1' 0"""
     assert "NOPERM" in inside(project, "redis", "sh", "-c", script).stdout
 
 
 @pytest.mark.parametrize("component", ["order", "postgres-1", "rabbitmq", "edge"])
-def test_a_container_is_nobody_and_can_change_nothing_of_its_own(project: Stack, component: str) -> None:
+def test_a_container_is_nobody_and_can_change_nothing_of_its_own(project: ComposeStack, component: str) -> None:
     status = inside(project, component, "cat", "/proc/1/status").stdout
     assert "CapEff:\t0000000000000000" in status
     assert "NoNewPrivs:\t1" in status
@@ -80,14 +80,14 @@ def test_a_container_is_nobody_and_can_change_nothing_of_its_own(project: Stack,
 
 
 @pytest.mark.parametrize("job", ["secrets", *(pytest.param(job, marks=pytest.mark.long) for job in LATER_JOBS)])
-def test_production_refuses_development_secrets(project: Stack, job: str) -> None:
+def test_production_refuses_development_secrets(project: ComposeStack, job: str) -> None:
     done = compose(project, "run", "--rm", "--no-deps", job, ENVIRONMENT="production")
     assert done.returncode != 0
     assert "development secret" in done.stdout + done.stderr
 
 
 @pytest.mark.long
-def test_a_service_in_production_refuses_development_secrets_too(project: Stack) -> None:
+def test_a_service_in_production_refuses_development_secrets_too(project: ComposeStack) -> None:
     done = compose(project, "run", "--rm", "--no-deps", "order", ENVIRONMENT="production")
     assert done.returncode != 0
     assert "development secret" in done.stdout + done.stderr

@@ -18,7 +18,7 @@ from outside.rotated import BUSY, reasons
 from quicksand.base.checkout import CHECKOUT
 from quicksand.clients.tokens import Tokens
 from quicksand.runtimes import docker
-from quicksand.runtimes.compose import Stack
+from quicksand.runtimes.compose import ComposeStack
 
 pytestmark = pytest.mark.long
 
@@ -39,16 +39,16 @@ def change_order(directory: Path, monkeypatch: pytest.MonkeyPatch, line: str) ->
     monkeypatch.setenv("COMPOSE_FILE", os.pathsep.join(["docker-compose.yml", str(override)]))
 
 
-def has_line(project: Stack) -> bool:
+def has_line(project: ComposeStack) -> bool:
     return LINE in inside(project, "order", "cat", "/opt/service/order/app.py").stdout
 
 
-def started_since(project: Stack, before: set[tuple[str, float]]) -> list[str]:
+def started_since(project: ComposeStack, before: set[tuple[str, float]]) -> list[str]:
     return [name for name, _ in starts(project) - before]
 
 
 async def test_no_request_fails_while_a_service_is_replaced_and_restarted(
-    project: Stack, session: aiohttp.ClientSession, told: Path, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+    project: ComposeStack, session: aiohttp.ClientSession, told: Path, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     shop = RecordingShop(session, project.url("edge"), Tokens.load(project.name))
     shop.told = told
@@ -72,12 +72,12 @@ async def test_no_request_fails_while_a_service_is_replaced_and_restarted(
     assert refused.keys() <= BUSY  # a slow machine sheds load while it builds; a closed shop gives another reason
 
 
-async def test_no_request_fails_while_the_edge_reloads(project: Stack) -> None:
+async def test_no_request_fails_while_the_edge_reloads(project: ComposeStack) -> None:
     statuses = await statuses_during(lambda: [project.restart("edge") for _ in range(10)], project.url("edge"))
     assert statuses.keys() == {REACHED}, statuses
 
 
-def test_compose_alone_replaces_only_the_service_whose_code_has_changed(project: Stack) -> None:
+def test_compose_alone_replaces_only_the_service_whose_code_has_changed(project: ComposeStack) -> None:
     """It takes out the line that the test above has added. Without that line, it replaces nothing."""
     before, changed = starts(project), ["order"] if has_line(project) else []
     done = compose(project, "up", "--build", "--wait")

@@ -9,7 +9,7 @@ from quicksand.base.checkout import CHECKOUT
 from quicksand.base.waiting import until
 from quicksand.dev.generate.swarm import STACK
 from quicksand.runtimes import docker
-from quicksand.runtimes.compose import Stack
+from quicksand.runtimes.compose import ComposeStack
 from quicksand.runtimes.docker.preflight import ETCD_CERTIFICATE, ETCD_KEY
 from quicksand.runtimes.docker.production import COMMITTED
 from quicksand.stack import StackError
@@ -27,7 +27,7 @@ PLAIN = (
 )
 
 
-def start(project: Stack, *words: str, options: tuple[str, ...] = ()) -> None:
+def start(project: ComposeStack, *words: str, options: tuple[str, ...] = ()) -> None:
     """A new container with the same volume."""
     docker.combined_output("rm", "--force", NAME)
     volume = ("--volume", f"{NAME}:/var/lib/etcd")
@@ -43,7 +43,7 @@ def ask(*words: str, options: tuple[str, ...] = ()) -> str:
 
 
 @pytest.fixture
-def member(project: Stack) -> Iterator[None]:
+def member(project: ComposeStack) -> Iterator[None]:
     """One that was made without TLS and has data, started as Swarm starts it now."""
     one = yaml.safe_load((CHECKOUT / STACK).read_text())["services"]["etcd-1"]
     environment = one["environment"] | {"ETCD_INITIAL_CLUSTER": "etcd-1=https://etcd-1:2381"}

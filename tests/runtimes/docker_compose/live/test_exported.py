@@ -12,7 +12,7 @@ from outside.checkout import run
 from outside.waiting import eventually
 from quicksand.base import env_file
 from quicksand.base.checkout import CHECKOUT
-from quicksand.runtimes.compose import Stack
+from quicksand.runtimes.compose import ComposeStack
 from quicksand.runtimes.docker import ports
 from quicksand.runtimes.native import free_base
 from simulator.testing import free_port
@@ -23,7 +23,7 @@ NAME = "quicksand-exported"
 
 
 @pytest.fixture
-def shell(project: Stack, request: pytest.FixtureRequest, tmp_path: Path) -> Iterator[Callable[[str], str]]:
+def shell(project: ComposeStack, request: pytest.FixtureRequest, tmp_path: Path) -> Iterator[Callable[[str], str]]:
     """Runs commands beside payment, which is started in a directory of its own. Returns what they print."""
     repository = tmp_path / "payment"
     run(CHECKOUT, "make", "export-service", "NAME=payment", f"DEST={repository}")

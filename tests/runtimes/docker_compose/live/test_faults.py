@@ -17,7 +17,7 @@ from outside.books import Books
 from outside.recording import RecordingShop
 from quicksand.clients.history import record_fault
 from quicksand.clients.tokens import Tokens
-from quicksand.runtimes.compose import Stack
+from quicksand.runtimes.compose import ComposeStack
 
 pytestmark = pytest.mark.long
 
@@ -31,12 +31,12 @@ CORE = ("order", "payment", "notification", "postgres-1", "postgres-2", "rabbitm
 WAYS = ("kill", "freeze", "restart")
 
 
-def attacks(project: Stack) -> Iterator[tuple[str, str]]:
+def attacks(project: ComposeStack) -> Iterator[tuple[str, str]]:
     """Component and way: what orders pass in one way each or, at full length, every container in every way."""
     return product(project.containers, WAYS) if FULL else zip(CORE, cycle(WAYS), strict=False)
 
 
-async def attack(project: Stack, component: str, way: str) -> None:
+async def attack(project: ComposeStack, component: str, way: str) -> None:
     """Break it, and wait until everything is ready again."""
     await asyncio.to_thread(getattr(project, way), component)
     if way == "freeze":
@@ -48,7 +48,7 @@ async def attack(project: Stack, component: str, way: str) -> None:
 
 
 async def test_whatever_is_broken_nothing_is_lost(
-    project: Stack, session: aiohttp.ClientSession, books: Books, told: Path, request: pytest.FixtureRequest
+    project: ComposeStack, session: aiohttp.ClientSession, books: Books, told: Path, request: pytest.FixtureRequest
 ) -> None:
     shop = RecordingShop(session, project.url("edge"), Tokens.load(project.name))
     pace = await capacity.per_second(shop, books)
@@ -75,7 +75,7 @@ async def test_whatever_is_broken_nothing_is_lost(
 
 @pytest.mark.server_version
 async def test_a_planned_switchover_while_orders_flow_loses_nothing(
-    project: Stack, session: aiohttp.ClientSession, told: Path
+    project: ComposeStack, session: aiohttp.ClientSession, told: Path
 ) -> None:
     shop = RecordingShop(session, project.url("edge"), Tokens.load(project.name))
     record_fault(told, "switchover")

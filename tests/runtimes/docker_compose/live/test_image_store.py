@@ -16,7 +16,7 @@ from docker_compose.live.conftest import APART, have_images, need_own_engine
 from quicksand.base.checkout import CHECKOUT
 from quicksand.base.waiting import until
 from quicksand.runtimes import docker
-from quicksand.runtimes.compose import Stack
+from quicksand.runtimes.compose import ComposeStack
 from quicksand.runtimes.docker import images
 from quicksand.stack import StackError
 
@@ -81,7 +81,7 @@ def container_after(*commands: str, environment: dict[str, str]) -> str:
 
 def test_quicksand_builds_the_same_image_again(engine: str, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setenv("DOCKER_HOST", engine)
-    environment = Stack("ours").environment()
+    environment = ComposeStack("ours").environment()
     first, second = (container_after("build", "create", environment=environment) for _ in range(2))
     assert first == second
 

@@ -9,7 +9,7 @@ import pytest
 from outside.waiting import eventually
 from quicksand.clients.tokens import Tokens
 from quicksand.runtimes import docker
-from quicksand.runtimes.compose import Stack
+from quicksand.runtimes.compose import ComposeStack
 from quicksand.runtimes.docker import preflight
 
 pytestmark = pytest.mark.long
@@ -18,7 +18,7 @@ READ = "reloaded the token keys"
 
 
 async def test_keys_that_are_replaced_are_read_without_a_restart(
-    project: Stack, session: aiohttp.ClientSession
+    project: ComposeStack, session: aiohttp.ClientSession
 ) -> None:
     url, visitor = f"{project.url('edge')}/orders", Tokens.load(project.name).header("me")
 

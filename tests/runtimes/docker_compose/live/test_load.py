@@ -10,7 +10,7 @@ import pytest
 from docker_compose.live.conftest import compose, inside
 from outside.waiting import eventually
 from quicksand.base.checkout import CHECKOUT, PYTHON
-from quicksand.runtimes.compose import Stack
+from quicksand.runtimes.compose import ComposeStack
 
 pytestmark = pytest.mark.long
 
@@ -20,7 +20,7 @@ OFFERED = "http://127.0.0.1:9090/api/v1/query?query=count(loadtest_requests_offe
 
 
 @pytest.fixture
-def ui(project: Stack) -> "object":
+def ui(project: ComposeStack) -> "object":
     """The web UI's address, with two workers behind it."""
     done = compose(project, *PROFILE, "up", "--detach", "--wait", "--build", "--scale", "loadtest-worker=2")
     assert done.returncode == 0, done.stderr
@@ -29,7 +29,7 @@ def ui(project: Stack) -> "object":
 
 
 async def test_two_workers_send_what_the_web_ui_is_asked_for(
-    project: Stack, ui: str, session: aiohttp.ClientSession, told: Path, tmp_path: Path
+    project: ComposeStack, ui: str, session: aiohttp.ClientSession, told: Path, tmp_path: Path
 ) -> None:
     async def sent() -> int:
         async with session.get(f"{ui}/stats/requests") as answer:
@@ -60,7 +60,7 @@ async def test_two_workers_send_what_the_web_ui_is_asked_for(
     assert verify.returncode == 0, verify.stdout + verify.stderr
 
 
-def add_workers(project: Stack, told: Path, directory: Path) -> None:
+def add_workers(project: ComposeStack, told: Path, directory: Path) -> None:
     """Add what the workers were told to the clients' record. It explains what the faults before have left behind."""
     assert compose(project, *PROFILE, "cp", "loadtest-worker:/data", str(directory)).returncode == 0
     workers = "".join(file.read_text() for file in directory.glob("data/*/told.jsonl"))

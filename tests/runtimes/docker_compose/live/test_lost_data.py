@@ -7,7 +7,7 @@ from docker_compose.live.test_runbooks import shell
 from oncall import typed
 from quicksand.base.waiting import until
 from quicksand.runtimes import docker
-from quicksand.runtimes.compose import Stack
+from quicksand.runtimes.compose import ComposeStack
 from quicksand.stack import READY_SECONDS, StackError
 
 pytestmark = [pytest.mark.long, pytest.mark.phase("data_loss")]
@@ -15,12 +15,12 @@ pytestmark = [pytest.mark.long, pytest.mark.phase("data_loss")]
 IDENTIFIER = "SELECT system_identifier FROM pg_control_system()"
 
 
-def lose_volumes(project: Stack, *servers: str) -> None:
+def lose_volumes(project: ComposeStack, *servers: str) -> None:
     assert compose(project, "rm", "--stop", "--force", *servers).returncode == 0
     docker.run("volume", "rm", *(f"{project.name}_{server}-data" for server in servers))
 
 
-def test_an_empty_node_that_starts_first_waits_for_the_old_data(project: Stack) -> None:
+def test_an_empty_node_that_starts_first_waits_for_the_old_data(project: ComposeStack) -> None:
     (primary, standby), identifier = project.nodes, project.sql(IDENTIFIER)
     lose_volumes(project, standby)
     project.stop(primary)
@@ -35,7 +35,7 @@ def test_an_empty_node_that_starts_first_waits_for_the_old_data(project: Stack) 
     assert (project.primary, project.sql(IDENTIFIER)) == (primary, identifier)
 
 
-async def test_up_and_doctor_name_a_lost_primary_without_a_synchronous_standby(project: Stack) -> None:
+async def test_up_and_doctor_name_a_lost_primary_without_a_synchronous_standby(project: ComposeStack) -> None:
     (primary, standby), identifier = project.nodes, project.sql(IDENTIFIER)
     project.stop(standby)
     project.sql("CREATE TABLE missed ()")  # returns when Patroni has given up the standby

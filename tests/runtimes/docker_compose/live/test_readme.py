@@ -23,7 +23,7 @@ from quicksand.clients.tokens import Tokens
 from quicksand.drill.declared import drills
 from quicksand.observe.preview import boards
 from quicksand.observe.preview.sheet import Sheet
-from quicksand.runtimes.compose import Stack
+from quicksand.runtimes.compose import ComposeStack
 
 pytestmark = pytest.mark.phase("healthy")
 
@@ -49,7 +49,7 @@ PATIENCE_SECONDS = 180.0
 ORDERS = 8
 
 
-def shell(project: Stack, command: str) -> str:
+def shell(project: ComposeStack, command: str) -> str:
     """What it prints in a shell that has Docker and no Python environment. Fails where it does.
 
     The project has a name, ports and images of its own, and builds trust the machine's CAs.
@@ -75,13 +75,13 @@ def printed(pattern: str) -> str:
 
 
 @pytest.fixture
-def typed(project: Stack) -> Callable[[str], str]:
+def typed(project: ComposeStack) -> Callable[[str], str]:
     """Runs the README's command that has this pattern."""
     return lambda pattern: shell(project, printed(pattern))
 
 
 @pytest.fixture
-def prometheus(project: Stack) -> Prometheus:
+def prometheus(project: ComposeStack) -> Prometheus:
     return Prometheus(project.url("prometheus"))
 
 
@@ -89,7 +89,7 @@ def test_no_command_is_left_out() -> None:
     assert set(COMMANDS) == set(map(printed, (UP, DEMO, ORDER, LOAD, DRILL, SCALE, FAULT)))
 
 
-def test_up_leaves_what_runs(project: Stack, typed: Callable[[str], str]) -> None:
+def test_up_leaves_what_runs(project: ComposeStack, typed: Callable[[str], str]) -> None:
     before = {each for each in starts(project) if each[0] != "localhost"}
     typed(UP)
     assert starts(project) == before
@@ -105,7 +105,7 @@ def test_the_demo_ends_with_every_invariant_holding(typed: Callable[[str], str])
 
 
 @pytest.mark.server_version
-def test_the_load_test_passes(project: Stack, prometheus: Prometheus) -> None:
+def test_the_load_test_passes(project: ComposeStack, prometheus: Prometheus) -> None:
     # A load test fails with any alert that begins to fire, also with one that the stack's start has caused.
     assert until(lambda: "pending" not in {alert["state"] for alert in prometheus.alerts()}, PATIENCE_SECONDS)
     report = shell(project, f"{printed(LOAD)} || true")
@@ -120,7 +120,7 @@ def test_the_load_test_passes(project: Stack, prometheus: Prometheus) -> None:
 
 @pytest.mark.server_version
 async def test_the_drill_passes_its_alerts_are_mailed_and_the_panels_show_data(
-    project: Stack, typed: Callable[[str], str], prometheus: Prometheus, session: aiohttp.ClientSession
+    project: ComposeStack, typed: Callable[[str], str], prometheus: Prometheus, session: aiohttp.ClientSession
 ) -> None:
     drill, began = drills()["provider-down"], project.find("prometheus").started
     assert re.search(r"^passed\b", await asyncio.to_thread(typed, DRILL), re.MULTILINE)
@@ -142,7 +142,7 @@ async def test_the_drill_passes_its_alerts_are_mailed_and_the_panels_show_data(
 
 
 @pytest.fixture
-def three_payments(project: Stack, typed: Callable[[str], str]) -> Iterator[None]:
+def three_payments(project: ComposeStack, typed: Callable[[str], str]) -> Iterator[None]:
     typed(SCALE)
     yield
     for name in reversed(project.instances("payment")[1:]):
@@ -151,7 +151,7 @@ def three_payments(project: Stack, typed: Callable[[str], str]) -> Iterator[None
 
 @pytest.mark.usefixtures("three_payments")
 async def test_three_instances_whose_answers_are_lost_charge_nobody_twice(
-    project: Stack, typed: Callable[[str], str], session: aiohttp.ClientSession
+    project: ComposeStack, typed: Callable[[str], str], session: aiohttp.ClientSession
 ) -> None:
     assert project.instances("payment") == ["payment", "payment-2", "payment-3"]
     shop, customer = Shop(session, project.url("edge"), Tokens.load(project.name)), fresh("customer")
@@ -165,7 +165,7 @@ async def test_three_instances_whose_answers_are_lost_charge_nobody_twice(
 
 
 @pytest.mark.long
-def test_what_was_told_a_subscriber_can_be_sent_again(project: Stack, typed: Callable[[str], str]) -> None:
+def test_what_was_told_a_subscriber_can_be_sent_again(project: ComposeStack, typed: Callable[[str], str]) -> None:
     typed(ORDER)
     since = (datetime.now(UTC) - timedelta(hours=1)).isoformat(timespec="seconds")
     words = f"outbox republish order --to payment --since {since} --dry-run"
@@ -177,6 +177,6 @@ def test_what_was_told_a_subscriber_can_be_sent_again(project: Stack, typed: Cal
 
 
 @pytest.mark.long
-def test_nothing_is_parked_and_a_person_can_see_that(project: Stack) -> None:
+def test_nothing_is_parked_and_a_person_can_see_that(project: ComposeStack) -> None:
     done = compose(project, "run", "--rm", "tools", "parked", "list", "payment")
     assert done.stdout.strip() == "0 parked", done.stderr

@@ -13,7 +13,7 @@ import pytest
 from docker_compose.live.conftest import compose, inside
 from quicksand.base import backup_settings
 from quicksand.base.errors import StackError
-from quicksand.runtimes.compose import Stack
+from quicksand.runtimes.compose import ComposeStack
 from quicksand.stack import lock
 from restore.signalled import restoring
 from restore.story import Scene, deleted_and_restored, restored_beside
@@ -22,7 +22,7 @@ pytestmark = [pytest.mark.long, pytest.mark.phase("data_loss")]
 
 
 @pytest.fixture
-async def scene(project: Stack, tmp_path: Path) -> AsyncIterator[Scene]:
+async def scene(project: ComposeStack, tmp_path: Path) -> AsyncIterator[Scene]:
     async with aiohttp.ClientSession() as session:
         yield Scene(project, session, tmp_path)
 
@@ -52,7 +52,7 @@ def test_up_gives_running_nodes_the_file_in_backup_conf_and_does_not_forget_it(p
     project.up()
 
 
-async def test_a_restore_rejects_commands_and_notices_docker_compose(scene: Scene, project: Stack) -> None:
+async def test_a_restore_rejects_commands_and_notices_docker_compose(scene: Scene, project: ComposeStack) -> None:
     await scene.typed("quicksand backup")
     orders, moment = await scene.orders(), await scene.sql("SELECT clock_timestamp() FROM pg_sleep(2)")
 
@@ -72,10 +72,10 @@ async def test_a_restore_rejects_commands_and_notices_docker_compose(scene: Scen
     assert await scene.orders() == orders
 
 
-def test_the_lock_needs_no_container_of_the_stack_and_ends_with_a_killed_holder(project: Stack) -> None:
-    stopped = Stack(f"{project.name}-stopped")
-    holding = f"with lock.held(Stack({stopped.name!r}), 'a major upgrade'): print(flush=True); input()"
-    program = f"from quicksand.runtimes.compose import Stack\nfrom quicksand.stack import lock\n{holding}"
+def test_the_lock_needs_no_container_of_the_stack_and_ends_with_a_killed_holder(project: ComposeStack) -> None:
+    stopped = ComposeStack(f"{project.name}-stopped")
+    holding = f"with lock.held(ComposeStack({stopped.name!r}), 'a major upgrade'): print(flush=True); input()"
+    program = f"from quicksand.runtimes.compose import ComposeStack\nfrom quicksand.stack import lock\n{holding}"
     with subprocess.Popen([sys.executable, "-c", program], stdin=subprocess.PIPE, stdout=subprocess.PIPE) as holder:
         try:
             assert holder.stdout.readline()

@@ -5,12 +5,12 @@ from pathlib import Path
 
 import pytest
 
-from quicksand.runtimes.compose import Stack
+from quicksand.runtimes.compose import ComposeStack
 from web_pages.chromium import chromium
 from web_pages.room import Room
 
 
-async def test_an_order_is_placed_and_payment_is_broken_from_the_page(project: Stack, tmp_path: Path) -> None:
+async def test_an_order_is_placed_and_payment_is_broken_from_the_page(project: ComposeStack, tmp_path: Path) -> None:
     async with chromium(tmp_path) as page, Room.opened(page, project.url("edge")) as room:
         await room.order()
         await page.click("[data-part=broker]")
@@ -26,7 +26,9 @@ async def test_an_order_is_placed_and_payment_is_broken_from_the_page(project: S
 
 
 @pytest.mark.long
-async def test_the_broker_and_the_leading_database_are_broken_from_the_page(project: Stack, tmp_path: Path) -> None:
+async def test_the_broker_and_the_leading_database_are_broken_from_the_page(
+    project: ComposeStack, tmp_path: Path
+) -> None:
     async with chromium(tmp_path) as page, Room.opened(page, project.url("edge")) as room:
         await room.play("broker-closed")
         await room.says(r"^RabbitMQ is unreachable\. \d\d+ orders wait safely in Postgres")

@@ -15,7 +15,7 @@ from outside.recording import RecordingShop
 from outside.rotated import BUSY, admitted, passwords, reasons, rotate_by_hand
 from outside.shop import fresh
 from quicksand.clients.tokens import Tokens
-from quicksand.runtimes.compose import Stack
+from quicksand.runtimes.compose import ComposeStack
 from quicksand.runtimes.docker.production import COMMITTED
 from quicksand.stack.rotation import rotate
 
@@ -26,12 +26,12 @@ PER_SECOND = 4.0
 RESTARTED = ("rabbitmq", "redis", "order")
 
 
-class InterruptedStack(Stack):
+class InterruptedStack(ComposeStack):
     def tell_servers(self, kinds: object) -> None:
         raise InterruptedError
 
 
-def test_secrets_that_the_project_does_not_run_with_stay(project: Stack, tmp_path: Path) -> None:
+def test_secrets_that_the_project_does_not_run_with_stay(project: ComposeStack, tmp_path: Path) -> None:
     copy = shutil.copytree(project.secrets, tmp_path / "copy")
     for directory, why in ((copy, f"runs with the secrets in {project.secrets}"), (COMMITTED, "is development's")):
         assert why in rotate_by_hand(project, "all", SECRETS=str(directory)).stderr
@@ -39,7 +39,7 @@ def test_secrets_that_the_project_does_not_run_with_stay(project: Stack, tmp_pat
 
 @pytest.mark.server_version
 async def test_secrets_are_replaced_while_orders_flow(
-    project: Stack, session: aiohttp.ClientSession, told: Path
+    project: ComposeStack, session: aiohttp.ClientSession, told: Path
 ) -> None:
     shop = RecordingShop(session, project.url("edge"), Tokens.load(project.name))
     await shop.opened()

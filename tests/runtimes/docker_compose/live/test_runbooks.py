@@ -15,18 +15,18 @@ from outside.waiting import eventually
 from quicksand.clients.history import record_fault
 from quicksand.clients.prometheus import Prometheus
 from quicksand.clients.tokens import Tokens
-from quicksand.runtimes.compose import Stack
+from quicksand.runtimes.compose import ComposeStack
 
 patiently = partial(eventually, seconds=runbooks.WELL_SECONDS, poll_seconds=2.0)
 
 
-def shell(project: Stack) -> dict[str, str]:
+def shell(project: ComposeStack) -> dict[str, str]:
     """In it a bare `docker compose` means this project, on the images that it runs on."""
     return {**project.environment(), "COMPOSE_ENV_FILES": ",".join(map(str, project.image_set.files))}
 
 
 @pytest.mark.long
-async def test_an_alert_and_doctor_name_a_dropped_index_and_its_runbook_repairs_it(project: Stack) -> None:
+async def test_an_alert_and_doctor_name_a_dropped_index_and_its_runbook_repairs_it(project: ComposeStack) -> None:
     run = partial(typed.run, project, environment=shell(project))
     named = "broken   order: its database lacks the index orders_deadline: "
     await asyncio.to_thread(project.sql, "DROP INDEX orders_deadline", "orders")
@@ -48,7 +48,7 @@ async def test_an_alert_and_doctor_name_a_dropped_index_and_its_runbook_repairs_
 
 
 @pytest.mark.long
-async def test_an_alert_and_doctor_name_a_full_etcd_and_its_runbook_repairs_it(project: Stack) -> None:
+async def test_an_alert_and_doctor_name_a_full_etcd_and_its_runbook_repairs_it(project: ComposeStack) -> None:
     run, prometheus = partial(typed.run, project, environment=shell(project)), Prometheus(project.url("prometheus"))
     named = "broken   etcd: is out of space"
     fill = "for _ in $(seq 200); do head -c 1M /dev/zero | etcdctl put ballast || break; done 2>&1"
@@ -68,7 +68,7 @@ async def test_an_alert_and_doctor_name_a_full_etcd_and_its_runbook_repairs_it(p
 
 
 @pytest.mark.long
-async def test_every_command_works(project: Stack, session: aiohttp.ClientSession, told: Path) -> None:
+async def test_every_command_works(project: ComposeStack, session: aiohttp.ClientSession, told: Path) -> None:
     shop = RecordingShop(session, project.url("edge"), Tokens.load(project.name))
     load = Load(shop, told, [await shop.stock_up()], "runbooks")
     await load.run(1, 1.0, {"tok_ok": 1})

@@ -8,14 +8,14 @@ import pytest
 from docker_compose.live.conftest import compose, inside
 from outside.waiting import eventually
 from quicksand.runtimes import docker
-from quicksand.runtimes.compose import Stack
+from quicksand.runtimes.compose import ComposeStack
 
 pytestmark = pytest.mark.long
 
 READS = 60
 
 
-def servers_up(project: Stack) -> int:
+def servers_up(project: ComposeStack) -> int:
     """How many instances of the order service the edge takes for ready."""
     metrics = inside(project, "edge", "bash", "-c", METRICS).stdout
     return sum(
@@ -28,7 +28,7 @@ METRICS = r"exec 3<>/dev/tcp/127.0.0.1/8404; printf 'GET /metrics HTTP/1.0\r\n\r
 
 
 @pytest.fixture
-def three(project: Stack) -> "object":
+def three(project: ComposeStack) -> "object":
     """Inside, the order service has three replicas."""
     done = compose(project, "up", "--detach", "--wait", "--no-recreate", "--scale", "order=3")
     assert done.returncode == 0, done.stderr
@@ -39,7 +39,7 @@ def three(project: Stack) -> "object":
 
 @pytest.mark.server_version
 async def test_the_edge_finds_three_replicas_and_does_without_a_dead_one(
-    project: Stack, three: list[str], session: aiohttp.ClientSession
+    project: ComposeStack, three: list[str], session: aiohttp.ClientSession
 ) -> None:
     url = f"{project.url('edge')}/products"
     assert three == ["order", "order-2", "order-3"]

@@ -9,14 +9,14 @@ import pytest
 from outside.provider import Provider
 from outside.shop import Shop
 from quicksand.clients.tokens import Tokens
-from quicksand.runtimes.compose import Stack
+from quicksand.runtimes.compose import ComposeStack
 from web_pages import storefront
 from web_pages.chromium import chromium
 from web_pages.storefront import Customer
 
 
 @pytest.fixture
-async def buyer(project: Stack, session: aiohttp.ClientSession, tmp_path: Path) -> AsyncIterator[Customer]:
+async def buyer(project: ComposeStack, session: aiohttp.ClientSession, tmp_path: Path) -> AsyncIterator[Customer]:
     edge = project.url("edge")
     shop = Shop(session, edge, Tokens.load(project.name))
     async with chromium(tmp_path) as page, storefront.new_customer(page, session, shop, edge) as buyer:
@@ -25,7 +25,7 @@ async def buyer(project: Stack, session: aiohttp.ClientSession, tmp_path: Path) 
 
 
 async def test_a_double_click_and_reloads_while_payment_is_killed_charge_once(
-    buyer: Customer, project: Stack, session: aiohttp.ClientSession
+    buyer: Customer, project: ComposeStack, session: aiohttp.ClientSession
 ) -> None:
     await storefront.buy_while_payment_is_killed(buyer, project, Provider(session, project.url("provider")))
 

@@ -21,7 +21,7 @@ from outside.shop import fresh
 from outside.waiting import eventually
 from quicksand.clients.prometheus import Prometheus
 from quicksand.clients.tokens import Tokens
-from quicksand.runtimes.compose import Stack
+from quicksand.runtimes.compose import ComposeStack
 
 pytestmark = pytest.mark.long
 
@@ -55,7 +55,7 @@ class Surge(NamedTuple):
 
 
 @pytest.fixture
-def narrow(project: Stack, tmp_path: Path) -> Iterator[None]:
+def narrow(project: ComposeStack, tmp_path: Path) -> Iterator[None]:
     """The project's files give payment a small bulkhead."""
     override = tmp_path / "narrow.yml"
     override.write_text(json.dumps({"services": {"payment": {"environment": {"QS_EFFECT_CONCURRENCY": str(CALLS)}}}}))
@@ -71,7 +71,7 @@ def narrow(project: Stack, tmp_path: Path) -> Iterator[None]:
     up()
 
 
-async def surge(project: Stack, shop: RecordingShop, goes_on: Callable[[int], bool]) -> Surge:
+async def surge(project: ComposeStack, shop: RecordingShop, goes_on: Callable[[int], bool]) -> Surge:
     """Each customer asks once, while `goes_on(orders so far)`. Returns when every accepted order has its outcome."""
     sku, name = await shop.stock_up(MAX_ORDERS), fresh("surge")
     orders, began = 0, time.monotonic()
@@ -106,7 +106,7 @@ def outlasts_first_step(log: Path) -> Callable[[int], bool]:
 
 @pytest.mark.usefixtures("narrow")
 async def test_it_confirms_more_orders_of_a_surge_and_gives_the_instances_back_without_an_alert(
-    project: Stack, session: aiohttp.ClientSession, told: Path, tmp_path: Path, request: pytest.FixtureRequest
+    project: ComposeStack, session: aiohttp.ClientSession, told: Path, tmp_path: Path, request: pytest.FixtureRequest
 ) -> None:
     shop = RecordingShop(session, project.url("edge"), Tokens.load(project.name))
     shop.told = told

@@ -15,7 +15,7 @@ from quicksand.base.checkout import CHECKOUT, PYTHON
 from quicksand.base.waiting import until
 from quicksand.clients.prometheus import Prometheus, Series
 from quicksand.ops.doctor import disks
-from quicksand.runtimes.compose import Stack
+from quicksand.runtimes.compose import ComposeStack
 
 pytestmark = pytest.mark.phase("idle")
 
@@ -25,7 +25,7 @@ SCRAPED_SECONDS = 90
 
 
 @pytest.mark.server_version
-def test_rabbitmq_4_and_postgresql_17_run(project: Stack, request: pytest.FixtureRequest) -> None:
+def test_rabbitmq_4_and_postgresql_17_run(project: ComposeStack, request: pytest.FixtureRequest) -> None:
     rabbitmq = inside(project, "rabbitmq", "rabbitmqctl", "version").stdout.strip()
     postgres = project.sql("SHOW server_version")
     redis = inside(project, "redis", "redis-server", "--version").stdout.split()[2]
@@ -48,7 +48,7 @@ def test_docker_and_prometheus_both_measure_the_disk_of_each_postgres_node(proje
     assert until(lambda: [finding.where for finding in disks.full(None, prometheus)] == nodes, SCRAPED_SECONDS)
 
 
-def test_a_second_up_replaces_nothing(project: Stack) -> None:
+def test_a_second_up_replaces_nothing(project: ComposeStack) -> None:
     before = starts(project)
     project.up()
     assert starts(project) == before
@@ -56,7 +56,7 @@ def test_a_second_up_replaces_nothing(project: Stack) -> None:
 
 
 @pytest.mark.parametrize(("component", "module"), [("order", "order.app"), ("room", "quicksand.control_room.__main__")])
-def test_a_container_compiles_no_module_when_it_starts(project: Stack, component: str, module: str) -> None:
+def test_a_container_compiles_no_module_when_it_starts(project: ComposeStack, component: str, module: str) -> None:
     done = inside(project, component, "python", "-v", "-c", f"import {module}")
     assert done.returncode == 0, done.stderr[-2000:]
     loaded = re.findall(r"^# code object from '?([^'\n]+)", done.stderr, re.MULTILINE)
@@ -65,7 +65,7 @@ def test_a_container_compiles_no_module_when_it_starts(project: Stack, component
 
 
 @pytest.mark.server_version
-def test_an_idle_stack_writes_no_wal(project: Stack) -> None:
+def test_an_idle_stack_writes_no_wal(project: ComposeStack) -> None:
     """Any periodic write costs a new 16 MB segment on both nodes at each `archive_timeout`."""
     positions = []
 
@@ -77,7 +77,9 @@ def test_an_idle_stack_writes_no_wal(project: Stack) -> None:
 
 
 @pytest.mark.long
-async def test_the_demonstration_ends_with_every_invariant_holding_and_its_result_is_shown(project: Stack) -> None:
+async def test_the_demonstration_ends_with_every_invariant_holding_and_its_result_is_shown(
+    project: ComposeStack,
+) -> None:
     demo = await asyncio.to_thread(
         subprocess.run,
         [PYTHON, "-m", "quicksand.demo", "--stack", project.name],
@@ -94,7 +96,7 @@ async def test_the_demonstration_ends_with_every_invariant_holding_and_its_resul
 
 
 @pytest.mark.server_version
-def test_every_component_says_that_it_is_ready(project: Stack, request: pytest.FixtureRequest) -> None:
+def test_every_component_says_that_it_is_ready(project: ComposeStack, request: pytest.FixtureRequest) -> None:
     for name in project.containers:
         project.wait_ready(name)
     up = {name: time.time() - container.started for name, container in project.containers.items()}
@@ -103,12 +105,12 @@ def test_every_component_says_that_it_is_ready(project: Stack, request: pytest.F
 
 
 @pytest.mark.server_version
-async def test_prometheus_reaches_everything_that_has_metrics(project: Stack) -> None:
+async def test_prometheus_reaches_everything_that_has_metrics(project: ComposeStack) -> None:
     await eventually(lambda: told(project, "up == 0"), lambda found: not found, seconds=SCRAPED_SECONDS)
 
 
 @pytest.mark.long
-async def test_what_is_broken_by_hand_is_shown_until_it_is_over(project: Stack) -> None:
+async def test_what_is_broken_by_hand_is_shown_until_it_is_over(project: ComposeStack) -> None:
     frozen = 'faults_active{fault="freeze", target="redis-exporter"}'
     by_hand(project, "freeze", "redis-exporter")
     await eventually(lambda: told(project, frozen), len, seconds=SCRAPED_SECONDS)
@@ -119,17 +121,17 @@ async def test_what_is_broken_by_hand_is_shown_until_it_is_over(project: Stack) 
     await eventually(lambda: told(project, killed), len, seconds=SCRAPED_SECONDS)
 
 
-def by_hand(project: Stack, *words: str) -> None:
+def by_hand(project: ComposeStack, *words: str) -> None:
     """As `make` does it."""
     environment = {**os.environ, "STACK": project.name}
     subprocess.run([PYTHON, "-m", "quicksand.ops.lifecycle", *words], cwd=CHECKOUT, env=environment, check=True)
 
 
-def asked(project: Stack, query: str) -> list[Series]:
+def asked(project: ComposeStack, query: str) -> list[Series]:
     """What Prometheus answers now."""
     return Prometheus(project.url("prometheus")).at(query, time.time())
 
 
-async def told(project: Stack, query: str) -> list[Series]:
+async def told(project: ComposeStack, query: str) -> list[Series]:
     """The same, to wait for."""
     return await asyncio.to_thread(asked, project, query)

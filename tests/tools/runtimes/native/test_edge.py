@@ -12,7 +12,7 @@ import pytest
 from quicksand.base.ports import HOST, free_base
 from quicksand.base.services import SERVICES
 from quicksand.base.waiting import until
-from quicksand.runtimes.native import Stack, edge, launching, tokens
+from quicksand.runtimes.native import NativeStack, edge, launching, tokens
 from quicksand.runtimes.native.layout import Layout
 from quicksand.runtimes.native.plan import Plan
 from quicksand.runtimes.native.program import Program
@@ -42,7 +42,7 @@ def program(layout: Layout, plan: Plan) -> Iterator[Program]:
     supervisor.start_daemon()
     launching.start(layout, program, GOES_ON)
     yield program
-    Stack(layout.root.name).down()
+    NativeStack(layout.root.name).down()
 
 
 def ask(port: int, answers: list[int], over: threading.Event, *, keep: bool) -> None:

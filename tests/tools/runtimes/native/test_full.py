@@ -12,7 +12,7 @@ from outside.privileges import require_root
 from quicksand.base.checkout import PYTHON
 from quicksand.base.waiting import until
 from quicksand.ops.doctor.broker import findings
-from quicksand.runtimes.native import Stack, StackError, lifecycle, patroni, rabbitmq
+from quicksand.runtimes.native import NativeStack, StackError, lifecycle, patroni, rabbitmq
 from quicksand.runtimes.native.layout import Layout
 from quicksand.stack import READY_SECONDS
 from quicksand.stack.alarms import first_alarm
@@ -22,7 +22,7 @@ NO_DISK, DISK = ("set_disk_free_limit", "1000000GB"), ("set_disk_free_limit", "5
 
 
 @pytest.fixture
-def broker(stack: Stack) -> Iterator[Stack]:
+def broker(stack: NativeStack) -> Iterator[NativeStack]:
     """A stack whose broker has enough of everything again afterwards."""
     yield stack
     for words in (DISK, rabbitmq.MEMORY):
@@ -39,7 +39,7 @@ def broker(stack: Stack) -> Iterator[Stack]:
         (rabbitmq.NO_MEMORY, r"^rabbitmq takes no messages, because its memory is full: it uses \d+ MB and may use 0"),
     ],
 )
-def test_an_alarm_of_the_broker_is_named(broker: Stack, words: tuple[str, ...], sentence: str) -> None:
+def test_an_alarm_of_the_broker_is_named(broker: NativeStack, words: tuple[str, ...], sentence: str) -> None:
     broker.control("rabbitmq", *words)
     assert until(lambda: not broker.is_ready("rabbitmq"), READY_SECONDS)
     pid = broker.pid("rabbitmq")

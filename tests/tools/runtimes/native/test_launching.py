@@ -9,7 +9,7 @@ import pytest
 
 from quicksand.base.checkout import PYTHON
 from quicksand.base.ports import free_base
-from quicksand.runtimes.native import Stack, StackError, launching
+from quicksand.runtimes.native import NativeStack, StackError, launching
 from quicksand.runtimes.native.layout import Layout
 from quicksand.runtimes.native.program import Program
 from quicksand.runtimes.native.supervisor import Supervisor, render
@@ -30,7 +30,7 @@ def programs(layout: Layout) -> Iterator[list[Program]]:
     supervisor.start_daemon()
     launching.start(layout, found[0], GOES_ON)
     yield found
-    Stack(layout.root.name).down()
+    NativeStack(layout.root.name).down()
 
 
 def served(name: str, port: int) -> Program:

@@ -12,7 +12,7 @@ from quicksand.base import addresses
 from quicksand.base.checkout import INFRA, PYTHON
 from quicksand.base.ports import free_base
 from quicksand.base.waiting import until
-from quicksand.runtimes.native import Stack, processes
+from quicksand.runtimes.native import NativeStack, processes
 
 SCRIPT = str(INFRA / "localhost" / "localhost")
 WITHOUT_IPV6 = 'ip link set lo up && echo 1 > /proc/sys/net/ipv6/conf/all/disable_ipv6 && exec "$@"'
@@ -66,7 +66,7 @@ def test_a_machine_without_ipv6_misses_nothing(port: int) -> None:
     subprocess.run([*without, PYTHON, "-c", look], check=True)
 
 
-def test_nothing_of_a_stack_listens_for_other_machines(stack: Stack) -> None:
+def test_nothing_of_a_stack_listens_for_other_machines(stack: NativeStack) -> None:
     ours = {f"pid={pid}," for pid in processes.of_directory(stack.layout.root)}
     lines = subprocess.check_output(["ss", "-Hltnp"], text=True).splitlines()
     places = {line.split()[3] for line in lines if any(pid in line for pid in ours)}
@@ -74,7 +74,7 @@ def test_nothing_of_a_stack_listens_for_other_machines(stack: Stack) -> None:
     assert {place.rpartition(":")[0] for place in places} <= {"127.0.0.1", "[::1]"}
 
 
-def test_every_page_for_people_is_on_both_loopbacks(stack: Stack) -> None:
+def test_every_page_for_people_is_on_both_loopbacks(stack: NativeStack) -> None:
     opener = urllib.request.build_opener(urllib.request.ProxyHandler({}))
     for name in addresses.URLS.keys() & stack.published.keys():
         with opener.open(f"http://[::1]:{stack.published[name]}/") as answer:

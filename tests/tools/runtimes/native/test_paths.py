@@ -58,8 +58,8 @@ def test_everything_comes_up_and_down(odd: Path) -> None:
     here = patroni.interpreter(Layout.of("odd")).parents[1]
     (states / here.name).symlink_to(here)
     code = f"""
-from quicksand.runtimes.native import Stack
-stack = Stack("odd", base_port={free_base()}, report=print)
+from quicksand.runtimes.native import NativeStack
+stack = NativeStack("odd", base_port={free_base()}, report=print)
 try:
     stack.up()
     assert all(map(stack.is_ready, stack.programs))

@@ -10,7 +10,7 @@ from quicksand.base.checkout import PYTHON
 from quicksand.clients.addresses import Addresses
 from quicksand.demo.stage import breakable_stack
 from quicksand.load.resources import ResourceSampler
-from quicksand.runtimes.native import Stack
+from quicksand.runtimes.native import NativeStack
 from quicksand.stack import Stack as AnyStack
 from quicksand.stack import StackError
 
@@ -23,7 +23,7 @@ def tools(*words: str, **variables: str) -> subprocess.CompletedProcess[str]:
 
 
 @pytest.fixture
-def remote(stack: Stack, monkeypatch: pytest.MonkeyPatch) -> AnyStack:
+def remote(stack: NativeStack, monkeypatch: pytest.MonkeyPatch) -> AnyStack:
     """The tests' stack, as somebody sees it who has its addresses only."""
     for name, value in {"RUNTIME": "remote", **stack.addresses}.items():
         monkeypatch.setenv(name, value)
@@ -64,7 +64,7 @@ def test_a_failure_says_how_to_type_commands_with_docker_alone(words: str, sente
     assert hint.startswith("hint: for `quicksand COMMAND`, type `docker compose run --rm tools COMMAND`")
 
 
-def test_a_stack_is_looked_at_by_its_addresses(stack: Stack) -> None:
+def test_a_stack_is_looked_at_by_its_addresses(stack: NativeStack) -> None:
     done = tools("partitions", **stack.addresses)
     assert done.returncode == 0, done.stderr
     assert "NOBODY" not in done.stdout

@@ -13,7 +13,7 @@ from quicksand.base.passwords import FILES
 from quicksand.base.shared_secrets import SHARED_SECRETS
 from quicksand.runtimes.docker.preflight import ETCD, shared_file
 from quicksand.runtimes.docker.production import make_secrets
-from quicksand.runtimes.swarm import Stack, broker_secrets, encryption
+from quicksand.runtimes.swarm import SwarmStack, broker_secrets, encryption
 from quicksand.runtimes.swarm.__main__ import _deploy as deploy_on
 from quicksand.runtimes.swarm.__main__ import check_node_labels, check_passwords, edge_port, require_production
 from quicksand.runtimes.swarm.deploy import FILE, NAME_LENGTH, deploy, name_of, named
@@ -66,8 +66,8 @@ def test_committed_secrets_are_refused_in_production_before_anything_is_built(
     monkeypatch.delenv("SECRETS", raising=False)
     monkeypatch.setattr("quicksand.runtimes.docker.engine.check_requirements", lambda: "an engine")
     monkeypatch.setattr("quicksand.runtimes.swarm.stack.OWNER", tmp_path / "stack")
-    monkeypatch.setattr(Stack, "check_requirements", lambda _: "")
-    for bring_up in (lambda: deploy_on("shop", "registry.example", "", encrypted=False), Stack("shop").up):
+    monkeypatch.setattr(SwarmStack, "check_requirements", lambda _: "")
+    for bring_up in (lambda: deploy_on("shop", "registry.example", "", encrypted=False), SwarmStack("shop").up):
         with pytest.raises(StackError, match="is a development secret, and ENVIRONMENT=production"):
             bring_up()
 

@@ -10,7 +10,7 @@ from quicksand.base.checkout import CHECKOUT
 from quicksand.base.compose_files import merged
 from quicksand.base.services import SERVICES
 from quicksand.dev.generate.swarm import STACK as PATH
-from quicksand.runtimes.swarm import Stack
+from quicksand.runtimes.swarm import SwarmStack
 from quicksand.runtimes.swarm.clusters import CLUSTERS, MEMBERS
 from quicksand.runtimes.swarm.translate import is_job, service
 from quicksand.stack import StackError
@@ -126,10 +126,10 @@ def test_the_lab_belongs_to_one_stack_and_another_neither_ends_nor_replaces_it(
     monkeypatch.setattr("quicksand.runtimes.swarm.stack.OWNER", tmp_path / "stack")
     monkeypatch.setattr("quicksand.runtimes.swarm.lab.MACHINES", ())
     monkeypatch.setattr("quicksand.runtimes.swarm.lab.down", ended)
-    assert not Stack("mine").exists
+    assert not SwarmStack("mine").exists
     (tmp_path / "stack").write_text("mine")
-    assert Stack("mine").exists
-    assert not Stack("another").exists
-    Stack("another").down(volumes=True)
+    assert SwarmStack("mine").exists
+    assert not SwarmStack("another").exists
+    SwarmStack("another").down(volumes=True)
     with pytest.raises(StackError, match="the lab has the data of 'mine'"):
-        Stack("another").up()
+        SwarmStack("another").up()
