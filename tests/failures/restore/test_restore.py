@@ -9,6 +9,7 @@ from pathlib import Path
 
 import pytest
 
+from chassis.personal import ERASED
 from oncall.typed import run
 from outside.waiting import eventually
 from quicksand.clients.prometheus import Prometheus
@@ -125,6 +126,23 @@ async def test_late_signals_a_lost_terminal_and_a_second_restore_do_not_stop_it(
 
     assert await scene.orders() == orders
     await order(scene)
+
+
+async def test_an_erasure_outlives_a_restore_that_is_killed_and_repeated(scene: Scene) -> None:
+    shop, email = scene.shop, "SELECT email FROM orders WHERE customer = 'leaver'"
+    await shop.opened()
+    await shop.ended("leaver", await shop.placed("leaver", {await shop.stock_up(1): 1}))
+    moment, _ = await mistake(scene)
+    key = {"Idempotency-Key": "leaver"}
+    assert (await shop.ask("POST", "/erasures", customer="admin", body={"user": "leaver"}, headers=key)).status == 202
+    await eventually(lambda: scene.sql(email), ERASED.__eq__, seconds=PATIENCE_SECONDS)
+    with restoring(scene.stack, moment) as job:
+        job.reach("emptying")
+    assert "@" in await scene.sql(email)
+
+    await scene.typed(f"quicksand restore --to '{moment}' --in-place --confirm {scene.stack.name}")
+
+    await eventually(lambda: scene.sql(email), ERASED.__eq__, seconds=PATIENCE_SECONDS)
 
 
 async def test_up_is_rejected_during_a_restore(scene: Scene) -> None:
