@@ -42,7 +42,7 @@ def check(code: Snapshot, accept: Collection[str] = (), root: Path = CHECKOUT) -
     accepted |= {key for each in parents for key in each.accepted if _is_unchanged(key, each, new)}
     found = [each for each in found if not each.is_in(accepted)]
     if parents and not _came_by_merge(root):
-        breaks = [each for each in found if not (each.harmless or each.is_in(known))]
+        breaks = [each for each in found if each.is_silent or not (each.harmless or each.is_in(known))]
         rules.reject(breaks, "committed", "quicksand generate")
     lasting = [each.key for each in remaining if not each.is_in(accepted)]
     return replace(new, accepted=sorted(accepted), known=lasting), rules.warnings(found)

@@ -8,6 +8,7 @@ import sys
 from collections.abc import Collection, Iterator
 from contextlib import ExitStack, contextmanager, suppress
 from dataclasses import replace
+from graphlib import CycleError, TopologicalSorter
 from pathlib import Path
 
 from quicksand.base.checkout import CHECKOUT
@@ -21,6 +22,7 @@ from quicksand.topology.files import Row
 from quicksand.topology.management import Management, ManagementError
 
 COMMAND = "quicksand up"
+ONE_BY_ONE = ("native", "compose")  # the runtimes that can replace one service before another
 # Imports create little garbage, so without the collector they take a fifth less time.
 DESCRIBE = "import gc, runpy; gc.disable(); runpy.run_module('quicksand.contracts.describing', run_name='__main__')"
 
@@ -29,9 +31,11 @@ DESCRIBE = "import gc, runpy; gc.disable(); runpy.run_module('quicksand.contract
 def checked(stack: Stack, accept: Collection[str], report: Report, root: Path = CHECKOUT) -> Iterator[None]:
     """Check the contracts around a deployment, and record them. Raises `StackError` for an unaccepted breaking change.
 
-    Unbinds the events that a service no longer consumes, and binds those events again if the block fails. If the stack
-    is stopped, its deployed contracts can be read only after the block has started Postgres, so the check before the
-    block uses the contracts in git instead.
+    Sets `stack.readers_first`, and unbinds the events that a service no longer consumes. If the block fails, the
+    services that keep running get their former bindings back.
+
+    If the stack is stopped, its deployed contracts can be read only after the block has started Postgres, so the check
+    before the block uses the contracts in git instead.
     """
     generated = committed.generated(root)
     if (code := _describe_code(report) or committed.intact(root)) is None:
@@ -44,6 +48,9 @@ def checked(stack: Stack, accept: Collection[str], report: Report, root: Path = 
     if old and (breaks := _breaks(old, found)):
         rules.reject_unknown(accept, old, code)
         rules.reject(breaks, "deployed" if stored else "committed", COMMAND)
+    if old and _instances(stack) and stack.running:
+        fields = [each for each in rules.new_fields(old, code) if each.name not in accept]
+        stack.readers_first = _readers_first(stack, fields)
     for warning in rules.warnings(found):
         report(warning)
 
@@ -53,7 +60,7 @@ def checked(stack: Stack, accept: Collection[str], report: Report, root: Path = 
             undo.callback(_restore, stack, stored, _instances(stack))
             _store(stack, during)
         if old:
-            _unbind(stack, old, code, report, undo)
+            _resubscribe(stack, old, code, report, undo)
         yield
         undo.pop_all()
 
@@ -76,6 +83,18 @@ def _breaks(old: Snapshot, found: list[rules.Finding]) -> list[rules.Finding]:
     """Return the findings that block the deployment: those that are neither harmless nor already present in `old`."""
     known = {each.key for each in rules.findings(old, old)}  # comparing `old` with itself gives its own problems
     return [each for each in found if not (each.harmless or each.is_in(known))]
+
+
+def _readers_first(stack: Stack, fields: list[rules.Finding]) -> dict[str, set[str]]:
+    """Map each publisher to the readers of its new fields. Raises `StackError` if they cannot be replaced first."""
+    readers = {each.writer: {one.reader for one in fields if one.writer == each.writer} for each in fields}
+    try:
+        TopologicalSorter(readers).prepare()
+    except CycleError as error:
+        rules.reject([each for each in fields if {each.writer, each.reader} <= {*error.args[1]}], "deployed", COMMAND)
+    if stack.runtime not in ONE_BY_ONE:
+        rules.reject(fields, "deployed", COMMAND)
+    return readers
 
 
 def _check_started(stack: Stack, old: Snapshot, code: Snapshot, accept: Collection[str]) -> None:
@@ -121,32 +140,59 @@ def _describe_code(report: Report) -> Snapshot | None:
     return code
 
 
-def _unbind(stack: Stack, old: Snapshot, new: Snapshot, report: Report, undo: ExitStack) -> None:
-    """Delete the bindings of ended subscriptions. If the broker is unreachable, the topology job reports them later."""
+def _resubscribe(stack: Stack, old: Snapshot, new: Snapshot, report: Report, undo: ExitStack) -> None:
+    """Unbind the ended subscriptions, and prepare to undo that and the topology job's new bindings."""
     ended = {(service, name) for service, name in old.subscriptions - new.subscriptions if service in new.services}
+    begun = new.subscriptions - old.subscriptions
+    if (bound := _bindings(stack, ended | begun)) is None:
+        return
+    # A subscription that is bound already may be in use, although no `up` has recorded it.
+    undo.callback(_unbind_unready, stack, begun - {*map(_subscription, bound)}, _instances(stack), report)
+    if rows := [row for row in bound if _subscription(row) in ended]:
+        undo.callback(_bind, stack, rows, report)
+        _unbind(stack, rows, report)
+
+
+def _bindings(stack: Stack, subscriptions: Collection[tuple[str, str]]) -> list[Row] | None:
+    """Return the bindings of these subscriptions, if the broker responds. Otherwise the topology job reports them."""
     with suppress(StackError, ManagementError):
-        if not (ended and stack.running and "rabbitmq-management" in stack.places):
-            return
-        broker = Management(stack.url("rabbitmq"), "topology", stack.secret("topology"))
-        rows = [
-            row
-            for row in broker.get("bindings")
-            if (leftovers.owner(row), row["routing_key"].partition(".")[2]) in ended
-        ]
-        undo.callback(_bind, broker, rows, report)
+        if subscriptions and stack.running and "rabbitmq-management" in stack.places:
+            return [row for row in _broker(stack).get("bindings") if _subscription(row) in subscriptions]
+    return None
+
+
+def _unbind(stack: Stack, rows: list[Row], report: Report) -> None:
+    with suppress(StackError, ManagementError):
+        broker = _broker(stack)
         for row in rows:
             broker.delete("bindings", row["vhost"], "e", row["source"], "q", row["destination"], row["properties_key"])
-        for service, name in sorted(ended):
+        for service, name in sorted({*map(_subscription, rows)}):
             report(f"{service} is unsubscribed from {name}")
 
 
-def _bind(broker: Management, rows: list[Row], report: Report) -> None:
+def _unbind_unready(stack: Stack, begun: set[tuple[str, str]], before: set[tuple[str, float]], report: Report) -> None:
+    """End the new subscriptions of services that still run old code: each such event would hold up its subject."""
+    outdated = {split_instance(name)[0] for name, _ in before & _instances(stack)}
+    if rows := _bindings(stack, {each for each in begun if each[0] in outdated}):
+        _unbind(stack, rows, report)
+        report("the events so far wait for the new version; after its deployment, quicksand backfill sends the rest")
+
+
+def _bind(stack: Stack, rows: list[Row], report: Report) -> None:
     try:
-        broker.post("definitions", body={"bindings": rows})
-    except ManagementError as error:
+        _broker(stack).post("definitions", body={"bindings": rows})
+    except (StackError, ManagementError) as error:
         report(f"warning: the broker has not restored the subscriptions ({error}): run {COMMAND} with the old code")
     else:
         report("the subscriptions are restored; quicksand backfill delivers the events that a service has missed")
+
+
+def _subscription(binding: Row) -> tuple[str, str]:
+    return leftovers.owner(binding), binding["routing_key"].partition(".")[2]
+
+
+def _broker(stack: Stack) -> Management:
+    return Management(stack.url("rabbitmq"), "topology", stack.secret("topology"))
 
 
 def _has_data(stack: Stack) -> bool:

@@ -52,8 +52,15 @@ class Rule(Enum):
         "{reader} would block what its application emits today",
         "give a new field a default, and accept old values while the application emits them; or add a new {version}",
     )
+    IGNORED = (
+        "the previous version of {reader} would ignore what {writer} writes during the rollout",
+        "deploy the new field in {reader} first, and then in {writer}",
+    )
+    SUPERSEDED = (
+        "{reader} gets nothing once {writer} emits only the newer version",
+        "let {reader} consume both versions",
+    )
     DELAYED = ("the previous version of {reader} retries it until the new version runs it", "")
-    SUPERSEDED = ("{reader} gets nothing once {writer} emits only the newer version", "")
     RENAMED_WRITER = ("{reader} now accepts it only from {writer}", "")
     UNWRITTEN = ("{reader} always uses a default", "")
 
@@ -86,6 +93,11 @@ class Finding:
         return self.key in keys or (self.rule is Rule.BACKWARD and replace(self, rule=Rule.CURRENT).key in keys)
 
     @property
+    def is_silent(self) -> bool:
+        """Whether the problem loses data without a dead letter. Its age then does not excuse it."""
+        return self.rule in (Rule.DEFAULTED, Rule.SUPERSEDED)
+
+    @property
     def advice(self) -> str:
         version = "version of the event" if self.kind == "event" else f"kind of {self.kind}"
         return self.rule.value[1].format(**vars(self), version=version)
@@ -113,6 +125,20 @@ def findings(old: Snapshot, new: Snapshot) -> list[Finding]:
     return sorted(found, key=lambda each: each.key)
 
 
+def new_fields(old: Snapshot, new: Snapshot) -> Iterator[Finding]:
+    """Yield each field that an event gains together with one of its readers, which must be replaced first."""
+    for name, payload in new.payloads.items():
+        before = old.payloads.get(name)
+        if not (payload.kind == "event" and payload.writes and before and before.writes):
+            continue
+        added = _fields(payload.writes) - _fields(before.writes)
+        for service, reader in payload.readers.items():
+            if reader and (previous := before.readers.get(service)):
+                wanted, known = ({*_read(payload.writes, each).sources.values()} for each in (reader, previous))
+                for each in sorted(added & wanted - known):
+                    yield Finding(name, payload.kind, payload.writer, service, Rule.IGNORED, each)
+
+
 def removals(snapshot: Snapshot) -> set[Finding]:
     """Returns what would break if each service dropped each of its payloads."""
     found = set()
@@ -127,14 +153,14 @@ def removals(snapshot: Snapshot) -> set[Finding]:
 
 
 def _superseded(snapshot: Snapshot) -> Iterator[Finding]:
-    """Yield a warning for each consumer of an event that does not consume the event's newest version."""
+    """Yield a finding for each consumer of an event that does not consume the event's newest version."""
     events = {name: each for name, each in snapshot.payloads.items() if each.kind == "event"}
     newest = {name.rpartition(".")[0]: name for name in sorted(events, key=lambda name: (len(name), name))}
     for name, payload in events.items():
         successor = newest[name.rpartition(".")[0]]
         for reader in payload.readers.keys() - events[successor].readers.keys():
             problem = f"it does not consume {successor}"
-            yield Finding(name, payload.kind, payload.writer, reader, Rule.SUPERSEDED, problem, harmless=True)
+            yield Finding(name, payload.kind, payload.writer, reader, Rule.SUPERSEDED, problem)
 
 
 def _narrowed(old: Snapshot, new: Snapshot) -> Iterator[Finding]:

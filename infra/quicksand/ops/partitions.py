@@ -128,7 +128,7 @@ def _declare(management: Management, count: int) -> set[str]:
     """Declare the missing partitions on the broker, and return the names of all subscribers' queues."""
     declared = read_definitions()
     if apply.without_new_bindings(declared, management.get("definitions")) != declared:
-        # Do not add new bindings here: the running services have no handler for their events, and would park them.
+        # Do not add new bindings here: the running services have no handler for their events, and would hold them up.
         raise StackError("the broker lacks bindings that this checkout declares: run quicksand up first")
     definitions = extended(with_live_partitions(declared, management), count)
     if lines := apply.import_definitions(definitions, management) + differences(definitions, management):

@@ -90,6 +90,7 @@ class Stack(Protocol):
 
     runtime: ClassVar[str]
     name: str
+    readers_first: Mapping[str, Collection[str]] = {}  # for each service, those that `up` must replace before it
     _base_port: int | None
     _report: Report
 

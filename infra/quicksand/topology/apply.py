@@ -31,8 +31,8 @@ def run(
     """Apply the definitions if `change` is true, then compare. Prints each difference, and returns 1 if there is any.
 
     Leftovers of removed services only cause warnings. `rendered` lists users to create if the broker lacks them.
-    `while_serving` omits new bindings of existing queues, because a running consumer that does not know the event type
-    yet would dead-letter the event.
+    `while_serving` omits new bindings of existing queues, for a rollout that cannot undo them if it fails: a consumer
+    holds up the subject of an event whose type it does not know yet.
     """
     reject_unknown_settings()
     if not (url := os.environ.get("QS_MANAGEMENT_URL")):

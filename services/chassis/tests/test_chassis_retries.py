@@ -6,7 +6,7 @@ from types import SimpleNamespace
 
 import pytest
 from chassis_calls import Call, ask, leased
-from chassis_kit import REFUSED, Thing, connected, eventually, maintenance_of, make
+from chassis_kit import REFUSED, Thing, connected, envelope, eventually, maintenance_of, make
 from chassis_listening import Listening, noted, parked, said
 from hypothesis import given, settings
 from hypothesis import strategies as st
@@ -16,7 +16,8 @@ from chassis.data import ParkError, SystemicError
 from chassis.data.ids import uuid7
 from chassis.data.isolation import isolating
 from chassis.effects.results import Result, Results
-from chassis.messaging.consuming.handling import put_aside
+from chassis.messaging.consuming.handling import Consumer, put_aside
+from chassis.messaging.consuming.processing import Processor
 from chassis.messaging.consuming.suspects import GROUP_SIZES, POISON_REASON
 from chassis.messaging.parked import replaying
 from chassis.messaging.parked.parking import BEHIND, outcome_of
@@ -437,3 +438,13 @@ async def test_at_the_limit_of_held_outcomes_calls_stop_only_if_none_succeeds(
     assert (results.blocks("call"), results.blocks("another")) == (blocked, False)
     assert len(await parked(lone_sql)) == parked_count
     results.fault.end()
+
+
+async def test_an_event_of_a_new_subscription_waits_for_the_new_version(lone, lone_sql, listening, retries):
+    old = Consumer(listening.consumer.contract, Thing)
+    first = envelope(word="a")
+    await Processor(old, lone).process([first, envelope(first.subject, "b", sequence=2)])
+    await Retries(old, lone).step()
+    await lone_sql.execute(AGED, 60)
+    await drained(retries)
+    assert await noted(lone_sql) == ["a", "b"]

@@ -19,6 +19,7 @@ from outside.project import quicksand
 from quicksand.base.tokens import Signer
 from quicksand.base.waiting import until
 from quicksand.runtimes.native import NativeStack
+from quicksand.runtimes.select import implementation
 from quicksand.topology.management import Management
 
 CUSTOMERS = 2
@@ -133,3 +134,19 @@ class Hotel:
             if booking and statuses[202] % 3 == 0:
                 request(name, "POST", f"/bookings/{booking['id']}/cancel")
         return statuses
+
+
+class Project(Hotel):
+    """The same on a chosen runtime."""
+
+    def __init__(self, root, runtime):
+        super().__init__(root)
+        self.stack = implementation(runtime)(root.name)
+        self.variables = {"RUNTIME": runtime, "STACK": root.name, "PYTHONDONTWRITEBYTECODE": ""}
+
+    def run(self, *words, status=0):
+        return run(self.root, ".venv/bin/quicksand", *words, status=status, variables=self.variables)
+
+    def edit_handler(self, service="booking"):
+        with (self.services / service / service / "handlers.py").open("a") as file:
+            file.write(f"EDIT = {uuid4().hex!r}\n")

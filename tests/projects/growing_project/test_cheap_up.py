@@ -4,16 +4,13 @@ import os
 import shutil
 import signal
 import subprocess
-from uuid import uuid4
 
 import asyncpg
 import pytest
 
-from growing_project.hotel import Hotel
-from outside.checkout import run
+from growing_project.hotel import Project
 from outside.project import made
 from quicksand.base.ports import free_base
-from quicksand.runtimes.select import implementation
 
 pytestmark = pytest.mark.timeout(3600)
 
@@ -28,20 +25,6 @@ EARLIER = """
     DROP TABLE floors; DELETE FROM applied_migrations WHERE revision = '0002';
     UPDATE alembic_version SET version_num = '0001'
 """
-
-
-class Project(Hotel):
-    def __init__(self, root, runtime):
-        super().__init__(root)
-        self.stack = implementation(runtime)(root.name)
-        self.variables = {"RUNTIME": runtime, "STACK": root.name, "PYTHONDONTWRITEBYTECODE": ""}
-
-    def run(self, *words, status=0):
-        return run(self.root, ".venv/bin/quicksand", *words, status=status, variables=self.variables)
-
-    def edit_handler(self, service="booking"):
-        with (self.services / service / service / "handlers.py").open("a") as file:
-            file.write(f"EDIT = {uuid4().hex!r}\n")
 
 
 @pytest.fixture(scope="module", params=["native", "compose"])

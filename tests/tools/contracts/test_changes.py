@@ -109,6 +109,7 @@ BONUS = events({"bonus": int}, {"tip": OPTIONAL})
 RENAME = [TIP, events({"tip": int}, {"bonus": EITHER}), events({"bonus": int}, {"bonus": EITHER})]
 # Versions, of which the last one is rejected with this message.
 BREAKING = {
+    "left on v1": (both(), with_v2(None), "it does not consume ride.ended.v2"),
     "renamed by the publisher": (TIP, BONUS, "wallet would silently use a default: tip is no longer written"),
     "renamed by the consumer": (TIP, events({"tip": int}, {"bonus": OPTIONAL}), "bonus is not read from tip"),
     "renamed by both": (TIP, both(bonus=OPTIONAL), "bonus is not read from tip"),
@@ -156,7 +157,6 @@ SAFE = {
     "timer": [stored(Timer), stored(Timer, tip=OPTIONAL), stored(Timer)],
 }
 WARNED = {
-    "left on v1": (both(), with_v2(None), "it does not consume ride.ended.v2"),
     "external publisher": (from_external(), from_external(tip=int), "tip is required"),
     "never written": (both(), events({}, {"tip": OPTIONAL}), "wallet always uses a default: tip"),
     "only in a backfill": (events({}, None), events({"tip": int}, None), both(tip=int), "wrote before: tip"),
@@ -191,6 +191,11 @@ def test_an_existing_problem_stays_a_warning_and_hides_no_new_one(repository):
         [warning] = repository.commit(events(writes, {"tip": int}))
         assert "tip can be null" in warning
     repository.rejects(events({"tip": str}, {"tip": int}), "tip can be string")
+
+
+def test_an_existing_problem_that_loses_events_is_stopped(repository):
+    repository.generate(with_v2(None))
+    repository.rejects(with_v2(None), "it does not consume ride.ended.v2")
 
 
 def test_an_acceptance_covers_no_later_change(repository):
@@ -335,7 +340,7 @@ class Database:
     """What the check needs of a stack, on a real Postgres."""
 
     running = has_data = True
-    name, places, started = "rides", (), 1
+    name, runtime, places, started = "rides", "native", (), 1
     sql = Stack.sql
 
     def __init__(self, address):
@@ -365,8 +370,34 @@ def up(repository, database_address, monkeypatch):
             stack.started += replaces
             if fails:
                 raise InterruptedError
+        return vars(stack).pop("readers_first", {})
 
+    deploy.stack = stack
     return deploy
+
+
+def test_up_replaces_the_reader_of_a_new_field_first(up):
+    up(both())
+    assert up(events({"km": int}, {})) == {}
+    assert up(events({"km": int}, {"km": OPTIONAL})) == {}
+    with_tip = events({"km": int, **legs(tip=int)}, {"km": OPTIONAL, "legs": (legs(tip=int)["legs"], [])})
+    for _ in range(2):
+        assert up(with_tip, fails=True) == {"ride": {"wallet"}}
+
+
+@pytest.mark.parametrize("obstacle", ["a cycle", "kubernetes"])
+def test_up_asks_for_two_steps_where_no_order_is_safe(up, obstacle):
+    def version(writes, reads):
+        there = events(writes, reads)
+        reply = replace(there.payloads[TYPE], writer="wallet", readers={"ride": there.payloads[TYPE].readers["wallet"]})
+        return replace(there, payloads={**there.payloads, "ride.paid.v1": reply}) if obstacle == "a cycle" else there
+
+    up.stack.runtime = "kubernetes" if obstacle == "kubernetes" else "compose"
+    up(version({}, {}))
+    with pytest.raises(StackError, match=r"would ignore what ride writes .*\n.*the new field in wallet first"):
+        up(version({"tip": int}, {"tip": OPTIONAL}))
+    up(version({}, {"tip": OPTIONAL}))
+    up(version({"tip": int}, {"tip": OPTIONAL}))
 
 
 def test_a_sidecars_field_becomes_required_once_that_is_accepted(repository, up):

@@ -22,6 +22,7 @@ from quicksand.runtimes.compose.last_up import LastUp
 from quicksand.runtimes.docker import container_stack, containers, images
 from quicksand.runtimes.docker.containers import JOBS, Container
 from quicksand.stack import JOB_SECONDS, READY_SECONDS, StackError, migrated
+from quicksand.stack.rollout import in_rollout_order
 
 SERVERS = ("postgres-1", "postgres-2", "rabbitmq", "redis")
 WAIT_OPTIONS = ("--wait", "--wait-timeout", f"{READY_SECONDS:.0f}")
@@ -90,7 +91,7 @@ class Change:
         for one in found:
             if one.service in outdated & {*JOBS}:
                 one.run_docker("rm")  # Compose creates it again with the service, from the new image
-        for service in sorted(outdated & current):
+        for service in sorted(outdated & current, key=in_rollout_order(self.stack.readers_first).index):
             self._roll(service, [one for one in self.stack.containers.values() if one.service == service])
         return True
 
@@ -209,7 +210,7 @@ class Change:
         try:
             if outdated:
                 self._run_online_job("topology")
-            for service in SERVICES:
+            for service in in_rollout_order(self.stack.readers_first):
                 if old := [one for one in outdated if one.service == service]:
                     self._replace(service, old, made[service])
         finally:
@@ -218,7 +219,7 @@ class Change:
     def _replace(self, service: str, old: Sequence[Container], first: Container) -> None:
         """Migrate, then remove each old instance once its successor is ready. `first` is the first successor."""
         # The job prints the name of a migration that the running instances would not survive.
-        if migration := self._run_online_job(f"migrate-{service}"):
+        if migration := self._run_online_job(f"migrate-{service}", "--while-serving"):
             self.report(f"warning: {service} is down for migration {migration}, which only its new version knows")
             for one in old:
                 one.run_docker("stop")
@@ -231,10 +232,10 @@ class Change:
             _start(first if first and one is old[0] else self._create(service)[service])
             one.remove()
 
-    def _run_online_job(self, job: str) -> str:
-        """Run the steps of a job that are safe for the running instances, and return its output."""
+    def _run_online_job(self, job: str, *options: str) -> str:
+        """Run a job beside the running instances, and return its output."""
         declared = self.project["services"][job]
-        command = (*declared["command"], "--while-serving")
+        command = (*declared["command"], *options)
         try:
             return self._compose("run", "--rm", "--no-deps", "--no-TTY", job, *command, seconds=JOB_SECONDS).strip()
         except StackError as error:

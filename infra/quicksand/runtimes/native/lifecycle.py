@@ -5,7 +5,7 @@ import shutil
 import signal
 import threading
 import time
-from collections.abc import Iterator, Mapping
+from collections.abc import Collection, Iterator, Mapping
 from contextlib import contextmanager
 from dataclasses import replace
 from functools import partial
@@ -80,7 +80,7 @@ def diagnose_full_disk(layout: Layout) -> Iterator[None]:
         ) from None
 
 
-def up(layout: Layout, plan: Plan, report: Report) -> bool:
+def up(layout: Layout, plan: Plan, report: Report, readers_first: Mapping[str, Collection[str]] | None = None) -> bool:
     """Start or update the plan's components, and wait until all are ready. Returns false if nothing changes."""
     started, supervisor = time.monotonic(), Supervisor(layout)
     programs, supervised = components.programs(layout, plan), components.supervised(layout, plan)
@@ -110,7 +110,16 @@ def up(layout: Layout, plan: Plan, report: Report) -> bool:
         _end_leftovers(layout)
         require_free((program.name, port) for program in supervised.values() for port in program.ports.values())
         supervisor.start_daemon()
-    start = Start(layout, plan, programs, outdated, was_up=plans.is_complete(layout), running=bool(pid), done=done)
+    start = Start(
+        layout,
+        plan,
+        programs,
+        outdated,
+        was_up=plans.is_complete(layout),
+        running=bool(pid),
+        done=done,
+        readers_first=readers_first or {},
+    )
     plan.write(layout, complete=False)
     run_all(start.steps(), report)
     supervisor.remove(changes.removed)
@@ -138,7 +147,7 @@ def _needless_jobs(layout: Layout, plan: Plan, running: frozenset[str], changed:
     stays = (running - changed).issuperset(postgres.nodes(plan))  # else the jobs make the services wait for Postgres
     jobs = {f"migrate-{service}" for service in migrated.services(execute, candidates if stays else ())}
     if "rabbitmq" in running - changed and rabbitmq.has_topology(layout, plan):
-        jobs |= {"topology", "bindings"}
+        jobs.add("topology")
     return frozenset(jobs)
 
 

@@ -128,13 +128,9 @@ def _users(layout: Layout) -> Path:
     return layout.config / "rabbitmq" / "users.json"
 
 
-def apply_topology(layout: Layout, plan: Plan, *, while_serving: bool = False) -> list[str]:
-    """Declare exchanges, queues, bindings and policies, and verify them. Returns warnings about removed services.
-
-    With `while_serving`, skip the changes that running consumers may not be able to handle.
-    """
+def apply_topology(layout: Layout, plan: Plan) -> list[str]:
+    """Declare exchanges, queues, bindings and policies, and verify them. Returns warnings about removed services."""
     command: list[str | Path] = [PYTHON, "-m", "quicksand.topology", "apply", "--users", _users(layout)]
-    command += ["--while-serving"] if while_serving else []
     output = jobs.run(layout, "topology", command, env=topology_environment(layout, plan), timeout_seconds=JOB_SECONDS)
     return [line for line in output.splitlines() if line.startswith("warning: ")]
 

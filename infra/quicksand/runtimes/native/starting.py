@@ -3,7 +3,7 @@
 import os
 import threading
 import time
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Collection, Iterator, Mapping
 from dataclasses import dataclass, field, replace
 from functools import partial
 
@@ -17,6 +17,7 @@ from quicksand.runtimes.native.program import Program
 from quicksand.runtimes.native.steps import Step
 from quicksand.runtimes.native.supervisor import Supervisor
 from quicksand.stack import READY_SECONDS, StackError
+from quicksand.stack.rollout import in_rollout_order
 
 POLL_SECONDS = 0.1
 # Limit concurrent service starts: more would starve the broker of CPU, and connections to the broker would time out.
@@ -37,6 +38,7 @@ class Start:
     was_up: bool = False  # whether the previous `up` succeeded
     running: bool = False  # whether the stack already runs, so that services may publish events during this `up`
     done: frozenset[str] = frozenset()  # the jobs whose results the servers have already
+    readers_first: Mapping[str, Collection[str]] = field(default_factory=dict)  # as `Stack.readers_first`
 
     def steps(self) -> Iterator[Step]:
         """Yield the steps: servers first, each job after its server, services after their jobs, and the edge last."""
@@ -50,20 +52,19 @@ class Start:
         yield Step("rabbitmq-users", "are rendered", lambda _: rabbitmq.render_users(layout))
         yield self.one("epmd")
         yield self.one("rabbitmq", "rabbitmq-users", "epmd")
-        declare = partial(self._declare, while_serving=bool(self.outdated))
-        yield Step("topology", "is declared and checked", declare, ("rabbitmq",))
+        yield Step("topology", "is declared and checked", self._declare, ("rabbitmq",))
         for name in ("redis", *SIMULATORS, "localhost", ROOM, *monitoring.NAMES):
             yield self.one(name)
         yield Step("redis-users", "are known", lambda _: redis.admit_users(layout, plan), ("redis",))
         # Map each service to the instances that it waits for, so that at most `STARTING_AT_ONCE` services start
         # together.
-        earlier = dict(zip([*SERVICES][STARTING_AT_ONCE:], map(plan.instances, SERVICES), strict=False))
-        for service in SERVICES:
+        ordered = in_rollout_order(self.readers_first)
+        earlier = dict(zip(ordered[STARTING_AT_ONCE:], map(plan.instances, ordered), strict=False))
+        for service in ordered:
+            readers = [name for reader in self.readers_first.get(service, ()) for name in plan.instances(reader)]
             for step in self._service(service, "topology", "redis-users", *SIMULATORS):
-                yield replace(step, after=(*step.after, *earlier.get(service, ())))
+                yield replace(step, after=(*step.after, *readers, *earlier.get(service, ())))
         instances = [name for service in SERVICES for name in plan.instances(service)]
-        if self.outdated:  # bind the new event types only now, because the old consumers may not have known them
-            yield Step("bindings", "are complete", partial(self._declare, while_serving=False), tuple(instances))
         yield self.one("edge", *instances)
         # Wait for the edge's health checks, which notice the instances a moment after they are ready.
         yield _condition("routes", "come through to every service", lambda: edge.routes(plan), ("edge",))
@@ -109,10 +110,10 @@ class Start:
             self.warnings.add(f"warning: {service} was down for migration {name}, which only its new version knows")
             migrate()
 
-    def _declare(self, _: threading.Event, *, while_serving: bool) -> None:
+    def _declare(self, _: threading.Event) -> None:
         if self.was_up and rabbitmq.is_empty(self.layout, self.plan):
             self.warnings.add(rabbitmq.DATA_LOST)
-        self.warnings.update(rabbitmq.apply_topology(self.layout, self.plan, while_serving=while_serving))
+        self.warnings.update(rabbitmq.apply_topology(self.layout, self.plan))
 
 
 def _under_patroni(layout: Layout, plan: Plan, start: StartStep) -> Iterator[Step]:

@@ -21,7 +21,7 @@ from chassis.data.ids import Lineage
 from chassis.data.isolation import Progress, run_batch
 from chassis.messaging import spans
 from chassis.messaging.consuming import inbox
-from chassis.messaging.events import Contract, Envelope, Event, MalformedEventError, read
+from chassis.messaging.events import Contract, Envelope, Event, read
 from chassis.messaging.parked.parking import WAITING, Outcome, Parked, store
 from chassis.runtime import crash_points
 from chassis.runtime.loop import failing_on_foreign_cancellation
@@ -49,6 +49,10 @@ class FirstMigration:
             [[milliseconds]] = await transaction.access.fetch(CREATED_MS, {})
             self._milliseconds = int(milliseconds or 0)
         return event.id.version == 7 and max(event.id.int >> 80, 1000 * event.time.timestamp()) < self._milliseconds
+
+
+class HandlerUnavailableError(Exception):
+    """A rollout has subscribed to an event that only the new version handles. The event is retried until that runs."""
 
 
 class Consumer:
@@ -123,9 +127,9 @@ class Consumer:
             raise ValueError(f"declared as consumed, but without a handler: {', '.join(unhandled)}")
 
     async def call(self, envelope: Envelope, session: Transaction) -> None:
-        """Call the event's handler. Raises `MalformedEventError`, or what the handler raises."""
+        """Call the event's handler. Raises its error, `MalformedEventError` or `HandlerUnavailableError`."""
         if envelope.type not in self._handlers:
-            raise MalformedEventError(f"there is no handler for {envelope.type}")
+            raise HandlerUnavailableError(f"there is no handler for {envelope.type}: it waits for a newer version")
         skips_history = self._skips_history[envelope.type]
         if skips_history and await session.state(FirstMigration).follows(envelope, session):
             get_logger().info("skipped an event that is older than this service")

@@ -1,0 +1,81 @@
+"""A rollout under load loses no field and no event, although the subscriber starts late."""
+
+import os
+
+import pytest
+
+from growing_project.hotel import Project
+from outside.project import made
+from quicksand.base.ports import free_base
+
+pytestmark = pytest.mark.timeout(3600)
+
+MIGRATION = """
+from alembic import op
+revision, down_revision, compatible_from = "0002", "0001", "0001"
+def upgrade():
+    op.execute("CREATE TABLE seen (subject uuid, what text)")
+"""
+HANDLER = """
+from sqlalchemy import text
+from slot.events import BookingConfirmed
+
+async def see(transaction, event, what):
+    await transaction.execute(text("INSERT INTO seen VALUES (:id, :what)"), {"id": event.subject, "what": what})
+
+@consumer.on(BookingConfirmed)
+async def confirmed(event, transaction):
+    await see(transaction, event, "confirmed")
+"""
+LATE = """
+import sys, time
+if "serve" in sys.argv:
+    time.sleep(15)
+"""
+
+
+@pytest.fixture(params=["native", "compose"])
+def project(request, tmp_path):
+    project = Project(made(tmp_path / f"{os.environ.get('TEST_STACK', 'tests')}-{request.param}"), request.param)
+    try:
+        project.run("up", "--base-port", str(free_base()))
+        yield project
+    finally:
+        project.run("down", "--volumes")
+
+
+def test_a_new_field_and_a_new_subscription_miss_nothing(project):
+    def append(path, text):
+        (project.services / path).write_text((project.services / path).read_text() + text)
+
+    def subjects(database, rows):
+        return {*project.stack.sql(f"SELECT subject FROM {rows}", database).split()}  # noqa: S608  the test's own text
+
+    (project.services / "slot/slot/migrations/0002_seen.py").write_text(MIGRATION)
+    project.add("booking/booking/events.py", "    hours: Decimal", "    guests: int")
+    project.edit("booking/booking/api.py", "BookingRequested.of(booking)", "BookingRequested.of(booking, guests=2)")
+    confirmed = 'class BookingConfirmed(Event, type="booking.confirmed.v1"): ...'
+    project.add("slot/slot/events.py", "    hours: Decimal", f"    guests: int = 0\n\n\n{confirmed}")
+    project.edit("slot/slot/events.py", "(BookingRequested,", "(BookingRequested, BookingConfirmed,")
+    project.add(
+        "slot/slot/handlers.py",
+        "    session = transaction.session",
+        "    await see(transaction, event, str(event.guests))",
+    )
+    append("slot/slot/handlers.py", HANDLER)
+    append("slot/slot/app.py", LATE)
+    project.run("generate")
+    project.commit()
+
+    if project.stack.runtime == "native":
+        assert "slot is unsubscribed from booking.confirmed.v1" in project.stopped("up", "--set=slot.QS_TYPO=1")
+        assert not [key for _, key in project.bindings() if "booking.confirmed" in key]
+
+    with project.under_load():
+        project.run("up")
+
+    with_guests = subjects("bookings", "outbox WHERE data ->> 'guests' = '2'")
+    assert with_guests == subjects("slots", "seen WHERE what = '2'") != set()
+    ready = project.stack.sql("SELECT max(since) FROM members", "slots")
+    while_late = f"outbox WHERE type = 'booking.confirmed.v1' AND created_at + INTERVAL '15 s' > '{ready}'"
+    assert set() != subjects("bookings", while_late) <= subjects("slots", "seen WHERE what = 'confirmed'")
