@@ -2,11 +2,12 @@
 
 import asyncio
 from contextlib import nullcontext
+from dataclasses import dataclass, field
 
 import pytest
 from chassis_kit import Noted, Thing, contract_of, envelope, eventually, make
 from chassis_requests import post
-from pydantic import BaseModel
+from pydantic import BaseModel, Field, SecretStr
 from sqlalchemy import JSON, Column, ForeignKey, Table, TypeDecorator
 from sqlalchemy.ext.associationproxy import association_proxy
 from sqlalchemy.orm import DeclarativeBase, Mapped, mapped_column, relationship
@@ -60,6 +61,35 @@ class StyleJson(TypeDecorator):
         return value and Style(**value)
 
 
+@dataclass
+class Hint:
+    text: str = field(default="", repr=False)
+
+
+class Login(BaseModel):
+    """Its `repr` shows none of its values."""
+
+    password: SecretStr
+    pin: str = Field(repr=False)
+    hints: list[Hint]
+
+
+class LoginArray(TypeDecorator):
+    impl, cache_ok = JSON, True
+
+    def process_bind_param(self, value, _):
+        return [value.password.get_secret_value(), value.pin, value.hints[0].text]
+
+    def process_result_value(self, value, _):
+        return Login(password=value[0], pin=value[1], hints=[Hint(value[2])])
+
+
+class Vault(OtherBase):
+    __tablename__ = "vaults"
+    number: Mapped[int] = mapped_column(primary_key=True)
+    login: Mapped[Login] = mapped_column(LoginArray)
+
+
 class Label(OtherBase):
     __tablename__ = "labels"
     number: Mapped[int] = mapped_column(primary_key=True)
@@ -71,6 +101,7 @@ class Label(OtherBase):
 async def purses(lone_sql):
     await lone_sql.execute("""
         CREATE TABLE purses (owner text, number int, cents int, PRIMARY KEY (owner, number));
+        CREATE TABLE vaults AS SELECT 1 AS number, CAST('["a", "b", "c"]' AS jsonb) AS login;
         CREATE TABLE labels (number int PRIMARY KEY, tags json, style json);
         INSERT INTO labels VALUES (1, '[]', '{"colour": "red"}'), (2, NULL, NULL);
         CREATE VIEW purse_view AS TABLE purses;
@@ -78,7 +109,7 @@ async def purses(lone_sql):
         INSERT INTO purses VALUES ('ann', 1, 0), ('ann', 2, 0)
     """)
     yield
-    await lone_sql.execute("DROP TABLE purses, labels CASCADE")
+    await lone_sql.execute("DROP TABLE purses, labels, vaults CASCADE")
 
 
 @pytest.fixture
@@ -218,3 +249,28 @@ async def test_a_change_in_place_loses_no_concurrent_one(instances, lone_sql):
 
     await by_route(instances[0], tag)
     assert await lone_sql.fetchrow("SELECT tags ->> 0, tags ->> 1 FROM labels WHERE number = 1") == ("theirs", "ours")
+
+
+@pytest.mark.parametrize(
+    ("change", "stored"),
+    [
+        (lambda login: setattr(login, "password", SecretStr("new")), '["new", "b", "c"]'),
+        (lambda login: setattr(login, "pin", "new"), '["a", "new", "c"]'),
+        (lambda login: setattr(login.hints[0], "text", "new"), '["a", "b", "new"]'),
+    ],
+)
+async def test_a_change_that_repr_hides_is_stored(lone, lone_sql, change, stored):
+    async with lone.transaction("test") as transaction:
+        change((await transaction.session.get(Vault, 1)).login)
+
+    assert await lone_sql.fetchval("SELECT CAST(login AS text) FROM vaults") == stored
+
+
+async def test_a_concurrent_change_that_repr_hides_is_a_conflict(lone, lone_sql):
+    async with lone.transaction("test", serializable=False) as transaction:
+        vault = await transaction.session.get(Vault, 1)
+        await lone_sql.execute("""UPDATE vaults SET login = '["theirs", "b", "c"]'""")
+        vault.login = vault.login.model_copy(update={"pin": "ours"})
+        with pytest.raises(StaleDataError):
+            await transaction.session.flush()
+        await transaction.session.rollback()

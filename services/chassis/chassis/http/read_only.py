@@ -7,6 +7,7 @@ from sqlalchemy.orm import ORMExecuteState
 
 from chassis.data import Query
 from chassis.data.driver.compiled import writes
+from chassis.data.orm.session import Snapshot
 
 ONLY_READS = (
     "this route takes only a query, so it cannot {what}: add a parameter `CurrentTransaction` to write,"
@@ -17,7 +18,7 @@ ONLY_READS = (
 def reject_writes(query: Query, stack: AsyncExitStack) -> None:
     """Raise `RuntimeError` for a statement that writes, and at the stack's end if a loaded row was changed."""
     session = query.expose().sync_session
-    containers: list[tuple[object, object, str]] = []  # SQLAlchemy does not notice a change inside a dict or list
+    snapshots: list[Snapshot] = []
 
     @event.listens_for(session, "do_orm_execute")
     def check_statement(execution: ORMExecuteState) -> None:
@@ -26,11 +27,12 @@ def reject_writes(query: Query, stack: AsyncExitStack) -> None:
 
     @event.listens_for(session, "loaded_as_persistent")
     def remember(_: object, row: object) -> None:
-        containers.extend((row, value, repr(value)) for value in vars(row).values() if type(value) in (dict, list))
+        if (snapshot := Snapshot(row)).before:
+            snapshots.append(snapshot)
 
     @stack.push
     def check_rows(failure: type[BaseException] | None, *_: object) -> None:
         changed = [row for row in session.dirty if session.is_modified(row)]
-        changed += [row for row, value, before in containers if repr(value) != before]
+        changed += [snapshot.row for snapshot in snapshots if snapshot.changed()]
         if changed and failure is None:
             raise RuntimeError(ONLY_READS.format(what=f"store its change of a {type(changed[0]).__name__}"))

@@ -21,10 +21,11 @@ from sqlalchemy.sql import ClauseElement
 from chassis.data.driver.compiled import DIALECT
 from chassis.data.driver.internals import previous_values
 from chassis.data.errors import lock_timed_out
+from chassis.data.orm.fingerprints import fingerprint
 from chassis.data.row_security import FIND_HIDDEN, SETTING
 
 KEYS_PER_STATEMENT = 1000  # the protocol limits the number of parameters
-ADDRESS = re.compile(r" at 0x[0-9a-f]+>")  # in the default `repr` of an object
+ADDRESS = re.compile(rb" at 0x[0-9a-f]+>")  # in the default `repr` of an object
 # Whether this transaction wrote a row, given the age of the row's `xmin`. A visible row whose writer is still in
 # progress can only have been written by this transaction, maybe within a savepoint.
 IS_OWN_WRITE = text("""
@@ -44,7 +45,7 @@ ENTER_SCOPE = text(f"""
 """)
 
 State = InstanceState[Any]
-Values = dict[str, str]  # the `repr` of each value, by attribute
+Values = dict[str, bytes]  # the fingerprint of each value, by attribute
 
 
 class UnlockedRows(WeakKeyDictionary[State, Values]):
@@ -59,14 +60,14 @@ class UnlockedRows(WeakKeyDictionary[State, Values]):
         """Record the values that the database has for these attributes, or for all."""
         columns = stored_attributes(state.mapper).intersection(state.dict, names or state.dict)
         values = {**state.dict, **previous_values(state.obj())} if state.modified else state.dict
-        self.setdefault(state, {}).update({name: repr(values[name]) for name in columns})
+        self.setdefault(state, {}).update({name: fingerprint(values[name]) for name in columns})
 
     def differing(self, state: State, stored: Values) -> set[str]:
         """Return the attributes whose `stored` value is not the one read. Skips those assigned an SQL expression."""
         return {
             name
             for name, read in self[state].items()
-            if ADDRESS.sub("", read) != ADDRESS.sub("", stored.get(name, read))
+            if ADDRESS.sub(b"", read) != ADDRESS.sub(b"", stored.get(name, read))
             and not isinstance(state.dict.get(name), ClauseElement)
         }
 
@@ -125,7 +126,7 @@ def stored_values(connection: Connection, states: Iterable[Any], *, lock: bool) 
         columns = [mapper.class_manager[name] for name in names]
         for key, values in read_rows(connection, mapper, keys, *columns, lock=lock):
             if state := by_key.get(tuple(map(str, key))):
-                yield state, dict(zip(names, map(repr, values), strict=True))
+                yield state, dict(zip(names, map(fingerprint, values), strict=True))
 
 
 def read_rows(

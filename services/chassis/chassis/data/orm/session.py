@@ -34,6 +34,7 @@ from chassis.data.aggregate import Aggregate
 from chassis.data.driver.access import DriverAccess
 from chassis.data.driver.internals import GuardedConnection, lock_clause, save_in_sequence
 from chassis.data.errors import ClosedError
+from chassis.data.orm.fingerprints import fingerprint
 from chassis.data.orm.optimistic import State, UnlockedRows, read_rows, stored_attributes, stored_values
 
 RECENT_ROWS = 32  # how many recent rows each read checks for in-place changes; checking all would take quadratic time
@@ -66,24 +67,24 @@ class Snapshot:
 
     def __init__(self, row: Any) -> None:
         self.row = row
-        self.texts = self._read() if instance_state(row).key else {}  # a new row is written whole
+        self.before = self._read() if instance_state(row).key else {}  # a new row is written whole
 
-    def _read(self) -> dict[str, str]:
+    def _read(self) -> dict[str, bytes]:
         values, names = vars(self.row), _containers(self.row.__mapper__)
-        return {name: repr(values[name]) for name in names if _is_mutable(values.get(name))} if names else {}
+        return {name: fingerprint(values[name]) for name in names if _is_mutable(values.get(name))} if names else {}
 
     def renew(self, names: Iterable[str] | None = None) -> None:
         """Accept the present values of these attributes, or of all, as stored."""
         now = self._read()
-        self.texts = now if names is None else self.texts | {name: now[name] for name in names if name in now}
+        self.before = now if names is None else self.before | {name: now[name] for name in names if name in now}
 
     def changed(self) -> list[str]:
         values = vars(self.row)
-        return [name for name, before in self.texts.items() if name in values and repr(values[name]) != before]
+        return [name for name, old in self.before.items() if name in values and fingerprint(values[name]) != old]
 
     def flag_changes(self) -> None:
         """Flag the attributes that were changed in place as modified."""
-        for name in self.changed() if self.texts else ():
+        for name in self.changed() if self.before else ():
             flag_modified(self.row, name)
 
 
@@ -151,7 +152,7 @@ class TrackingSession(Session):
         """Track in-place changes of this row, so that a flush writes them. The session then keeps the row alive."""
         state = instance_state(snapshot.row)
         self._watched[state] = snapshot
-        if snapshot.texts:
+        if snapshot.before:
             self._mutable[state] = snapshot
 
     def flush(self, objects: Any = None) -> None:
