@@ -37,6 +37,20 @@ JOINED = f"""
     FROM applied_migrations
 """  # noqa: S608  a constant
 CREATED_AT = "SELECT created_at FROM outbox WHERE id = $1"
+# An event's id has the time of its first cause. The index `outbox_late` has the events that were created more than
+# `LAG` after that, and serves a query only if it has exactly this condition.
+LAG = timedelta(seconds=1)
+IS_LATE = "uuid_send(id) < int8send(CAST(date_part('epoch', created_at - to_timestamp(1)) * 65536000 AS bigint))"
+EVENTS_PER_LAG = 1000  # the most by which `newest_events` expects the order of ids to differ from that of creation
+# A subquery for the events that were created in a period. `created_in` returns its arguments.
+CREATED_EVENTS = f"""(
+    SELECT * FROM outbox WHERE id >= $3 AND id < $4 AND created_at >= $1 AND created_at < $2 AND NOT {IS_LATE}
+    UNION ALL SELECT * FROM outbox WHERE created_at >= $1 AND created_at < $2 AND {IS_LATE}
+) AS outbox"""  # noqa: S608  a constant
+# The lowest UUIDv7 of the time in a column.
+FIRST_ID = "rpad(lpad(to_hex(floor(extract(epoch FROM {}) * 1000)::bigint), 12, '0'), 32, '0')::uuid"
+# An outbox row's id, or one of its creation time if that is later. Compare this with `kept_since` and `joined`.
+CREATED_ID = f"greatest(id, {FIRST_ID.format('created_at')})"
 
 Connection: TypeAlias = "asyncpg.Connection[asyncpg.Record]"
 Node = dict[str, Connection]
@@ -229,6 +243,21 @@ def first_id_of_day(day: date) -> UUID:
 def first_id(moment: datetime) -> UUID:
     """Return the lowest UUIDv7 that can be generated at this moment."""
     return UUID(int=int(moment.timestamp() * 1000) << 80)
+
+
+def created_in(start: datetime, end: datetime) -> tuple[datetime, datetime, UUID, UUID]:
+    """Return the arguments of `CREATED_EVENTS`. An id may be made well after its transaction began."""
+    return start, end, first_id(start - LAG), first_id(end + timedelta(minutes=1))
+
+
+def newest_events(number: int | str) -> str:
+    """Return a subquery for an outbox's newest events, newest first. `number` may be a parameter, such as `$1`."""
+    return f"""(
+        SELECT * FROM (SELECT * FROM outbox ORDER BY id DESC LIMIT {number} + {EVENTS_PER_LAG}) AS by_id
+        WHERE NOT {IS_LATE}
+        UNION ALL (SELECT * FROM outbox WHERE {IS_LATE} ORDER BY created_at DESC LIMIT {number})
+        ORDER BY created_at DESC, seq DESC LIMIT {number}
+    )"""  # noqa: S608  constants
 
 
 async def joined(node: Node) -> dict[str, UUID]:

@@ -13,6 +13,7 @@ from uuid import UUID
 
 from quicksand.base.services import DECLARED, EXTERNAL, SERVICES
 from quicksand.clients.broker import subscriptions
+from quicksand.clients.database import newest_events
 from quicksand.control_room.databases import Databases
 from quicksand.control_room.snapshot import SLOW_SECONDS, Lane
 
@@ -23,10 +24,9 @@ KEPT_SECONDS = 86400.0  # older events are not read
 OVERDUE_SECONDS = 600.0  # older unhandled events are not counted as overdue: they may predate their subscriber
 # An SQL condition: this outbox row is the first event of a saga. Quicksand's built-in erasure saga does not count.
 STARTS = "causation_id IS NULL AND sequence = 1 AND type <> 'erasure.requested.v1'"
-# Only the id has an index. It has the time of the event's first cause, so this reads the events of the newest sagas.
 EVENTS = f"""
     SELECT id, extract(epoch FROM created_at)::float8, shard, type, subject, {STARTS}
-    FROM (SELECT * FROM outbox WHERE id >= $1 ORDER BY id DESC LIMIT $2) AS newest ORDER BY created_at DESC
+    FROM {newest_events("$2::int")} AS newest WHERE created_at >= to_timestamp($1) ORDER BY created_at DESC
 """  # noqa: S608  a constant
 HANDLED = "SELECT id FROM inbox WHERE id = ANY($1)"
 # Selects the events received from a service outside the stack. Selects by subject, because the event ids of such a
@@ -69,9 +69,7 @@ class LanePoller:
         starts, delayed, overdue = [], set(), set()
         oldest, slow = (time.time() - seconds for seconds in (OVERDUE_SECONDS, SLOW_SECONDS))
         for publisher in SERVICES:
-            rows = await self._databases.ask(
-                publisher, EVENTS, least_id(time.time() - KEPT_SECONDS), self._limits[publisher]
-            )
+            rows = await self._databases.ask(publisher, EVENTS, time.time() - KEPT_SECONDS, self._limits[publisher])
             events, full = [Event(*row) for row in rows], len(rows) == self._limits[publisher]
             starts.append(self._lane(publisher, [event for event in events if event.starts], full=full))
             shards |= {event.subject: event.shard for event in events[:MIN_EVENTS]}

@@ -8,6 +8,7 @@ import time
 from collections import deque
 from collections.abc import Collection, Sequence
 from contextlib import suppress
+from datetime import UTC, datetime, timedelta
 from statistics import median
 from uuid import UUID
 
@@ -16,6 +17,7 @@ import asyncpg
 from quicksand.base.errors import StackError
 from quicksand.base.services import SERVICES
 from quicksand.clients.broker import subscriptions
+from quicksand.clients.database import CREATED_EVENTS, created_in
 from quicksand.control_room.databases import Databases
 from quicksand.control_room.lanes import KEPT_SECONDS, STARTS, LanePoller, least_id
 from quicksand.control_room.snapshot import SLOW_SECONDS, Flow, Subject
@@ -52,7 +54,7 @@ EFFECTS = f"""
 """  # noqa: S608  a constant
 OPEN_EFFECTS = "SELECT kind, count(*) AS number FROM effects WHERE open GROUP BY kind"
 STALLED = "SELECT subject FROM effects WHERE open AND created_at < now() - make_interval(secs => $1) LIMIT 5000"
-COUNTS = "SELECT (SELECT count(*) FROM outbox WHERE id >= $1) AS events, (SELECT count(*) FROM parked) AS parked"
+COUNTS = f"SELECT (SELECT count(*) FROM {CREATED_EVENTS}) AS events, (SELECT count(*) FROM parked) AS parked"  # noqa: S608  a constant
 
 
 class Subjects:
@@ -87,7 +89,8 @@ class Subjects:
 
     async def count(self) -> dict[str, int]:
         """Return the page's totals by name. The longer this method takes, the less often it is called."""
-        rows = await self._query_all(COUNTS, least_id(time.time() - 60 * COUNTED_MINUTES))
+        now, period = datetime.now(UTC), timedelta(minutes=COUNTED_MINUTES)
+        rows = await self._query_all(COUNTS, *created_in(now - period, now + period))  # the hosts' clocks may differ
         return {name: sum(row[name] for _, row in rows) for name in ("events", "parked")}
 
     async def backlog(self, flow: Flow) -> tuple[int, int]:

@@ -59,11 +59,18 @@ class Deliveries:
         self.queued = 0  # the number of deliveries in flight that may be in a queue
         self.result = Result(10, "deliveries", {"events": 0, "deliveries due": 0, "lost": 0})
 
-    def add(self, events: Events, drained: Set[str] | None = None, later: Set[object] = frozenset()) -> None:
+    def add(
+        self,
+        events: Events,
+        drained: Set[str] | None = None,
+        later: Set[object] = frozenset(),
+        created: Mapping[UUID, UUID] | None = None,
+    ) -> None:
         """Compare one slice.
 
         Under load, an event is lost only if its subscriber is `drained` and its id is not in `later`. `drained` has the
-        services whose queues were seen empty, and `later` the events that were not yet published then.
+        services whose queues were seen empty, and `later` the events that were not yet published then. `created` maps
+        an event's id, which has the time of its first cause, to an id of its own time.
         """
         known = {service: {event.id for event in found} for service, found in events.received.items()}
         due: dict[str, set[UUID]] = {service: set() for service in known}
@@ -72,8 +79,9 @@ class Deliveries:
         for publisher, found in events.published.items():
             for event in found:
                 subscribers[event.id] = self._subscribers[publisher].get(event.type, ())
+                at = created[event.id] if created else event.id
                 for subscriber in subscribers[event.id]:
-                    if event.id < self._joined[subscriber] and event.id not in known[subscriber]:
+                    if at < self._joined[subscriber] and event.id not in known[subscriber]:
                         self.result.counts[OLDER] = self.result.counts.get(OLDER, 0) + 1
                         self.result.loud = True
                         continue

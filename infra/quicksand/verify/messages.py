@@ -6,7 +6,7 @@ from uuid import UUID
 import asyncpg
 
 from quicksand.base.project import PROJECT
-from quicksand.clients.database import INBOX_EVENTS, with_timers
+from quicksand.clients.database import CREATED_ID, INBOX_EVENTS, with_timers
 from quicksand.verify import project
 from quicksand.verify.report import Result
 from quicksand.verify.scope import each_scoped
@@ -29,9 +29,10 @@ UNFIRED = """
     SELECT 'never fired', 'timer ' || kind || ' of ' || aggregate_id || coalesce(': ' || error, '') FROM timers
     WHERE due_at <= now() AND (error IS NOT NULL OR due_at < now() - interval '5 seconds')
 """
-REJECTED_REPEATS = """
-    SELECT id, subject, data ->> 'reason' AS reason FROM outbox WHERE type LIKE '%.repeat\\_rejected.v1' AND id >= $1
-"""
+REJECTED_REPEATS = f"""
+    SELECT id, subject, data ->> 'reason' AS reason FROM outbox
+    WHERE type LIKE '%.repeat\\_rejected.v1' AND {CREATED_ID} >= $1
+"""  # noqa: S608  a constant
 BACKWARD = """
     SELECT id, source, subject, sequence, before, before_id
     FROM (SELECT *, lag(sequence) OVER handled AS before, lag(id) OVER handled AS before_id FROM inbox
@@ -139,8 +140,8 @@ def _was_emitted_so(handled: asyncpg.Record, emitted: Mapping[UUID, asyncpg.Reco
     """Whether the publisher emitted this event after the one that was handled before it, with these numbers."""
     first, second = emitted.get(handled["before_id"]), emitted.get(handled["id"])
     if first is None or second is None:
-        # After the outbox's retention, only the times in the ids are left.
-        return bool(handled["before_id"] < min(kept_since, handled["id"]))
+        # After the outbox's retention the order is unknown, because an id has the time of its first cause.
+        return bool(min(handled["before_id"], handled["id"]) < kept_since)
     numbers_match = (first["sequence"], second["sequence"]) == (handled["before"], handled["sequence"])
     return bool(numbers_match and first["seq"] < second["seq"])
 

@@ -13,7 +13,18 @@ import asyncpg
 
 from quicksand.base.services import SIDECARS
 from quicksand.clients.broker import Subscribers, subscriptions
-from quicksand.clients.database import INBOX_EVENTS, IS_WEBHOOK, PARKED_ROWS, Node, first_id, from_each, with_timers
+from quicksand.clients.database import (
+    CREATED_EVENTS,
+    CREATED_ID,
+    INBOX_EVENTS,
+    IS_WEBHOOK,
+    PARKED_ROWS,
+    Node,
+    created_in,
+    first_id,
+    from_each,
+    with_timers,
+)
 from quicksand.verify import project
 from quicksand.verify.deliveries import Event
 from quicksand.verify.scope import each_scoped
@@ -22,6 +33,7 @@ PERIOD = timedelta(minutes=5)  # the part of the window that one query reads
 ACTIVE = (
     "SELECT subject FROM outbox WHERE id >= $1 AND id < $2 UNION SELECT subject FROM inbox WHERE id >= $1 AND id < $2"
 )
+CREATED = f"SELECT DISTINCT subject FROM {CREATED_EVENTS}"  # noqa: S608  a constant
 NEWEST = "SELECT id FROM outbox WHERE id < $1 ORDER BY id DESC LIMIT 1"
 MAX_AHEAD = timedelta(days=1)  # limits the periods to read if a clock was far off
 PARKED_SUBJECTS = "SELECT subject FROM parked WHERE subject IS NOT NULL UNION SELECT subject FROM quarantine"
@@ -44,8 +56,8 @@ INTAKE = """
 """
 # Limited, because the table has no index on `subject`, and so every batch of these subjects costs a full scan.
 FIRST_OF_INTAKE = f"{INTAKE} ORDER BY position LIMIT 1000"
-PUBLISHED = "SELECT id, type, subject, published_at FROM outbox WHERE id >= $1"
-RECEIVED = f"SELECT id, type, subject FROM {INBOX_EVENTS} WHERE id >= $1"  # noqa: S608  a constant
+PUBLISHED = f"SELECT id, type, subject, published_at, {CREATED_ID} AS created FROM outbox WHERE {CREATED_ID} >= $1"  # noqa: S608  a constant
+RECEIVED = f"SELECT id, type, subject FROM {INBOX_EVENTS}"  # noqa: S608  a constant
 OTHER_ROWS = f"""
     SELECT subject, id FROM effects UNION ALL SELECT subject, id FROM parked
     UNION ALL SELECT subject, id FROM inbox WHERE {IS_WEBHOOK}
@@ -69,6 +81,7 @@ class Saga:
     published: dict[str, set[Event]] = field(default_factory=dict)
     received: dict[str, set[Event]] = field(default_factory=dict)
     others: set[tuple[str, UUID]] = field(default_factory=set)  # (service, id) of effects, webhooks and parked events
+    created: dict[UUID, UUID] = field(default_factory=dict)  # as in `Deliveries.add`
 
     @property
     def only_polls(self) -> bool:
@@ -98,6 +111,7 @@ async def in_window(primary: Node, start: datetime, end: datetime) -> set[UUID]:
     found |= await _subjects(await with_timers(primary), POLLING, project.invariants().polls)
     for period in periods(start, end):
         found |= await _subjects(primary, ACTIVE, *map(first_id, period))
+        found |= await _subjects(primary, CREATED, *created_in(*period))
     return found
 
 
@@ -108,7 +122,7 @@ async def unfinished(primary: Node) -> set[UUID]:
 
 @dataclass(frozen=True)
 class Reader:
-    """Reads sagas. Events with an id below `since` are ignored, because they may have expired.
+    """Reads sagas. Events that were created before the id `since` are ignored, because they may have expired.
 
     `joined` has the lowest event id that each service must receive.
     """
@@ -126,14 +140,18 @@ class Reader:
             sagas[subject].waits.add(wait)
         async for service, (subject, id_) in self._rows(subjects, OTHER_ROWS):
             sagas[subject].others.add((service, id_))
-        async for service, row in self._rows(subjects, RECEIVED, self.since):
-            sagas[row["subject"]].received.setdefault(service, set()).add(Event(*row))
-        async for service, (*columns, published_at) in self._rows(subjects, PUBLISHED, self.since):
+        published = [each async for each in self._rows(subjects, PUBLISHED, self.since)]
+        kept = {row["id"] for _, row in published}
+        async for service, row in self._rows(subjects, RECEIVED):
+            if row["id"] >= self.since or row["id"] in kept:
+                sagas[row["subject"]].received.setdefault(service, set()).add(Event(*row))
+        for service, (*columns, published_at, created) in published:
             saga = sagas[(event := Event(*columns)).subject]
             saga.published.setdefault(service, set()).add(event)
+            saga.created[event.id] = created
             for name in self.subscribers[service].get(event.type, ()) if published_at else ():
                 has_arrived = event in saga.received.get(name, ()) or (name, event.id) in saga.others
-                if event.id >= self.joined[name] and not has_arrived:
+                if created >= self.joined[name] and not has_arrived:
                     saga.waits.add(Wait(name, f"has not handled {event.type}", published_at, service))
         return sagas
 

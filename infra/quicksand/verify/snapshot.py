@@ -17,7 +17,7 @@ import asyncpg
 from quicksand.clients import database
 from quicksand.clients.addresses import Addresses
 from quicksand.clients.broker import Broker, subscriptions
-from quicksand.clients.database import INBOX_EVENTS, Node, from_each, kept_since
+from quicksand.clients.database import CREATED_ID, INBOX_EVENTS, Node, from_each, kept_since
 from quicksand.verify.backlog import Backlog
 from quicksand.verify.bounds import Bounds
 from quicksand.verify.deliveries import Deliveries, Event, Events
@@ -34,8 +34,13 @@ NTH_EVENT = """
     (SELECT subject FROM outbox WHERE subject BETWEEN $1 AND $2 ORDER BY subject OFFSET $3 - 1 LIMIT 1) UNION ALL
     (SELECT subject FROM inbox WHERE subject BETWEEN $1 AND $2 ORDER BY subject OFFSET $3 - 1 LIMIT 1)
 """
-PUBLISHED = "SELECT id, type, subject FROM outbox WHERE subject BETWEEN $1 AND $2 AND id >= $3"
-RECEIVED = f"SELECT id, type, subject FROM {INBOX_EVENTS} WHERE subject BETWEEN $1 AND $2 AND id >= $3"  # noqa: S608  a constant
+PUBLISHED = f"""
+    SELECT id, type, subject, {CREATED_ID} FROM outbox WHERE subject BETWEEN $1 AND $2 AND {CREATED_ID} >= $3
+"""  # noqa: S608  a constant
+RECEIVED = f"""
+    SELECT id, type, subject FROM {INBOX_EVENTS} WHERE subject BETWEEN $1 AND $2 AND id >= $3
+    UNION ALL SELECT id, type, subject FROM {INBOX_EVENTS} WHERE id = ANY($4) AND subject BETWEEN $1 AND $2
+"""  # noqa: S608  a constant
 PARKED = "SELECT id, type, subject, reason FROM parked"
 
 
@@ -97,21 +102,26 @@ class Snapshot:
             high = await end(low) if end else LAST
             full = await from_each(self.databases, NTH_EVENT, low, high, rows or ROWS)
             subjects = Slice(low, min([high, *(row[0] for found in full.values() for row in found)]))
-            events = Events(subjects, await self._read(PUBLISHED, subjects), await self._read(RECEIVED, subjects))
+            outboxes = await from_each(self.databases, PUBLISHED, *subjects, self.since)
+            created = {row[0]: row[3] for found in outboxes.values() for row in found}
+            of_old_causes = [id_ for id_ in created if id_ < self.since]
+            inboxes = await from_each(self.databases, RECEIVED, *subjects, self.since, of_old_causes)
+            events = Events(subjects, _events(outboxes), _events(inboxes))
             if self.backlog:
-                self.deliveries.add(events, self.backlog.drained, await self.backlog.later(self.databases, subjects))
+                later = await self.backlog.later(self.databases, subjects)
+                self.deliveries.add(events, self.backlog.drained, later, created)
             else:
-                self.deliveries.add(events)
+                self.deliveries.add(events, created=created)
             self._low = subjects.next_low
             yield events
         await self._set(AS_PLANNED)
 
-    async def _read(self, query: str, subjects: Slice) -> dict[str, list[Event]]:
-        found = await from_each(self.databases, query, *subjects, self.since)
-        return {service: list(map(Event._make, rows)) for service, rows in found.items()}
-
     async def _set(self, settings: str) -> None:
         await asyncio.gather(*(connection.execute(settings) for connection in self.databases.values()))
+
+
+def _events(found: dict[str, list[asyncpg.Record]]) -> dict[str, list[Event]]:
+    return {service: [Event(*row[:3]) for row in rows] for service, rows in found.items()}
 
 
 @asynccontextmanager

@@ -206,7 +206,7 @@ class Window:
             Events(Slice(FIRST, LAST), published, received),
             Deliveries(self.reader.subscribers, parked_ids, self.reader.joined),
         )
-        deliveries.add(events)
+        deliveries.add(events, created={id_: at for saga in judged.values() for id_, at in saga.created.items()})
         shared = (self.databases, self.addresses, self.history, self.recorded, self.explained, self.bounds)
         return Batch(*shared, now, self.reader.since, parked, {}, deliveries, subjects=[*judged], events=events)
 

@@ -16,7 +16,7 @@ from uuid import UUID
 
 from prometheus_client import CollectorRegistry, Gauge
 
-from quicksand.clients.database import Connection, first_id, snapshot
+from quicksand.clients.database import CREATED_EVENTS, Connection, created_in, snapshot
 from quicksand.metrics import gateway
 from quicksand.verify.sagas import periods
 from shop.invariants.mails import EVENTS_UNLESS_CONFIRMED
@@ -25,7 +25,9 @@ from shop.invariants.rows import Stock
 PAGE = 25_000  # orders per query
 PAGES_PER_RUN = 4  # by which a run extends the checksum
 MODULUS = 2**52 - 47  # a prime that a metric's float holds exactly
-SETTLED_SECONDS = 60  # an event is normally committed this long after its id was made; a later one costs a recount
+SETTLED_SECONDS = (
+    60  # an event is normally committed this long after its transaction began; a later one costs a recount
+)
 MAX_AGE_SECONDS = 25 * 3600  # an older checkpoint is dropped, which limits the events that a run reads
 END = 2**48 - 1  # the last millisecond of a UUIDv7
 JOB, METRIC = "verify-stock", "verify_stock_checkpoint"
@@ -46,9 +48,9 @@ CONFIRMED = """
 CHANGED = f"""
     SELECT item ->> 'sku',
            sum(CAST(item ->> 'quantity' AS integer) * CASE type WHEN 'order.confirmed.v1' THEN 1 ELSE -1 END)
-    FROM outbox, LATERAL (SELECT items FROM orders WHERE id = subject LIMIT 1) AS ordered,
+    FROM {CREATED_EVENTS}, LATERAL (SELECT items FROM orders WHERE id = subject LIMIT 1) AS ordered,
          jsonb_array_elements(items) AS item
-    WHERE id >= $1 AND id < $2 AND (subject >= $3) IS TRUE
+    WHERE (subject >= $5) IS TRUE
       AND (type = 'order.confirmed.v1' OR type = 'order.cancelled.v1' AND sequence > {EVENTS_UNLESS_CONFIRMED})
     GROUP BY 1
 """  # noqa: S608  a constant
@@ -126,7 +128,7 @@ async def _changes(orders: Connection, at: int, now: datetime, oldest_ms: int) -
     """Sum what was confirmed, less what was given back, since the Unix time `at` in the orders from `oldest_ms` on."""
     units = Counter[str]()
     for period in periods(datetime.fromtimestamp(at, UTC), now):
-        units.update(dict(map(tuple, await orders.fetch(CHANGED, *map(first_id, period), _id(oldest_ms)))))
+        units.update(dict(map(tuple, await orders.fetch(CHANGED, *created_in(*period), _id(oldest_ms)))))
     return units
 
 

@@ -157,6 +157,8 @@ class Copies:
         if past:
             special = {("orders", "idempotency", "key"): "'past-' || lpad(CAST(n AS text), 8, '0')"}
             special["orders", "idempotency", "created_at"] = "created_at - interval '3 hours'"
+            began = int(_earlier(self.order)[:8], 16) << 16
+            special[database, "outbox", "created_at"] = f"to_timestamp(({began} + (n >> 4)) / 1000.0)"
         columns = dict(line.split("|") for line in self.stack.sql(COLUMNS.format(table=table), database).splitlines())
         values = (
             special.get((database, table, name), numbered(name) if type_ == "uuid" else name)

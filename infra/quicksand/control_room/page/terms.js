@@ -16,7 +16,7 @@ const TERMS = {
   commit: "The transaction that writes a state change together with its event.",
   outbox: "The event is committed, and waits in the service's outbox table until it is published.",
   queue: "From the publication until the subscriber's transaction begins.",
-  handler: "The subscriber's transaction, which also records the event in its inbox to drop duplicates.",
+  handler: "The start of the subscriber's transaction, which also records the event in its inbox to drop duplicates. Its duration counts towards the next bar.",
   call: "A call to an external system. In a service's lane it includes all retries and their backoff.",
   compensation: "A step that undoes an earlier one, because the saga cannot complete.",
 };

@@ -24,7 +24,9 @@ export function waterfall(steps, now) {
   const total = Math.max(0.001, ...bars.map(({ end }) => (end ?? now) - began));
   const marks = ticks(total, 4).filter((mark) => mark <= total);
   const lasted = ({ start, end }) => (end ?? now) - start;
-  const said = (bar) => `${bar.kind} ${duration(lasted(bar))}${bar.end === null ? " so far" : ""}`;
+  // Only the start of a transaction is stored, so its bar is a mark, and has no duration to show.
+  const isMark = ({ kind, start, end }) => start === end && ["commit", "handler"].includes(kind);
+  const said = (bar) => (isMark(bar) ? `${bar.kind} begins` : `${bar.kind} ${duration(lasted(bar))}${bar.end === null ? " so far" : ""}`);
 
   function row({ name, note, failed, compensates, bars: own }) {
     const whole = { start: own[0].start, end: own.at(-1).end };
@@ -34,7 +36,7 @@ export function waterfall(steps, now) {
     return make("tr", { class: compensates && "compensates" },
       make("th", { scope: "row" }, compensates && make("span", { class: "undo", role: "img", "aria-label": "compensation" }, "↩ "),
         name, note && make("small", { class: failed && "bad" }, ` ${note}`)),
-      make("td", {}, track), make("td", { class: whole.end === null && "pending" }, `${duration(lasted(whole))}${whole.end === null ? "…" : ""}`));
+      make("td", {}, track), make("td", { class: whole.end === null && "pending" }, own.every(isMark) ? "" : `${duration(lasted(whole))}${whole.end === null ? "…" : ""}`));
   }
 
   const lane = (name) => make("tbody", { "data-lane": name },

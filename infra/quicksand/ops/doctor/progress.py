@@ -6,7 +6,7 @@ from collections.abc import AsyncIterator, Collection
 
 from quicksand.base.project import PROJECT
 from quicksand.base.services import SERVICES
-from quicksand.clients.database import Connection
+from quicksand.clients.database import IS_LATE, Connection, newest_events
 from quicksand.clients.prometheus import Prometheus
 from quicksand.ops.doctor.findings import Finding, hint, warning
 from quicksand.ops.doctor.overdue import Overdue
@@ -25,12 +25,21 @@ BLOCKED = """
     FROM outbox_blocked JOIN outbox USING (subject)
     WHERE published_at IS NULL AND created_at < now() - interval '3 seconds' ORDER BY seq LIMIT 1
 """
+# A subquery for recent effects. An id has the time of its first cause, so an old saga's effect is found by its event.
+RECENT_EFFECTS = f"""(
+    SELECT id, kind, subject, attempt - untried AS tries, done_at, outcome FROM (
+        (SELECT * FROM effects ORDER BY id DESC LIMIT {{}})
+        UNION ALL SELECT effects.* FROM (
+            SELECT subject FROM outbox WHERE {IS_LATE} ORDER BY created_at DESC LIMIT 5000
+        ) AS event, LATERAL (SELECT * FROM effects WHERE subject = event.subject ORDER BY seq DESC LIMIT 10) AS effects
+    ) AS found GROUP BY 1, 2, 3, 4, 5, 6
+) AS recent"""  # noqa: S608  a constant
 # The late effects (external calls) of each kind, and whether newer effects of that kind succeed.
 # - An open effect's `outcome` is its last error. Effects that are due but untried count too, as behind an open breaker.
 # - A subject (aggregate) whose long job is still running is not late. That condition is copied from
 #   `chassis.effects.leases.BUSY_SUBJECTS`, because importing the module would double this command's start-up time.
 # - Successes are searched only among the newest rows, because `done_at` has no index.
-EFFECTS = """
+EFFECTS = f"""
     WITH late AS (
         SELECT kind, count(*) AS effects, extract(epoch FROM now() - min(created_at)) AS seconds,
                max(created_at) AS newest, mode() WITHIN GROUP (ORDER BY outcome) AS error,
@@ -43,26 +52,24 @@ EFFECTS = """
         GROUP BY kind HAVING count(outcome) > 0 OR min(due_at) < now() - make_interval(secs => $1)
     )
     SELECT *, EXISTS (
-        SELECT FROM (SELECT kind, done_at, outcome FROM effects ORDER BY id DESC LIMIT 10000) AS recent
+        SELECT FROM {RECENT_EFFECTS.format(10000)}
         WHERE recent.kind = late.kind AND done_at > late.newest + interval '5 seconds' AND outcome = 'done'
     ) AS others_succeed
     FROM late ORDER BY effects DESC
-"""
+"""  # noqa: S608  constants
 # Effects that were given up recently. Giving up counts as an attempt, so `tries = 1` means that no call was made.
-GIVEN_UP = """
+GIVEN_UP = f"""
     SELECT kind, count(*) AS effects, count(*) FILTER (WHERE tries = 1) AS never_called,
            (array_agg(subject ORDER BY done_at DESC))[1] AS latest, extract(epoch FROM now() - max(done_at)) AS seconds
-    FROM (
-        SELECT kind, subject, attempt - untried AS tries, done_at, outcome FROM effects ORDER BY id DESC LIMIT 50000
-    ) AS recent
+    FROM {RECENT_EFFECTS.format(50000)}
     WHERE outcome = 'given up' AND done_at > now() - interval '1 day' GROUP BY kind ORDER BY effects DESC
-"""
+"""  # noqa: S608  constants
 # The latest rejected repeat. Only the newest events are searched, because `type` has no index.
-REJECTED_REPEAT = """
+REJECTED_REPEAT = f"""
     SELECT subject, data ->> 'reason' AS reason, count(*) OVER () AS repeats
-    FROM (SELECT id, type, subject, data, created_at FROM outbox ORDER BY id DESC LIMIT 50000) AS recent
-    WHERE type LIKE '%.repeat\\_rejected.v1' AND created_at > now() - interval '1 day' ORDER BY id DESC LIMIT 1
-"""
+    FROM {newest_events(50000)} AS recent
+    WHERE type LIKE '%.repeat\\_rejected.v1' AND created_at > now() - interval '1 day' ORDER BY seq DESC LIMIT 1
+"""  # noqa: S608  a constant
 QUEUED = 'rabbitmq_detailed_queue_messages{queue=~".+[.]p[0-9]+"}'
 UNHANDLED = f"""
     sum by (service) (label_replace(

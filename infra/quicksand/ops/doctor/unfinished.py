@@ -7,17 +7,22 @@ from datetime import UTC, datetime, timedelta
 from uuid import UUID
 
 from quicksand.clients.broker import Subscribers, subscriptions
-from quicksand.clients.database import INBOX_EVENTS, Node, first_id, from_each, joined, with_timers
+from quicksand.clients.database import CREATED_ID, INBOX_EVENTS, IS_LATE, Node, first_id, from_each, joined, with_timers
 
 WAITING = """
     SELECT subject FROM outbox WHERE published_at IS NULL
     UNION SELECT subject FROM effects WHERE open UNION SELECT subject FROM parked WHERE subject IS NOT NULL
 """
 DUE = "SELECT aggregate_id FROM timers WHERE due_at < now()"
-# An event's id begins with its time. The first four bytes are the same for about a minute.
+# An event's id begins with the time of its first cause. The first four bytes are the same for about a minute.
 MINUTE = "substr(uuid_send(id), 1, 4)"
 SUMS = f"SELECT type, {MINUTE}, sum(uuid_hash(id)), count(*) FROM {{}} WHERE id >= $1 AND id < $2 GROUP BY 1, 2"  # noqa: S608  a constant
 EVENTS = "SELECT id, subject FROM {} WHERE id BETWEEN $1 AND $2 AND type = $3"
+# The last day's events whose ids the checksums do not cover.
+OF_OLD_CAUSES = f"""
+    SELECT id, type, subject, {CREATED_ID} AS created FROM outbox WHERE created_at >= $1 AND id < $2 AND {IS_LATE}
+"""  # noqa: S608  constants
+HANDLED = "SELECT id FROM inbox WHERE id = ANY($1)"
 
 
 async def subjects(node: Node) -> set[UUID]:
@@ -31,6 +36,12 @@ async def subjects(node: Node) -> set[UUID]:
     for hours in range(-24, 1):  # one hour at a time, because a statement has a timeout
         period = (first_id(now + timedelta(hours=each)) for each in (hours, hours + 1))
         found |= await _undelivered(node, subscribers, first, *period)
+    since = now - timedelta(days=1)
+    for publisher, rows in (await from_each(node, OF_OLD_CAUSES, since, first_id(since))).items():
+        for name in {name for names in subscribers[publisher].values() for name in names}:
+            due = [row for row in rows if name in subscribers[publisher].get(row["type"], ())]
+            handled = {id_ for [id_] in await node[name].fetch(HANDLED, [row["id"] for row in due])}
+            found |= {row["subject"] for row in due if row["id"] not in handled and row["created"] >= first[name]}
     return found
 
 
