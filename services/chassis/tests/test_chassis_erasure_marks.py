@@ -284,6 +284,19 @@ async def test_the_events_of_a_participants_deleted_row_are_erased(sites):
     assert (await places(sites, ANN), await sites[1].places(BOB)) == (set(), {"outbox"})
 
 
+async def test_the_record_of_a_deleted_row_has_only_ids_and_serves_a_later_erasure(sites):
+    await deploy(sites, Project(fare=Side(arguments="keep=[Fare.phone]")).code())
+    await track(sites)
+    [[ride]] = await sites[0].sql.fetch("DELETE FROM rides WHERE rider = 'ann' RETURNING id")
+    await erase("ann", *sites)
+    assert [tuple(row) for row in await sites[0].sql.fetch("TABLE chassis_deleted")] == [("ann", ride)]
+    assert await places(sites, ANN) == {"fares"}
+
+    sites[1].code = Project().code()[1]
+    assert (await erase("ann", *sites)).status == "complete"
+    assert await places(sites, ANN) == set()
+
+
 async def test_it_is_complete_only_when_the_caches_have_expired(sites, monkeypatch):
     await deploy(sites, Project(fare=Side(arguments="keep=['cache:prices']")).code())
     monkeypatch.setitem(sites[1].database.shared, CacheLifetimes, CacheLifetimes(fares=100, prices=1000))

@@ -2,6 +2,9 @@
 
 A trigger stores the aggregate's id in `chassis_deleted`, with its *link*: the value of a column in `users` or
 `subjects`. So it does not matter which code deletes the row.
+
+The record is never purged: copies have no maximum age, and a repeated erasure may cover more fields or services. It has
+no personal data, because `Inventory` rejects a link that is marked as personal.
 """
 
 from collections.abc import Iterable
