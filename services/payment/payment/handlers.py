@@ -21,7 +21,7 @@ from payment.cards import SavedCard, may_charge
 from payment.controller import capture_next, follow, load_records
 from payment.decision import Recheck
 from payment.events import CONTRACT
-from payment.holds import NextCaptures
+from payment.holds import NextCaptures, RecheckCaptures
 from payment.inputs import (
     CancelRequested,
     CaptureRequested,
@@ -134,6 +134,11 @@ async def capture_hold(wanted: CaptureRequested, changes: Transaction) -> None:
 @timers.on(NextCaptures)
 async def adopt_captures(queued: NextCaptures, payment: Payment, changes: Transaction) -> None:
     payment.captures = [*queued.amounts, *(payment.captures or ())]
+    capture_next(payment, changes)
+
+
+@timers.on(RecheckCaptures)
+async def recheck_captures(_: RecheckCaptures, payment: Payment, changes: Transaction) -> None:
     capture_next(payment, changes)
 
 

@@ -1,8 +1,10 @@
 """Answers the requests to capture a hold. One capture is wanted at a time, and further ones wait for its outcome."""
 
+from datetime import timedelta
+
 from chassis.data import Transaction
 from chassis.messaging import emit
-from chassis.timers import Timer
+from chassis.timers import Timer, schedule
 from payment import metrics
 from payment.models import UNCAPTURED, Payment
 from payment.published import PaymentCaptureRejected
@@ -15,10 +17,16 @@ class NextCaptures(Timer, kind="next_captures"):
     amounts: list[int]
 
 
+class RecheckCaptures(Timer, kind="recheck_captures"):
+    """Captures wait. An instance of 1.5.0 would apply the outcome that they wait for, and not answer them."""
+
+
 def answer_captures(payment: Payment, changes: Transaction) -> bool:
     """Answer each of `payment.captures`, oldest first, or keep it waiting. Returns whether one has become wanted."""
     before = payment.capture_cents
     payment.captures = [cents for cents in payment.captures or () if not _answer(cents, payment, changes)] or None
+    if payment.captures:
+        schedule(changes, payment, RecheckCaptures(), after=timedelta(seconds=5))
     return payment.capture_cents != before
 
 

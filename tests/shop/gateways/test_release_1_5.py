@@ -9,6 +9,7 @@ from uuid import UUID
 
 import pytest
 
+from chassis.effects import RetryableError
 from gateways.subject import PRICE, RESTORED
 from payment.resolve import NotResolvedError
 
@@ -117,5 +118,27 @@ async def test_a_part_that_was_wrongly_settled_is_owed_again(subject, upgraded):
 
 async def test_a_waiting_capture_follows_the_rejected_one(subject, upgraded):
     await upgraded("a waiting capture")
+
+    assert [each["amount_cents"] for each in subject.published("captured")] == [1600]
+
+
+async def test_a_waiting_capture_follows_a_rejection_that_an_old_instance_has_applied(subject, system, monkeypatch):
+    async def unanswered(*_):
+        raise RetryableError("no response")
+
+    subject.hold()
+    await system.settle()
+    with monkeypatch.context() as patch:
+        patch.setattr(subject.gateway, "capture", unanswered)
+        subject.capture(1)
+        subject.capture(1600)
+        await system.settle()
+    assert (await subject.payment())["captures"] == "[1600]"
+
+    await system.fetch("payment", "DELETE FROM effects")
+    await system.fetch("payment", "DELETE FROM timers WHERE kind = 'poll'")
+    await system.fetch("payment", "UPDATE payments SET capture_cents = 0")
+    await system.world.read("payment")
+    await system.advance(seconds=10)
 
     assert [each["amount_cents"] for each in subject.published("captured")] == [1600]
