@@ -12,6 +12,7 @@ from payment.gateway import ANY_REFUND, Charge, Note, OtherRefunds, Part
 from payment.models import Debt, Payment, Records
 
 Debts = dict[UUID, Debt]  # by their ids
+REPAID = ("repaid", "whole")  # the statements that `Payment.repaid_cents` adds up
 
 
 def known_debts(payment: Payment, records: Records, notes: Mapping[UUID, Note]) -> Debts:
@@ -20,7 +21,7 @@ def known_debts(payment: Payment, records: Records, notes: Mapping[UUID, Note]) 
     debts |= {id_: debt for id_, debt in _noted(payment, notes).items() if debt.outranks(debts.get(id_))}
 
     # 1.5.0 has only marked a part as paid, and added up the repayments.
-    cents = payment.repaid_cents - sum_cents(debts.values(), "repaid", "whole")
+    cents = payment.repaid_cents - sum_cents(debts.values(), *REPAID)
     stated = {debt.claim for debt in debts.values() if debt.how in ("refunded", "repaid")}
     for row in (row for row in records.refunds if row.id not in stated):
         if row.resolution == "refunded":

@@ -170,6 +170,7 @@ def _calls(  # noqa: C901, PLR0911, PLR0912, PLR0917  a table
     id_ = getattr(move, "provider_id", None) or payment.provider_id
     read, first = CheckCharge(provider_id=id_), FIRST_CALLS[payment.kind]
     may_be_paid = bool(records.debts) or (status == "refunding" and (payment.has_parts or payment.disputes is not None))
+    is_ending = isinstance(move, inputs.CancelRequested | inputs.ChargeGivenUp)
     match status, cause:
         case _, inputs.ChargeRequested():
             return [Call(first.of(payment, cause.payment_token, save_card=cause.save_card), None, payment.customer)]
@@ -189,7 +190,7 @@ def _calls(  # noqa: C901, PLR0911, PLR0912, PLR0917  a table
             return [Call(read)]
         case _, Stated():  # no earlier call may pay that money again
             return _superseding(read, VoidCharge, RefundCharge, RefundPart)
-        case "voiding" | "refunding", _ if move is cause and move and may_be_paid:
+        case "voiding" | "refunding", _ if is_ending and may_be_paid:
             return _superseding(read, _unfinished_call(payment), RefundPart)
         case "authorized" | "captured", _ if move and balance and status != balance.status:  # a hold is further ahead
             return [Call(read)]
@@ -197,7 +198,7 @@ def _calls(  # noqa: C901, PLR0911, PLR0912, PLR0917  a table
         # Take money, or give it back. A cancellation supersedes the unfinished call, which might keep failing.
         case "authorized", Charge() | inputs.CaptureRequested() if payment.capture_cents:
             return [Call(CaptureHold(provider_id=id_, amount_cents=payment.capture_cents))]
-        case "voiding", _:
+        case "voiding", _ if balance or not records.debts:  # a void refunds all, so it waits for a read
             is_cancelled = isinstance(cause, inputs.CancelRequested)
             return [Call(VoidCharge(provider_id=id_), _unfinished_call(payment) if is_cancelled else CheckCharge)]
         case "refunding", _ if move and not balance:
@@ -261,7 +262,8 @@ def _about_unreadable(payment: Payment, outcome: Outcome, check: CheckCharge) ->
     # A webhook may be the only notice of a failed refund.
     is_news = check.trigger == "webhook" and check.provider_id and payment.status in PAID and not payment.is_polled
     reason = outcome.reason if isinstance(outcome, inputs.CallRejected) else inputs.UNREADABLE
-    return f"the charge {payment.provider_id} cannot be read: {reason}" if payment.has_claims or is_news else None
+    is_needed = payment.has_claims or payment.status == "voiding" or is_news
+    return f"the charge {payment.provider_id} cannot be read: {reason}" if is_needed else None
 
 
 def _status_events(  # noqa: C901, PLR0912  a table

@@ -47,7 +47,7 @@ class ProviderCall(Performer[EffectT, OutcomeT]):
         payment = await changes.locked_or_draft(Payment, attempt.aggregate_id)
         charge = outcome if isinstance(outcome, Charge) else None
         # The way to a capture needs no further rows.
-        is_plain = payment.status in ("pending", "requires_action") and not isinstance(outcome, ChargeGivenUp)
+        is_plain = payment.status == "pending" and not isinstance(outcome, ChargeGivenUp)
         is_plain = is_plain and not (charge and (charge.parts or charge.notes))
         records = NO_RECORDS if is_plain else await load_records(payment, changes)
         if charge and payment.kind == "hold":

@@ -16,7 +16,7 @@ from sqlalchemy.exc import DBAPIError
 from chassis.data import Cause, ConnectError, Database, Transaction
 from chassis.values import amount
 from payment.controller import follow, load_records, store_debt
-from payment.debts import Debts, known_debts, next_debt, waiting_debts
+from payment.debts import REPAID, Debts, known_debts, next_debt, sum_cents, waiting_debts
 from payment.decision import Stated
 from payment.gateway import ANY_REFUND, DEBT_NAME, How
 from payment.models import Debt, Payment, Records
@@ -54,6 +54,7 @@ async def resolve(
         if debt.outranks(new) or (debt.note == new.note and how != "retry"):
             continue
         _stop_waiting(payment, records, new, is_waiting=debt.claim in waiting_claims)
+        payment.repaid_cents = max(0, payment.repaid_cents + sum_cents([new], *REPAID) - sum_cents([debt], *REPAID))
         store_debt(new, records, transaction)
         stated.append(new)
     if stated:
@@ -96,7 +97,6 @@ def _stop_waiting(payment: Payment, records: Records, debt: Debt, *, is_waiting:
         if not is_waiting or claim.max_failures is None:
             raise NotResolvedError(f"the debt {debt.name} does not wait for a retry: replay the payment's dead letters")
         claim.max_failures += 1
-    payment.repaid_cents += debt.amount_cents * (debt.how == "repaid")
     if is_waiting:
         payment.unresolved_cents = max(0, payment.unresolved_cents - debt.amount_cents)
         if row:

@@ -141,6 +141,34 @@ async def test_a_restore_carries_a_repayment_over_without_a_note(subject, system
     assert await columns(subject, "repaid_cents", "excess_cents") == (cents, 0)
 
 
+@pytest.mark.parametrize("is_readable", [True, False])
+async def test_a_repayment_is_carried_over_to_a_payment_that_waits_for_its_customer(subject, system, is_readable):
+    subject.gateway.add_notes = partial(Gateway.add_notes, subject.gateway)
+    subject.stripe.wants_confirmation = True
+    subject.charge()
+    await system.settle()
+    backup = await subject.backup()
+    subject.stripe.approve()
+    await system.advance(seconds=20)
+    subject.stripe.statuses = ["failed"] * 3
+    subject.cancel()
+    await system.settle()
+    await subject.resolve("repaid")
+
+    await subject.restore(backup | {"debts": (await subject.backup())["debts"]})
+    await system.world.read("payment")
+    if not is_readable:
+        subject.stripe.is_readable = False
+        subject.cancel()
+        await system.settle()
+        subject.stripe.is_readable = True
+        await subject.replay()
+    await system.advance(seconds=20)
+
+    assert (subject.stripe.total("succeeded"), await subject.letters()) == (0, [])
+    assert await columns(subject, "status", "repaid_cents", "excess_cents") == ("voided", PRICE, 0)
+
+
 async def test_reconcile_does_not_refund_a_lost_payment_that_was_repaid(owing, system):
     await owing.resolve("repaid")
     await system.fetch("payment", "DELETE FROM payments")
@@ -253,6 +281,17 @@ async def test_an_operator_says_whether_an_exchange_rate_explains_a_smaller_char
     assert len(paid.published("charged_back")) == (how == "whole")
     assert await paid.asked_cents() == (38 if (how, is_cancelled) == ("partial", True) else None)
     assert (paid.stripe.requests["refunds.create"], await paid.findings()) == (0, [])
+
+
+async def test_an_operator_who_corrects_whole_to_partial_has_repaid_nothing(paid):
+    await dispute(paid, "needs_response", cents=2000)
+    paid.cancel()
+    await dispute(paid, "lost")
+    [name] = await paid.asked()
+    await paid.resolve("whole")
+    await paid.resolve("partial", 900, name)
+
+    assert (*await columns(paid, "repaid_cents"), await paid.asked_cents()) == (0, 900)
 
 
 async def test_all_of_a_reversed_chargeback_is_refunded_despite_its_exchange_rate(paid):
