@@ -15,6 +15,7 @@ from chassis.testing import uuid7
 from gateways.subject import PRICE
 from payment.gateway import Gateway
 from payment.resolve import NotResolvedError
+from payment.restores import StackName
 from payment_ops.providers import Providers, repaid_subjects
 from quicksand.base.checkout import CHECKOUT
 from quicksand.base.errors import StackError
@@ -381,3 +382,14 @@ async def test_the_released_rest_of_a_hold_is_no_refund(subject, system):
     await system.settle()
 
     assert (*await columns(subject, "status", "external_cents"), await subject.findings()) == ("captured", 0, [])
+
+
+async def test_the_stack_keeps_its_name(subject):
+    names = []
+    for _ in range(2):
+        part = StackName(subject.gateway)
+        part.join(subject.instance.shared)
+        await part.open()
+        names.append(subject.gateway.stack)
+
+    assert names == [str(row["name"]) for row in await subject.rows("stack")] * 2
