@@ -184,6 +184,12 @@ async def read_freely(request: Request, limit: int = 1) -> Response:
     return JSONResponse(dict(request.query_params))
 
 
+@router.get("/page")
+async def read_page(request: Request) -> str:
+    """A query that declares no parameter, and reads one from the URL."""
+    return request.url.query
+
+
 @router.post("/loose/noted/")
 async def note_number(number: Annotated[float, Body(embed=True)]) -> dict[str, float]:
     """A command that takes any number, at a path that was declared with a slash at its end."""

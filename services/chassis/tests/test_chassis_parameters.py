@@ -1,6 +1,5 @@
 """Query parameters: a response is what the client asked for, or names what the route does not know."""
 
-from uuid import uuid4
 
 import pytest
 from chassis_shop import Shop
@@ -49,7 +48,7 @@ async def test_what_changes_nothing_is_ignored(shop: Shop, path: str) -> None:
 
 
 async def test_an_endpoint_that_declares_no_parameters_may_read_them_from_the_request(shop: Shop) -> None:
-    assert (await shop.ask("GET", f"/things/{uuid4()}?page=2")).status == 404
+    assert (await shop.ask("GET", "/things/page?page=2")).body == "page=2"
 
 
 async def test_a_command_that_would_be_done_though_only_tried_is_refused(shop: Shop) -> None:

@@ -61,7 +61,7 @@ async def test_a_transaction_on_a_node_that_hangs_is_run_again_on_the_one_that_l
 
     async def write() -> None:
         nonlocal attempts
-        async for attempt in two_ways.retrying():
+        async for attempt in two_ways.retrying(idempotent=hang is hang_in_the_commit):
             with attempt:
                 attempts += 1
                 async with two_ways.transaction("consumer") as transaction:
