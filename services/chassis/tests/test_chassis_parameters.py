@@ -1,6 +1,5 @@
 """Query parameters: a response is what the client asked for, or names what the route does not know."""
 
-
 import pytest
 from chassis_shop import Shop
 

@@ -34,7 +34,7 @@ class SampleProducts(Part):
         if not self._enabled:
             return
         try:
-            await self._database.retrying()(self._add_missing)
+            await self._database.retrying(idempotent=True)(self._add_missing)
         except Exception as error:  # noqa: BLE001  the service works without samples, and the next start tries again
             log_failure("the sample products could not be added", error)
 
