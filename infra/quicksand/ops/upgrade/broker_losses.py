@@ -16,13 +16,12 @@ DAYS = INBOX_RETENTION_DAYS - 3  # the relay republishes events that are up to o
 OLD = f"created_at < now() - interval '{DAYS} days'"
 HAS_DROPPED = """(SELECT min(seq) FROM outbox) IS DISTINCT FROM 1
     AND pg_sequence_last_value(pg_get_serial_sequence('outbox', 'seq')) IS NOT NULL"""
-IN_ORDER = (
-    "lpad(seq::text, 19, '0') || id"  # an id has the time of its first cause, so ids are not in the queue's order
-)
+# An id has the time of its first cause, so events are sorted by `seq`.
+SORTABLE = "lpad(seq::text, 19, '0') || id"
 # For each queue that may hold an event beyond the relay's reach: the newest such event in the outbox, or else the
 # oldest event there, or else the nil UUID, which nobody has received.
 FAR_ENDS = f"""
-    SELECT right(coalesce(max({IN_ORDER}) FILTER (WHERE {OLD}), min({IN_ORDER}), repeat('0', 32)), 36)
+    SELECT right(coalesce(max({SORTABLE}) FILTER (WHERE {OLD}), min({SORTABLE}), repeat('0', 32)), 36)
     FROM partitions LEFT JOIN outbox ON shard = number AND published_at IS NOT NULL AND type = ANY('{{{{{{}}}}}}')
     GROUP BY number HAVING bool_or({OLD}) OR {HAS_DROPPED}
 """
