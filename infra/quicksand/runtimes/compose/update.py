@@ -22,7 +22,7 @@ from quicksand.runtimes.compose.last_up import LastUp
 from quicksand.runtimes.docker import container_stack, containers, images
 from quicksand.runtimes.docker.containers import JOBS, Container
 from quicksand.stack import JOB_SECONDS, READY_SECONDS, StackError, migrated
-from quicksand.stack.rollout import in_rollout_order
+from quicksand.stack.rollout import readers_before_writers
 
 SERVERS = ("postgres-1", "postgres-2", "rabbitmq", "redis")
 WAIT_OPTIONS = ("--wait", "--wait-timeout", f"{READY_SECONDS:.0f}")
@@ -91,7 +91,7 @@ class Change:
         for one in found:
             if one.service in outdated & {*JOBS}:
                 one.run_docker("rm")  # Compose creates it again with the service, from the new image
-        for service in sorted(outdated & current, key=in_rollout_order(self.stack.readers_first).index):
+        for service in sorted(outdated & current, key=readers_before_writers(self.stack.readers_first).index):
             self._roll(service, [one for one in self.stack.containers.values() if one.service == service])
         return True
 
@@ -210,7 +210,7 @@ class Change:
         try:
             if outdated:
                 self._run_online_job("topology")
-            for service in in_rollout_order(self.stack.readers_first):
+            for service in readers_before_writers(self.stack.readers_first):
                 if old := [one for one in outdated if one.service == service]:
                     self._replace(service, old, made[service])
         finally:

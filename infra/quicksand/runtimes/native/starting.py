@@ -17,7 +17,7 @@ from quicksand.runtimes.native.program import Program
 from quicksand.runtimes.native.steps import Step
 from quicksand.runtimes.native.supervisor import Supervisor
 from quicksand.stack import READY_SECONDS, StackError
-from quicksand.stack.rollout import in_rollout_order
+from quicksand.stack.rollout import readers_before_writers
 
 POLL_SECONDS = 0.1
 # Limit concurrent service starts: more would starve the broker of CPU, and connections to the broker would time out.
@@ -58,7 +58,7 @@ class Start:
         yield Step("redis-users", "are known", lambda _: redis.admit_users(layout, plan), ("redis",))
         # Map each service to the instances that it waits for, so that at most `STARTING_AT_ONCE` services start
         # together.
-        ordered = in_rollout_order(self.readers_first)
+        ordered = readers_before_writers(self.readers_first)
         earlier = dict(zip(ordered[STARTING_AT_ONCE:], map(plan.instances, ordered), strict=False))
         for service in ordered:
             readers = [name for reader in self.readers_first.get(service, ()) for name in plan.instances(reader)]
