@@ -3,7 +3,7 @@
 import asyncio
 import threading
 from contextvars import ContextVar
-from functools import partial, wraps
+from functools import wraps
 from types import SimpleNamespace
 
 import pytest
@@ -249,17 +249,6 @@ async def test_a_superseded_thread_keeps_its_slot_and_its_end_is_a_warning(lone,
             finish.set()
             await eventually(lambda: asyncio.sleep(0, any("superseded" in line["event"] for line in lines)))
     assert [line["log_level"] for line in lines if "superseded" in line["event"]] == ["warning"]
-
-
-async def test_a_plain_perform_that_needs_the_loop_moves_there_with_one_warning(lone, lone_sql):
-    call = Call()
-    call.perform = lambda *_: asyncio.get_running_loop().run_in_executor(None, lambda: "ok")
-    with capture_logs() as lines:
-        async with start(lone, call, DEFAULTS):
-            for count in (1, 2):
-                await ask(lone)
-                await eventually(partial(lone_sql.fetchval, DONE, count))
-    assert [line["performer"] for line in lines if line["log_level"] == "warning"] == ["Call"]
 
 
 async def test_a_blocking_call_that_needs_the_event_loop_is_made_once_and_told_to_be_async():

@@ -13,7 +13,7 @@ SEQUENCE = r"(?<!\S)order(?![\w'/-]|\.\w)|\border[ _]by\b"
 FOREIGN_NAMES = (
     r"\b_provider\b|(?:tracer|logger)[ _]?provider",  # OpenTelemetry
     r"credential_?provider",  # redis-py
-    r"itertools import .*product|\bproduct\(|^from email\.utils import|\border=True",  # the standard library
+    r"itertools import .*product|\bproduct\(|^from email\.utils import|\border=True|static_order",  # Python
     r"\b(?:prometheus|alertmanager)_notifications?_",
     r'"parallelism": 1, "order"',  # Swarm
     r'"order", "orderby"|RENAME customer',  # SQL
