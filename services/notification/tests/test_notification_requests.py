@@ -3,7 +3,7 @@
 import asyncio
 from dataclasses import replace
 from email import message_from_bytes, policy
-from uuid import UUID, uuid5
+from uuid import uuid5
 
 import pytest
 from prometheus_client import REGISTRY
@@ -190,7 +190,7 @@ async def test_failing_attachments_are_retried_for_days(ask, sender, mailer, mon
         await sender.perform(request.effect, request.attempt)
 
     assert raised.value.alive
-    old = replace(request.attempt, id=UUID(int=uuid7().int - (6 * 86_400_000 << 80)), number=300)
+    old = replace(request.attempt, age_seconds=6 * 86_400, number=300)
     assert isinstance(await sender.perform(request.effect, old), MailRefused)
     assert mailer.sent == []
 
