@@ -25,10 +25,10 @@ types: dev  ## type-check the source with strict mypy
 	@MYPYPATH=$(starter)/services/booking:$(starter)/services/slot:$(starter)/loadtest $(PY) -m mypy \
 		$$(find $(starter) -name "*.py" -not -path "*/tests/*")
 compatibility: dev  ## report breaking changes against the last release's manual
-	@$(PY) -m quicksand.dev.compatibility
+	@$(PY) -m repo_tools.compatibility
 generate: dev  ## update the generated files after a change of events, metrics, settings, dashboards, suites or docstrings
 	@$(Q) generate
-	@$(PY) -m quicksand.dev.repository
+	@$(PY) -m repo_tools.repository
 lock: dev  ## update the hashed locks from the pyproject.toml files; UPGRADE=1 takes the newest versions
 	@infra/native/lock $(if $(filter 1,$(UPGRADE)),--upgrade)
 docs: dev  ## build the manual as a site with search, and check its links

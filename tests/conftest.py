@@ -14,8 +14,8 @@ from outside.provider import Provider
 from outside.release import Release
 from outside.shop import EDGE_SECONDS, Shop, fresh
 from quicksand.clients.tokens import Tokens
-from quicksand.dev.compatibility.release import RELEASES
 from quicksand.runtimes.native import NativeStack
+from repo_tools.compatibility.release import RELEASES
 
 CONNECTIONS = 500  # more than any test has requests at once
 

@@ -50,7 +50,7 @@ jobs:
         run: grep -qxF "version = \"${GITHUB_REF_NAME#v}\"" services/chassis/pyproject.toml
       - run: docker login ghcr.io --username "$GITHUB_ACTOR" --password-stdin <<< "$GH_TOKEN"
       - run: make dev
-      - run: .venv/bin/python -m quicksand.dev.release push "ghcr.io/${GITHUB_REPOSITORY,,}"
+      - run: .venv/bin/python -m repo_tools.release push "ghcr.io/${GITHUB_REPOSITORY,,}"
 
   bundle:
     needs: images
@@ -61,8 +61,8 @@ jobs:
       - uses: actions/checkout@v7
       - run: docker login ghcr.io --username "$GITHUB_ACTOR" --password-stdin <<< "$GH_TOKEN"
       - run: make dev
-      - run: .venv/bin/python -m quicksand.dev.release bundle "ghcr.io/${GITHUB_REPOSITORY,,}" amd64 arm64
-      - run: .venv/bin/python -m quicksand.dev.release chart "ghcr.io/${GITHUB_REPOSITORY,,}"  # the runner has Helm
+      - run: .venv/bin/python -m repo_tools.release bundle "ghcr.io/${GITHUB_REPOSITORY,,}" amd64 arm64
+      - run: .venv/bin/python -m repo_tools.release chart "ghcr.io/${GITHUB_REPOSITORY,,}"  # the runner has Helm
       - name: The release, with its part of the changelog
         run: |
           files="$GITHUB_SERVER_URL/$GITHUB_REPOSITORY/blob/$GITHUB_REF_NAME"

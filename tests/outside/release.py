@@ -6,8 +6,8 @@ import subprocess
 from pathlib import Path
 
 from quicksand.base.checkout import PYTHON
-from quicksand.dev.compatibility import release
 from quicksand.runtimes.native import NativeStack, jobs, passwords, postgres
+from repo_tools.compatibility import release
 
 
 class Release:

@@ -9,7 +9,7 @@ from pathlib import Path
 import pytest
 
 from outside.runner import ROOT, lanes, progress, sharing
-from quicksand.dev.repository import manifest
+from repo_tools.repository import manifest
 
 MARKERS = (
     ("stack", "stack"),

@@ -7,8 +7,8 @@ from pathlib import Path
 import pytest
 
 from quicksand.base.checkout import CHECKOUT
-from quicksand.dev.repository.api import contents
-from quicksand.dev.repository.api.markdown import FOLDER, Reference
+from repo_tools.repository.api import contents
+from repo_tools.repository.api.markdown import FOLDER, Reference
 
 PACKAGE = '''"""Gates. Begin with `Gate`."""
 __all__ = ["LIMIT", "Gate", "enter"]

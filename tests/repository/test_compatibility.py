@@ -8,9 +8,9 @@ import pytest
 from quicksand.base.checkout import CHECKOUT
 from quicksand.base.errors import StackError
 from quicksand.contracts.schema import Schema
-from quicksand.dev.compatibility import release
-from quicksand.dev.compatibility.__main__ import breaks, errors
-from quicksand.dev.compatibility.schemas import request_breaks, response_breaks
+from repo_tools.compatibility import release
+from repo_tools.compatibility.__main__ import breaks, errors
+from repo_tools.compatibility.schemas import request_breaks, response_breaks
 
 LEFT_OUT = ("tests", "__pycache__", "*.png", "node_modules", "runs")
 # A file, what stands in it, what somebody makes of that, and what is said of it.

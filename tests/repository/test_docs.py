@@ -15,10 +15,10 @@ from quicksand.base.checkout import CHECKOUT
 from quicksand.base.ports import Ports
 from quicksand.base.project import PROJECT
 from quicksand.cli import commands
-from quicksand.dev.compatibility.make import makefile
 from quicksand.dev.generate.reference.settings import of_processes, of_stack
 from quicksand.observe.boards import grafana
 from quicksand.runtimes.swarm import nodes
+from repo_tools.compatibility.make import makefile
 
 
 def tree(path: Path) -> list[Path]:

@@ -2,8 +2,8 @@
 
 from quicksand.base.checkout import CHECKOUT
 from quicksand.dev.generate.__main__ import drift
-from quicksand.dev.repository import excerpts
-from quicksand.dev.repository.__main__ import files
+from repo_tools.repository import excerpts
+from repo_tools.repository.__main__ import files
 
 
 def test_every_generated_file_is_up_to_date() -> None:

@@ -7,14 +7,8 @@ from collections.abc import Iterator
 from quicksand.base.checkout import CHASSIS, INFRA, MANUAL_PAGE, PACKAGE
 
 LOCATING = {"located", "Parser", "StackError", "DeclarationError"}
-# These run only in Quicksand's repository, or write files that `quicksand.dev.project.files` adapts.
-EXEMPT = (
-    "dev/repository/",
-    "dev/release/",
-    "dev/generate/compose.py",
-    "dev/generate/swarm.py",
-    "dev/generate/reference/",
-)
+# These write files that `quicksand.dev.project.files` adapts.
+EXEMPT = ("dev/generate/compose.py", "dev/generate/swarm.py", "dev/generate/reference/")
 
 
 def unlocated(node: ast.AST) -> Iterator[int]:

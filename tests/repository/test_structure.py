@@ -7,7 +7,7 @@ import pytest
 
 from outside.checkout import copy_code, run
 from quicksand.base.checkout import KIT
-from quicksand.dev.structure import chassis, kit, layers
+from repo_tools.structure import chassis, kit, layers
 
 
 def test_the_chassis_keeps_to_its_structure() -> None:
@@ -26,7 +26,7 @@ def test_a_broken_contract_and_a_cycle_are_found(tmp_path: Path) -> None:
     copy_code(KIT / "services/chassis/chassis", tmp_path / "chassis")
     (tmp_path / "chassis/values/a.py").write_text("def f():\n    import chassis.data, chassis.values.b, shop")
     (tmp_path / "chassis/values/b.py").write_text("from chassis.values import a")
-    code = "from quicksand.dev.structure import layers; print(*layers.broken())"
+    code = "from repo_tools.structure import layers; print(*layers.broken())"
     said = run(tmp_path, sys.executable, "-c", code, variables={"PYTHONPATH": str(tmp_path), "COLUMNS": "200"})
     assert "chassis.values.a -> chassis.data" in said
     assert "chassis.values.a -> shop" in said

@@ -12,8 +12,8 @@ import pytest
 from _pytest.mark.expression import Expression
 
 from outside.runner import ROOT, lanes
-from quicksand.dev.compatibility.release import RELEASES
-from quicksand.dev.repository import manifest
+from repo_tools.compatibility.release import RELEASES
+from repo_tools.repository import manifest
 
 MANIFEST = manifest.load()
 MAX_SUITES = 30

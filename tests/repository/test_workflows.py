@@ -7,7 +7,7 @@ import yaml
 
 from outside.conda import program
 from quicksand.base.checkout import CHECKOUT
-from quicksand.dev.repository import manifest
+from repo_tools.repository import manifest
 
 MANIFEST = manifest.load()
 RUNS = MANIFEST.runs()

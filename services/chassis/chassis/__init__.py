@@ -1,7 +1,7 @@
 """The library that all services share. It imports no service and knows no domain.
 
 `chassis.service` assembles a service from components ("parts"). Services import from these packages, never from the
-modules inside them (`python -m quicksand.dev.structure` shows the packages' layers):
+modules inside them:
 
 data         transactions, aggregates, state tables, failover of the database
 messaging    events, outbox, inbox, partitions

@@ -13,7 +13,7 @@ from outside.release import Release
 from outside.waiting import eventually
 from quicksand.base.services import SERVICES
 from quicksand.clients.history import unknown
-from quicksand.dev.compatibility.release import RELEASES
+from repo_tools.compatibility.release import RELEASES
 from shop.history.client_record import read
 from shop.history.lines import Cancelled, OrderSeen, Placed
 

@@ -6,7 +6,7 @@ import subprocess
 
 from outside.runner import ROOT, lanes
 from outside.runner.measurement import Measurement
-from quicksand.dev.repository import manifest
+from repo_tools.repository import manifest
 
 
 def main() -> int:

@@ -13,7 +13,7 @@ from pathlib import Path
 from typing import NamedTuple
 
 from outside.runner import ROOT, progress
-from quicksand.dev.repository.manifest import Suite
+from repo_tools.repository.manifest import Suite
 
 INTERRUPTED = 130
 REFRESH_SECONDS = 1

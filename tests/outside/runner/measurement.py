@@ -6,7 +6,7 @@ import tempfile
 from pathlib import Path
 
 from outside.runner import ROOT, lanes
-from quicksand.dev.repository.manifest import Suite
+from repo_tools.repository.manifest import Suite
 
 REPORT = ROOT / ".reports" / "coverage.txt"
 

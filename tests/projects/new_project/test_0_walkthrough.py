@@ -18,9 +18,9 @@ from new_project.conftest import NAME
 from new_project.test_dependencies import UV, locked
 from quicksand.base.checkout import CHECKOUT
 from quicksand.base.ports import free_base
-from quicksand.dev.structure.words import SHOP, Words
 from quicksand.runtimes.docker import images
 from quicksand.runtimes.docker.building import SYSTEM_BUNDLE
+from repo_tools.structure.words import SHOP, Words
 
 HOLDS = "every invariant holds"
 # The default profile without its latency SLOs, which a busy host misses.

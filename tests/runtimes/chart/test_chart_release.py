@@ -9,14 +9,14 @@ from pathlib import Path
 import yaml
 
 from outside.chart import CHART
-from quicksand.dev.release.images import version
 from quicksand.runtimes.docker.images import BUILT
+from repo_tools.release.images import version
 
 REGISTRY = "registry.example/team"
 
 
 def test_the_packaged_chart_and_its_manifests_name_the_releases_images(tmp_path: Path) -> None:
-    command = [sys.executable, "-m", "quicksand.dev.release", "chart", REGISTRY]
+    command = [sys.executable, "-m", "repo_tools.release", "chart", REGISTRY]
     done = subprocess.run(command, cwd=tmp_path, capture_output=True, text=True, check=False)
     assert done.returncode == 0, done.stderr
     package, manifests = (tmp_path / name for name in done.stdout.split())

@@ -8,9 +8,9 @@ import pytest
 
 from docker_compose.conftest import Document, compose_config
 from quicksand.base.checkout import CHECKOUT
-from quicksand.dev.release import bundle
-from quicksand.dev.release.images import version
 from quicksand.runtimes.docker.containers import RISKS_CHECK
+from repo_tools.release import bundle
+from repo_tools.release.images import version
 
 OWN = "registry.example/quicksand"
 

@@ -18,7 +18,7 @@ from installed.conftest import GIT, UV, User, with_pip
 from outside import as_on_windows
 from quicksand.base.checkout import CHECKOUT
 from quicksand.base.ports import free_base
-from quicksand.dev.release.images import version
+from repo_tools.release.images import version
 
 STACK = f"{NAME}-installed"
 LEFT_OUT = re.compile(r"\.\w+/|tests/|conftest|Makefile|CONTRIBUTING|SECURITY|infra/launcher")

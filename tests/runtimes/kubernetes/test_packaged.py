@@ -20,12 +20,12 @@ from quicksand.base.checkout import CHECKOUT, PYTHON
 from quicksand.base.ports import free_base
 from quicksand.base.waiting import until
 from quicksand.clients.tokens import Tokens
-from quicksand.dev.release.images import version
 from quicksand.runtimes import docker
 from quicksand.runtimes.kubernetes import images, lab, target
 from quicksand.runtimes.kubernetes.cluster import Cluster
 from quicksand.runtimes.kubernetes.lab import layout, network
 from quicksand.stack import probes
+from repo_tools.release.images import version
 from simulator.testing import free_port
 
 pytestmark = [pytest.mark.long, pytest.mark.phase("no_stack")]  # two releases do not fit on two cores
@@ -123,7 +123,7 @@ def pushed(shell, registry, directory):
 @pytest.fixture(scope="module")
 def release(shell, registry, pushed, directory):
     """Installed by the manual's command, from the package. Returns Helm's notes."""
-    shell(f"python -m quicksand.dev.release chart {registry}")
+    shell(f"python -m repo_tools.release chart {registry}")
     package = f"quicksand-{version()}.tgz"
     shell(f"tar --extract --file {package} quicksand/values-laptop.yaml")
     ingress = {"enabled": True, "className": "traefik", "host": HOST, "tlsSecret": "shop-tls"}

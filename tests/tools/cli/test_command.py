@@ -20,7 +20,7 @@ from quicksand.base import secret_files
 from quicksand.base.checkout import CHECKOUT, PYTHON
 from quicksand.cli import environment
 from quicksand.cli.commands import COMMANDS, Command
-from quicksand.dev.compatibility.make import makefile
+from repo_tools.compatibility.make import makefile
 
 PROGRAM = PYTHON.with_name("quicksand")
 SLOW = {"aiohttp", "asyncpg", "chassis", "cryptography", "jwt", "prometheus_client", "pydantic", "sqlalchemy", "yaml"}

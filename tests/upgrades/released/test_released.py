@@ -21,13 +21,13 @@ from outside.shop import Shop
 from outside.waiting import eventually
 from quicksand.base.checkout import PYTHON
 from quicksand.clients.tokens import Tokens
-from quicksand.dev.compatibility.release import RELEASES
 from quicksand.dev.stacks import lock_stack
 from quicksand.runtimes.native import NativeStack, StackError, free_base, services
 from released import asynchronous
 from released.dump import ALL_ERASED, STORES
 from released.orders import DATABASES, ENDS, until
 from released.restore import restore, send
+from repo_tools.compatibility.release import RELEASES
 
 pytestmark = pytest.mark.slow
 

@@ -11,7 +11,7 @@ from pathlib import Path
 import pytest
 
 from quicksand.base.checkout import PYTHON
-from quicksand.dev.compatibility.release import RELEASES
+from repo_tools.compatibility.release import RELEASES
 
 PROGRAMS = sorted(Path(__file__).with_name("programs").glob("*.py"))
 COMMITS = {"1.2.0": "d407c4c", "1.3.0": "9fb675e"}

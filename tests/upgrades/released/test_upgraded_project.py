@@ -9,11 +9,11 @@ import pytest
 from outside.checkout import python, run
 from outside.project import quicksand
 from quicksand.base.checkout import CHECKOUT, PYTHON
-from quicksand.dev.compatibility.release import RELEASES
 from quicksand.dev.stacks import lock_stack
 from quicksand.runtimes.native import NativeStack, free_base
 from released import project
 from released.orders import ENDS
+from repo_tools.compatibility.release import RELEASES
 
 pytestmark = [pytest.mark.long, pytest.mark.upgrade]
 

@@ -17,12 +17,12 @@ from outside.checkout import run
 from quicksand.base.checkout import CHECKOUT, PYTHON
 from quicksand.base.compose_files import texts
 from quicksand.base.waiting import until
-from quicksand.dev.release.images import version
 from quicksand.runtimes import docker
 from quicksand.runtimes.docker import images, ports
 from quicksand.runtimes.native import free_base
 from quicksand.runtimes.swarm.images import named, push
 from quicksand.stack import probes
+from repo_tools.release.images import version
 from simulator.testing import free_port
 
 pytestmark = [pytest.mark.long, pytest.mark.phase("no_stack")]
@@ -47,7 +47,7 @@ def registry(tmp_path: Path) -> Iterator[str]:
 def bundle(registry: str, tmp_path: Path) -> Path:
     """What a release offers, unpacked. The engine has none of its images: they are in the registry."""
     have_images()
-    release = (str(PYTHON), "-m", "quicksand.dev.release", "--stack", NAME)
+    release = (str(PYTHON), "-m", "repo_tools.release", "--stack", NAME)
     run(tmp_path, *release, "push", registry)
     architecture = docker.run("version", "--format", "{{.Server.Arch}}").strip()
     run(tmp_path, *release, "bundle", registry, architecture, variables=official(registry))

@@ -13,7 +13,7 @@ import pytest
 
 from outside.checkout import copy_code
 from quicksand.base.checkout import CHECKOUT
-from quicksand.dev.compatibility.make import makefile
+from repo_tools.compatibility.make import makefile
 
 TYPED = """O'Brien's "big"  $HOME $(id) `id` * \\ #1"""
 RECIPES = re.findall(r"^([a-z][a-z -]*):.*  #.*\n((?:\t.*\n)+)", makefile(CHECKOUT), re.MULTILINE)

@@ -2,9 +2,9 @@
 
 from quicksand.base.checkout import CHECKOUT
 from quicksand.base.parser import Parser
-from quicksand.dev.repository import attributes, excerpts, manifest, suites, tables
-from quicksand.dev.repository.api import contents
-from quicksand.dev.repository.api.markdown import FOLDER, Reference
+from repo_tools.repository import attributes, excerpts, manifest, suites, tables
+from repo_tools.repository.api import contents
+from repo_tools.repository.api.markdown import FOLDER, Reference
 
 
 def files() -> dict[str, str]:
@@ -14,10 +14,7 @@ def files() -> dict[str, str]:
 
 
 def main() -> None:
-    parser = Parser(prog="python -m quicksand.dev.repository", description=__doc__)
-    parser.parse_args()
-    if not (CHECKOUT / manifest.PATH).exists():
-        parser.error("this is not a clone of Quicksand: run `quicksand generate` instead")
+    Parser(prog="python -m repo_tools.repository", description=__doc__).parse_args()
     texts = {CHECKOUT / path: text for path, text in files().items()}
     (CHECKOUT / FOLDER).mkdir(exist_ok=True)
     for obsolete in {*(CHECKOUT / FOLDER).glob("*.md")} - texts.keys():

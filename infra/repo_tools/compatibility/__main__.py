@@ -1,4 +1,4 @@
-"""`python -m quicksand.dev.compatibility`: list what breaks a program that follows the last release's manual.
+"""`python -m repo_tools.compatibility`: list what breaks a program that follows the last release's manual.
 
 The exit status is 1 unless `intended.yml` lists exactly those breaks.
 """
@@ -13,8 +13,8 @@ import yaml
 
 from quicksand.base.checkout import CHECKOUT
 from quicksand.base.errors import StackError
-from quicksand.dev.compatibility import commands, configuration, contracts, make, names
-from quicksand.dev.compatibility.release import RELEASES, unpack
+from repo_tools.compatibility import commands, configuration, contracts, make, names
+from repo_tools.compatibility.release import RELEASES, unpack
 
 INTENDED = Path(__file__).with_name("intended.yml")
 
@@ -33,7 +33,7 @@ def errors(found: Collection[str], intended: Collection[str]) -> Iterator[str]:
 
 
 def main() -> None:
-    argparse.ArgumentParser(prog="python -m quicksand.dev.compatibility", description=__doc__).parse_args()
+    argparse.ArgumentParser(prog="python -m repo_tools.compatibility", description=__doc__).parse_args()
     last, intended = RELEASES[-1], yaml.safe_load(INTENDED.read_text()) or {}
     try:
         with tempfile.TemporaryDirectory(prefix="quicksand-release-") as directory:

@@ -7,6 +7,8 @@ from collections.abc import Iterator
 from graphlib import CycleError, TopologicalSorter
 from pathlib import Path
 
+import grimp
+
 from quicksand.base.checkout import KIT
 
 CONFIG = KIT / "pyproject.toml"
@@ -24,8 +26,6 @@ def broken() -> Iterator[str]:
 
     import-linter's own contract for cycles is stricter: it also forbids them between packages.
     """
-    import grimp  # noqa: PLC0415  only Quicksand's own `make dev` installs it
-
     command = [str(Path(sys.executable).with_name("lint-imports")), "--no-cache", f"--config={CONFIG}"]
     done = subprocess.run([sys.executable, *command], capture_output=True, text=True, check=False)  # noqa: S603  constants
     if done.returncode:

@@ -7,7 +7,7 @@ from typing import Any
 
 from quicksand.contracts.reading import read
 from quicksand.contracts.schema import Schema
-from quicksand.dev.compatibility.schemas import request_breaks, response_breaks
+from repo_tools.compatibility.schemas import request_breaks, response_breaks
 
 Document = dict[str, Any]
 METHODS = ("get", "head", "post", "put", "patch", "delete")

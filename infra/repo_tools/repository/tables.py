@@ -11,7 +11,7 @@ from chassis.effects import EffectSettings, effect_guard
 from chassis.http import peers
 from chassis.resilience import Policy
 from quicksand.base.checkout import CHECKOUT
-from quicksand.dev.repository.regions import fill
+from repo_tools.repository.regions import fill
 
 PATTERNS = "docs/concepts/patterns.md"
 RESILIENCE = "docs/concepts/resilience.md"

@@ -5,9 +5,9 @@ from collections.abc import Iterator
 from quicksand.base.checkout import CHECKOUT
 from quicksand.dev.generate.__main__ import generated, patterns
 from quicksand.dev.generate.conflicts import REGION
-from quicksand.dev.repository.api.markdown import FOLDER
-from quicksand.dev.repository.regions import fill
-from quicksand.dev.repository.suites import MAKEFILE
+from repo_tools.repository.api.markdown import FOLDER
+from repo_tools.repository.regions import fill
+from repo_tools.repository.suites import MAKEFILE
 
 PATH = ".gitattributes"
 

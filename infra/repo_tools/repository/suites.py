@@ -6,8 +6,8 @@ The generated files are kept in git, because make and CI need them before Python
 import textwrap
 from collections.abc import Iterable, Iterator
 
-from quicksand.dev.repository.manifest import TIERS, Manifest, Suite, short_name
-from quicksand.dev.repository.regions import fill
+from repo_tools.repository.manifest import TIERS, Manifest, Suite, short_name
+from repo_tools.repository.regions import fill
 
 # The command that runs each tier (a cumulative group of suites).
 COMMANDS = {"core": "make test", "ci": ".ci/run", "release": "make test-release", "all": "make test-all"}

@@ -7,7 +7,7 @@ from collections.abc import Iterator
 from pathlib import Path
 from typing import Any
 
-from quicksand.dev.compatibility import scripts, shown
+from repo_tools.compatibility import scripts, shown
 
 SOURCES = ("infra", "loadtest", "services/*")
 TABLES = ("infra/quicksand/cli/commands.toml", "loadtest/commands.toml")

@@ -8,7 +8,7 @@ from pathlib import Path
 from typing import NamedTuple
 
 from quicksand.base.checkout import KIT
-from quicksand.dev.structure import words
+from repo_tools.structure import words
 
 SERVICES = KIT / "services"
 CHASSIS = SERVICES / "chassis" / "chassis"

@@ -4,7 +4,7 @@ import re
 from collections.abc import Iterator
 from pathlib import Path
 
-from quicksand.dev.compatibility import shown
+from repo_tools.compatibility import shown
 
 TARGET = re.compile(r"^([a-z][a-z0-9 -]*):(?! \|)", re.MULTILINE)  # skips `name: | ..`, which only adds prerequisites
 # A variable that a recipe reads, or that a target's help names.

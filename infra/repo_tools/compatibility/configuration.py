@@ -6,7 +6,7 @@ from pathlib import Path
 from typing import Any
 
 from quicksand.base.compose_files import below, merged
-from quicksand.dev.compatibility import scripts, shown
+from repo_tools.compatibility import scripts, shown
 
 PORT = re.compile(r"([^:]+):(\d+)(?:/\w+)?$")  # matches a Compose port mapping: the host port and the container port
 METRIC = re.compile(r"^\| `(\w+)` \| (\w+) \| ([^|]*) \|", re.MULTILINE)

@@ -6,7 +6,7 @@ from textwrap import indent
 
 import griffe
 
-from quicksand.dev.repository.api.contents import Entry, decorator, has_section
+from repo_tools.repository.api.contents import Entry, decorator, has_section
 
 MAX_VALUE = 60  # characters; a longer value is elided
 DECORATORS = ("classmethod", "staticmethod", "abstractmethod", "contextmanager", "dataclass", "fixture")

@@ -1,16 +1,15 @@
 """Check the layers of the chassis and of the tools, and that neither refers to the shop. Exit status 1 if not."""
 
 import sys
-from importlib.util import find_spec
 
 from quicksand.base import output
 from quicksand.base.checkout import KIT
 from quicksand.base.parser import Parser
-from quicksand.dev.structure import chassis, kit, layers
+from repo_tools.structure import chassis, kit, layers
 
 
 def main() -> None:
-    parser = Parser(prog="python -m quicksand.dev.structure", description=__doc__)
+    parser = Parser(prog="python -m repo_tools.structure", description=__doc__)
     parser.add_argument("paths", nargs="*", metavar="PATH", help="list the violations of paths that contain this")
     paths = parser.parse_args().paths
     broken = [*chassis.violations(), *kit.violations(KIT)]
@@ -18,10 +17,7 @@ def main() -> None:
         broken = [each for each in broken if any(path in each for path in paths)]
     else:
         print("\n".join(layers.summary()))
-    if find_spec("importlinter"):
-        broken += layers.broken()
-    else:
-        print("the layers were not checked: in a clone of Quicksand, `make dev` installs import-linter")
+    broken += layers.broken()
     print("\n".join(broken) or "no violations")
     sys.exit(bool(broken))
 

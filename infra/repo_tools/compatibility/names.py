@@ -8,7 +8,7 @@ from pathlib import Path
 
 import griffe
 
-from quicksand.dev.compatibility import shown
+from repo_tools.compatibility import shown
 
 SOURCES = {"chassis": "services/chassis", "quicksand": "infra"}
 DOTTED = re.compile(rf"\b((?:{'|'.join(SOURCES)})(?:\.\w+)*)(?: import (\([^)]*\)|\w+(?:, *\w+)*))?")

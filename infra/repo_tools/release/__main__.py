@@ -1,4 +1,4 @@
-"""`python -m quicksand.dev.release`: push our images to a registry, then write the bundle and the chart for them."""
+"""`python -m repo_tools.release`: push our images to a registry, then write the bundle and the chart for them."""
 
 import argparse
 import os
@@ -6,12 +6,12 @@ import sys
 from functools import partial
 
 from quicksand.base.errors import StackError
-from quicksand.dev.release import bundle, chart, images
 from quicksand.stack import DEFAULT_STACK
+from repo_tools.release import bundle, chart, images
 
 
 def main() -> None:
-    parser = argparse.ArgumentParser(prog="python -m quicksand.dev.release", description=__doc__)
+    parser = argparse.ArgumentParser(prog="python -m repo_tools.release", description=__doc__)
     parser.add_argument("--stack", default=os.environ.get("STACK") or DEFAULT_STACK, help="whose images (env STACK)")
     commands = parser.add_subparsers(dest="command", required=True)
     push = commands.add_parser("push", help="build our images for this machine's architecture, and push them")
