@@ -32,8 +32,8 @@ FILES = [path for top in CHECKOUT.glob("[!.]*") for path in tree(top)]
 PAGES = sorted([*(path for path in FILES if path.suffix == ".md"), *CHECKOUT.glob(".github/**/*.md")])
 RULES = "".join(path.read_text() for path in CHECKOUT.glob("infra/prometheus/rules/*.yml"))
 
-BLOCK = re.compile(r"^```.*?^```", re.MULTILINE | re.DOTALL)
-CODE = re.compile(r"^```\w*\n(.*?)^```|`([^`]+)`", re.MULTILINE | re.DOTALL)
+BLOCK = re.compile(r"^ *```.*?^ *```", re.MULTILINE | re.DOTALL)
+CODE = re.compile(r"^ *```\w*\n(.*?)^ *```|`([^`]+)`", re.MULTILINE | re.DOTALL)
 QUOTED = re.compile(r"^```python\n# (services/\S+)\n(.*?)^```", re.MULTILINE | re.DOTALL)
 LINK = re.compile(r"\]\(([^)\s]+)\)")
 DEFINED = re.compile(r"\[`([^`]+)`\]\(([^)#]+)\)")
@@ -73,7 +73,10 @@ TUTORIAL = {"shipping"}  # the service that its reader makes
 
 def code(page: Path) -> list[str]:
     """What is set as code: whole blocks, and pieces of a sentence."""
-    return [block or piece for block, piece in CODE.findall(page.read_text())]
+    text = page.read_text()
+    if page.name == "CHANGELOG.md":  # earlier releases and the column "gone" name what no longer exists
+        text = re.sub(r"(?m)^\|.*?\||`git show .*?`", "", text.split("\n## ")[1])
+    return [block or piece for block, piece in CODE.findall(text)]
 
 
 def anchors(page: Path) -> set[str]:

@@ -22,7 +22,7 @@ from quicksand.drill import controlled
 from quicksand.load.target import Target
 from quicksand.ops.autoscale import __main__ as autoscale
 from quicksand.ops.autoscale import engines, scaler
-from quicksand.ops.backup import jobs, restore
+from quicksand.ops.backup import carried, restore
 from quicksand.ops.upgrade import postgres
 from quicksand.runtimes.native import NativeStack
 from quicksand.runtimes.swarm.deployed import DeployedStack
@@ -101,7 +101,7 @@ def typed(stack, monkeypatch, capsys):
     monkeypatch.setattr(
         program, "run_module", lambda one, *rest: (run_module if one.name in OWN_LOCK else work)(one, *rest)
     )
-    monkeypatch.setattr(jobs, "warnings", lambda *_: [])
+    monkeypatch.setattr(carried, "unreadable", lambda *_: ())
     for _, module, function in OPERATIONS.values():
         monkeypatch.setattr(module, function, work)
 
