@@ -38,13 +38,19 @@ def printed(link, language):
 @contextmanager
 def new_host(directory):
     """A host without a stack. Afterwards, its stack and the data are deleted."""
+    with copied(directory) as checkout, host_of(checkout) as host:
+        yield host
+
+
+@contextmanager
+def host_of(checkout):
+    """The same, with this clone of any version."""
     have_images()
-    with copied(directory) as checkout:
-        host = Host(checkout, directory / "home")
-        try:
-            yield host
-        finally:
-            host.shell(f"quicksand down --runtime compose --volumes --confirm {NAME}")
+    host = Host(checkout, checkout.parent / "home")
+    try:
+        yield host
+    finally:
+        host.shell(f"quicksand down --runtime compose --volumes --confirm {NAME}")
 
 
 class Host:
