@@ -1,5 +1,6 @@
 """Asking for a call: in the transaction or not at all, one at a time per order, superseded, given up in time."""
 
+import json
 from dataclasses import replace
 
 import pytest
@@ -22,7 +23,13 @@ class Void(Effect, kind="void"):
     """An effect that is not."""
 
 
-KINDS = (Charge.kind, Void.kind)
+class Send(Effect, kind="send"):
+    """An effect that is ordered by a key."""
+
+    ordering_key: str | None
+
+
+KINDS = (Charge.kind, Void.kind, Send.kind)
 
 
 @pytest.fixture
@@ -144,6 +151,18 @@ async def test_effects_of_one_order_are_leased_one_at_a_time_in_the_order_asked_
     assert await take(database) == []
     await sql.execute("UPDATE effects SET done_at = now() WHERE kind = 'charge'")
     assert [effect.kind for effect in await take(database)] == [Void.kind]
+
+
+async def test_an_effect_with_an_ordering_key_waits_only_for_those_with_the_same_key_or_none(
+    database: Database, sql: Sql
+) -> None:
+    keys = ["ann", "bob", "ann", None, "eve"]
+    await ask(database, *(Send(ordering_key=key) for key in keys), Void())
+    rounds = []
+    while leased := await take(database):
+        rounds.append({json.loads(each.payload).get("ordering_key", each.kind) for each in leased})
+        await sql.execute("UPDATE effects SET done_at = now() WHERE leased_until IS NOT NULL")
+    assert rounds == [{"ann", "bob"}, {"ann"}, {None}, {"eve"}, {"void"}]
 
 
 async def test_a_second_effect_of_an_order_is_not_handed_over_while_the_first_is_open(

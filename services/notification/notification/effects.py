@@ -48,12 +48,15 @@ class SendMail(Effect, MailContent, kind="mail"):
     email: str
     mail_from: str = ""
     reply_to: str = ""
+    ordering_key: str = ""  # the recipient, so that one full mailbox holds up no other
 
     @classmethod
     def of(cls, wanted: MailRequested, kind: Kind, subject: UUID) -> Self:
         fields = wanted.model_dump(exclude={"customer", "key", "sender", "template"})
         template: Any = wanted.template or kind  # validated as a `Kind`
-        return cls(template=template, order_id=subject, mail_from=wanted.sender, **fields)
+        return cls(
+            template=template, order_id=subject, mail_from=wanted.sender, ordering_key=wanted.email.lower(), **fields
+        )
 
 
 class MailSender(Performer[SendMail, Outcome]):
@@ -77,7 +80,7 @@ class MailSender(Performer[SendMail, Outcome]):
 
     async def perform(self, effect: SendMail, attempt: Attempt) -> Outcome | Unanswered[Outcome]:
         """Render and send the email. An invalid address fails the email; a broken template delays it until fixed."""
-        fields = effect.model_dump()
+        fields = effect.model_dump(exclude={"ordering_key"})
         try:
             if attach := ATTACHMENTS.get(effect.template):
                 variables = fields | fields.get("variables", {})

@@ -5,7 +5,9 @@
 
 from uuid import UUID
 
-from chassis.data import Changes
+from sqlalchemy import select
+
+from chassis.data import ParkError, Transaction
 from chassis.effects import request
 from chassis.messaging import Consumer, Envelope, Event, reject_repeat
 from chassis.personal import ERASED, ErasureParticipant, ErasureRequested
@@ -30,11 +32,14 @@ consumer = Consumer(CONTRACT, Notification, key=_id_without_key, timeout_seconds
 
 
 @consumer.on(*EVENTS, skip_history=SKIP_HISTORY)
-async def notify(event: Event, changes: Changes) -> None:
+async def notify(event: Event, changes: Transaction) -> None:
     """Request the email, unless the address was erased, or an email with this subject id, kind and key exists."""
     wanted = to_request(event)
     if wanted is None or wanted.email == ERASED:
         return
+    if wanted.email and wanted.email.lower() in wanted.key.lower():
+        advice = "let mapping.py give the recipient's id or role instead, then replay"
+        raise ParkError(f"the email's key contains its address, which no erasure could remove from its id: {advice}")
     kind = KINDS[event.type]
     id_ = notification_id(event.subject, kind, wanted.key)
     digest = wanted.digest(id_)  # tells a duplicate from another email with the same id
@@ -50,12 +55,24 @@ async def notify(event: Event, changes: Changes) -> None:
     )
     if notification.apply(wanted, changes):
         request(changes, notification, SendMail.of(wanted, kind, event.subject), tenant=wanted.customer)
-    elif notification.variables_digest in (None, digest):
+    elif difference := await _difference(notification, wanted.email, digest, changes):
+        reason = f"an earlier email {kind} had the same key and {difference}: give each its own key in mapping.py"
+        reject_repeat(changes, notification, RepeatRejected.of(notification, reason=reason))
+    else:
         get_logger().info("ignored a duplicate request", kind=kind, key=wanted.key)
         changes.state(Duplicates).count += 1
-    else:
-        reason = f"an earlier email {kind} had the same key and other variables: give each its own key in mapping.py"
-        reject_repeat(changes, notification, RepeatRejected.of(notification, reason=reason))
+
+
+async def _difference(earlier: Notification, address: str, digest: UUID, changes: Transaction) -> str | None:
+    """Say how a request differs from the earlier email with its id. Returns `None` for a duplicate."""
+    if earlier.variables_digest not in (None, digest):
+        return "other variables"
+    if earlier.email == ERASED or earlier.email.lower() == address.lower():
+        return None
+    corrected = select(AddressCorrection.rejected_recipient).filter_by(
+        order_id=earlier.order_id, notification_id=earlier.id
+    )
+    return None if address.lower() in map(str.lower, await changes.scalars(corrected)) else "another recipient"
 
 
 # A copy of this service takes part in erasures of personal data only if its contract subscribes to them.

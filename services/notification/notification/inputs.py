@@ -16,7 +16,7 @@ RESERVED = frozenset({"order_id", "email", "money", "subject", "self"})  # varia
 class MailRequested(MailContent):
     """Send an email about the event's aggregate, such as a purchase.
 
-    A repeat of the same kind and `key` is ignored if it has the same variables, and else rejected.
+    A repeat of the same kind and `key` is ignored if it has the same recipient and variables, and else rejected.
     """
 
     # Errors are logged, and the inputs contain email addresses.
@@ -24,7 +24,7 @@ class MailRequested(MailContent):
 
     customer: str  # the user who may read the email's status
     email: str
-    key: str = ""  # distinguishes several emails of one kind, such as the first and the second reminder
+    key: str = ""  # distinguishes several emails of one kind, such as two reminders, or two recipients
     template: str = ""  # the kind whose templates are used; default: the email's own kind
     sender: str = ""  # as `Name <address>`; default: QS_MAIL_FROM
     reply_to: str = ""  # as `Name <address>`; default: QS_MAIL_REPLY_TO

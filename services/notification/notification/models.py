@@ -46,7 +46,7 @@ class Notification(StateMachine):
 
     @property
     def subject(self) -> UUID:
-        """The id of what the email is about. The emails of one subject are sent in sequence."""
+        """The id of what the email is about. A subject's emails to one recipient are sent in order."""
         return self.order_id
 
     def apply(self, event: object, changes: Changes) -> bool:

@@ -19,7 +19,7 @@ class NotificationFailed(Event, type="notification.failed.v1"):
 
 
 class RepeatRejected(Event, type="notification.repeat_rejected.v1"):
-    """A request was not sent, because its subject has an email of this kind and key with other variables."""
+    """A request was not sent: an email of this kind and key has other variables or another recipient."""
 
     kind: str
     reason: str

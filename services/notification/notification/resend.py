@@ -36,14 +36,14 @@ CHANGED = "skipped: resent meanwhile"
 # Selects the failed emails in their original sequence, each with its latest job in `effects`, which has the content.
 FAILED = text("""
     SELECT * FROM (
-        SELECT DISTINCT ON (failed.id) failed.id, order_id, failed.kind, failed.key, failed.reason, seq, done_at,
+        SELECT DISTINCT ON (failed.id) failed.id, order_id, failed.kind, failed.key, failed.reason, email, seq, done_at,
             nullif(CAST(payload AS text), '{}') AS payload, correlation_id, causation_id,
             EXISTS (SELECT FROM notifications WHERE order_id = failed.order_id
                     AND kind = CAST(CAST(:superseded_by AS text) AS jsonb) ->> failed.kind) AS outdated
         FROM notifications AS failed
             LEFT JOIN effects ON subject = failed.order_id AND aggregate_id = failed.id AND effects.kind = 'mail'
         WHERE status = 'failed' AND strpos(failed.reason, :reason) > 0
-          AND (CAST(:order_id AS uuid) IS NULL OR order_id = :order_id)
+          AND (CAST(:order_id AS uuid) IS NULL OR order_id = :order_id) AND lower(:recipient) IN ('', lower(email))
         ORDER BY failed.id, seq DESC) AS latest
     WHERE CAST(:since AS timestamptz) IS NULL OR done_at >= :since
     ORDER BY seq
@@ -57,20 +57,27 @@ class NewAddress(NamedTuple):
     by: str
 
 
+class SeveralRecipientsError(Exception):
+    """One new address would get the emails of several recipients. The message says how to choose one."""
+
+
 async def resend(
     database: Database,
     *,
     order_id: UUID | None = None,
     since: datetime | None = None,
     reason: str = "",
+    recipient: str = "",
     to: NewAddress | None = None,
     dry_run: bool = False,
 ) -> Counter[str]:
     """Request the failed emails that match all arguments again, and print a line for each. Returns counts by result."""
     if to and not order_id:
         raise ValueError("`to` needs `order_id`, or every customer's failed emails would go to that address")
-    chosen = {"order_id": order_id, "since": since, "reason": reason}
+    chosen = {"order_id": order_id, "since": since, "reason": reason, "recipient": recipient}
     rows = await database.fetch(FAILED, {**chosen, "superseded_by": json.dumps(SUPERSEDED_BY)})
+    if to and len(recipients := sorted({row.email.lower() for row in rows if row.payload and not row.outdated})) > 1:
+        raise SeveralRecipientsError(f"the failed emails were for {', '.join(recipients)}: choose one with --recipient")
     counts = Counter[str]()
     for start in range(0, len(rows), BATCH):
         batch = rows[start : start + BATCH]
@@ -95,7 +102,7 @@ async def _queue(database: Database, rows: list[Row[Any]], to: NewAddress | None
                 stored = upcast(json.loads(row.payload), maybe_sent=False)
                 if to and to.recipient != notification.email:
                     _correct_address(transaction, notification, to)
-                stored["email"] = notification.email
+                stored |= {"email": notification.email, "ordering_key": notification.email.lower()}
                 mail = SendMail.model_validate({"template": row.kind, **stored})
                 request(transaction, notification, mail, tenant=notification.customer)
                 results[row.id] = QUEUED
@@ -134,6 +141,9 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
     parser.add_argument("order_id", nargs="?", type=UUID, metavar="ID", help="only the emails about this subject")
     parser.add_argument("--since", type=_time, metavar="TIME", help="only failures since, as 2026-01-31T12:00:00Z")
     parser.add_argument("--reason", default="", metavar="TEXT", help="only failures whose reason contains this text")
+    parser.add_argument(
+        "--recipient", default="", metavar="ADDRESS", help="only the emails that failed at this address"
+    )
     parser.add_argument("--to", type=_recipient, metavar="ADDRESS", help="send them there instead; needs ID and --by")
     parser.add_argument("--by", type=_name, metavar="NAME", help="who corrects the address, for the record")
     parser.add_argument("--dry-run", action="store_true", help="list the emails with their reasons, and change nothing")
@@ -173,6 +183,8 @@ def main() -> None:
     except (ConnectError, DBAPIError, OSError) as error:
         reason = str(error).partition("\n")[0]
         raise SystemExit(f"the service's database failed ({reason}): repeat the command for the rest") from None
+    except SeveralRecipientsError as error:
+        raise SystemExit(str(error)) from None
     except KeyboardInterrupt:
         raise SystemExit("interrupted: repeat the command for the rest") from None
     print("\n".join(f"{count:,} {result}" for result, count in counts.items()) or "no failed email matches")

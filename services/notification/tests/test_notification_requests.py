@@ -82,7 +82,7 @@ async def test_each_key_gets_one_email_and_a_duplicate_is_counted(ask, transacti
 async def test_a_repeat_with_other_variables_is_rejected_and_the_first_email_goes_out(ask, transaction, sender):
     first = await ask(key="1")
     await ask(key="1", **OTHER)
-    await ask(key="1", email="moved@example.com")
+    await ask(key="1", email="Ann@Example.com")
     await apply_outcome(transaction, sender, first.attempt, MailAccepted())
 
     assert len(requests(transaction)) == 1
@@ -91,7 +91,25 @@ async def test_a_repeat_with_other_variables_is_rejected_and_the_first_email_goe
     assert (rejected.sequence, sent.sequence) == (1, 1)  # the subject's next email has 1, too
 
 
-async def test_an_email_without_a_digest_matches_any_repeat(ask, transaction):
+@pytest.mark.parametrize("has_digest", [True, False])
+async def test_a_repeat_for_another_recipient_is_rejected_without_naming_an_address(ask, transaction, has_digest):
+    request = await ask()
+    if not has_digest:
+        (await transaction.locked(Notification, request.attempt.aggregate_id)).variables_digest = None
+
+    await ask(email="bob@example.com")
+
+    [rejected] = emitted(transaction)
+    assert "another recipient" in rejected.event.reason
+    assert "@" not in rejected.event.model_dump_json()
+
+
+async def test_a_key_with_the_address_dead_letters_the_event(ask):
+    with pytest.raises(ParkError, match="key contains its address"):
+        await ask(key="reminder/Ann@example.com")
+
+
+async def test_an_email_without_a_digest_matches_any_variables(ask, transaction):
     request = await ask()
     (await transaction.locked(Notification, request.attempt.aggregate_id)).variables_digest = None
 

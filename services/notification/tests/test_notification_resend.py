@@ -9,15 +9,25 @@ from datetime import UTC, datetime, timedelta
 import pytest
 from sqlalchemy import text
 
-from chassis.testing import deliver, uuid7
-from notification.events import OrderCancelled, OrderConfirmed
+from chassis.testing import deliver, emitted, requests, uuid7
+from notification.events import OrderCancelled, OrderConfirmed, PaymentRefunded
 from notification.handlers import consumer
-from notification.resend import BATCH, EXPIRED, OUTDATED, QUEUED, SELECTED, parse_arguments, resend
+from notification.resend import (
+    BATCH,
+    EXPIRED,
+    OUTDATED,
+    QUEUED,
+    SELECTED,
+    NewAddress,
+    SeveralRecipientsError,
+    parse_arguments,
+    resend,
+)
 
 FIELDS = {"customer": "c", "currency": "EUR", "email": "c@shop.example", "total_cents": 1250}
 ID = "01a1fce4-d4af-74a6-8b82-5b43771941ae"
 FIRST_FORMAT = """
-    UPDATE effects SET payload = payload - 'template' - 'amount_cents' - 'decimals' - 'reason'
+    UPDATE effects SET payload = payload - 'template' - 'amount_cents' - 'decimals' - 'reason' - 'ordering_key'
         || '{"kind": "order_confirmed", "customer": "c", "total_cents": 1250}'
 """
 
@@ -79,6 +89,28 @@ async def test_resend_filters_by_order_time_and_reason(database):
     assert await resend(database, reason="5.1.1") == await resend(database, since=now + day) == {}
     assert await resend(database, order_id=first.subject, reason="5.4.5", since=now - day) == {QUEUED: 1}
     assert await pending(database) == requested[:1]
+
+
+async def test_a_repeat_of_the_request_is_a_duplicate_after_its_address_was_corrected(database):
+    event = confirmed()
+    await fail(database, event)
+    await resend(database, order_id=event.subject, to=NewAddress("Right@shop.example", "sam"))
+    assert [each["ordering_key"] for each in await pending(database)] == ["right@shop.example"]
+
+    async with database.transaction("test") as transaction:
+        await deliver(transaction, consumer, event, event.model_copy(update={"email": "right@shop.example"}))
+        assert (requests(transaction), emitted(transaction)) == ([], [])
+
+
+async def test_another_address_gets_the_emails_of_only_one_recipient(database):
+    event, to = confirmed(), NewAddress("right@shop.example", "sam")
+    other = PaymentRefunded(subject=event.subject, amount_cents=1, **FIELDS | {"email": "seller@shop.example"})
+    await fail(database, event, other)
+
+    with pytest.raises(SeveralRecipientsError, match=r"c@shop\.example, seller@shop\.example: .* --recipient"):
+        await resend(database, order_id=event.subject, to=to)
+    assert await resend(database, order_id=event.subject, recipient="Seller@shop.example", to=to) == {QUEUED: 1}
+    assert [each["template"] for each in await pending(database)] == ["payment_refunded"]
 
 
 @pytest.mark.parametrize(

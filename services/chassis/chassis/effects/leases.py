@@ -9,7 +9,8 @@ leased.
 
 Effects with the same subject (the aggregate's id) are performed in the order of `seq`, which the database assigns.
 Effect ids cannot give that order, because they come from the clocks of different hosts. A parked (dead-lettered) effect
-blocks later effects of its subject until it is replayed, dropped or superseded.
+blocks later effects of its subject until it is replayed, dropped or superseded. Two effects with different values of
+`ordering_key` are independent. That key stays in the payload, because it may be personal data, which an erasure clears.
 """
 
 import math
@@ -87,9 +88,11 @@ OLDEST_FIRST = Selection()
 EARLY_RETRIES = 3
 CALLS = "attempt - untried"  # SQL for the number of an effect's calls so far
 DUE = "due_at <= now() AND (leased_until IS NULL OR leased_until < now())"
-# Whether the effect named `due` is the first of its subject that is open or has a dead letter.
+# Whether the effect named `due` is the first of its subject that is open or has a dead letter. Effects with another
+# ordering key do not count.
 IS_NEXT = """seq = (SELECT min(seq) FROM effects WHERE subject = due.subject AND (
-    done_at IS NULL OR outcome = 'parked' AND (SELECT true FROM parked WHERE parked.id = effects.id)))"""
+    done_at IS NULL OR outcome = 'parked' AND (SELECT true FROM parked WHERE parked.id = effects.id))
+    AND (seq >= due.seq OR (payload ->> 'ordering_key' <> due.payload ->> 'ordering_key') IS NOT TRUE))"""
 INTERRUPTED = "interrupted by a shutdown"  # stored in the column `outcome` of an effect that is still open
 # Selects the subjects whose long job is making progress: the job is running or moving to another instance, and has been
 # repeated at most once. A running job is recognized by a lease and a future `due_at`, which only `RENEW` sets together.
