@@ -54,7 +54,7 @@ def reject_forgotten(previous: str) -> None:
 
 def file_for_containers() -> Path:
     """Like `file`, but stricter, because containers get the file's bytes without any conversion."""
-    if (content := (found := file()).read_bytes()).startswith((codecs.BOM_UTF8, *text.UTF_16)):
+    if (content := (found := file()).read_bytes()).startswith(codecs.BOM_UTF8):
         raise StackError(f"{found} begins with a byte order mark, which pgBackRest rejects: save it as plain UTF-8")
     if not content:  # the file becomes a secret, and Swarm rejects empty secrets
         raise StackError(f"{VARIABLE} names {found}, which is empty: write the settings there, or unset {VARIABLE}")

@@ -5,7 +5,6 @@ Compose itself would need Docker's command line, which may be missing: on the na
 tests/runtimes/docker_compose/test_env_file.py compares this parser with `docker compose config`.
 """
 
-import codecs
 import os
 import re
 from collections import ChainMap
@@ -96,12 +95,12 @@ def _line_error(file: Path, content: str, position: int, reason: str) -> StackEr
 
 def _content(file: Path) -> str:
     try:
-        content = file.read_bytes()
+        content = file.read_bytes().decode(text.ENCODING, errors="replace")  # a comment may be in any encoding
     except OSError as error:
         raise StackError(f"{file} cannot be read ({error.strerror})") from None
-    if content.startswith(text.UTF_16):
+    if "\0" in content:
         raise StackError(f"{file} is UTF-16, which Docker Compose cannot read: save it as UTF-8")
-    return content.removeprefix(codecs.BOM_UTF8).decode(errors="replace")  # a comment may be in any encoding
+    return content
 
 
 def _skip(content: str, position: int) -> int:

@@ -1,28 +1,17 @@
-"""Reads text files in the encodings and line endings that editors and shells produce."""
+"""Reads the text files that people write: UTF-8, with or without a byte order mark, and with any line endings."""
 
-import codecs
 from collections.abc import Iterator
-from io import TextIOWrapper
 from pathlib import Path
 
 from quicksand.base.errors import StackError
 
-UTF_16 = (codecs.BOM_UTF16_LE, codecs.BOM_UTF16_BE)  # what `>` writes in Windows PowerShell
-
-
-def encoding(start: bytes) -> str:
-    """Return the codec for a file that begins with these bytes. The codec drops a byte order mark."""
-    return "utf-16" if start.startswith(UTF_16) else "utf-8-sig"
+ENCODING = "utf-8-sig"
 
 
 def read(file: Path) -> str:
-    """Read a file in UTF-8, or in UTF-16 with a byte order mark. Line endings are converted to LF.
-
-    Raises `StackError` naming the file if it is unreadable or in another encoding.
-    """
+    """Read a file, with LF as its line ending. Raises `StackError` if it is unreadable or in another encoding."""
     try:
-        content = file.read_bytes()
-        return content.decode(encoding(content)).replace("\r\n", "\n").replace("\r", "\n")
+        return file.read_text(encoding=ENCODING)
     except OSError as error:
         raise StackError(f"{file} cannot be read ({error.strerror})") from None
     except UnicodeDecodeError as error:
@@ -31,11 +20,9 @@ def read(file: Path) -> str:
 
 
 def lines(file: Path) -> Iterator[tuple[int, str]]:
-    """Stream the non-blank lines of a file as (line number, line), counting from 1.
-
-    The encodings are those of `read`, but an undecodable byte becomes U+FFFD. Raises `OSError`.
-    """
-    with file.open("rb") as content:  # open only once, because the file may be a pipe
-        codec = encoding(content.peek(len(codecs.BOM_UTF16)))
-        with TextIOWrapper(content, codec, errors="replace") as decoded:
-            yield from ((number, line) for number, line in enumerate(decoded, start=1) if line.strip())
+    """Stream the non-blank lines as (number from 1, line). Raises `OSError`, or `StackError` for another encoding."""
+    try:
+        with file.open(encoding=ENCODING) as stream:
+            yield from ((number, line) for number, line in enumerate(stream, start=1) if line.strip())
+    except UnicodeDecodeError:
+        raise StackError(f"{file} is not UTF-8: save the file as UTF-8") from None

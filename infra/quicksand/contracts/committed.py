@@ -108,7 +108,7 @@ def _blob(commit: str, root: Path) -> str:
 
 
 def _parse(content: bytes) -> Snapshot | None:
-    return Snapshot.parse(content.decode(text.encoding(content), errors="replace"))
+    return Snapshot.parse(content.decode(text.ENCODING, errors="replace"))
 
 
 def _git(root: Path, *arguments: str) -> bytes:

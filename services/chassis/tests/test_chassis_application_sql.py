@@ -54,7 +54,7 @@ def dump(source, *options):
     ("options", "encoding"),
     [
         ("", "utf-8"),
-        ("--schema=public --quote-all-identifiers", "utf-16"),
+        ("--schema=public --quote-all-identifiers", "utf-8"),
         ("--create --clean --use-set-session-authorization", "utf-8-sig"),
         ("--clean --no-owner --no-privileges --exclude-schema=*_sidecar", "utf-8"),
     ],
@@ -80,7 +80,7 @@ async def test_any_schema_dump_gives_the_tables_with_their_policies(source, addr
     [
         (["--schema-only", "--format=custom"], "is an archive: convert it with pg_restore"),
         ([], "has the tables' rows: add --schema-only"),
-        (["--schema-only", "--encoding=LATIN1"], "add --encoding=UTF8"),
+        (["--schema-only", "--encoding=LATIN1"], "pg_dump --encoding=UTF8 --file"),
         ("--\n-- PostgreSQL database cluster dump\n--\nCREATE ROLE web;", "has a whole server"),
         ("SELECT 1;\n\nCREATE TABLE a (b public.citext);", "line 3, .*citext.*CREATE EXTENSION"),
         ("CREATE EXTENSION absent;", "install it on the tests' Postgres server"),

@@ -123,9 +123,8 @@ def test_keys_are_read_in_any_unicode_encoding(tmp_path, encoding):
     assert KeyFile(public, production=True).find(kid)
 
 
-@pytest.mark.parametrize("encoding", ["utf-8-sig", "utf-16"])
-def test_a_service_outside_the_stack_reads_its_password_in_any_unicode_encoding(tmp_path, encoding):
-    (file := tmp_path / "password").write_text("p ä\r\n", encoding=encoding)
+def test_a_service_outside_the_stack_reads_a_password_with_a_byte_order_mark(tmp_path):
+    (file := tmp_path / "password").write_text("p ä\r\n", encoding="utf-8-sig")
     assert SecretFile(file).get_secret_value() == "p ä"
 
 

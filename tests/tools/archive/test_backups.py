@@ -104,7 +104,7 @@ def test_a_time_chooses_the_cluster_and_a_successor_gets_a_warning() -> None:
     ],
 )
 def test_the_native_repository_is_the_stacks_unless_the_settings_name_another(tmp_path, line, path) -> None:
-    (file := tmp_path / "backup.conf").write_text(f"[global]\r\n{line}\r\n", encoding="utf-16")
+    (file := tmp_path / "backup.conf").write_text(f"[global]\r\n{line}\r\n", encoding="utf-8-sig")
     joined = patroni.pgbackrest_conf(Layout(Path("/stack")), Plan(backup_conf=str(file)))
     assert line in joined.splitlines()
     assert (option_in(joined, "repo1-path"), joined.count("repo1-path")) == (path, 1 if path else 0)

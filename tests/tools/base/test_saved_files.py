@@ -1,9 +1,10 @@
-"""A file is read as the clean one after an editor or PowerShell has saved it."""
+"""A file is read as the clean one after an editor on Windows has saved it, or is rejected for its encoding."""
 
 import json
 
 import pytest
 
+from quicksand.base import text
 from quicksand.base.errors import StackError
 from quicksand.clients import addresses
 from quicksand.load import record, results
@@ -14,7 +15,7 @@ ID = "01a1fce4-d4af-74a6-8b82-5b43771941ae"
 FAULT = json.dumps({"kind": "fault", "at": 1.0, "name": "für"}, ensure_ascii=False)
 
 
-@pytest.fixture(params=["utf-8", "utf-8-sig", "utf-16"])
+@pytest.fixture(params=["utf-8", "utf-8-sig"])
 def saved(request, tmp_path):
     def save(name, content):
         (tmp_path / name).write_text(f"{content}\n\n", encoding=request.param, newline="\r\n")
@@ -25,6 +26,14 @@ def saved(request, tmp_path):
 
 def test_explained_ids(saved):
     assert verify._ids(saved("ids", f"{ID}: für")) == [ID]
+
+
+@pytest.mark.parametrize("encoding", ["utf-16", "cp1252"])
+@pytest.mark.parametrize("read", [verify._ids, client_record.read, text.read])
+def test_another_encoding_is_named_as_the_cause(tmp_path, read, encoding):
+    (tmp_path / "file").write_text(FAULT, encoding=encoding)
+    with pytest.raises(StackError, match=r"file.* is not UTF-8: save the file as UTF-8"):
+        read(tmp_path / "file")
 
 
 def test_explained_ids_in_upper_case(saved):

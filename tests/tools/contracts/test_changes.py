@@ -305,10 +305,9 @@ def test_bad_input_is_named(repository):
     repository.rejects(TIP, "restore it from git")
 
 
-@pytest.mark.parametrize("codec", ["utf-8-sig", "utf-16"])
-def test_a_file_with_a_byte_order_mark_is_the_baseline(repository, codec):
+def test_a_file_with_a_byte_order_mark_is_the_baseline(repository):
     repository.commit(both())
-    repository.file.write_text(TIP.dump(), encoding=codec, newline="\r\n")
+    repository.file.write_text(TIP.dump(), encoding="utf-8-sig", newline="\r\n")
     assert committed.generated(repository.root) == Snapshot.parse(TIP.dump())
     repository.git("commit", "--all", "--message", "saved on Windows")
     repository.rejects(BONUS, "tip is no longer written")

@@ -87,7 +87,7 @@ async def notes(database):
     return (await database.fetch(COUNT))[0][0]
 
 
-@pytest.mark.parametrize(("user", "encoding"), [("super", "utf-8-sig"), ("admin", "utf-16")])
+@pytest.mark.parametrize(("user", "encoding"), [("super", "utf-8-sig"), ("admin", "utf-8")])
 async def test_row_level_security_applies_to_the_service_and_not_to_the_owner(diary, user, encoding):
     assert await notes(await diary(ROLES, user, encoding=encoding)) == 1
     database, router = await diary(ROLES, user), APIRouter(route_class=ServiceRoute)  # while the first is open

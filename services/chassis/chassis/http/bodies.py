@@ -71,7 +71,13 @@ class JsonRequest(Request):
         if self._document is UNPARSED:
             body = await self.body()
             try:
-                content = READER.decode(body.decode(json.detect_encoding(body), "surrogatepass"))
+                content = json.loads(
+                    body,
+                    parse_int=integer,
+                    parse_float=number,
+                    parse_constant=constant,
+                    object_pairs_hook=unique_members,
+                )
             except RecursionError:
                 raise UnreadableError(400, TOO_DEEP) from None
             except ValueError as error:
@@ -142,8 +148,3 @@ def _error(what: str) -> json.JSONDecodeError:
 def _charset(content_type: str) -> str:
     match = re.search(r';\s*charset\s*=\s*"?([^\s";]*)', content_type, re.IGNORECASE)
     return match[1].lower() if match else ""
-
-
-READER = json.JSONDecoder(
-    parse_int=integer, parse_float=number, parse_constant=constant, object_pairs_hook=unique_members
-)

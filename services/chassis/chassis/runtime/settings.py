@@ -9,7 +9,6 @@ Settings never change, except for a secret in a file: each new connection reads 
 be rotated without a restart. Until the server has the new password, the file holds the old password in a second line.
 """
 
-import codecs
 import os
 from collections.abc import Awaitable, Callable, Iterator
 from contextlib import suppress
@@ -34,10 +33,7 @@ def secrets_directory() -> Path:
 
 
 def _read_secret(path: Path) -> str:
-    """Read a secret as UTF-8 whatever the locale is, or as UTF-16 with a BOM, which Windows PowerShell writes."""
-    content = path.read_bytes()
-    is_utf_16 = content.startswith((codecs.BOM_UTF16_LE, codecs.BOM_UTF16_BE))
-    return content.decode("utf-16" if is_utf_16 else "utf-8-sig").strip()
+    return path.read_text(encoding="utf-8-sig").strip()
 
 
 class RevokedSecretError(ConnectionError):

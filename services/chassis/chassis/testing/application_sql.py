@@ -4,7 +4,6 @@ The dump may come from a newer pg_dump, with any options. So the dump is run sta
 statements that only concern the server on which it was made.
 """
 
-import codecs
 import re
 from collections.abc import Iterator
 from pathlib import Path
@@ -71,20 +70,18 @@ async def load(connection: "asyncpg.Connection[Any]", file: Path, service: str) 
 
 
 def _read(file: Path) -> str:
-    """Read a dump in UTF-8, or in UTF-16 with a BOM, which Windows PowerShell writes."""
     try:
         content = file.read_bytes()
     except OSError as error:
         raise UnusableError(f"{file} cannot be read ({error.strerror}): write it with pg_dump --schema-only") from None
-    encoding = "utf-16" if content.startswith((codecs.BOM_UTF16_LE, codecs.BOM_UTF16_BE)) else "utf-8-sig"
-    sql = content.decode(encoding, errors="replace").replace("\r\n", "\n")
+    sql = content.decode("utf-8-sig", errors="replace").replace("\r\n", "\n")
     for pattern, problem in OTHER_DUMPS.items():
         if re.search(pattern, sql, re.MULTILINE):
             raise UnusableError(f"{file} {problem}")
     try:
-        content.decode(encoding)
+        content.decode()
     except UnicodeError:
-        raise UnusableError(f"{file} is neither UTF-8 nor UTF-16: add --encoding=UTF8 to pg_dump") from None
+        raise UnusableError(f"{file} is not UTF-8: write it with pg_dump --encoding=UTF8 --file") from None
     return sql
 
 

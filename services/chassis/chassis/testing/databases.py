@@ -2,7 +2,6 @@
 
 import asyncio
 import importlib.util
-import json
 import tomllib
 from pathlib import Path
 from typing import Any
@@ -77,8 +76,7 @@ def _manifest(service: str) -> dict[str, Any]:
     """Read the `service.toml` beside the service's package. Empty if there is none."""
     for package in importlib.import_module(service).__path__:
         if (file := Path(package).with_name("service.toml")).is_file():
-            content = file.read_bytes()
-            return tomllib.loads(content.decode(json.detect_encoding(content)))  # Windows writes a BOM, or UTF-16
+            return tomllib.loads(file.read_text(encoding="utf-8-sig"))
     return {}
 
 

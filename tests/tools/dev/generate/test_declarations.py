@@ -22,7 +22,6 @@ MANIFEST = (CHECKOUT / "services" / "notification" / "service.toml").read_text()
 DRILL = (files.OWN / "provider-down.yml").read_text()
 PANEL = "- {title: Mine, normal: Flat., unit: none, queries: {all: up}}\n"
 PROFILE = "mine: {what: a test, phases: [[0.5, 10]]}\n"
-SAVED = pytest.mark.parametrize("encoding", ["utf-8-sig", "utf-16"])
 
 
 def manifest(directory, text, encoding="utf-8", name="notification"):
@@ -71,9 +70,8 @@ def test_a_service_without_paths_has_no_rule_at_the_edge():
     assert edge.regions([replace(services.SERVICES["order"], paths=[])])["infra/edge/haproxy.cfg"]["paths"] == ""
 
 
-@SAVED
-def test_a_manifest_is_read_in_any_unicode_encoding(tmp_path, encoding):
-    assert manifest(tmp_path, MANIFEST + "\n", encoding) == services.SERVICES["notification"]
+def test_a_manifest_may_have_a_byte_order_mark(tmp_path):
+    assert manifest(tmp_path, MANIFEST + "\n", "utf-8-sig") == services.SERVICES["notification"]
 
 
 def test_a_manifest_in_another_encoding_is_rejected_with_its_line(tmp_path):
@@ -118,9 +116,8 @@ def test_a_wrong_drill_is_named(tmp_path, text, sentence):
         declared.read("mine", files.Source(own=tmp_path / "mine.yml"))
 
 
-@SAVED
-def test_a_drill_is_read_in_any_unicode_encoding(tmp_path, encoding):
-    (tmp_path / "provider-down.yml").write_text(DRILL, encoding=encoding, newline="\r\n")
+def test_a_drill_may_have_a_byte_order_mark(tmp_path):
+    (tmp_path / "provider-down.yml").write_text(DRILL, encoding="utf-8-sig", newline="\r\n")
     found = declared.read("provider-down", files.Source(own=tmp_path / "provider-down.yml"))
     assert found == declared.drills()["provider-down"]
 
@@ -162,7 +159,7 @@ def test_a_wrong_panel_is_named(tmp_path, text, sentence):
 
 
 def test_a_file_of_comments_has_no_panels(tmp_path):
-    (tmp_path / "panels.yml").write_text("# none yet\n", encoding="utf-16")
+    (tmp_path / "panels.yml").write_text("# none yet\n", encoding="utf-8-sig")
     assert boards.own_panels(tmp_path / "panels.yml") == []
 
 
