@@ -15,7 +15,7 @@ from outside.checkout import copied, run
 from outside.shop import Shop
 from outside.waiting import eventually
 from quicksand.clients.tokens import Tokens
-from quicksand.runtimes.native import Stack, free_base
+from quicksand.runtimes.native import NativeStack, free_base
 from quicksand.topology.files import is_marker
 
 pytestmark = [pytest.mark.phase("no_stack"), pytest.mark.timeout(1500)]
@@ -45,7 +45,7 @@ class Scene:
         await asyncio.to_thread(run, self.checkout, *command, variables=self.variables)
 
     async def sql(self, database, statement):
-        return (await asyncio.to_thread(Stack(NAME).sql, statement, database)).strip()
+        return (await asyncio.to_thread(NativeStack(NAME).sql, statement, database)).strip()
 
     async def until(self, database, condition):
         await eventually(lambda: self.sql(database, condition), lambda said: said == "t", seconds=180)
@@ -68,22 +68,22 @@ class Scene:
 
     async def is_queued(self):
         listing = ("rabbitmq", "list_queues", "--vhost", "orders", "--formatter", "json", "name", "messages")
-        queues = json.loads(await asyncio.to_thread(Stack(NAME).control, *listing))
+        queues = json.loads(await asyncio.to_thread(NativeStack(NAME).control, *listing))
         return any(queue["messages"] for queue in queues if not is_marker(queue["name"]))
 
 
 @pytest.fixture
 def scene(tmp_path):
-    Stack(NAME).down(volumes=True)
+    NativeStack(NAME).down(volumes=True)
     with copied(tmp_path) as checkout:
         yield Scene(checkout)
-        Stack(NAME).down(volumes=True)
+        NativeStack(NAME).down(volumes=True)
 
 
 async def test_a_third_party_sees_one_key_for_each_action_and_no_order_from_before_its_service(scene):
     async with RawTestServer(scene.third_party) as server, aiohttp.ClientSession() as session:
         await scene.quicksand("up")
-        shop = Shop(session, Stack(NAME).url("edge"), Tokens.load(NAME))
+        shop = Shop(session, NativeStack(NAME).url("edge"), Tokens.load(NAME))
         sku = await shop.stock_up()
         await scene.confirmed(shop, "before", sku)
         for service, (party, heard, told) in CHAIN.items():
@@ -111,7 +111,7 @@ async def test_a_third_party_sees_one_key_for_each_action_and_no_order_from_befo
             assert await scene.invoiced(2) == events
 
         await scene.quicksand("down")
-        shutil.rmtree(Stack(NAME).layout.data("rabbitmq"))
+        shutil.rmtree(NativeStack(NAME).layout.data("rabbitmq"))
         await scene.quicksand("up")
         await scene.until("orders", REPUBLISHED)
         await eventually(scene.is_queued, lambda queued: not queued, seconds=180)
