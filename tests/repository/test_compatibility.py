@@ -5,9 +5,9 @@ from pathlib import Path
 
 import pytest
 
+from chassis.contracts.schema import Schema
 from quicksand.base.checkout import CHECKOUT
 from quicksand.base.errors import StackError
-from quicksand.contracts.schema import Schema
 from repo_tools.compatibility import release
 from repo_tools.compatibility.__main__ import breaks, errors
 from repo_tools.compatibility.schemas import request_breaks, response_breaks

@@ -10,11 +10,12 @@ from collections.abc import Collection
 from dataclasses import replace
 from pathlib import Path
 
+from chassis.contracts import rules
+from chassis.contracts.snapshot import Snapshot
 from quicksand.base import text
 from quicksand.base.checkout import CHECKOUT
 from quicksand.base.errors import StackError
-from quicksand.contracts import rules
-from quicksand.contracts.snapshot import Snapshot
+from quicksand.contracts import messages
 
 FILE = "docs/contracts.json"
 ORIGINAL = "QUICKSAND_COPY_OF"  # in a copy without `.git`, this variable names the original checkout
@@ -27,7 +28,7 @@ def check(code: Snapshot, accept: Collection[str] = (), root: Path = CHECKOUT) -
     contracts file yet, its existing problems are recorded as known, and only ever cause warnings.
     """
     parents, own = baselines(root), generated(root)
-    rules.reject_unknown(accept, code, *parents)
+    messages.reject_unknown(accept, code, *parents)
     lists = [own, *parents] if own else parents
     accepted, known = {key for each in lists for key in each.accepted}, {key for each in lists for key in each.known}
     new = code.with_history(parents)
@@ -43,9 +44,9 @@ def check(code: Snapshot, accept: Collection[str] = (), root: Path = CHECKOUT) -
     found = [each for each in found if not each.is_in(accepted)]
     if parents and not _came_by_merge(root):
         breaks = [each for each in found if each.is_silent or not (each.harmless or each.is_in(known))]
-        rules.reject(breaks, "committed", "quicksand generate")
+        messages.reject(breaks, "committed", "quicksand generate")
     lasting = [each.key for each in remaining if not each.is_in(accepted)]
-    return replace(new, accepted=sorted(accepted), known=lasting), rules.warnings(found)
+    return replace(new, accepted=sorted(accepted), known=lasting), messages.warnings(found)
 
 
 def _is_unchanged(key: str, old: Snapshot, new: Snapshot) -> bool:

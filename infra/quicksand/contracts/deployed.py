@@ -11,11 +11,12 @@ from dataclasses import replace
 from graphlib import CycleError, TopologicalSorter
 from pathlib import Path
 
+from chassis.contracts import rules
+from chassis.contracts.snapshot import Snapshot
 from quicksand.base.checkout import CHECKOUT
 from quicksand.base.ports import split_instance
 from quicksand.base.services import SERVICES
-from quicksand.contracts import committed, rules
-from quicksand.contracts.snapshot import Snapshot
+from quicksand.contracts import committed, messages
 from quicksand.stack import Report, Stack, StackError
 from quicksand.topology import leftovers
 from quicksand.topology.files import Row
@@ -46,12 +47,12 @@ def checked(stack: Stack, accept: Collection[str], report: Report, root: Path = 
     old = stored or (next(iter(committed.baselines(root)), None) if _has_data(stack) else None)
     found = _unaccepted(old or Snapshot(), code, accept)
     if old and (breaks := _breaks(old, found)):
-        rules.reject_unknown(accept, old, code)
-        rules.reject(breaks, "deployed" if stored else "committed", COMMAND)
+        messages.reject_unknown(accept, old, code)
+        messages.reject(breaks, "deployed" if stored else "committed", COMMAND)
     if old and _instances(stack) and stack.running:
         fields = [each for each in rules.new_fields(old, code) if each.name not in accept]
         stack.readers_first = _readers_first(stack, fields)
-    for warning in rules.warnings(found):
+    for warning in messages.warnings(found):
         report(warning)
 
     with ExitStack() as undo:
@@ -91,9 +92,11 @@ def _readers_first(stack: Stack, fields: list[rules.Finding]) -> dict[str, set[s
     try:
         TopologicalSorter(readers).prepare()
     except CycleError as error:
-        rules.reject([each for each in fields if {each.writer, each.reader} <= {*error.args[1]}], "deployed", COMMAND)
+        messages.reject(
+            [each for each in fields if {each.writer, each.reader} <= {*error.args[1]}], "deployed", COMMAND
+        )
     if stack.runtime not in ONE_BY_ONE:
-        rules.reject(fields, "deployed", COMMAND)
+        messages.reject(fields, "deployed", COMMAND)
     return readers
 
 
@@ -105,7 +108,7 @@ def _check_started(stack: Stack, old: Snapshot, code: Snapshot, accept: Collecti
     """
     found = [each for each in _unaccepted(old, code, accept) if each.rule is not rules.Rule.FORWARD]
     try:
-        rules.reject(_breaks(old, found), "deployed", COMMAND)
+        messages.reject(_breaks(old, found), "deployed", COMMAND)
     except StackError as error:
         _store(stack, old.with_history([code]))
         raise StackError(f"'{stack.name}' was stopped and now runs the new code, but {error}") from None

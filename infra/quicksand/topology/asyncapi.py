@@ -3,13 +3,11 @@
 from collections.abc import Sequence
 from typing import Any
 
-from pydantic.json_schema import GenerateJsonSchema
-from pydantic_core.core_schema import DecimalSchema, ModelSchema
-
 from chassis.messaging.broker import EXCHANGE
 from chassis.messaging.events import Contract, Envelope, Event
 from chassis.messaging.payloads import read_keys, written_keys
 from chassis.messaging.publishing.message import ONE, SEVERAL
+from chassis.messaging.schemas import AsSent
 from quicksand.topology.contracts import publishers
 
 SCHEMAS = "#/components/schemas"
@@ -45,21 +43,6 @@ def envelope() -> dict[str, Any]:
     schema = Envelope.model_json_schema()
     schema["required"] = [name for name, field in Envelope.model_fields.items() if field.default is not None]
     return schema
-
-
-class AsSent(GenerateJsonSchema):
-    """Names a model's fields as they are published: by alias only if the model has `serialize_by_alias`."""
-
-    def model_schema(self, schema: ModelSchema) -> dict[str, Any]:
-        outer, self.by_alias = self.by_alias, schema["cls"].model_config.get("serialize_by_alias", False)
-        try:
-            return super().model_schema(schema)
-        finally:
-            self.by_alias = outer
-
-    def decimal_schema(self, schema: DecimalSchema) -> dict[str, Any]:
-        """Mark a `Decimal`, which is sent as a string, with a format that distinguishes it from text."""
-        return super().decimal_schema(schema) | {"format": "decimal"}
 
 
 def schemas(event: type[Event]) -> dict[str, Any]:

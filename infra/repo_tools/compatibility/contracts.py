@@ -5,8 +5,8 @@ from collections.abc import Iterator
 from pathlib import Path
 from typing import Any
 
-from quicksand.contracts.reading import read
-from quicksand.contracts.schema import Schema
+from chassis.contracts.reading import read
+from chassis.contracts.schema import Schema
 from repo_tools.compatibility.schemas import request_breaks, response_breaks
 
 Document = dict[str, Any]

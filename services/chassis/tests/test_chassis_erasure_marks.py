@@ -15,13 +15,13 @@ from hypothesis import strategies as st
 from prometheus_client import REGISTRY
 from sqlalchemy import text
 
+from chassis.contracts.snapshot import Snapshot
 from chassis.data.driver.catalog import CATALOG
 from chassis.data.ids import uuid7
 from chassis.personal import ERASED, KeepsPersonalData
 from chassis.reads.caches import CacheLifetimes
 from chassis.runtime import Shared
 from quicksand.base.errors import StackError
-from quicksand.contracts.snapshot import Snapshot
 from quicksand.dev.generate import erasures
 
 ANN, BOB = "555-0100", "555-0199"

@@ -10,13 +10,13 @@ from typing import Annotated, Literal
 import pytest
 from pydantic import AliasChoices, Field, PlainSerializer, create_model
 
+from chassis.contracts.snapshot import Snapshot
 from chassis.effects import Effect
 from chassis.messaging import Contract, Event
 from chassis.timers import Timer
 from quicksand.base.errors import StackError
 from quicksand.contracts import committed, deployed
 from quicksand.contracts.describing import describe
-from quicksand.contracts.snapshot import Snapshot
 from quicksand.dev.scaffold import trial
 from quicksand.stack import Component, Stack
 

@@ -13,11 +13,11 @@ from hypothesis import strategies as st
 from pydantic import AliasChoices, AliasPath, AwareDatetime, BaseModel, Field, Json, SecretStr, create_model
 from pydantic_core import to_jsonable_python
 
+from chassis.contracts.reading import read
+from chassis.contracts.schema import Schema
 from chassis.messaging import Event
 from chassis.messaging.payloads import dump, parse
-from quicksand.contracts.describing import expected, written
-from quicksand.contracts.reading import read
-from quicksand.contracts.schema import Schema
+from chassis.messaging.schemas import expected, written
 
 SUBJECT = UUID(int=1)
 DEFAULT = object()

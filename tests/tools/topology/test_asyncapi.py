@@ -93,7 +93,7 @@ def test_what_the_relay_sends_is_exactly_one_of_its_channels_messages(document, 
 
 def test_the_envelope_requires_what_is_always_on_the_wire(document: dict[str, Any]) -> None:
     required = set(document["components"]["schemas"]["envelope"]["required"])
-    assert required == set(Envelope.model_fields) - {"causationid", "traceparent"}
+    assert required == set(Envelope.model_fields) - {"causationid", "traceparent", "resent"}
 
 
 def test_what_a_subscriber_reads_is_in_the_data(document: dict[str, Any]) -> None:

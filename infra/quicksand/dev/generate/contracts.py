@@ -3,8 +3,8 @@
 from collections.abc import Collection
 from dataclasses import replace
 
+from chassis.contracts.snapshot import Snapshot
 from quicksand.contracts import committed, describing
-from quicksand.contracts.snapshot import Snapshot
 from quicksand.dev.generate import erasures
 from quicksand.topology.contracts import check_contracts, load
 

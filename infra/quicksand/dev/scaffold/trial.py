@@ -10,10 +10,11 @@ from dataclasses import dataclass, field
 from pathlib import Path
 from tempfile import TemporaryDirectory
 
+from chassis.contracts import rules
 from launcher import write
 from quicksand.base.checkout import CHASSIS, CHECKOUT, PACKAGE, RUNS
 from quicksand.base.errors import StackError
-from quicksand.contracts import committed, rules
+from quicksand.contracts import committed
 
 LEFT_OUT = (".git", ".venv", ".*_cache", ".hypothesis", "__pycache__", ".stacks.json", ".compose", ".reports", ".site")
 

@@ -12,7 +12,7 @@ from dataclasses import dataclass, field, replace
 from decimal import Decimal
 from typing import Any
 
-from quicksand.contracts.schema import Schema
+from chassis.contracts.schema import Schema
 
 KEYS = "x-keys"  # our schema keyword for a field's aliases: the JSON paths that are tried before the field's name
 FORBIDDEN = "is written, but the reader forbids extra fields"

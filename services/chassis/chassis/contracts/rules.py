@@ -11,13 +11,11 @@ from enum import Enum
 from functools import partial
 from itertools import groupby
 
-from quicksand.base.checkout import located
-from quicksand.base.errors import StackError
-from quicksand.contracts.reading import FORBIDDEN, Reading, read
-from quicksand.contracts.schema import Schema
-from quicksand.contracts.snapshot import Payload, Raw, Snapshot
+from chassis.contracts.reading import FORBIDDEN, Reading, read
+from chassis.contracts.schema import Schema
+from chassis.contracts.snapshot import Payload, Raw, Snapshot
 
-PAGE = located("docs/how-to/changing-events.md")
+PAGE = "docs/how-to/changing-events.md"
 HEADING = "this change breaks the"
 
 
@@ -230,23 +228,9 @@ def _read(writer: Raw, reader: Raw) -> Reading:
     return read(Schema(writer, writer), Schema(reader, reader))
 
 
-def warnings(found: Iterable[Finding]) -> list[str]:
-    return [f"warning: {each}" for each in found]
-
-
-def reject(breaks: Collection[Finding], baseline: str, command: str) -> None:
-    """Raise `StackError` if there are breaks, listing the safe steps and the command that accepts them."""
-    if not breaks:
-        return
+def explain(breaks: Iterable[Finding], baseline: str, acceptance: str) -> str:
+    """List the breaks with their safe steps. `acceptance` says how to deploy them anyway."""
     lines = [f"{HEADING} {baseline} contracts:"]
     for advice, group in groupby(breaks, key=lambda each: each.advice):
         lines += [*(f"  {each}" for each in group), f"    safe: {advice}"]
-    options = " ".join(f"--accept {name}" for name in sorted({each.name for each in breaks}))
-    raise StackError("\n".join([*lines, f"see {PAGE}; if the breaking change is intended: {command} {options}"]))
-
-
-def reject_unknown(names: Iterable[str], *snapshots: Snapshot) -> None:
-    """Raise `StackError` for an argument of `--accept` that names no payload in any of the snapshots."""
-    choices = {name for each in snapshots for name in each.payloads}
-    if unknown := sorted({*names} - choices):
-        raise StackError(f"no event, effect or timer is called {unknown[0]}: choose from {', '.join(sorted(choices))}")
+    return "\n".join([*lines, f"see {PAGE}; if the breaking change is intended: {acceptance}"])
