@@ -18,9 +18,7 @@ REPOSITORY = r"(?m)^\s*repo[0-9]+-(host\s*=|path\s*=|type\s*=\s*(azure|gcs|s3|sf
 
 def file() -> Path:
     """Return the file that BACKUP_CONF names, in the shell or else in .env. Raises `StackError` for a bad file."""
-    written = CHECKOUT / ".env"
-    value = os.environ.get(VARIABLE, env_file.read(written).get(VARIABLE) if written.exists() else None)
-    found = CHECKOUT / env_file.path(value or DEFAULT)
+    found = CHECKOUT / env_file.path(env_file.setting(VARIABLE) or DEFAULT)
     if not found.is_file():
         raise StackError(f"{VARIABLE} names {found}, which is no file: correct it, in .env or in the shell")
     _reject_malformed(found)

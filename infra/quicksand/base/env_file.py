@@ -12,9 +12,11 @@ from collections.abc import Iterator, Mapping
 from pathlib import Path
 
 from quicksand.base import home, text
+from quicksand.base.checkout import CHECKOUT
 from quicksand.base.errors import StackError
 from quicksand.base.files import write_atomically
 
+FILE = CHECKOUT / ".env"
 BLANKS = r"[^\S\n]*"
 IGNORED = re.compile(r"(?:\s|#.*)*")
 STATEMENT = re.compile(
@@ -49,6 +51,16 @@ def read(*files: Path, shell: Mapping[str, str] = os.environ) -> dict[str, str]:
             except ValueError as error:
                 raise _line_error(file, statement.string, statement.start(), str(error)) from None
     return found
+
+
+def settings() -> dict[str, str]:
+    """Return the variables as Compose sees them: the shell's, even if empty, and else those of the project's .env."""
+    return {**(read(FILE) if FILE.exists() else {}), **os.environ}
+
+
+def setting(name: str) -> str:
+    """Return one of the `settings`, or an empty string."""
+    return settings().get(name, "")
 
 
 def statements(file: Path) -> Iterator[re.Match[str]]:

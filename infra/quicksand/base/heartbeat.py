@@ -1,6 +1,5 @@
 """The heartbeat: the alert Watchdog always fires, and Alertmanager sends it to the URL in HEARTBEAT_URL_FILE."""
 
-import os
 import re
 from pathlib import Path
 
@@ -17,8 +16,7 @@ URL = re.compile(rb"https?://[\w\[][!-~]*\s*")
 
 def file() -> Path | None:
     """Return the file that the variable names, in the shell or else in .env. Raises `StackError` for a bad file."""
-    written = CHECKOUT / ".env"
-    if not (value := os.environ.get(VARIABLE, env_file.read(written).get(VARIABLE) if written.exists() else None)):
+    if not (value := env_file.setting(VARIABLE)):
         return None
     if "://" in value:  # the message must not repeat the secret
         raise StackError(f"{VARIABLE} is a URL: save the URL in a file, and name that file")

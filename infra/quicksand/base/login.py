@@ -1,10 +1,8 @@
 """Stack-wide settings for OpenID Connect, CORS, HSTS and telemetry, read from the shell or from .env."""
 
-import os
 import re
 
 from quicksand.base import env_file
-from quicksand.base.checkout import CHECKOUT
 from quicksand.base.errors import StackError
 
 CORS = "QS_CORS_ORIGINS"
@@ -58,26 +56,25 @@ DEFAULT_PORT = re.compile(r"(http://.*:80|https://.*:443)/?", re.IGNORECASE)
 
 def given(*names: str) -> dict[str, str]:
     """Return the named variables that have a non-empty value. The shell overrides .env."""
-    file = CHECKOUT / ".env"
-    found = {**(env_file.read(file) if file.exists() else {}), **os.environ}
+    found = env_file.settings()
     return {name: found[name] for name in names if found.get(name)}
 
 
 def is_production() -> bool:
     """Whether the shell, or else .env, sets ENVIRONMENT=production."""
-    return given("ENVIRONMENT") == {"ENVIRONMENT": "production"}
+    return env_file.setting("ENVIRONMENT") == "production"
 
 
 def check_hsts() -> None:
     """Raise `StackError` for an HSTS policy that browsers would ignore."""
-    policy = given(HSTS).get(HSTS)
+    policy = env_file.setting(HSTS)
     if policy and not re.fullmatch(r"max-age=[0-9]+(; *(includeSubDomains|preload))*", policy, re.IGNORECASE):
         raise StackError(f"{HSTS}={policy} is invalid: write max-age=SECONDS, optionally with '; includeSubDomains'")
 
 
 def check_origins(origins: str | None = None) -> None:
     """Raise `StackError` for a CORS origin that no browser would send. `origins` defaults to QS_CORS_ORIGINS."""
-    for origin in re.findall(r"[^ ,]+", given(CORS).get(CORS, "") if origins is None else origins):
+    for origin in re.findall(r"[^ ,]+", env_file.setting(CORS) if origins is None else origins):
         if not ORIGIN.fullmatch(origin) or DEFAULT_PORT.fullmatch(origin):
             raise StackError(
                 f"{CORS} has '{origin}', which no browser sends as its origin: write scheme, host, and a port unless it"

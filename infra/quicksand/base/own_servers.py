@@ -3,7 +3,7 @@
 import os
 from collections.abc import Mapping
 
-from quicksand.base import env_file, login
+from quicksand.base import env_file
 from quicksand.base.errors import StackError
 
 DIRECTORY = "OWN_SERVERS"  # this variable names a directory with servers.env, and optional SERVICE.env files
@@ -12,7 +12,7 @@ CERTIFICATES = "/certificates/"  # where containers mount the subdirectory `cert
 
 def _directory(given: Mapping[str, str]) -> str | None:
     """Return the value of OWN_SERVERS. For `os.environ`, .env is read too, as Compose does."""
-    return (login.given(DIRECTORY) if given is os.environ else given).get(DIRECTORY)
+    return (env_file.settings() if given is os.environ else given).get(DIRECTORY)
 
 
 def in_use(given: Mapping[str, str] = os.environ) -> bool:

@@ -10,13 +10,10 @@ from contextlib import contextmanager, nullcontext
 from quicksand.base.checkout import RUNS
 from quicksand.base.parser import EXIT_CANNOT_RUN
 from quicksand.cli import program
-from quicksand.cli.watching import continue_as_child
 
 
 def main() -> None:
     arguments = sys.argv[1:]
-    if os.getpid() == 1:  # fork, so that the container's first process can report an out-of-memory kill
-        continue_as_child(" ".join(arguments[:1]))
     is_load_test = arguments[:1] in (["load"], ["drill"]) and not {"list", *program.HELP} & {*arguments}
     with _load_test_context() if is_load_test else nullcontext():
         program.main(in_container=True)

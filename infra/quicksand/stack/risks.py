@@ -8,7 +8,7 @@ import re
 from collections.abc import Collection, Iterator
 from dataclasses import dataclass
 
-from quicksand.base import backup_settings, heartbeat, login, text
+from quicksand.base import backup_settings, env_file, heartbeat, login, text
 from quicksand.base.checkout import CHECKOUT, located
 from quicksand.base.errors import StackError
 from quicksand.base.project import PROJECT
@@ -86,7 +86,7 @@ RISKS = (
 
 def accepted() -> list[str]:
     """Return the names in ACCEPT_RISKS, of the shell or else of .env."""
-    return re.findall(r"[^ ,]+", login.given(ACCEPT).get(ACCEPT, ""))
+    return re.findall(r"[^ ,]+", env_file.setting(ACCEPT))
 
 
 def require_chosen(containers: Settings, *, has_postgres: bool = True, unencrypted: Collection[str] = ()) -> None:

@@ -7,7 +7,7 @@ import pytest
 
 from quicksand.base import env_file, own_servers
 from quicksand.base.errors import StackError
-from quicksand.runtimes.docker import containers, images, preflight
+from quicksand.runtimes.docker import containers, preflight
 
 from .conftest import compose_config
 
@@ -70,7 +70,7 @@ def test_utf_16_is_rejected_by_both(tmp_path):
 @pytest.fixture
 def dot_env(tmp_path, monkeypatch):
     """The `.env` of a project that is down: no container says that it is in production."""
-    monkeypatch.setattr(images, "OFFICIAL", tmp_path / ".env")
+    monkeypatch.setattr(env_file, "FILE", tmp_path / ".env")
     monkeypatch.setattr(containers, "in_production", lambda _: False)
     for name in ("ENVIRONMENT", "SECRETS"):
         monkeypatch.delenv(name, raising=False)

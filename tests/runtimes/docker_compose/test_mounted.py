@@ -74,6 +74,7 @@ def test_a_deletion_and_an_older_file_count_and_the_same_content_does_not(projec
 @pytest.fixture
 def dot_env(tmp_path, monkeypatch):
     monkeypatch.setattr(images, "OFFICIAL", file := Path(shutil.copy(images.OFFICIAL, tmp_path)))
+    monkeypatch.setattr("quicksand.base.env_file.FILE", file)
     monkeypatch.setattr(pitfalls, "CHECKOUT", tmp_path)
     return file
 

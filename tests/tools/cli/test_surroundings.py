@@ -131,7 +131,7 @@ def test_any_command_names_the_remedy_for_a_file_that_it_cannot_write(monkeypatc
 def test_external_servers_are_found_in_a_new_shell(tmp_path, monkeypatch):
     (tmp_path / ".env").write_text(f"OWN_SERVERS={tmp_path}\n")
     (tmp_path / "servers.env").write_text("QS_BROKER_HOST=broker.example\n")
-    monkeypatch.setattr("quicksand.base.login.CHECKOUT", tmp_path)
+    monkeypatch.setattr("quicksand.base.env_file.FILE", tmp_path / ".env")
     assert own_servers.in_use()
     assert own_servers.variables()["QS_BROKER_HOST"] == "broker.example"
     assert not own_servers.in_use({})

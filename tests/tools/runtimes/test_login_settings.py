@@ -18,7 +18,8 @@ ISSUER, APP = "https://login.example/$realm", "https://app.example"
 @pytest.fixture(autouse=True)
 def env(tmp_path, monkeypatch):
     """An empty .env, and a shell without these settings."""
-    monkeypatch.setattr(login, "CHECKOUT", tmp_path)
+    monkeypatch.setattr("quicksand.base.env_file.FILE", tmp_path / ".env")
+    monkeypatch.setenv("ENVIRONMENT", "development")
     for name in (*login.EVERY_SERVICE, *login.EDGE):
         monkeypatch.delenv(name, raising=False)
     return tmp_path / ".env"

@@ -11,6 +11,7 @@
 {{- if $external }}{{ $_ := set $env "OWN_SERVERS" "/own-servers" }}{{ end }}
 {{- include "quicksand.pod" (merge (dict "user" 10001 "networks" $tools.networks "values" $root.Values.tools.pod) $it) }}
   restartPolicy: Never
+  shareProcessNamespace: true  # as process 1, the command would ignore SIGTERM
   containers:
     - {{- include "quicksand.container" (merge (dict "image" (include "quicksand.image" $it) "resources" $root.Values.tools.resources "env" $env) $it) | nindent 6 }}
       command: [sh, -ec, {{ quote .script }}]

@@ -10,7 +10,7 @@ import subprocess
 import sys
 from collections.abc import Callable
 
-from quicksand.base import login, own_servers
+from quicksand.base import env_file, own_servers
 from quicksand.base.checkout import PYTHON
 from quicksand.base.parser import EXIT_CANNOT_RUN, Parser
 from quicksand.base.services import SERVICES
@@ -86,7 +86,7 @@ def _kubernetes_checker(name: str) -> Callable[[str], int]:
 
 def _check_observer(name: str) -> int:
     """Check the observer's accounts from where `verify` will run: Compose's container `tools`, or else this host."""
-    if COMPOSE_FILE in login.given("COMPOSE_FILE").get("COMPOSE_FILE", ""):
+    if COMPOSE_FILE in env_file.setting("COMPOSE_FILE"):
         run, definitions = _compose(name)
         return run("--entrypoint", "python", "tools", *OBSERVER, definitions)
     command = [str(PYTHON), *OBSERVER, PLAIN_DEFINITIONS]

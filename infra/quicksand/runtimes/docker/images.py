@@ -6,7 +6,7 @@ from dataclasses import dataclass, replace
 from pathlib import Path
 
 from quicksand.base import env_file, extras
-from quicksand.base.checkout import CHECKOUT, KIT
+from quicksand.base.checkout import KIT
 from quicksand.base.scripts import script
 from quicksand.base.services import ROOM, SERVICES
 from quicksand.base.simulators import SIMULATORS
@@ -14,7 +14,7 @@ from quicksand.runtimes import docker
 from quicksand.runtimes.docker.containers import RISKS_CHECK
 from quicksand.stack import StackError
 
-OFFICIAL = CHECKOUT / ".env"
+OFFICIAL = env_file.FILE
 OFFLINE = KIT / "infra" / "offline" / "images.env"
 TODAY = KIT / "infra" / "offline" / "today.env"  # a second offline set with newer versions; it overrides OFFLINE
 BUILT = (  # the images that a project builds itself

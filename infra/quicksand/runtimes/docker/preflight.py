@@ -13,7 +13,7 @@ from quicksand.base.ports import HOST, LOOPBACKS, require_free
 from quicksand.base.secret_files import secret_problem
 from quicksand.base.shared_secrets import DEFAULT, SHARED_SECRETS, SharedSecret
 from quicksand.runtimes import docker
-from quicksand.runtimes.docker import building, containers, images, ports
+from quicksand.runtimes.docker import building, containers, ports
 from quicksand.runtimes.docker.images import Images
 from quicksand.stack import StackError, risks
 
@@ -56,14 +56,16 @@ def check_risks(services: containers.Row) -> None:
 
 def secrets_directory() -> Path:
     """Return the directory that SECRETS names, relative to the checkout. Raises `StackError` if it is not set."""
-    if not (value := os.environ.get("SECRETS") or _from_env_file("SECRETS")):
-        raise StackError(f"SECRETS is not set: put the line SECRETS=./infra/compose/secrets into {images.OFFICIAL}")
+    if not (value := env_file.setting("SECRETS")):
+        raise StackError(
+            f"SECRETS is empty: unset it in the shell, and put SECRETS=./infra/compose/secrets into {env_file.FILE}"
+        )
     return CHECKOUT / env_file.path(value)
 
 
 def shared_file(shared: SharedSecret) -> Path:
     """Return the file that containers get for a shared secret. Raises `StackError` if the file is unusable."""
-    if not (value := os.environ.get(shared.variable, _from_env_file(shared.variable))):
+    if not (value := env_file.setting(shared.variable)):
         return CHECKOUT / DEFAULT.format(environment())
     file = CHECKOUT / env_file.path(value)
     if not file.is_file():
@@ -90,11 +92,7 @@ def check_production_shell(project: str) -> None:
 
 def environment() -> str:
     """Return the value of ENVIRONMENT that containers get: the shell's, or else that of .env."""
-    return os.environ.get("ENVIRONMENT", _from_env_file("ENVIRONMENT"))
-
-
-def _from_env_file(name: str) -> str:
-    return env_file.read(images.OFFICIAL).get(name, "")
+    return env_file.setting("ENVIRONMENT")
 
 
 def configuration(variables: Mapping[str, str], chosen: Images) -> containers.Row:
@@ -138,7 +136,7 @@ def confirm_deletion(project: str, confirmed: str) -> None:
     """
     if confirmed == project:
         return
-    declared = environment() if environment() in ENVIRONMENTS else _from_env_file("ENVIRONMENT")
+    declared = environment() if environment() in ENVIRONMENTS else env_file.read(env_file.FILE).get("ENVIRONMENT")
     if declared != DEVELOPMENT or containers.in_production(project):
         raise StackError(
             f"'{project}' is in production: to delete its data, name it:"
