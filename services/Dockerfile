@@ -34,6 +34,9 @@ RUN install -d -o 10001 -g 10001 /data
 COPY --from=dependencies /opt/venv /opt/venv
 COPY services/chassis/chassis /opt/service/chassis
 COPY services/simulator/simulator /opt/service/simulator
+# An engine, if the service's folder has it.
+COPY services/${SERVICE}/quicksand_paymen[t] /opt/service/quicksand_payment
+COPY services/${SERVICE}/quicksand_emai[l] /opt/service/quicksand_email
 COPY services/${SERVICE}/${SERVICE} /opt/service/${SERVICE}
 # Readable for everybody, whatever umask the checkout was made under. Compiled once, here: the root file system is read-only
 # where it runs.

@@ -11,15 +11,11 @@ from alembic.migration import MigrationContext
 from alembic.operations import Operations
 
 from chassis.schema import chassis_migrations, create_sidecar_tables
-from chassis.schema.migrations import _scripts
+from chassis.schema.migrations import scripts_of
 from quicksand.base.services import SERVICES
 
 LANDED = Path(__file__).parents[1] / "upgrades/released/migrations.sha256"
-MIGRATIONS = {
-    f"{service} {script.revision}": script
-    for service in SERVICES
-    for script in reversed(list(_scripts(service).walk_revisions()))
-}
+MIGRATIONS = {f"{service} {script.revision}": script for service in SERVICES for script in scripts_of(service)}
 OF_CHASSIS = {f"chassis {migration.name}": migration.sql for migration in chassis_migrations.known()}
 # What reads or writes a whole table while it is locked.
 SLOW = {

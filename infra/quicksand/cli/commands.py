@@ -3,6 +3,7 @@
 from collections.abc import Collection, Mapping, Sequence
 from pathlib import Path
 
+from quicksand.base import engines
 from quicksand.base.checkout import CHECKOUT
 from quicksand.base.errors import StackError
 from quicksand.base.parser import nearest
@@ -27,6 +28,9 @@ def _read() -> tuple[Mapping[str, Command], str]:
     try:
         for file in (PROJECT_TABLE, *sorted(CHECKOUT.glob("services/*/commands.toml"))):
             found |= table.of_project(file, found)
+        for folder in engines.in_use().values():  # the project's command of the same name replaces an engine's
+            brought = table.of_project(folder / "commands.toml", built_in)
+            found |= {name: command for name, command in brought.items() if name not in found}
     except StackError as error:
         return built_in, str(error)
     return found, ""

@@ -24,7 +24,7 @@ from pathlib import Path
 from threading import Event, Thread
 from typing import NoReturn
 
-from quicksand.base import files, uv, workspace
+from quicksand.base import engines, files, uv, workspace
 from quicksand.base.checkout import CHASSIS, CHECKOUT, KIT, PACKAGE, PYTHON, UNPACKED, VENV
 from quicksand.base.errors import StackError
 from quicksand.base.locks import try_lock
@@ -175,6 +175,7 @@ def provide_uv() -> None:
 def source_directories() -> list[str]:
     """Return the directories of the repository's own packages, relative to the checkout."""
     services = {CHASSIS, *(file.parent for file in CHECKOUT.glob("services/*/pyproject.toml")), *_pinned_simulators()}
+    services |= {folder.parent for folder in engines.in_use().values()}
     ours = [path.relative_to(CHECKOUT).as_posix() for path in (*sorted(services), PACKAGE.parent)]
     return [*ours, "loadtest", "tests", *(_test_helpers() if KIT == CHECKOUT else [])]
 

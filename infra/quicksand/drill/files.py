@@ -1,10 +1,10 @@
-"""Finds the drills' files: Quicksand's built-in templates, and the project's loadtest/drills/NAME.yml."""
+"""Finds the drills' files: the built-in templates, those of the engines, and the project's loadtest/drills/NAME.yml."""
 
 from collections.abc import Iterable
 from pathlib import Path
 from typing import NamedTuple
 
-from quicksand.base import yaml_files
+from quicksand.base import engines, yaml_files
 from quicksand.base.checkout import CHECKOUT, KIT
 
 TEMPLATES = Path(__file__).with_name("drills")
@@ -15,7 +15,7 @@ EACH = "SERVICE"  # a template with this in its name gives one drill for each se
 class Source(NamedTuple):
     """The files of one drill: a built-in `template`, the project's `own` file, or both.
 
-    `service` is set for a per-service template, and replaces the word SERVICE in it.
+    `service` is set for a per-service template and for an engine's, and replaces the word SERVICE in it.
     """
 
     template: Path | None = None
@@ -27,7 +27,7 @@ class Source(NamedTuple):
         """The path to show: the project's file within the project, or else the template within Quicksand."""
         file = self.own or self.template
         assert file is not None
-        return file.relative_to(CHECKOUT if self.own else KIT).as_posix()
+        return file.relative_to(CHECKOUT if self.own or not file.is_relative_to(KIT) else KIT).as_posix()
 
 
 def sources(services: Iterable[str]) -> dict[str, Source]:
@@ -38,6 +38,8 @@ def sources(services: Iterable[str]) -> dict[str, Source]:
         for file in TEMPLATES.glob(f"{EACH}-*.yml")
     }
     found |= {file.stem: Source(file) for file in TEMPLATES.glob("*.yml") if EACH not in file.stem}
+    for service, engine in engines.in_use().items():
+        found |= {file.stem: Source(file, service) for file in engine.glob("drills/*.yml")}
     own = yaml_files.candidates(OWN, "*.yml")  # a misnamed file is rejected when it is read, like an invalid one
     found |= {file.stem: found.get(file.stem, Source())._replace(own=file) for file in own}
     return dict(sorted(found.items()))

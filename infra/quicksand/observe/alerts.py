@@ -1,4 +1,4 @@
-"""The services' own alerting and recording rules, from `services/<name>/alerts.yml`."""
+"""The services' own alerting and recording rules, from `services/<name>/alerts.yml` and from their engines."""
 
 from collections.abc import Mapping, Sequence
 from pathlib import Path
@@ -8,7 +8,6 @@ import yaml
 from pydantic import BaseModel, ConfigDict, Field, StringConstraints, model_validator
 
 from quicksand.base import declarations, yaml_files
-from quicksand.base.checkout import CHECKOUT
 from quicksand.base.services import DECLARED
 
 SEVERITIES = ("page", "ticket")
@@ -57,7 +56,8 @@ def own_rules(file: Path) -> list[Rule]:
 
 def by_service() -> dict[str, list[Rule]]:
     """Load the rules of each service that has any. Raises `StackError`."""
-    return {name: rules for name in DECLARED if (rules := own_rules(CHECKOUT / "services" / name / "alerts.yml"))}
+    files = {name: service.declaring("alerts.yml") for name, service in DECLARED.items()}
+    return {name: rules for name in files if (rules := [rule for file in files[name] for rule in own_rules(file)])}
 
 
 def services_file() -> str:

@@ -6,7 +6,7 @@ from pathlib import Path
 
 from jinja2 import Template
 
-from quicksand.base import text
+from quicksand.base import engines, text
 from quicksand.base.checkout import CHECKOUT, KIT
 from quicksand.observe import alerts, slos
 
@@ -40,6 +40,7 @@ Ignore it only during a drill or a load test.
 def texts() -> dict[str, str]:
     """Return each runbook's Markdown by name. The project's runbooks take precedence over the built-in ones."""
     built_in = ALERT.findall((KIT / "infra" / "prometheus" / "rules" / "alerts.yml").read_text())
+    built_in += [rule.alert for each in engines.in_use().values() for rule in alerts.own_rules(each / "alerts.yml")]
     files = [
         *(BUILT_IN / f"{name}.md" for name in ("README", slos.AVAILABILITY.alert, *built_in)),
         *DIRECTORY.glob("*.md"),

@@ -5,7 +5,7 @@ from collections.abc import Callable, Iterable
 from hashlib import sha256
 from pathlib import Path
 
-from quicksand.base.checkout import CHASSIS, CHECKOUT
+from quicksand.base.checkout import CHASSIS
 from quicksand.base.errors import StackError
 from quicksand.base.services import HOSTED
 
@@ -37,8 +37,8 @@ def services(execute: Callable[..., str], candidates: Iterable[str]) -> frozense
 
 
 def _files(service: str) -> list[str]:
-    folder = CHECKOUT / "services" / service / service / "migrations"
-    return [f"{file.name}|{_checksum(file)}" for file in folder.glob("[!.]*.py") if file.stem != "__init__"]
+    files = (file for folder in HOSTED[service].code for file in folder.glob("migrations/[!.]*.py"))
+    return [f"{file.name}|{_checksum(file)}" for file in files if file.stem != "__init__"]
 
 
 def _checksum(file: Path) -> str:

@@ -11,10 +11,9 @@ import threading
 from collections.abc import Awaitable, Callable, Iterator
 from contextlib import suppress
 from functools import partial
-from importlib import import_module
-from importlib.util import find_spec
 from typing import Any, Literal
 
+from chassis import engines
 from chassis.effects import RetryableError
 from quicksand.base.errors import StackError
 from quicksand.base.project import PROJECT
@@ -170,8 +169,8 @@ async def call_and_discard(call: Callable[[], Awaitable[Any]]) -> None:
 
 
 def _declared() -> Iterator[type]:
-    """Yield the classes in the project's `fakes.py`, then the classes in each service's `fakes.py`."""
-    own = (import_module(name) for service in SERVICES if find_spec(name := f"{service}.fakes"))
+    """Yield the classes in the project's `fakes.py`, then the classes in that of each service, and of its engine."""
+    own = (module for service in SERVICES for module in reversed(engines.modules(service, "fakes")))
     for module in filter(None, [PROJECT.module("fakes"), *own]):
         yield from (
             each for each in vars(module).values() if isinstance(each, type) and each.__module__ == module.__name__

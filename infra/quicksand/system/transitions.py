@@ -8,6 +8,7 @@ from chassis.data import StateMachine, Verdict
 from quicksand.base.services import SERVICES
 
 Key = tuple[str | None, type]
+SERVICE_OF = {folder.name: name for name, one in SERVICES.items() for folder in one.code}  # by package
 
 
 class Transition(NamedTuple):
@@ -19,7 +20,7 @@ class Transition(NamedTuple):
 
 
 def _transition(model: type[StateMachine], key: Key, result: str | Verdict) -> Transition:
-    return Transition(model.__module__.partition(".")[0], model.__name__, key[0], key[1].__name__, result)
+    return Transition(SERVICE_OF[model.__module__.partition(".")[0]], model.__name__, key[0], key[1].__name__, result)
 
 
 class _Recording(dict[Key, str | Verdict]):
@@ -51,6 +52,6 @@ def recorded(report: Callable[[Transition], None]) -> Iterator[None]:
 
 def _models(base: type[StateMachine] = StateMachine) -> Iterator[type[StateMachine]]:
     for model in base.__subclasses__():
-        if "transitions" in vars(model) and model.__module__.partition(".")[0] in SERVICES:
+        if "transitions" in vars(model) and model.__module__.partition(".")[0] in SERVICE_OF:
             yield model
         yield from _models(model)

@@ -10,12 +10,14 @@ from typing import Any
 
 from pydantic import create_model
 
+from chassis import engines
 from chassis.messaging.events import Contract, Event
 from chassis.messaging.payloads import read_keys, written_keys
 from quicksand.base.checkout import CHECKOUT
 from quicksand.base.services import DECLARED, Service
 
 NOT_IMPORTED = {"app", "__main__", "migrations"}  # `app` and `__main__` read the environment when imported
+OF_TOOLS = {"checks"}  # an engine's folder that is no part of the running service
 
 
 class ContractError(SystemExit):
@@ -37,10 +39,28 @@ def load(services: Mapping[str, Service] = DECLARED) -> list[Contract]:
 
 
 def members(service: str) -> Iterator[Any]:
-    """Import the service's modules, and yield every object that they define or import."""
-    for module in pkgutil.walk_packages(importlib.import_module(service).__path__, f"{service}."):
-        if NOT_IMPORTED.isdisjoint(module.name.split(".")):
-            yield from [*vars(importlib.import_module(module.name)).values()]
+    """Import the modules of the service and of its engine, and yield every object that they define or import.
+
+    An engine builds its routers and its consumer for the service. So the attributes of its objects count, too.
+    """
+    for package in engines.packages(service):
+        skipped = NOT_IMPORTED if package == service else NOT_IMPORTED | OF_TOOLS
+        for module in pkgutil.walk_packages(importlib.import_module(package).__path__, f"{package}."):
+            if skipped.isdisjoint(module.name.split(".")):
+                for member in [*vars(importlib.import_module(module.name)).values()]:
+                    yield member
+                    if package == service and is_of_engine(member):
+                        yield from _attributes(member)
+
+
+def is_of_engine(member: object) -> bool:
+    """Whether this is an object of an engine's class."""
+    return type(member).__module__.startswith(engines.PREFIX)
+
+
+def _attributes(member: object) -> Iterator[Any]:
+    for value in getattr(member, "__dict__", {}).values():
+        yield from value if isinstance(value, list | tuple) else [value]
 
 
 def _import_contract(name: str, service: Service) -> Contract:
@@ -53,6 +73,11 @@ def _import_contract(name: str, service: Service) -> Contract:
             exists = (CHECKOUT / package).is_dir()
             advice = f"; is services/{name} on the Python path?" if exists else f"; its package must be {package}"
         raise ContractError(f"cannot import {name}.events: {error}{advice}") from None
+    if (engine := engines.engine_of(name) or "") != service.engine:
+        raise ContractError(
+            f"services/{name}/service.toml and {name}/__init__.py name different engines: write both engine ="
+            f' "{engine or service.engine}" there, and ENGINE = "{engine or service.engine}" here'
+        )
     if contract.service != name:
         raise ContractError(f'{name}.events has the contract of {contract.service}: write service="{name}"')
     if contract.vhost != service.vhost:

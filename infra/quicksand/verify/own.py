@@ -1,5 +1,7 @@
 """Loads and runs the checks in `services/<name>/checks/*.py`. A service's checks together count as one invariant.
 
+An engine's `checks` count as those of its service. A file of the service replaces the engine's file of the same name.
+
 A check is an `async def check_..(databases)`. It gets a read-only connection to each service's database, keyed by
 service name, and returns the violations. The first line of the check's docstring is their heading in the report.
 
@@ -19,7 +21,7 @@ import asyncpg
 
 from quicksand.base.checkout import CHECKOUT
 from quicksand.base.errors import StackError
-from quicksand.base.services import EXTERNAL
+from quicksand.base.services import EXTERNAL, SERVICES
 from quicksand.clients.database import Node
 from quicksand.verify.report import Result, UncheckedError
 
@@ -76,8 +78,14 @@ async def check_own(
 
 def load(names: Iterable[str], services: Path = CHECKOUT / "services") -> dict[str, list[Check]]:
     """Load the checks of these services and of the external ones. Raises `StackError` for an invalid file."""
-    files = {service: sorted((services / service).glob("checks/[!_]*.py")) for service in [*names, *EXTERNAL]}
-    return {service: [check for file in found for check in _read(file)] for service, found in files.items() if found}
+    found = {name: [check for file in _files(name, services) for check in _read(file)] for name in [*names, *EXTERNAL]}
+    return {name: checks for name, checks in found.items() if checks}
+
+
+def _files(service: str, services: Path) -> list[Path]:
+    engine = SERVICES[service].engine_folder if service in SERVICES else None
+    folders = filter(None, [engine, services / service])
+    return [*{file.name: file for folder in folders for file in sorted(folder.glob("checks/[!_]*.py"))}.values()]
 
 
 def _read(file: Path) -> Iterator[Check]:

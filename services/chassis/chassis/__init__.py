@@ -29,6 +29,7 @@ cli          `python -m chassis`: serve, migrate, parked, outbox
 one_off      `python -m chassis`: run-script, run-job
 cron_times   the due times of a cron expression
 durations    `5m` in the options of command lines
+engines      the package that a service configures, in place of code of its own
 log_text     log lines and tracebacks as text, for a terminal
 testing      functions for a service's own tests
 fixtures     the pytest plugin with the fixtures for those tests

@@ -12,9 +12,9 @@ from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Any, NamedTuple
 
-from quicksand.base import env_file, login, toml_file
+from quicksand.base import engines, env_file, login, toml_file
 from quicksand.base.checkout import CHECKOUT
-from quicksand.base.errors import DeclarationError
+from quicksand.base.errors import DeclarationError, StackError
 from quicksand.base.services.names import conflict
 from quicksand.base.services.schema import EDGE_FIELDS, EXTERNAL_FIELDS, FIELDS, SIDECAR_FIELDS
 from quicksand.base.simulators import SIMULATORS
@@ -60,6 +60,7 @@ class Service:
     vhost: str
     external: bool = False  # runs outside the stack, and has only a vhost, a broker user and queues here
     database: str = ""
+    engine: str = ""  # the package that the service configures: docs/how-to/templates.md
     sidecar: bool = False  # uses an existing application's database, on a server outside of the stack
     extensions: list[str] = field(default_factory=list)  # Postgres extensions; created before the migrations run
     test_with_roles: bool = False  # whether the service's tests use database roles with production's privileges
@@ -78,6 +79,20 @@ class Service:
     cache: list[str] = field(default_factory=list)  # from [edge]: public paths that the edge may cache
     publishes: list[str] = field(default_factory=list)  # event types; only external services list them here
     consumes: list[str] = field(default_factory=list)
+
+    @property
+    def engine_folder(self) -> Path | None:
+        """The engine's package: the one in the service's folder, or else that of the pinned version."""
+        return engines.folder(self.name, self.engine) if self.engine else None
+
+    @property
+    def code(self) -> list[Path]:
+        """The folders of the engine's package, if there is one, and of the service's own package."""
+        return [*filter(None, [self.engine_folder]), CHECKOUT / "services" / self.name / self.name]
+
+    def declaring(self, name: str) -> list[Path]:
+        """Return the places of a declaration such as `alerts.yml`: in the engine, and in the service's folder."""
+        return [folder / name for folder in (self.engine_folder, CHECKOUT / "services" / self.name) if folder]
 
     def variables(self, runtime: str = "compose", /, **addresses: Address) -> dict[str, str]:
         """Return the service's environment for this runtime, with the address placeholders expanded."""
@@ -132,6 +147,8 @@ def read(directory: Path) -> dict[str, Service]:
     _require_unique("vhost", (service.vhost for service in found))
     for unique in ("database", "port_offset"):
         _require_unique(unique, (getattr(service, unique) for service in found if not service.external))
+    if shared := [name for name, times in Counter(one.engine for one in found).items() if name and times > 1]:
+        raise DeclarationError(f"several services use the engine {shared[0]}: let one of them consume all their events")
     _require_unique("risk", (name for service in found for name in service.risks))
     _require_unique("path", (path for service in found for path in service.paths))
     found.sort(key=lambda service: (service.external, service.port_offset))
@@ -150,12 +167,15 @@ def _read_service(file: Path) -> Service:
         toml_file.check(file, declared, EXTERNAL_FIELDS)
         return Service(name=name, **declared)
     edge = declared.pop("edge", {})
-    declared = {"pass_env": [], "extensions": [], "risks": {}, "test_with_roles": False, **declared}
+    declared = {"engine": "", "pass_env": [], "extensions": [], "risks": {}, "test_with_roles": False, **declared}
     toml_file.check(file, declared, SIDECAR_FIELDS if "sidecar" in declared else FIELDS)
     overrides = {key: value for key, value in declared["environment"].items() if isinstance(value, dict)}
     declared["environment"] = {key: value for key, value in declared["environment"].items() if key not in overrides}
     service = Service(name=name, overrides=overrides, **_read_edge_table(file, edge, declared["paths"]), **declared)
     _validate_environment(file, service)
+    if service.engine and not service.engine_folder:
+        known = ", ".join(engines.pinned())
+        raise DeclarationError(f"{file}: there is no engine {service.engine}: choose one of {known}")
     return service
 
 
@@ -197,6 +217,14 @@ def _require_unique(what: str, values: Iterable[object]) -> None:
     for value, times in Counter(values).items():
         if times > 1:
             raise DeclarationError(f"{times} services declare the same {what}, {value}: give each its own")
+
+
+def user_of(engine: str) -> Service:
+    """Return the service that uses this engine. Raises `StackError` if there is none."""
+    for service in SERVICES.values():
+        if service.engine == engine:
+            return service
+    raise StackError(f'no service uses {engine}: write engine = "{engine}" in its service.toml')
 
 
 DECLARED: Mapping[str, Service] = read(CHECKOUT / "services")

@@ -41,6 +41,7 @@ FIELDS = COMMON | {
     "memory": Rule('a size such as "256m"', lambda value: matches(SIZE, str(value))),
     "cpus": Rule("a number such as 0.5", lambda value: type(value) in {int, float} and value >= 0),
     "extensions": Rule('a list such as ["vector"]', lambda value: all_match(NAME, value)),
+    "engine": Rule('a package such as "quicksand_email"', lambda value: matches(r"(quicksand_\w+)?", value)),
     "test_with_roles": FLAG,
     "pass_env": Rule('a list such as ["QS_LOG_LEVEL"]', lambda value: all_match(r"[A-Za-z_]\w*", value)),
     "risks": Rule('a table of lines such as no-limit = {means = "a sentence", unless = "QS_LIMIT=10"}', _are_risks),

@@ -213,12 +213,14 @@ def _on_own_servers(one: Service) -> str:
 
 
 def _watched(name: str) -> str:
+    rule = "        - {{action: sync+restart, path: services/{0}/{1}, target: /opt/service/{1}}}\n"
+    own = [each.name for each in SERVICES[name].code if each.parent == CHECKOUT / "services" / name]
     return f"""\
   {name}:
     <<: *watched
     develop:
       watch:
-        - {{action: sync+restart, path: services/{name}/{name}, target: /opt/service/{name}}}
+{"".join(rule.format(name, package) for package in reversed(own))}\
         - {{action: sync+restart, path: services/chassis/chassis, target: /opt/service/chassis}}
 """
 

@@ -21,7 +21,7 @@ from quicksand.base.services import SERVICES
 from quicksand.dev.generate import webhooks
 from quicksand.dev.generate.headers import TEXT, complete
 from quicksand.dev.generate.schema_names import qualified
-from quicksand.topology.contracts import members
+from quicksand.topology.contracts import is_of_engine, members
 
 PATTERNS = ["docs/openapi/*.json"]
 PAGES = "infra/edge/pages"
@@ -94,7 +94,8 @@ def document(service: str) -> Document:
         operation["responses"]["default"] = ERROR_RESPONSE
         if isinstance(route.original_route, ServiceRoute):
             complete(operation, route)
-    for path, operation in webhooks.operations(Path(package.__path__[0]), ERROR_RESPONSE):
+    of_engine = [path for each in members(service) if is_of_engine(each) for path in getattr(each, "webhook_paths", ())]
+    for path, operation in webhooks.operations(Path(package.__path__[0]), ERROR_RESPONSE, of_engine):
         found["paths"].setdefault(path, {})["post"] = operation
     return found
 

@@ -5,7 +5,7 @@ here. Instead, this module finds the calls of `webhook_router` in the source cod
 """
 
 import ast
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from pathlib import Path
 from typing import Any
 
@@ -29,12 +29,15 @@ REJECTIONS = {
 }
 
 
-def operations(package: Path, problem: dict[str, Any]) -> Iterator[tuple[str, dict[str, Any]]]:
+def operations(
+    package: Path, problem: dict[str, Any], more: Iterable[str] = ()
+) -> Iterator[tuple[str, dict[str, Any]]]:
     """Yield the path and POST operation of each webhook route in a package. `problem` is OpenAPI's error response.
 
-    Raises `StackError` for a path that is neither a string literal nor a constant of its module.
+    `more` has the paths of the service's engine. Raises `StackError` for a path that is neither a string literal
+    nor a constant of its module.
     """
-    for path in sorted({path for file in package.rglob("*.py") for path in _paths(file)}):
+    for path in sorted({path for file in package.rglob("*.py") for path in _paths(file)}.union(more)):
         accepted = {
             "description": "Committed, now or earlier, or of no interest to the service.",
             "content": {"application/json": {"schema": RESULT}},

@@ -16,7 +16,7 @@ from functools import partial
 from pathlib import Path
 
 from quicksand.base import login
-from quicksand.base.checkout import CHASSIS, CHECKOUT
+from quicksand.base.checkout import CHASSIS
 from quicksand.base.passwords import of_service
 from quicksand.base.ports import HOST, Ports
 from quicksand.base.services import SERVICES, Address
@@ -130,7 +130,7 @@ def _wait_for_change(name: str, mtimes: Mapping[Path, int], process: "subprocess
 def _modification_times(name: str) -> dict[Path, int]:
     """Return the modification time of each file of the service and the chassis, except bytecode and editor files."""
     found = {}
-    for package in (CHECKOUT / "services" / name / name, CHASSIS / "chassis"):
+    for package in (*SERVICES[name].code, CHASSIS / "chassis"):
         for file in package.rglob("[!.#]*[!~]"):
             with suppress(FileNotFoundError):  # an editor may be replacing the file
                 if file.is_file() and "__pycache__" not in file.parts:

@@ -23,9 +23,10 @@ from alembic.autogenerate import render, render_python_code
 from alembic.migration import MigrationContext
 from alembic.operations import ops
 
+from chassis import engines
 from chassis.data.orm import other_bases
 from chassis.data.orm.registries import registry_of
-from chassis.schema import chassis_migrations, migrations, namespace, sidecar, tables
+from chassis.schema import branches, chassis_migrations, migrations, namespace, sidecar, tables
 from chassis.testing import databases
 from quicksand.base.checkout import CHECKOUT
 from quicksand.base.errors import StackError
@@ -57,7 +58,7 @@ from alembic import op
 from sqlalchemy.dialects import postgresql
 {imports}
 revision = "{revision}"
-down_revision = "{previous}"
+down_revision = {previous!r}
 {compatibility}
 
 
@@ -68,6 +69,7 @@ def upgrade() -> None:
 
 def models_of(service: str) -> sa.MetaData:
     """Import the service's modules, and return their tables from all declarative bases. Raises `StackError`."""
+    engines.modules(service, "models")
     for module in pkgutil.walk_packages(importlib.import_module(service).__path__, f"{service}."):
         if module.name.split(".")[1] not in NOT_IMPORTED:
             importlib.import_module(module.name)
@@ -104,9 +106,7 @@ def write(
     found = asyncio.run(_compare(service, what, models, address, Intent(**intent)))
     if not found.operations:
         return None, found.notes
-    revisions = migrations.revisions(service)
-    previous, oldest = [*revisions.items()][-1]
-    revision = f"{max([len(revisions), *map(int, filter(str.isdecimal, revisions))]) + 1:04}"
+    revision, previous, oldest = following(service)
     operations, modules = _rendered(found.operations)
     source = TEMPLATE.format(
         imports="".join(f"import {module}\n" for module in modules),
@@ -119,6 +119,8 @@ def write(
         operations=operations,
     )
     file = Path(importlib.import_module(service).__path__[0], "migrations", f"{revision}_{slug}.py")
+    file.parent.mkdir(exist_ok=True)  # a service with an engine begins without one
+    importlib.invalidate_caches()
     file.write_text(_tidied(source, file), encoding="utf-8")
     with ExitStack() as on_failure:
         on_failure.callback(file.unlink)
@@ -126,6 +128,16 @@ def write(
             raise StackError("the generated migration does not bring the tables to the models: write it by hand")
         on_failure.pop_all()
     return file, found.notes
+
+
+def following(service: str) -> tuple[str, str | tuple[str, ...], str]:
+    """Return the next migration's `revision`, `down_revision`, and the `compatible_from` of one that only adds.
+
+    It follows the last migration of the service, and that of its engine. An engine's new revisions are no bare numbers.
+    """
+    revisions, heads = migrations.revisions(service), branches.heads(migrations.scripts_of(service))
+    number = max([len(revisions), *map(int, filter(str.isdecimal, revisions))]) + 1
+    return f"{number:04}", tuple(heads) if heads[1:] else heads[0], revisions[heads[-1]]
 
 
 async def _compare(service: str, what: str, models: sa.MetaData, address: str, intent: Intent) -> Differences:

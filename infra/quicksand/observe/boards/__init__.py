@@ -11,7 +11,7 @@ from pathlib import Path
 
 from pydantic import with_config
 
-from quicksand.base import declarations, yaml_files
+from quicksand.base import declarations, engines, yaml_files
 from quicksand.base.checkout import CHECKOUT
 from quicksand.base.errors import StackError
 from quicksand.base.project import PROJECT
@@ -72,7 +72,8 @@ def boards(project: Path = CHECKOUT) -> tuple[Board, ...]:
     found = {board.uid: board for board in (*built_in, *own.values())}
     for file, board in own.items():
         _check_uids([uid for panel in board.panels for uid in panel.links.values()], found, file)
-    for file in yaml_files.find(project, "services/*/panels.yml"):
+    of_engines = [file for folder in engines.in_use().values() for file in folder.glob("panels.yml")]
+    for file in (*of_engines, *yaml_files.find(project, "services/*/panels.yml")):
         for panel in own_panels(file):
             _check_uids([panel.board, *panel.links.values()], found, file)
             found[panel.board] = _with_panel(found[panel.board], panel, file)

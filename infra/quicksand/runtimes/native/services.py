@@ -70,7 +70,8 @@ def _code(*packages: str) -> tuple[Path, ...]:
     """Return the code and requirements of these packages and of the chassis. A change of them restarts the process."""
     folder = f"services/{packages[0]}"
     libraries = (CHECKOUT / folder / "requirements.txt", *workspace.installed_files(folder))
-    return (CHASSIS / "chassis", *libraries, *(CHECKOUT / "services" / package / package for package in packages))
+    code = [CHECKOUT / "services" / package / package for package in packages]
+    return (CHASSIS / "chassis", *libraries, *(SERVICES[packages[0]].code if packages[0] in SERVICES else code))
 
 
 def _service(layout: Layout, plan: Plan, component: str) -> Program:

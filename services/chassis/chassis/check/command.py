@@ -2,11 +2,11 @@
 
 import asyncio
 import importlib
-import importlib.util
 import logging
 
 import uvloop
 
+from chassis import engines
 from chassis.check import broker, database, issuer
 from chassis.check.findings import Finding, lines
 from chassis.service import ServiceSettings, SidecarSettings
@@ -44,6 +44,5 @@ async def _findings(service: str, settings: ServiceSettings, definitions: str) -
         from chassis.check import collector  # noqa: PLC0415  needs the optional tracing packages
 
         checks += [collector.check(signal, endpoint) for signal, endpoint in endpoints.items() if endpoint]
-    if importlib.util.find_spec(f"{service}.needs"):
-        checks.append(importlib.import_module(f"{service}.needs").check(settings))
+    checks += [needs.check(settings) for needs in engines.modules(service, "needs")]
     return [finding for findings in await asyncio.gather(*checks) for finding in findings]

@@ -10,17 +10,18 @@ An event may only report that something happened (*event notification*), or carr
 from collections.abc import Mapping
 from dataclasses import dataclass, field
 from datetime import UTC, datetime
-from functools import cached_property
+from functools import cache, cached_property
 from typing import Any, ClassVar, Self, TypeVar
 from uuid import UUID
 
-from pydantic import BaseModel, Field, ValidationError, field_validator
+from pydantic import BaseModel, Field, ValidationError, create_model, field_validator
 
 from chassis.data import Cause
 from chassis.data.aggregate import Aggregate
 from chassis.messaging.payloads import MODEL, parse, read_keys
 
 PLAIN = r"^[^\x00-\x1f]+$"  # text without control characters, which is safe in columns, log lines and labels
+SERVICE = "{service}"  # in the type of an engine's event, it stands for the service that publishes the event
 
 
 class MalformedEventError(Exception):
@@ -120,6 +121,20 @@ def read(envelope: Envelope, event_type: type[EventT]) -> EventT:
         raise MalformedEventError(f"{envelope.type} {envelope.id} cannot be read: {error}") from None
 
 
+@cache
+def published_by(service: str, event: type[Event]) -> type[Event]:
+    """Return the event's class itself, or a subclass if its type has a placeholder for the service's name."""
+    if SERVICE not in event.type:
+        return event
+    return create_model(
+        event.__name__,
+        __base__=event,
+        __doc__=event.__doc__,
+        __module__=event.__module__,
+        __cls_kwargs__={"type": event.type.replace(SERVICE, service)},
+    )
+
+
 @dataclass(frozen=True)
 class Contract:
     """The events that a service publishes and consumes. Queues, permissions and AsyncAPI are generated from it.
@@ -127,6 +142,8 @@ class Contract:
     `publishes` lists the events that `service` publishes in its RabbitMQ `vhost`. Events that no service consumes must
     also be in `without_subscribers`. `consumes` lists the events that the service handles, keyed by vhost. `owners`
     names the only service that may publish in each foreign vhost. Raises `ValueError` if an owner is missing.
+
+    A library's event may have a type such as `"{service}.sent.v1"`. It is published under this service's name.
 
     ```python
     CONTRACT = Contract(
@@ -150,6 +167,8 @@ class Contract:
         """Raise `ValueError` that names the consumed vhosts without a declared owner."""
         if unknown := sorted(set(self.consumes) - {*self.owners, self.vhost}):
             raise ValueError(f"{self.service} consumes from vhost {', '.join(unknown)} without naming its owner")
+        for name in ("publishes", "without_subscribers"):
+            object.__setattr__(self, name, tuple(published_by(self.service, each) for each in getattr(self, name)))
 
     @cached_property
     def homes(self) -> Mapping[str, str]:

@@ -30,7 +30,7 @@ def reject_repeat(changes: Changes, aggregate: Aggregate, event: Event) -> None:
     """
     if not event.type.endswith(SUFFIX) or not (reason := getattr(event, "reason", "")):
         raise ValueError(f"{event.type} rejects no repeat: give it the type SERVICE{SUFFIX}, and a field `reason`")
-    changes.state(Declared).require(event)
+    event = changes.state(Declared).published(event)
     append(changes, aggregate, event.type, event.subject, dump(event), event=event, is_change=False)
     get_logger().info("rejected a repeat that differs", reason=reason)
 

@@ -16,6 +16,7 @@ from pydantic_core import to_jsonable_python
 from sqlalchemy import JSON, Column, ColumnElement, Table, Text, Uuid, cast, func
 from sqlalchemy.orm import Mapper, QueryableAttribute, registry
 
+from chassis import engines
 from chassis.data import Aggregate
 from chassis.data.driver.compiled import DIALECT
 from chassis.data.orm import other_bases
@@ -68,8 +69,8 @@ class Inventory:
 
     @property
     def _package(self) -> str:
-        service = self.consumer.contract.service
-        return service if self.is_sidecar else self.consumer.aggregate.__module__.partition(".")[0]
+        package = _package_of(self.consumer.aggregate)
+        return self.consumer.contract.service if self.is_sidecar or package.startswith(engines.PREFIX) else package
 
     @property
     def _registry(self) -> registry:
@@ -173,7 +174,8 @@ class Inventory:
         """
         package = self._package
         mappers = self._mappers | other_bases.mappers(package)
-        foreign = {each.local_table for each in mappers if each.class_.__module__.partition(".")[0] != package}
+        own = {package} if self.is_sidecar else {package, _package_of(self.consumer.aggregate)}
+        foreign = {each.local_table for each in mappers if _package_of(each.class_) not in own}
         foreign -= {column_of(each).table for each in (*self.subjects, *self.users)}
         columns = (column for table in self.declared_tables for column in table.columns)
         found = {each: [each.name, each.key] for each in columns if each.table not in foreign or MARK in each.info}
@@ -239,3 +241,7 @@ def subject_of(attribute: QueryableAttribute[Any]) -> ColumnElement[Any] | None:
         [key] = table.primary_key
         return func.subject_of(entity, cast(key, Text), type_=Uuid)
     return table.c.id if aggregate_of(attribute) else None
+
+
+def _package_of(model: type) -> str:
+    return model.__module__.partition(".")[0]

@@ -6,7 +6,7 @@ a fingerprint gets that of its file at the next migration job. `checksum` is wha
 
 import ast
 import hashlib
-from collections.abc import Collection, Iterable, Mapping
+from collections.abc import Collection, Iterable, Mapping, Sequence
 from pathlib import Path
 
 from alembic.script import Script
@@ -37,6 +37,26 @@ def duplicate(scripts: Iterable[Script]) -> str | None:
     return None
 
 
+def parents(script: Script) -> set[str]:
+    return {*to_tuple(script.down_revision, default=())}
+
+
+def heads(scripts: Sequence[Script]) -> list[str]:
+    """Return the revisions that no other of these migrations follows."""
+    followed = {revision for each in scripts for revision in parents(each)}
+    return [each.revision for each in scripts if each.revision not in followed]
+
+
+def fork(scripts: Sequence[Script]) -> str | None:
+    """Return an error message if the migrations are no single line, as after a git merge."""
+    if len(ends := sorted(heads(scripts))) < 2:
+        return None
+    return (
+        f"the migrations {' and '.join(ends)} end two branches: in the first file of the branch that your"
+        " databases do not have yet, set `down_revision` to the last migration of the other"
+    )
+
+
 def conflict(service: str, scripts: Iterable[Script], applied: Collection[str], files: Files) -> str | None:
     """Return an error message if one of the code's migrations would count as applied although it never ran."""
     known = {*applied, *files}  # a migration job may have committed between the two reads
@@ -48,7 +68,7 @@ def conflict(service: str, scripts: Iterable[Script], applied: Collection[str], 
                 f"migration {script.revision} of '{service}' is {name} in the database, but {_name(script)} in this"
                 f" code: keep both files, {RENUMBER}"
             )
-        if skipped := [each for each in to_tuple(script.down_revision, default=()) if each not in known]:
+        if skipped := sorted(parents(script) - known):
             return (
                 f"the database of '{service}' has migration {script.revision}, but not {skipped[0]}, which this code"
                 f" puts before it: change their `down_revision` so that {skipped[0]} comes last"

@@ -11,6 +11,7 @@ from contextlib import redirect_stdout, suppress
 
 from sqlalchemy import Table, text
 
+from chassis import engines
 from chassis.data.driver.internals import is_temporary
 from chassis.data.orm import other_bases
 from chassis.data.orm.registries import registry_of
@@ -30,7 +31,7 @@ Catalog = Mapping[str, Sequence[str]]
 def import_models(service: str) -> None:
     """Import the service's models. Errors are ignored: the service checks again at startup."""
     with suppress(Exception, SystemExit), redirect_stdout(sys.stderr):  # stdout is reserved for the job's result
-        importlib.import_module(f"{service}.models")
+        engines.modules(service, "models")
 
 
 def find(service: str, catalog: Catalog, exempt_sql: str = "") -> str | None:
@@ -54,7 +55,8 @@ def _missing(service: str, catalog: Catalog) -> Iterator[tuple[Table, str | None
     registry = registry_of(importlib.import_module(service).__path__[0])
     # Report a missing table only if the service declares it, or if it references a table that the service declares. A
     # library may declare tables that this service does not use.
-    own = {each.local_table for each in registry.mappers if each.class_.__module__.partition(".")[0] == service}
+    packages = engines.packages(service)
+    own = {each.local_table for each in registry.mappers if each.class_.__module__.partition(".")[0] in packages}
     others = other_bases.tables(service)
     own_names = {table.fullname for table in own if isinstance(table, Table)} | others.keys()
     for name, table in sorted({**others, **registry.metadata.tables}.items()):

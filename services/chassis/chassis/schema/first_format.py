@@ -5,11 +5,11 @@ chassis' tables differ. A service declares the last revision before the squash, 
 `migrations.FIRST_FORMAT = "0003"`.
 """
 
-import importlib
 from typing import Any
 
 from sqlalchemy import text
 
+from chassis import engines
 from chassis.data.cluster import TIMELINE
 from chassis.schema.days import FUNCTIONS
 from chassis.schema.tables import PARTITIONS
@@ -54,7 +54,7 @@ DROP FUNCTION day_floor(date), make_days(date, integer), drop_days(text, date);
 
 def last_migration(service: str) -> tuple[str, ...]:
     """Return the service's `FIRST_FORMAT` revision as a tuple like Alembic's heads; empty if none is declared."""
-    revision = getattr(importlib.import_module(f"{service}.migrations"), "FIRST_FORMAT", None)
+    revision = getattr(engines.modules(service, "migrations")[0], "FIRST_FORMAT", None)
     return (revision,) if revision else ()
 
 

@@ -12,7 +12,7 @@ from sqlalchemy import text
 from chassis.data import Database
 from chassis.runtime import Loop, Looping, Shared
 from chassis.schema import chassis_migrations, metrics
-from chassis.schema.migrations import _scripts, as_sql
+from chassis.schema.migrations import as_sql, scripts_of
 from chassis.telemetry import get_logger
 
 IGNORED = re.compile(r"--[^\n]*|(\$\w*\$).*?\1", re.DOTALL)  # comments, and the bodies of functions
@@ -25,7 +25,7 @@ COLUMN = re.compile(r'\b(?:DROP|RENAME) (?!NOT NULL)(?:COLUMN )?(?:IF EXISTS )?"
 MISSING = text("""
     SELECT name FROM unnest(CAST(:names AS text[])) AS name
     WHERE NOT EXISTS (SELECT FROM pg_index WHERE indexrelid = to_regclass(name) AND indisvalid)
-      AND (SELECT revision FROM applied_migrations ORDER BY position DESC LIMIT 1) = :revision
+      AND (SELECT revision FROM applied_migrations ORDER BY position DESC LIMIT 1) = ANY(CAST(:revisions AS text[]))
       AND NOT EXISTS (SELECT FROM chassis_migrations WHERE name <> ALL(CAST(:of_chassis AS text[])))
 """)
 
@@ -40,11 +40,11 @@ class Index:
     statement: str
 
 
-def rendered(service: str) -> tuple[str, str]:
-    """Return the SQL of all migrations, and the service's last revision. Raises whatever a migration raises."""
-    migrations = list(_scripts(service).walk_revisions())
-    sql = as_sql(reversed(migrations)) + "".join(each.sql for each in chassis_migrations.known())
-    return sql, migrations[0].revision
+def rendered(service: str) -> tuple[str, list[str]]:
+    """Return the SQL of all migrations, and the service's revisions. Raises whatever a migration raises."""
+    migrations = scripts_of(service)
+    sql = as_sql(migrations) + "".join(each.sql for each in chassis_migrations.known())
+    return sql, [each.revision for each in migrations]
 
 
 def indexes_created_by(sql: str) -> list[Index]:
@@ -79,7 +79,7 @@ class Indexes(Looping):
     def __init__(self, service: str) -> None:
         self._service = service
         self._indexes: list[Index] = []
-        self._revision = ""
+        self._revisions: list[str] = []
         self._of_chassis = [migration.name for migration in chassis_migrations.known()]
         self.loops = [Loop("indexes", self.compare, self.interval_seconds)]
 
@@ -89,7 +89,7 @@ class Indexes(Looping):
     async def open(self) -> None:
         """Read the migrations. If a migration cannot be rendered without a database, no index is compared."""
         try:
-            sql, self._revision = rendered(self._service)
+            sql, self._revisions = rendered(self._service)
         except Exception as error:  # noqa: BLE001  a migration is the service's own code, and may raise anything
             get_logger().info("indexes are not compared, because a migration needs a database", error=repr(error))
         else:
@@ -98,7 +98,7 @@ class Indexes(Looping):
     async def compare(self) -> None:
         """Check the indexes on the primary, and update the metric."""
         names = [index.name for index in self._indexes]
-        parameters = {"names": names, "revision": self._revision, "of_chassis": self._of_chassis}
+        parameters = {"names": names, "revisions": self._revisions, "of_chassis": self._of_chassis}
         missing = {row.name for row in await self._database.upkeep.poll(MISSING, parameters)}
         for index in self._indexes:
             metrics.INDEX_MISSING.labels(index.name, index.statement).set(index.name in missing)

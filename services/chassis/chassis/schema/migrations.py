@@ -15,19 +15,20 @@ import sys
 from collections.abc import Callable, Collection, Iterable
 from contextlib import redirect_stdout
 from functools import partial
-from importlib import import_module
 from pathlib import Path
+from types import ModuleType
 from typing import Any
 
 from alembic.migration import MigrationContext, MigrationStep
 from alembic.operations import Operations
-from alembic.script import Script, ScriptDirectory
+from alembic.script import Script
 from alembic.script.revision import RevisionMap
 from alembic.util import load_python_file
 from sqlalchemy import TextClause, text
 from sqlalchemy.exc import DBAPIError, ProgrammingError
 from tenacity import Retrying, retry_if_exception_type, stop_after_delay, wait_fixed
 
+from chassis import engines
 from chassis.data import Database
 from chassis.data.connect import AccessDeniedError, NoNodeError
 from chassis.data.database import transient
@@ -112,15 +113,29 @@ class UnreadableError(NotYetError):
     dependency = "database"
 
 
-def _scripts(service: str) -> ScriptDirectory:
-    folder = Path(import_module(f"{service}.migrations").__path__[0])
-    # Load the files here to detect duplicate revisions, because Alembic would keep only one of the duplicates.
-    files = [_load(file) for file in sorted(folder.glob("[!.]*.py")) if file.stem != "__init__"]
-    if problem := branches.duplicate(files):
+def scripts_of(service: str) -> list[Script]:
+    """Return the migrations of the service and of its engine, in the order in which they are applied.
+
+    Each of the two has one line of migrations. The service's own come as early as their `down_revision` allows, which
+    is where they were when they were written. Raises `NotMigratedError` if the files do not fit together.
+    """
+    lines = [_files(package) for package in engines.modules(service, "migrations")]
+    if not any(lines):
+        raise NotMigratedError(f"{service}/migrations has no migration: restore that folder")
+    files = [script for line in reversed(lines) for script in line]
+    if problem := branches.duplicate(files) or next(filter(None, map(branches.fork, lines)), None):
         raise NotMigratedError(problem)
-    scripts = ScriptDirectory(folder)
-    scripts.revision_map = RevisionMap(lambda: files)
-    return scripts
+    ordered: dict[str, Script] = {}
+    while waiting := [each for each in files if each.revision not in ordered]:
+        ready = next((each for each in waiting if ordered.keys() >= branches.parents(each)), None)
+        if ready is None:
+            raise NotMigratedError(f"{waiting[0].path} follows a migration that is missing: correct `down_revision`")
+        ordered[ready.revision] = ready
+    return [*ordered.values()]
+
+
+def _files(package: ModuleType) -> list[Script]:
+    return [_load(file) for file in sorted(Path(package.__path__[0]).glob("[!.]*.py")) if file.stem != "__init__"]
 
 
 def _load(file: Path) -> Script:
@@ -130,9 +145,10 @@ def _load(file: Path) -> Script:
     return Script(module, module.revision, file)
 
 
-def _missing(scripts: ScriptDirectory, heads: tuple[str, ...]) -> list[MigrationStep]:
-    newest_first = [*scripts.iterate_revisions("head", heads, implicit_base=True)]
-    return [MigrationStep.upgrade_from_script(scripts.revision_map, script) for script in reversed(newest_first)]
+def _missing(scripts: list[Script], applied: Collection[str], heads: tuple[str, ...]) -> list[MigrationStep]:
+    graph = RevisionMap(lambda: scripts)
+    done = {*applied, *(each.revision for each in graph.iterate_revisions(heads, "base"))}
+    return [MigrationStep.upgrade_from_script(graph, each) for each in scripts if each.revision not in done]
 
 
 def as_sql(scripts: Iterable[Script]) -> str:
@@ -280,7 +296,7 @@ def _apply_missing(connection: Any, service: str, *, while_serving: bool) -> str
     connection.execute(text(f"SET LOCAL lock_timeout = '{LOCK_TIMEOUT}'"))
     _reject_truncated(service, connection)
     connection.execute(text(APPLIED_TABLE))
-    scripts = _scripts(service)
+    scripts = scripts_of(service)
     code = _revisions(scripts)
     applied = [(row.revision, row.compatible_from) for row in connection.execute(of_service(APPLIED, service))]
     of_chassis = chassis_migrations.applied_in(connection, schema)
@@ -289,12 +305,13 @@ def _apply_missing(connection: Any, service: str, *, while_serving: bool) -> str
     check_branch(service, dict(applied), files)
     if while_serving and applied and (incompatible := chassis_migrations.needs_downtime(of_chassis)):
         return f"chassis/{incompatible}"
-    if list(code)[-1] in dict(applied):
-        _require_compatible(service, list(code)[-1], applied)
+    if dict(applied).keys() >= {*branches.heads(scripts)}:
+        _require_compatible(service, scripts, applied)
         chassis_migrations.apply(connection, schema)
-        branches.record(connection, scripts.walk_revisions())
+        branches.record(connection, scripts)
         return None
-    migrations = MigrationContext.configure(connection, opts={"fn": lambda heads, _: _missing(scripts, heads)})
+    missing = partial(_missing, scripts, dict(applied))
+    migrations = MigrationContext.configure(connection, opts={"fn": lambda heads, _: missing(heads)})
     found = migrations.get_current_heads()
     if while_serving and found and (incompatible := _incompatible(code, {*dict(applied)})):
         return incompatible
@@ -307,7 +324,7 @@ def _apply_missing(connection: Any, service: str, *, while_serving: bool) -> str
     for revision, compatible_from in code.items():
         connection.execute(RECORD, {"revision": revision, "compatible_from": compatible_from})
     chassis_migrations.apply(connection, schema)
-    branches.record(connection, scripts.walk_revisions())
+    branches.record(connection, scripts)
     return None
 
 
@@ -318,24 +335,25 @@ def _incompatible(code: dict[str, str], applied: set[str]) -> str | None:
 
 def revisions(service: str) -> dict[str, str]:
     """Map each of the code's revisions, in order, to its `compatible_from`."""
-    return _revisions(_scripts(service))
+    return _revisions(scripts_of(service))
 
 
-def _revisions(scripts: ScriptDirectory) -> dict[str, str]:
-    if len(heads := sorted(scripts.get_heads())) > 1:  # a git merge can leave several heads
-        raise NotMigratedError(
-            f"the migrations {' and '.join(heads)} end two branches: in the first file of the branch that your"
-            " databases do not have yet, set `down_revision` to the last migration of the other"
-        )
-    return {
-        each.revision: getattr(each.module, "compatible_from", each.revision)
-        for each in reversed(list(scripts.walk_revisions()))
-    }
+def _revisions(scripts: list[Script]) -> dict[str, str]:
+    return {each.revision: getattr(each.module, "compatible_from", each.revision) for each in scripts}
+
+
+def own_scripts(service: str) -> list[Script]:
+    """Return the service's migrations, in order, without those of its engine."""
+    own = importlib.import_module(service).__path__
+    return [each for each in scripts_of(service) if any(map(Path(each.path).is_relative_to, own))]
 
 
 def check_branch(service: str, applied: Collection[str], files: branches.Files) -> None:
-    """Raise `NotMigratedError` if one of the code's migrations, or an edit of one, would be skipped."""
-    if problem := branches.conflict(service, _scripts(service).walk_revisions(), applied, files):
+    """Raise `NotMigratedError` if one of the service's own migrations, or an edit of one, would be skipped.
+
+    An engine's files are not compared: a database may have got them from a renamed copy of the engine.
+    """
+    if problem := branches.conflict(service, reversed(own_scripts(service)), applied, files):
         raise NotMigratedError(problem)
 
 
@@ -343,13 +361,13 @@ def find_drift(service: str, applied: Collection[str], catalog: drift.Catalog) -
     """Return an error message if the imported models need what the database lacks."""
     if not (problem := drift.find(service, catalog)):
         return None
-    code = {each.revision: each for each in _scripts(service).walk_revisions()}
+    code = {each.revision: each for each in scripts_of(service)}
     if all(each in code for each in applied):
         return problem
     # The database is newer than this code, and a newer migration may have dropped something on purpose. So ignore the
     # names that this code's own migrations mention: for those, `compatible_from` decides whether the code can run.
     try:
-        own_sql = as_sql(reversed(code.values()))
+        own_sql = as_sql(code.values())
     except Exception:  # noqa: BLE001  a migration cannot be rendered without a database
         return None
     return drift.find(service, catalog, own_sql)
@@ -378,14 +396,17 @@ def _reject_unknown(service: str, connection: Any, found: tuple[str, ...], known
         )
 
 
-def _require_compatible(service: str, wanted: str, applied: list[tuple[str, str]]) -> None:
-    """Raise `NotMigratedError` if a migration after `wanted` needs newer code."""
+def _require_compatible(service: str, scripts: list[Script], applied: list[tuple[str, str]]) -> None:
+    """Raise `NotMigratedError` if a migration after those of the code needs newer code."""
     names = [revision for revision, _ in applied]
-    for revision, compatible_from in applied[names.index(wanted) + 1 :]:
-        if compatible_from not in names[: names.index(wanted) + 1]:
+    ends = {Path(each.path).parent: each.revision for each in scripts}  # of the engine's line, and of the service's
+    last = min(map(names.index, ends.values()))
+    known = {*names[: last + 1], *(each.revision for each in scripts)}
+    for revision, compatible_from in applied[last + 1 :]:
+        if compatible_from not in known:
             raise NotMigratedError(
                 f"the database of '{service}' has migration {revision}, which code before {compatible_from}"
-                f" cannot work with, and this is {wanted}: start a newer version of the {service} service"
+                f" cannot work with, and this is {names[last]}: start a newer version of the {service} service"
             )
 
 
@@ -432,10 +453,10 @@ def waits_for(service: str, applied: list[tuple[str, str]], of_chassis: chassis_
     Raises `NotMigratedError` if an applied migration needs newer code.
     """
     _reject_newer_chassis(service, of_chassis)
-    wanted = list(revisions(service))[-1]
-    if wanted not in dict(applied):
-        return wanted
-    _require_compatible(service, wanted, applied)
+    scripts = scripts_of(service)
+    if wanted := [head for head in branches.heads(scripts) if head not in dict(applied)]:
+        return wanted[-1]
+    _require_compatible(service, scripts, applied)
     pending = chassis_migrations.pending(of_chassis)
     return f"chassis/{pending[-1].name}" if pending else None
 

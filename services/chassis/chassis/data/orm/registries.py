@@ -2,10 +2,11 @@
 
 Tests and code generators import several services. The first service uses the default registry, so a process with one
 service has only that registry. Models that belong to no service, such as the chassis' or a library's, are known in
-every registry.
+every registry. A service and its engine (`chassis.engines`) share one.
 """
 
 import inspect
+import sys
 from datetime import datetime
 from functools import cache
 from pathlib import Path
@@ -14,28 +15,39 @@ from typing import Any
 from sqlalchemy import DateTime, MetaData
 from sqlalchemy.orm import Mapper, registry
 
+from chassis import engines
 from chassis.data.driver import internals
 
 DEFAULT = registry(type_annotation_map={datetime: DateTime(timezone=True)})
-_by_service: dict[Path, registry] = {}
+_by_service: dict[Path | str, registry] = {}
 _common: list[Any] = []
 
 
 @cache
 def _service_of(file: str) -> Path | None:
-    """Return the folder of the service that has this file in its package or its tests."""
+    """Return the folder of the service that has this file in its package or its tests, or that of the engine."""
     for folder in Path(file).resolve().parents if file else ():
-        if (folder / folder.name / "migrations").is_dir():
+        if folder.name.startswith(engines.PREFIX) and (folder / "migrations").is_dir():
+            return folder
+        if (folder / folder.name / "migrations").is_dir() or ((folder / folder.name).is_dir() and _engine_in(folder)):
             return folder
         if folder.match("services/*/tests"):
             return folder.parent
     return None
 
 
+def _engine_in(folder: Path) -> str | None:
+    """Return the engine that is in this folder, or that the folder's service uses."""
+    if folder.name.startswith(engines.PREFIX):
+        return folder.name
+    return getattr(sys.modules.get(folder.name), "ENGINE", None)
+
+
 def registry_of(file: str) -> registry:
     """Return the registry for the models that this file defines."""
-    if (service := _service_of(file)) is None:
+    if (folder := _service_of(file)) is None:
         return DEFAULT
+    service = _engine_in(folder) or folder
     if service not in _by_service:
         new = _by_service[service] = registry() if _by_service else DEFAULT
         new.type_annotation_map = DEFAULT.type_annotation_map

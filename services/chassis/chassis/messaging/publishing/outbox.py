@@ -22,7 +22,7 @@ from chassis.data import Changes, Transaction, Write
 from chassis.data.database import Aggregate
 from chassis.data.ids import Lineage
 from chassis.data.writes import Rows
-from chassis.messaging.events import Contract, Event
+from chassis.messaging.events import Contract, Event, published_by
 from chassis.messaging.payloads import dump
 from chassis.messaging.publishing.message import ATTRIBUTES_BYTES, UNKNOWN, Stored, size_bytes
 from chassis.telemetry import tracing
@@ -88,12 +88,17 @@ class Declared:
     def service(self) -> str:
         return self._contract.service if self._contract else ""
 
-    def require(self, event: Event) -> None:
-        if self._contract and event.type not in self._types:
+    def published(self, event: Event) -> Event:
+        """Return the event with the type under which it is published. Raises `ValueError` if that is not declared."""
+        if self._contract is None or event.type in self._types:
+            return event
+        named = published_by(self.service, type(event))
+        if named.type not in self._types:
             raise ValueError(
-                f"{self._contract.service} emits {event.type}, which the broker would reject: add"
-                f" {type(event).__name__} to CONTRACT.publishes, and run quicksand generate"
+                f"{self.service} emits {named.type}, which the broker would reject: add"
+                f" {named.__name__} to CONTRACT.publishes, and run quicksand generate"
             )
+        return named.model_construct(**vars(event))
 
 
 class Emissions:
@@ -132,7 +137,7 @@ def emit(session: Changes, aggregate: Aggregate, event: Event) -> None:
             f"{event.type} of {event.subject} needs {size} bytes, and a message may have at most {MAX_EVENT_BYTES}:"
             " store the content elsewhere, and emit a reference to it"
         )
-    session.state(Declared).require(event)
+    event = session.state(Declared).published(event)
     append(session, aggregate, event.type, event.subject, data, event=event)
 
 
