@@ -5,11 +5,10 @@ Without that key, a project has all extras. Quicksand's own repository and proje
 
 import json
 import re
-import subprocess
 import sys
 from pathlib import Path
 
-from quicksand.base import text, toml_file
+from quicksand.base import programs, text, toml_file
 from quicksand.base.checkout import CHECKOUT
 from quicksand.base.errors import DeclarationError, StackError
 
@@ -57,6 +56,6 @@ def render_monitoring() -> None:
     """Generate the monitoring configuration, unless the project keeps it in git. Raises `StackError` if that fails."""
     if (root := monitoring_root()) != CHECKOUT:
         command = [sys.executable, "-P", "-m", "quicksand.dev.generate.monitoring", str(root)]
-        done = subprocess.run(command, capture_output=True, text=True, check=False)  # noqa: S603  our own module
+        done = programs.run(command, check=False)
         if done.returncode:
             raise StackError(done.stderr.strip())

@@ -1,12 +1,15 @@
-"""A minimal blocking HTTP client for a stack's components. It ignores proxies configured in the environment."""
+"""A blocking HTTP client for a stack's components. It uses no proxy, and follows no redirect.
+
+It is not urllib3, whose import would slow `quicksand status` down.
+"""
 
 import base64
-import urllib.error
-import urllib.request
+import ssl
 from collections.abc import Mapping
-from functools import cache
-from http.client import HTTPException
+from contextlib import closing
+from http.client import HTTPConnection, HTTPException, HTTPSConnection
 from typing import NamedTuple
+from urllib.parse import urlsplit
 
 
 class NotHttpError(OSError):
@@ -34,33 +37,27 @@ def request(
     timeout_seconds: float,
     body: bytes | None = None,
     headers: Mapping[str, str] | None = None,
+    tls: ssl.SSLContext | None = None,
 ) -> Response:
-    """Send a request and follow redirects.
-
-    An error status is returned; a missing or partial response raises `OSError`.
-    """
+    """Send a request. An error status is returned; a missing or partial response raises `OSError`."""
     try:
-        prepared = urllib.request.Request(url, body, dict(headers or {}), method=method)  # noqa: S310  a stack URL
-        try:
-            response = _opener().open(prepared, timeout=timeout_seconds)
-        except urllib.error.HTTPError as error:
-            response = error
-        with response:
+        scheme, host, path, query, _ = urlsplit(url)
+        if scheme == "https":
+            connection: HTTPConnection = HTTPSConnection(host, timeout=timeout_seconds, context=tls)
+        elif scheme == "http":
+            connection = HTTPConnection(host, timeout=timeout_seconds)
+        else:
+            raise NotHttpError(f"{url} does not begin with http:// or https://")
+        with closing(connection):
+            connection.request(method, f"{path}?{query}" if query else path, body, dict(headers or {}))
+            response = connection.getresponse()
             return Response(response.status, response.reason, response.read())
-    except urllib.error.URLError as error:
-        raise (error.reason if isinstance(error.reason, OSError) else NotHttpError(error.reason)) from None
-    except ConnectionError:  # pass these on: `RemoteDisconnected` is also an `HTTPException`, and would match below
+    except OSError:  # some are also among the errors below, such as `RemoteDisconnected` and a rejected certificate
         raise
     except (ValueError, HTTPException) as error:
         raise NotHttpError(repr(error)) from None
 
 
-def basic(user: str, password: str) -> str:
-    """The value of `Authorization` for HTTP Basic authentication."""
-    return "Basic " + base64.b64encode(f"{user}:{password}".encode()).decode()
-
-
-@cache
-def _opener() -> urllib.request.OpenerDirector:
-    """Return the shared opener. It is cached, because building an opener may load the system's certificates."""
-    return urllib.request.build_opener(urllib.request.ProxyHandler({}))
+def basic(user: str, password: str) -> dict[str, str]:
+    """Return the header for HTTP Basic authentication."""
+    return {"Authorization": "Basic " + base64.b64encode(f"{user}:{password}".encode()).decode()}

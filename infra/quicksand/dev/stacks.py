@@ -1,12 +1,12 @@
 """Starts and locks a stack for a pytest run. `TEST_STACK` sets the stack's name, and `KEEP_STACK=1` keeps it up."""
 
 import os
-import subprocess
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 
 import pytest
 
+from quicksand.base import programs
 from quicksand.base.checkout import PYTHON
 from quicksand.base.locks import try_lock
 from quicksand.base.ports import Ports
@@ -60,6 +60,6 @@ def verified_stack(default_name: str, up: Callable[[NativeStack, Ports], object]
 
 def _verify(stack: NativeStack) -> None:
     command = [str(PYTHON), "-m", "quicksand.verify", "--stack", stack.name, "--wait", str(DRAIN_SECONDS)]
-    done = subprocess.run(command, capture_output=True, text=True, check=False)  # noqa: S603  our own command
+    done = programs.run(command, check=False)
     if done.returncode:
         pytest.fail(f"after this run's tests, verify fails:\n{done.stdout}{done.stderr}", pytrace=False)

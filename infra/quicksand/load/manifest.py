@@ -3,7 +3,7 @@
 import json
 import os
 import platform
-import subprocess
+from contextlib import suppress
 from datetime import UTC, datetime
 from importlib.metadata import version
 from pathlib import Path
@@ -11,7 +11,9 @@ from typing import Any
 
 import psutil
 
+from quicksand.base import programs
 from quicksand.base.checkout import CHECKOUT
+from quicksand.base.errors import StackError
 from quicksand.base.services import SERVICES
 from quicksand.load.plan import Plan
 from quicksand.load.words import SUBJECTS
@@ -49,11 +51,9 @@ def manifest(plan: Plan, stack: Stack, capacity: float | None) -> dict[str, Any]
 
 
 def _git(*arguments: str) -> str:
-    try:
-        result = subprocess.run(["git", *arguments], cwd=CHECKOUT, capture_output=True, text=True, check=False)  # noqa: S603, S607  fixed arguments
-    except OSError:
-        return ""
-    return result.stdout.strip()
+    with suppress(StackError):
+        return programs.run(["git", *arguments], cwd=CHECKOUT).stdout.strip()
+    return ""
 
 
 def _cpu_model() -> str:

@@ -7,7 +7,6 @@ import json
 import math
 import os
 import shutil
-import subprocess
 import sys
 from datetime import UTC, datetime
 from pathlib import Path
@@ -16,6 +15,7 @@ from typing import Any
 
 from chassis import durations
 from quicksand import runtimes
+from quicksand.base import programs
 from quicksand.base.checkout import CHECKOUT, KIT
 from quicksand.base.parser import Parser
 from quicksand.base.scripts import script
@@ -116,16 +116,8 @@ def _screenshot(page: Path, height: int) -> bytes:
 
 def _run(program: str | Path, *argv: str | Path) -> str:
     """Run a program, and return its standard error. Raises `StackError` if it fails."""
-    name = Path(program).name
-    try:
-        done = subprocess.run([program, *argv], check=True, capture_output=True, text=True, timeout=TIMEOUT_SECONDS)  # noqa: S603  no shell
-    except FileNotFoundError:
-        raise StackError(f"{name} is not installed: run {script('grafana/install')} pictures") from None
-    except subprocess.TimeoutExpired:
-        raise StackError(f"{name} did not end within {TIMEOUT_SECONDS} s: is the machine busy?") from None
-    except subprocess.CalledProcessError as error:
-        raise StackError(f"{name} failed: {error.stderr.strip()}") from None
-    return done.stderr
+    advice = f"run {script('grafana/install')} pictures, and try again"
+    return programs.run([program, *argv], timeout=TIMEOUT_SECONDS, advice=advice).stderr
 
 
 if __name__ == "__main__":

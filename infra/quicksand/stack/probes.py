@@ -22,7 +22,7 @@ def http_status(port: int, path: str, *, user: str = "", password: str = "") -> 
 
 def http_get(port: int, path: str, *, user: str = "", password: str = "") -> tuple[int, bytes] | None:
     """Return the status and body of GET `path`, or `None` without a response."""
-    url, headers = f"http://{HOST}:{port}{path}", {"Authorization": http.basic(user, password)} if user else {}
+    url, headers = f"http://{HOST}:{port}{path}", http.basic(user, password) if user else {}
     try:
         response = http.request("GET", url, headers=headers, timeout_seconds=TIMEOUT_SECONDS)
     except OSError:

@@ -1,11 +1,10 @@
 """A virtual user's behaviour when the bank asks to confirm a payment (3-D Secure)."""
 
 import json
-from contextlib import closing
-from http.client import HTTPConnection, HTTPException, HTTPSConnection
 from typing import Literal
 from urllib.parse import urlsplit
 
+from quicksand.base import http
 from quicksand.load.session import TIMEOUT_SECONDS, Session
 
 CARD = "tok_3ds"
@@ -52,13 +51,8 @@ def decide(url: str, *, confirmed: bool) -> bool:
 
     A 4xx is final, such as the 409 for a voided charge. The bank is not under test, so its latency is not recorded.
     """
-    address = urlsplit(url)
-    connect = HTTPSConnection if address.scheme == "https" else HTTPConnection
+    body, headers = json.dumps({"confirmed": confirmed}).encode(), {"Content-Type": "application/json"}
     try:
-        with closing(connect(address.netloc, timeout=TIMEOUT_SECONDS)) as connection:
-            body = json.dumps({"confirmed": confirmed})
-            connection.request("POST", address.path, body, {"Content-Type": "application/json"})
-            with connection.getresponse() as response:
-                return response.status < 500
-    except (OSError, HTTPException):
+        return http.request("POST", url, body=body, headers=headers, timeout_seconds=TIMEOUT_SECONDS).status < 500
+    except OSError:
         return False

@@ -3,7 +3,6 @@
 import hashlib
 import os
 import shutil
-import subprocess
 from collections.abc import Iterator, Mapping, Sequence
 from contextlib import contextmanager
 from dataclasses import dataclass, field
@@ -12,6 +11,7 @@ from tempfile import TemporaryDirectory
 
 from chassis.contracts import rules
 from launcher import write
+from quicksand.base import programs
 from quicksand.base.checkout import CHASSIS, CHECKOUT, PACKAGE, RUNS
 from quicksand.base.errors import StackError
 from quicksand.contracts import committed
@@ -50,9 +50,7 @@ class Trial:
         environment = {**os.environ, "PYTHONPATH": os.pathsep.join(packages), "PYTHONDONTWRITEBYTECODE": "1"}
         environment[committed.ORIGINAL] = str(CHECKOUT)  # the copy has no .git, so name the checkout that does
         command = [str(self.root / ".venv" / "bin" / "python"), *arguments]
-        done = subprocess.run(  # noqa: S603  our own programs
-            command, cwd=self.root, env=environment, capture_output=True, text=True, check=False
-        )
+        done = programs.run(command, cwd=self.root, env=environment, check=False)
         if done.returncode:
             lines = (done.stderr.strip() or done.stdout.strip() or f"exit status {done.returncode}").splitlines()
             first = next((index for index, line in enumerate(lines) if line.startswith(rules.HEADING)), -1)

@@ -8,6 +8,7 @@ from contextlib import ExitStack, contextmanager, suppress
 from dataclasses import dataclass
 from typing import IO, Self
 
+from quicksand.base import programs
 from quicksand.base.interrupts import DETACHED
 from quicksand.stack import Stack, StackError
 
@@ -17,7 +18,7 @@ LOCKED_BY_ANOTHER = "another restore"  # part of the error message of `quicksand
 def run_on_node(stack: Stack, node: str, command: str) -> str:
     """Run a command on the node, without a timeout, and return its output. Raises `StackError` if the command fails."""
     argv = stack.archive(node, command)
-    done = subprocess.run(argv, input="", capture_output=True, errors="replace", check=False)  # noqa: S603  no shell
+    done = programs.run(argv, check=False)
     if done.returncode != 0:
         raise _failure(node, done.stderr)
     return done.stdout

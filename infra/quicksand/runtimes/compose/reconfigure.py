@@ -21,7 +21,7 @@ def configured(
 ) -> Iterator[None]:
     """Run the service's containers with these additional settings for the block."""
 
-    def up(*files: str, stdin: str | None = None) -> None:
+    def up(*files: str, stdin: str = "") -> None:
         args = ["up", "--detach", "--wait", "--no-deps", "--no-build", "--scale", f"{service}={instances}", service]
         docker.run(
             "compose", *options, *files, *args, environment=environment, stdin=stdin, timeout_seconds=START_SECONDS

@@ -10,6 +10,7 @@ from contextlib import suppress
 from functools import partial
 from typing import IO, Any
 
+from quicksand.base import programs
 from quicksand.base.checkout import CHECKOUT
 from quicksand.base.interrupts import ignores_ctrl_c
 from quicksand.stack import StackError
@@ -23,29 +24,23 @@ def run(
     *arguments: str,
     environment: Mapping[str, str] | None = None,
     timeout_seconds: float = TIMEOUT_SECONDS,
-    stdin: str | None = None,
+    stdin: str = "",
 ) -> str:
     """Run `docker <arguments>` and return its output. Raises `StackError` on a timeout or a failure."""
-    command = [_binary(), *arguments]
+    name = f"docker {arguments[0]}"
+    options: dict[str, Any] = {"cwd": CHECKOUT, "env": environment, "start_new_session": ignores_ctrl_c()}
     try:
-        done = subprocess.run(  # noqa: S603  no shell
-            command,
-            cwd=CHECKOUT,
-            env=environment,
-            input=stdin,
-            stdin=None if stdin is not None else subprocess.DEVNULL,
-            capture_output=True,
-            text=True,
-            check=False,
+        return programs.run(
+            command_line(*arguments),
+            name=name,
+            stdin=stdin,
             timeout=timeout_seconds,
-            start_new_session=ignores_ctrl_c(),
-        )
-    except subprocess.TimeoutExpired:
-        raise StackError(f"docker {arguments[0]} did not end within {timeout_seconds:.0f} s: see docker info") from None
-    if done.returncode != 0:
-        output = done.stderr.strip() or "it does not say why"
-        raise StackError(f"docker {arguments[0]} failed: {output.splitlines()[-1].strip()}")
-    return done.stdout
+            advice="see docker info",
+            **options,
+        ).stdout
+    except programs.ProgramError as error:
+        reason = (error.stderr or "it does not say why").splitlines()[-1].strip()
+        raise StackError(f"{name} failed: {reason}") from None
 
 
 def at(host: str) -> Callable[..., str]:

@@ -9,6 +9,7 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import Any
 
+from quicksand.base import programs
 from quicksand.base.errors import StackError
 from quicksand.base.interrupts import ignores_ctrl_c
 from quicksand.runtimes.kubernetes import lab
@@ -83,20 +84,16 @@ class Cluster:
         raise StackError(f"there is no {name} command here: install it, and put it on the PATH")
 
     def _run(self, command: list[str], what: str, stdin: str, timeout_seconds: float) -> str:
-        try:
-            done = subprocess.run(  # noqa: S603  no shell
-                command,
-                input=stdin,
-                env={"HOME": str(Path.home()), **os.environ},  # without HOME, kubectl caches in the cwd
-                capture_output=True,
-                text=True,
-                errors="replace",
-                check=False,
-                timeout=timeout_seconds,
-                start_new_session=ignores_ctrl_c(),
-            )
-        except subprocess.TimeoutExpired:
-            raise StackError(f"{what} did not end within {timeout_seconds:.0f} s: {self._advice}") from None
+        done = programs.run(
+            command,
+            name=what,
+            stdin=stdin,
+            env={"HOME": str(Path.home()), **os.environ},  # without HOME, kubectl caches in the cwd
+            check=False,
+            timeout=timeout_seconds,
+            advice=self._advice,
+            start_new_session=ignores_ctrl_c(),
+        )
         if done.returncode == 0:
             return done.stdout
         if UNKNOWN_CONTEXT.search(done.stderr):

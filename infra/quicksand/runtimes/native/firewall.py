@@ -10,6 +10,7 @@ import subprocess
 from collections.abc import Iterable, Iterator
 from contextlib import AbstractContextManager, contextmanager
 
+from quicksand.base import programs
 from quicksand.runtimes.native.program import SEARCH_PATH, installed
 from quicksand.stack import StackError
 
@@ -35,7 +36,7 @@ def cut(group: int, ports: Iterable[int]) -> AbstractContextManager[None]:
     """Drop all packets between the group's processes and these ports during the `with` block. Raises `StackError`."""
     if (nft := shutil.which("nft", path=SEARCH_PATH)) is None:
         raise StackError("connections are cut by nft, which is not installed: apt-get install nftables")
-    done = subprocess.run([nft, "list", "tables"], capture_output=True, text=True, check=False)  # noqa: S603  no shell
+    done = programs.run([nft, "list", "tables"], check=False)
     if done.returncode:
         reason = done.stderr.partition("\n")[0]
         raise StackError(f"connections are cut by nft, which takes root for that: {reason}")

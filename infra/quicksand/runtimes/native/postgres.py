@@ -7,11 +7,11 @@ run as the current user.
 import os
 import re
 import shutil
-import subprocess
 from collections.abc import Mapping
 from contextlib import suppress
 from pathlib import Path
 
+from quicksand.base import programs
 from quicksand.base.checkout import INFRA, KIT
 from quicksand.base.ports import HOST
 from quicksand.base.scripts import script
@@ -153,21 +153,8 @@ def execute(
 ) -> str:
     """Run a client program as superuser on `node` or the primary, and return its output. Raises `StackError`."""
     node = node or primary(plan)
-    try:
-        done = subprocess.run(  # noqa: S603  no shell
-            [*client(layout, plan, node, program), *arguments],
-            env=jobs.environment(layout),
-            input=stdin,
-            capture_output=True,
-            text=True,
-            check=True,
-            timeout=timeout_seconds,
-        )
-    except subprocess.CalledProcessError as error:
-        raise StackError(f"{node} refused: {error.stderr.strip()}") from None
-    except subprocess.TimeoutExpired:
-        raise StackError(f"{node} did not respond within {timeout_seconds:.0f} s") from None
-    return done.stdout
+    command, env = [*client(layout, plan, node, program), *arguments], jobs.environment(layout)
+    return programs.run(command, name=f"{program} on {node}", stdin=stdin, env=env, timeout=timeout_seconds).stdout
 
 
 def query_is_true(layout: Layout, plan: Plan, sql: str) -> bool:

@@ -214,7 +214,9 @@ class ReachedStack(stack.RemoteStack):
     def _inject_fault(self, component: str, path: str) -> bytes:
         token = Signer(self.signing_key).of(ADMIN, ADMIN)
         try:
-            return _request("POST", f"{self._hosts[component]}:{INTERNAL_PORT}{path}", f"Bearer {token}")
+            return _request(
+                "POST", f"{self._hosts[component]}:{INTERNAL_PORT}{path}", {"Authorization": f"Bearer {token}"}
+            )
         except OSError as error:
             raise StackError(
                 f"{component} does not let itself be broken ({error}): it does so with ENVIRONMENT=development only"
@@ -237,9 +239,10 @@ def _patroni(node: str) -> Node:
     return Node(f"http://{node}:{PATRONI_PORT}")
 
 
-def _request(method: str, address: str, authorization: str = "", seconds: float = TIMEOUT_SECONDS) -> bytes:
+def _request(
+    method: str, address: str, headers: dict[str, str] | None = None, seconds: float = TIMEOUT_SECONDS
+) -> bytes:
     """Send a request without a proxy, and return the body. Raises `OSError` unless it succeeds."""
-    headers = {"Authorization": authorization} if authorization else {}
     response = http.request(method, f"http://{address}", headers=headers, timeout_seconds=seconds)
     if not response.ok:
         raise OSError(f"HTTP {response.status} {response.reason}")

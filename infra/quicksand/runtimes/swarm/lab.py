@@ -5,10 +5,10 @@ A bridge connects the machines. The bridge has a namespace too, so that the host
 
 import os
 import shutil
-import subprocess
 from collections.abc import Iterable
 from concurrent.futures import ThreadPoolExecutor
 
+from quicksand.base import programs
 from quicksand.base.waiting import attempts
 from quicksand.runtimes import docker
 from quicksand.runtimes.swarm.clusters import MEMBERS
@@ -148,13 +148,4 @@ def _namespace_exists(name: str) -> bool:
 
 
 def _ip(*args: str) -> str:
-    done = subprocess.run(  # noqa: S603  no shell
-        ["ip", *args],  # noqa: S607  the system's program
-        env={"PATH": PATH},
-        capture_output=True,
-        text=True,
-        check=False,
-    )
-    if done.returncode:
-        raise StackError(f"ip {' '.join(args)} failed: {done.stderr.strip()}")
-    return done.stdout
+    return programs.run(["ip", *args], name=f"ip {' '.join(args)}", env={"PATH": PATH}).stdout

@@ -5,11 +5,10 @@ The requests carry the administrator's client certificate.
 
 import json
 import ssl
-from contextlib import closing
 from http import HTTPStatus
-from http.client import HTTPException, HTTPSConnection
 from typing import Any
 
+from quicksand.base import http
 from quicksand.base.errors import StackError
 from quicksand.runtimes.kubernetes.lab.layout import API_PORT, CONTROL, PKI, address
 
@@ -47,16 +46,14 @@ def _request(
     accepted: HTTPStatus | None = None,
     timeout_seconds: float = TIMEOUT_SECONDS,
 ) -> bytes:
+    url, content = f"https://{address(CONTROL)}:{API_PORT}{path}", None if body is None else json.dumps(body).encode()
     headers = {"Content-Type": "application/merge-patch+json" if method == "PATCH" else "application/json"}
     try:
         tls = ssl.create_default_context(cafile=PKI / "ca.crt")
         tls.load_cert_chain(PKI / "admin.crt", PKI / "admin.key")
-        with closing(HTTPSConnection(address(CONTROL), API_PORT, timeout=timeout_seconds, context=tls)) as connection:
-            connection.request(method, path, None if body is None else json.dumps(body), headers)
-            response = connection.getresponse()
-            content = response.read()
-    except (OSError, HTTPException) as error:
+        response = http.request(method, url, body=content, headers=headers, tls=tls, timeout_seconds=timeout_seconds)
+    except OSError as error:
         raise StackError(f"the lab's API server does not respond ({error}): run quicksand lab up") from None
-    if response.status >= HTTPStatus.MULTIPLE_CHOICES and response.status != accepted:
-        raise StackError(f"the lab's API server rejected {method} {path}: {content.decode(errors='replace').strip()}")
-    return content
+    if not response.ok and response.status != accepted:
+        raise StackError(f"the lab's API server rejected {method} {path}: {response.text.strip()}")
+    return response.body
