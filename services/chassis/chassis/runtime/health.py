@@ -14,7 +14,8 @@ import asyncio
 import time
 from collections.abc import Awaitable, Callable, Mapping
 
-from prometheus_client import CONTENT_TYPE_LATEST, REGISTRY
+from prometheus_client import CONTENT_TYPE_LATEST, REGISTRY, generate_latest
+from prometheus_client.openmetrics import exposition as openmetrics
 from starlette.applications import Starlette
 from starlette.requests import Request
 from starlette.responses import JSONResponse, Response
@@ -25,7 +26,6 @@ from chassis.runtime.metrics import CHECK_PASSING, STARTUP_WAITING
 from chassis.runtime.part import Part, Stage
 from chassis.runtime.server import Server
 from chassis.telemetry import get_logger, tracing
-from chassis.telemetry.exposition import OPENMETRICS, Exposition
 
 Check = Callable[[], bool]
 # The only metrics exported during startup. The other gauges are still 0, and would raise misleading alerts.
@@ -76,8 +76,6 @@ class Health(Part):
         self._faults: dict[str, Callable[[], str | None]] = {}
         self._ejecting: set[str] = set()
         self._ejection = ejection.Ejection()
-        self._exposition = Exposition()
-        self._with_exemplars = Exposition(exemplars=True)
         self.startup = Startup()
         self.marked_down = asyncio.Event()  # set once an edge has stopped sending requests to this unready instance
         self.host = host
@@ -131,8 +129,9 @@ class Health(Part):
     async def _metrics(self, request: Request) -> Response:
         registry = REGISTRY.restricted_registry(WHILE_STARTING) if self.startup.pending else REGISTRY
         if tracing.tracer() and "application/openmetrics-text" in request.headers.get("accept", ""):
-            return Response(self._with_exemplars.text(registry.collect()), media_type=OPENMETRICS)
-        return Response(self._exposition.text(registry.collect()), media_type=CONTENT_TYPE_LATEST)
+            with_exemplars = openmetrics.generate_latest(registry)  # type: ignore[no-untyped-call]  # untyped library
+            return Response(with_exemplars, media_type=openmetrics.CONTENT_TYPE_LATEST)
+        return Response(generate_latest(registry), media_type=CONTENT_TYPE_LATEST)
 
 
 def _failing(checks: Mapping[str, Check]) -> list[str]:
