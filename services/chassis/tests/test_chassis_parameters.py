@@ -4,16 +4,17 @@ import pytest
 from chassis_shop import Shop
 
 REFUSED = {
-    "/things/found?state=old": "there is no `state`: did you mean `status`?",
+    "/things/found?state=old": "there is no `state`: this path takes `status`",
     "/things/found?Status=old": "there is no `Status`: did you mean `status`?",
     "/things/found?statsu=old": "there is no `statsu`: did you mean `status`?",
     "/things/found?staus=old": "there is no `staus`: did you mean `status`?",
+    "/things/found?wird=a": "there is no `wird`: did you mean `word`?",
     "/things/found?filter[status]=old": "there is no `filter[status]`: this path takes `status`, `owner_id`, `word`",
     "/things/found?ownerId=1": "there is no `ownerId`: did you mean `owner_id`?",
     "/things/found?status=old&sort=word": "there is no `sort`: this path takes",
     "/things?page=2": "there is no `page`: this path takes `limit`",
-    "/things?per_page=2": "there is no `per_page`: did you mean `limit`?",
-    "/things?$top=2": "there is no `$top`: did you mean `limit`?",
+    "/things?per_page=2": "there is no `per_page`: this path takes `limit`",
+    "/things?$top=2": "there is no `$top`: this path takes `limit`",
     "/things?q=a": "there is no `q`: this path takes `limit`",
     "/things/found?id=7": "there is no `id`: this path takes `status`, `owner_id`, `word`",
     "/things?limit=1&limit=2": "`limit` has two different values: send one",
@@ -22,6 +23,7 @@ REFUSED = {
 ANSWERED = {
     "/things?utm_source=mail&_=17&fbclid=x&v=2&lang=en": {"limit": 1},
     "/things?utm_source=a&utm_source=b": {"limit": 1},
+    "/things?utm_limit=7": {"limit": 1},
     "/things?limit=": {"limit": 1},
     "/things?limit=&limit=7&page=": {"limit": 7},
     "/things?limit=7&limit=7": {"limit": 7},

@@ -9,6 +9,7 @@ import inspect
 import re
 from collections.abc import Collection, Iterator
 from contextlib import suppress
+from difflib import get_close_matches
 from typing import Any, get_args, get_origin
 from urllib.parse import urlencode
 
@@ -21,17 +22,16 @@ from starlette.requests import Request
 
 from chassis.http.problems import shortened
 
-# Sets of synonyms, in lower case and without punctuation, so that `pageSize` and `page_size` both match `pagesize`.
-SYNONYMS = (
-    {"status", "state"},
-    {"cursor", "page", "pagenumber", "pagetoken", "offset", "skip", "start", "after", "before"},
-    {"limit", "pagesize", "perpage", "size", "count", "top", "take", "maxresults"},
-    {"sort", "sortby", "order", "orderby", "direction"},
-    {"q", "query", "search", "filter", "where"},
-    {"since", "until"},
-    {"dryrun"},
-)
-MISSPELT_LETTERS = range(4, 40)  # only names of these lengths are checked for typos; short names are too alike
+# In lower case and without punctuation, so that `pageSize` and `page_size` both match `pagesize`.
+COMMON_NAMES = {
+    *("status", "state", "q", "query", "search", "filter", "where", "since", "until"),
+    *("cursor", "page", "pagenumber", "pagetoken", "offset", "skip", "start", "after", "before"),
+    *("limit", "pagesize", "perpage", "size", "count", "top", "take", "maxresults"),
+    *("sort", "sortby", "order", "orderby", "direction"),
+    "dryrun",
+}
+SHORTEST_TYPO = 4  # in letters; shorter names are too alike
+TYPO_SIMILARITY = 0.75  # one wrong letter of four
 
 
 class Parameters:
@@ -39,17 +39,9 @@ class Parameters:
 
     def __init__(self, dependant: Dependant, response_model: Any) -> None:
         self._lists = {name: _is_list(info.annotation) for name, info in _fields(dependant)}
-        self._rejected: dict[str, str | None] = {}  # maps each rejected name to the parameter to suggest, if any
-        self._misspelt: dict[str, str] = {}
-        if _reads_undeclared(dependant, declared=bool(self._lists)):
-            return
-        self._rejected = dict.fromkeys(map(_normalized, _members(response_model)))
-        for names in SYNONYMS:
-            self._rejected |= dict.fromkeys(
-                names, next((name for name in self._lists if _normalized(name) in names), None)
-            )
-        self._rejected |= {_normalized(name): name for name in self._lists}
-        self._misspelt = {part: name for name in self._lists for part in _typo_variants(_normalized(name))}
+        self._is_open = _reads_undeclared(dependant, declared=bool(self._lists))
+        self._declared = {_normalized(name): name for name in self._lists}
+        self._misleading = COMMON_NAMES | {*map(_normalized, _members(response_model))}
 
     def checked(self, given: QueryParams) -> QueryParams:
         """Validate the parameters, and drop empty ones, which count as absent. Raises `RequestValidationError`."""
@@ -58,7 +50,7 @@ class Parameters:
         wrong: dict[str, str] = {}
         for name, value in kept:
             if name not in self._lists:
-                if value and (reason := self._rejection(name)):
+                if value and not self._is_open and (reason := self._rejection(name)):
                     wrong[name] = reason
             elif first.setdefault(name, value) != value and not self._lists[name]:
                 wrong[name] = f"`{name}` has two different values: send one"
@@ -77,27 +69,27 @@ class Parameters:
 
     def _rejection(self, name: str) -> str | None:
         normalized = _normalized(name)
-        suggestion = self._rejected.get(normalized) or next(
-            filter(None, map(self._misspelt.get, _typo_variants(normalized))), None
-        )
-        if suggestion is not None:
-            return f"there is no `{shortened(name)}`: did you mean `{suggestion}`?"
-        if normalized not in self._rejected:
+        if meant := self._meant(normalized):
+            return f"there is no `{shortened(name)}`: did you mean `{meant}`?"
+        if normalized not in self._misleading:
             return None
         known = ", ".join(f"`{each}`" for each in self._lists)
         return f"there is no `{shortened(name)}`: this path takes {known or 'no parameters'}"
+
+    def _meant(self, normalized: str) -> str | None:
+        """Return the declared parameter that this name misspells. A longer name, such as `utm_source`, is no typo."""
+        if len(normalized) < SHORTEST_TYPO:
+            return self._declared.get(normalized)
+        alike = [
+            each for each in self._declared if len(each) >= SHORTEST_TYPO and abs(len(each) - len(normalized)) <= 1
+        ]
+        closest = get_close_matches(normalized, alike, n=1, cutoff=TYPO_SIMILARITY)
+        return self._declared[closest[0]] if closest else None
 
 
 def _normalized(name: str) -> str:
     """Normalize a name for comparison. `filter[status]` and `$filter` become `filter`."""
     return re.sub(r"[^a-z0-9]", "", name.partition("[")[0].lower())
-
-
-def _typo_variants(name: str) -> Iterator[str]:
-    """Yield the name, and each variant that lacks one letter. Names that differ in one letter share a variant."""
-    if len(name) in MISSPELT_LETTERS:
-        yield name
-        yield from (name[:place] + name[place + 1 :] for place in range(len(name)))
 
 
 def _fields(dependant: Dependant) -> Iterator[tuple[str, FieldInfo]]:
