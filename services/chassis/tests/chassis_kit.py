@@ -14,9 +14,10 @@ from asyncpg.prepared_stmt import PreparedStatement
 from sqlalchemy.orm import Mapped, mapped_column
 
 from chassis.cache.redis import RedisSettings
-from chassis.data import Changes, DatabaseSettings
+from chassis.data import Cause, Changes, DatabaseSettings
 from chassis.data.database import Aggregate, Base, Database
 from chassis.data.driver.internals import Connection
+from chassis.data.group import Member
 from chassis.data.ids import uuid7
 from chassis.data.reading import Reads
 from chassis.effects.performer import EffectSettings
@@ -158,6 +159,11 @@ class Whispered(Event, type="thing.whispered.v1"):
 def contract_of(vhost: str) -> Contract:
     """A service that listens to itself."""
     return Contract("maker", vhost, (Noted, Lost, Whispered), {vhost: (Noted,)}, without_subscribers=(Whispered,))
+
+
+def in_memory() -> Changes:
+    """Changes that are never written, for a test without a database."""
+    return Member(None, Cause.new(), {})
 
 
 def make(changes: Changes, *words: str, partition: int = 0, id_: UUID | None = None) -> Thing:

@@ -19,10 +19,9 @@ from chassis.cache.cache import CachedRows, CacheReader, Row
 from chassis.cache.entries import Entries, Entry
 from chassis.cache.part import Announcer, Readers, cached, invalidate
 from chassis.cache.redis import CONNECTIONS, Redis, RedisAwayError
-from chassis.data import Query
+from chassis.data import Query, Transaction
 from chassis.data.consistency import ANYTHING, PRIMARY_ONLY, Position, needed
 from chassis.data.database import Database
-from chassis.data.group import CommandTransaction
 from chassis.data.ids import uuid7
 from chassis.data.reading import Reading
 from chassis.http import Caller, CurrentReading, ServiceRoute, anonymous, authenticated_by
@@ -115,7 +114,7 @@ async def test_five_hundred_who_miss_at_once_load_once(things: Things) -> None:
     assert things.loads == 1
 
 
-async def _touch(things: Things) -> CommandTransaction:
+async def _touch(things: Things) -> Transaction:
     async with things.database.command() as transaction:
         await transaction.execute(FLUSHED)
         await transaction.execute(text("UPDATE heartbeat SET at = at"))

@@ -16,6 +16,7 @@ from starlette.responses import Response
 
 from chassis.data import Changes, consistency
 from chassis.data.database import Cause, Database, Transaction
+from chassis.data.group import Group
 from chassis.data.ids import uuid7
 from chassis.data.writes import Write
 from chassis.http.commands import BATCH, Command, Commands
@@ -289,7 +290,8 @@ async def test_reads_that_are_asked_for_together_are_one_query(database: Databas
     with round_trips() as statements:
         async with database.command() as transaction:
             transaction.now = datetime.now(UTC)
-            members = transaction.members([Cause.new()] * 3)
+            group = Group(transaction)
+            members = [group.join(Cause.new()) for _ in ids]
             found = await asyncio.gather(
                 *(member.find(Thing, [id_, uuid7()]) for member, id_ in zip(members, ids, strict=True))
             )

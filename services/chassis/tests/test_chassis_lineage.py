@@ -7,9 +7,9 @@ from datetime import UTC, datetime, timedelta
 from uuid import UUID, uuid4, uuid5
 
 import pytest
-from chassis_kit import EMPTY, Noted, Thing, contract_of, envelope
+from chassis_kit import EMPTY, Noted, Thing, contract_of, envelope, in_memory
 
-from chassis.data import Changes, ParkError
+from chassis.data import ParkError
 from chassis.data.ids import Lineage, age_of, first_id, uuid7
 from chassis.effects import Effect, EffectSettings, Performer, effect_guard, request
 from chassis.effects.calls import result_of
@@ -200,7 +200,7 @@ async def test_a_performer_can_park_a_call_whose_key_was_used_with_other_content
 
 
 def begun(cause, **options):
-    lineage = Changes().state(Lineage)
+    lineage = in_memory().state(Lineage)
     lineage.begin(cause, **options)
     return lineage
 

@@ -8,7 +8,7 @@ from datetime import UTC, datetime
 from uuid import uuid4
 
 import pytest
-from chassis_kit import SettingsOf, Thing, joined
+from chassis_kit import SettingsOf, Thing, in_memory, joined
 from fastapi import APIRouter
 from prometheus_client import REGISTRY
 from prometheus_client.metrics import MetricWrapperBase
@@ -16,7 +16,7 @@ from prometheus_client.metrics import MetricWrapperBase
 from chassis.cache.cache import CachedRows
 from chassis.cache.part import Cache
 from chassis.cache.redis import Redis
-from chassis.data import Changes, Query
+from chassis.data import Query
 from chassis.data.database import Database
 from chassis.data.ids import age_of, uuid7
 from chassis.http import anonymous
@@ -120,7 +120,7 @@ def test_a_made_up_method_is_counted_as_other() -> None:
 
 async def test_a_step_lasts_from_its_cause_to_the_commit_that_ends_it() -> None:
     cause = uuid7()
-    changes = Changes()
+    changes = in_memory()
     emitted(changes).append(
         Emission(uuid7(), 0, Sown.type, uuid7(), 1, "{}", uuid7(), cause, caused_at=datetime.now(UTC))
     )

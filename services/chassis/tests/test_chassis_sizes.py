@@ -7,10 +7,10 @@ from typing import Any
 
 import pytest
 from chassis_broker import Broker
-from chassis_kit import Noted, Sql, contract_of, eventually, make
+from chassis_kit import Noted, Sql, contract_of, eventually, in_memory, make
 from chassis_relays import pending, relaying
 
-from chassis.data import Changes, Database
+from chassis.data import Database
 from chassis.messaging.broker import Publisher
 from chassis.messaging.publishing.message import Message
 from chassis.messaging.publishing.outbox import emit, emitted
@@ -136,7 +136,7 @@ async def test_a_large_event_without_a_confirm_holds_up_only_its_subject(
 
 @pytest.mark.parametrize("word", ["x" * 17_000_000, "\N{EURO SIGN}" * 6_000_000], ids=["ASCII", "three bytes each"])
 def test_emit_rejects_an_event_over_the_limit_and_changes_nothing(word: str) -> None:
-    changes = Changes()
+    changes = in_memory()
     thing = make(changes, "small")
     with pytest.raises(ValueError, match=rf"thing.noted.v1 of {thing.id} needs 1\d{{7}} bytes.* at most {16 * MIB}"):
         emit(changes, thing, Noted(subject=thing.id, word=word))

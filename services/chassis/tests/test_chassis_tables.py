@@ -6,6 +6,7 @@ from typing import ClassVar
 from uuid import UUID, uuid4
 
 import pytest
+from chassis_kit import in_memory
 
 from chassis.data import Changes, ParkError, StateMachine, Verdict
 from chassis.data.ids import uuid7
@@ -48,37 +49,36 @@ def deal(changes: Changes, status: str) -> Deal:
 
 
 async def test_an_event_leads_to_the_next_state() -> None:
-    changes = Changes()
+    changes = in_memory()
     row = deal(changes, "new")
     assert row.apply(Paid(), changes)
     assert row.status == "done"
 
 
 async def test_the_first_event_creates_the_row() -> None:
-    changes = Changes()
+    changes = in_memory()
     row = Deal(id=uuid7(), partition=0)
     assert row.apply(Made(), changes)
     assert row.status == "new"
-    assert await changes.locked(Deal, row.id) is row
     assert changes.has(row)
 
 
 @pytest.mark.parametrize(("state", "event"), [("new", Seen()), ("done", Paid())])
 async def test_what_is_ignored_changes_nothing(state: str, event: object) -> None:
-    changes = Changes()
+    changes = in_memory()
     row = deal(changes, state)
     assert not row.apply(event, changes)
     assert row.status == state
 
 
 async def test_what_is_impossible_is_parked_with_a_reason() -> None:
-    changes = Changes()
+    changes = in_memory()
     with pytest.raises(ParkError, match="Made is impossible in state done: the order's own words"):
         deal(changes, "done").apply(Made("the order's own words"), changes)
 
 
 async def test_a_row_that_does_not_exist_is_not_created_by_what_is_impossible() -> None:
-    changes = Changes()
+    changes = in_memory()
     row = Deal(id=uuid7(), partition=0)
     with pytest.raises(ParkError, match=r"Paid is impossible in state None$"):
         row.apply(Paid(), changes)
@@ -86,7 +86,7 @@ async def test_a_row_that_does_not_exist_is_not_created_by_what_is_impossible() 
 
 
 async def test_a_pair_that_is_not_in_the_table_is_a_mistake_and_never_passed_over() -> None:
-    changes = Changes()
+    changes = in_memory()
     with pytest.raises(KeyError):
         deal(changes, "done").apply(Seen(), changes)
 

@@ -6,9 +6,9 @@ from datetime import timedelta
 
 import pytest
 import sqlalchemy as sa
-from chassis_kit import Note, Noted, Thing, eventually, make
+from chassis_kit import Note, Noted, Thing, eventually, in_memory, make
 
-from chassis.data import Cause, Changes, Database
+from chassis.data import Cause, Database
 from chassis.data.ids import uuid7
 from chassis.messaging import emit
 from chassis.runtime import Shared
@@ -282,7 +282,7 @@ async def test_mistakes_are_named(clock):
         async with clock.database.transaction("consumer") as transaction:
             cancel(transaction, await transaction.session.get(Thing, id_), Ring)
     with pytest.raises(TypeError, match="Ring is a timer of Thing, not of Note"):
-        schedule(Changes(), Note(), Ring(), after=NOW)
+        schedule(in_memory(), Note(), Ring(), after=NOW)
     with pytest.raises(ValueError, match="within 100 years"):
         await clock.set(Ring(), after=timedelta.max)
     with pytest.raises(ValueError, match="'ring' has a handler already"):

@@ -9,6 +9,7 @@ import pytest
 from sqlalchemy import text
 
 from chassis.data import Cause, Changes, Database, DomainError
+from chassis.data.group import Group
 from chassis.testing import uuid7
 from order import stock
 from order.errors import OutOfStockError
@@ -35,9 +36,10 @@ async def shortages_of_orders(database: Database, *wishes: dict[str, int]) -> li
     """Orders in one transaction. Returns the products that each is short of."""
     async with database.command() as transaction:
         transaction.now = datetime.now(UTC)
-        members = transaction.members([Cause.new() for _ in wishes])
+        group = Group(transaction)
+        members = [group.join(Cause.new()) for _ in wishes]
         await asyncio.gather(*(place(member, wanted) for member, wanted in zip(members, wishes, strict=True)))
-        refused = await transaction.write_members(members)
+        refused = await group.write(members)
     errors = [refused.get(member) for member in members]
     assert all(error is None or isinstance(error, OutOfStockError) for error in errors)
     return [error.members["products"] if isinstance(error, OutOfStockError) else [] for error in errors]
@@ -88,9 +90,10 @@ async def statuses(database: Database, *wishes: dict[str, int]) -> list[int]:
     async def attempt() -> list[int]:
         async with database.command() as transaction:
             transaction.now = datetime.now(UTC)
-            members = transaction.members([Cause.new() for _ in wishes])
+            group = Group(transaction)
+            members = [group.join(Cause.new()) for _ in wishes]
             await asyncio.gather(*(place(member, wanted) for member, wanted in zip(members, wishes, strict=True)))
-            refused = await transaction.write_members(members)
+            refused = await group.write(members)
         return [getattr(refused.get(member), "status", 202) for member in members]
 
     return await database.retrying()(attempt)

@@ -6,6 +6,7 @@ import pytest
 from sqlalchemy import text
 
 from chassis.data import Cause, Changes, ContentionError, Database
+from chassis.data.group import Group
 from chassis.testing import uuid7
 from order.errors import QuotaExceededError
 from order.models import Order
@@ -39,9 +40,10 @@ async def place(changes: Changes, customer: str, wanted: dict[str, int], limit: 
 async def together(database: Database, *orders: tuple) -> list[str]:
     """The outcomes of orders that share a commit."""
     async with database.command() as transaction:
-        members = transaction.members([Cause.new() for _ in orders])
+        group = Group(transaction)
+        members = [group.join(Cause.new()) for _ in orders]
         await asyncio.gather(*(place(member, *order) for member, order in zip(members, orders, strict=True)))
-        errors = map((await transaction.write_members(members)).get, members)
+        errors = map((await group.write(members)).get, members)
     return ["retry" if isinstance(each, ContentionError) else each.reason if each else "ok" for each in errors]
 
 

@@ -1,20 +1,21 @@
 """`Changes`, the unit of work: the rows, events and effects of one command, event or effect outcome.
 
-Handlers and models add to `Changes`, which needs no connection. The code that called the handler (a route, the consumer
-or the effect runner) then writes the changes, possibly those of several commands in one statement
-(`chassis.data.group`).
+Handlers and models add to `Changes`. The code that called the handler (a route, the consumer or the effect runner) then
+writes the changes, and commits.
 
-A `Transaction` is the subclass that also has a connection, and can run SQL. A variable is named `changes`, or
-`transaction` where its SQL is used. Only the parameter of released functions such as `emit` is named `session`, because
-callers may pass it by keyword. It is the same object.
+`Changes` is the interface, and `Transaction` implements it: read `transaction.py` for what a method does. The only
+other implementation is an optimization, for HTTP commands that share a commit (`Member` in `group.py`).
+
+A variable is named `changes`, or `transaction` where its SQL is used. Only the parameter of functions such as `emit` is
+named `session`, because callers may pass it by keyword. It is the same object.
 """
 
+from abc import ABC, abstractmethod
 from collections.abc import Awaitable, Callable, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
 from datetime import datetime
 from functools import cached_property, partial
-from types import MappingProxyType
-from typing import TYPE_CHECKING, Any, Literal, Self, TypeVar
+from typing import TYPE_CHECKING, Any, Self, TypeVar
 from uuid import UUID
 
 from sqlalchemy import Row
@@ -22,10 +23,8 @@ from sqlalchemy.ext.asyncio import AsyncSession
 
 from chassis.data.aggregate import Aggregate, Base
 from chassis.data.cluster import Clock
-from chassis.data.driver.catalog import Catalog
-from chassis.data.errors import ClosedError, NeedsOwnTransactionError
+from chassis.data.errors import ClosedError
 from chassis.data.ids import uuid7
-from chassis.data.orm.buffer import Buffer
 from chassis.data.writes import Write
 
 AggregateT = TypeVar("AggregateT", bound=Aggregate)
@@ -57,7 +56,7 @@ Rule = Callable[[Any, Sequence["Changes"]], Awaitable[Mapping["Changes", Excepti
 Listener = Callable[["Changes"], None]
 
 
-class Changes:
+class Changes(ABC):
     """The unit of work of one handler or command: its rows, events, effects and timers.
 
     The chassis commits them atomically after the handler returns, and discards them if it raises. A handler may run
@@ -78,12 +77,10 @@ class Changes:
     closed = False
     is_replay = False
     """Whether a backfill is rerunning the handler to rebuild data. Events, effects and timers are then discarded."""
-    # The error that `rerun_alone` returned. It is stored, because the command may catch it.
-    needs_own_transaction: NeedsOwnTransactionError | Literal[False] = False
 
-    def __init__(self, cause: Cause | None = None, shared: Mapping[type, object] = MappingProxyType({})) -> None:
+    def __init__(self, cause: Cause | None, shared: Mapping[type, object]) -> None:
         self.cause = cause or Cause.new()
-        self._shared = shared
+        self.shared = shared
         self._begin()
 
     if not TYPE_CHECKING:  # type checkers would accept every name
@@ -93,17 +90,13 @@ class Changes:
             raise AttributeError(f"{type(self).__name__} has no `{name}`{hint}")
 
     def _begin(self) -> None:
-        self._state: dict[type, Any] = dict(self._shared)
+        self._state: dict[type, Any] = dict(self.shared)
         self._deferred: dict[Callable[[Any], Awaitable[Write | None]], None] = {}
         self._rules: dict[Rule, None] = {}
         self._validations: dict[Callable[[], None], None] = {}
         # What a savepoint's rollback calls; `None` marks a change that cannot be undone.
         self._undo: list[Callable[[], object] | None] = []
         self._has_hooks = False  # whether the service has called `defer` or `check`, which may write anything
-
-    @cached_property
-    def _buffer(self) -> Buffer:
-        return Buffer()
 
     @cached_property
     def now(self) -> datetime:
@@ -115,9 +108,9 @@ class Changes:
         return self.state(Clock).now()
 
     @property
+    @abstractmethod
     def is_ending(self) -> bool:
         """Whether no more of the service's code runs before the commit, so that nothing can undo a write made now."""
-        return True
 
     def state(self, kind: type[StateT]) -> StateT:
         """Return this unit of work's instance of the class `kind`. The first call creates it, without arguments."""
@@ -126,23 +119,20 @@ class Changes:
             found = self._state[kind] = kind()
         return found
 
+    @abstractmethod
     async def find(self, model: type[Base], keys: Iterable[Any]) -> dict[Any, Row[Any]]:
         """Read rows by primary key, without locks. Returns read-only rows by key, and omits keys without a row."""
-        raise self.rerun_alone()
 
+    @abstractmethod
     async def lock(self, model: type[AggregateT], ids: Iterable[UUID]) -> None:
         """Lock these rows until the commit, in one round trip. The ids are sorted, so two calls cannot deadlock."""
-        raise self.rerun_alone()
 
+    @abstractmethod
     async def locked(self, model: type[AggregateT], id_: UUID) -> AggregateT | None:
         """Lock the row with this id until the commit, and return it. Returns `None` if it does not exist.
 
         The row includes the transaction's changes so far. Assignments to its attributes are written with the commit.
         """
-        row = self._buffer.objects.get((model, id_))
-        if not isinstance(row, model):
-            raise self.rerun_alone()
-        return row
 
     async def locked_or_draft(self, model: type[AggregateT], id_: UUID, **fields: Any) -> AggregateT:
         """Return the locked row or, if it does not exist, an unsaved draft with these `fields`.
@@ -153,21 +143,17 @@ class Changes:
         row = await self.locked(model, id_)
         return model(id=id_, partition=self.cause.partition, **fields) if row is None else row
 
+    @abstractmethod
     def create(self, row: AggregateT) -> AggregateT:
         """Add a new aggregate, as SQLAlchemy's `session.add` does, and return it."""
-        self._require_open()
-        if not (self._buffer.accepts(row) or self._buffer.has(row)):
-            raise self.rerun_alone()
-        self._buffer.add(row)
-        return row
 
+    @abstractmethod
     def has(self, row: Aggregate) -> bool:
         """Whether the row is written with these changes: it was locked or created, or loaded by the transaction."""
-        return self._buffer.has(row)
 
+    @abstractmethod
     def holds(self, row: Aggregate) -> bool:
         """Whether the row is locked or new. Unlike `has`, this excludes a row that was loaded without a lock."""
-        return self._buffer.has(row)
 
     def defer(self, hook: Callable[[Self], Awaitable[Write | None]]) -> None:
         """Await `hook(changes)` before the commit, inside the transaction. A hook that is deferred twice runs once.
@@ -235,23 +221,18 @@ class Changes:
                 rules, self._rules = self._rules, {}
                 return [*self._take_writes(), *writes], rules
 
-    @property
-    def is_pending(self) -> bool:
-        """Whether there is more to write since the last `collect`. Not valid for a `Transaction`."""
-        return bool(self._deferred or self._rules or self._buffer.pending(self._buffer.used))
-
+    @abstractmethod
     async def _flush(self) -> None:
-        self._validate()
-        if not self._buffer.can_write(self._buffer.used, Catalog()):
-            raise self.rerun_alone()
+        """Run `_validate`, and write the changed rows that `_take_writes` cannot return."""
+
+    @abstractmethod
+    def _take_writes(self) -> list[Write]:
+        """Return the statements for the new and changed rows, which count as written from now on."""
 
     def _validate(self) -> None:
         validations, self._validations = self._validations, {}
         for validate in validations:
             validate()
-
-    def _take_writes(self) -> list[Write]:
-        return self._buffer.take_writes()
 
     def seal(self) -> None:
         """Reject further changes, because the transaction has ended."""
@@ -261,11 +242,3 @@ class Changes:
     def _require_open(self) -> None:
         if self.closed:
             raise ClosedError
-
-    def rerun_alone(self, *, always: bool = False) -> Exception:
-        """Return the error to raise if an operation needs a connection, which commands in a shared transaction lack.
-
-        The route then runs the command again in a transaction of its own. With `always`, so do its later commands.
-        """
-        self.needs_own_transaction = NeedsOwnTransactionError(lasting=always)
-        return ClosedError() if self.closed else self.needs_own_transaction

@@ -8,7 +8,7 @@ from collections.abc import AsyncIterator, Callable, Mapping, Sequence
 from contextlib import AbstractAsyncContextManager, asynccontextmanager, nullcontext
 from copy import copy
 from functools import cached_property, partial
-from typing import Any, Literal, TypeVar
+from typing import Any, Literal
 from weakref import WeakKeyDictionary
 
 import asyncpg
@@ -39,14 +39,13 @@ from chassis.data.errors import (
     retryable,
     rolled_back,
 )
-from chassis.data.group import CommandTransaction
 from chassis.data.orm.session import Contended
 from chassis.data.polls import Ages, Polls, Rows
 from chassis.data.query import Query
 from chassis.data.serializable import CONFLICTS_BEFORE_TURN, Serializable, Turn
 from chassis.data.settings import DatabaseSettings
 from chassis.data.systemic import ACTIVITIES, SystemicFault, systemic
-from chassis.data.transaction import Transaction
+from chassis.data.transaction import COMMAND, Transaction
 from chassis.data.watch import Watch
 from chassis.telemetry import get_logger
 from chassis.telemetry.transient import transient_checks
@@ -55,7 +54,6 @@ __all__ = ["Aggregate", "Base", "Cause", "Database", "Transaction", "retrying", 
 
 HEARTBEAT = text(f"UPDATE heartbeat SET at = clock_timestamp(), timeline = {TIMELINE}")  # noqa: S608  a constant
 
-TransactionT = TypeVar("TransactionT", bound=Transaction)
 Pool = Literal["api", "primary", "replica", "reserve"]
 POOLS: dict[Pool, Role] = {"api": "primary", "primary": "primary", "replica": "replica"}  # each has `pool_size`
 RESERVE_CONNECTIONS = 3
@@ -135,9 +133,9 @@ class Database:
         """Whether concurrent commands may share a transaction: not with SQLAlchemy listeners."""
         return not has_listeners(self.engines["api"])
 
-    def token(self, session: CommandTransaction) -> str:
+    def token(self, transaction: Transaction) -> str:
         """Return the consistency token with which a client can read what this transaction has committed."""
-        return token_of(self.cluster.identifier, session.position)
+        return token_of(self.cluster.identifier, transaction.position)
 
     def transaction(
         self, boundary: str, cause: Cause | None = None, *, serializable: bool | None = None
@@ -159,28 +157,22 @@ class Database:
                 emit(transaction, booking, BookingExpired.of(booking))
         ```
         """
-        return self._begin(Transaction, "primary", boundary, cause, serializable=serializable)
+        return self._begin("primary", boundary, cause, serializable=serializable)
 
-    def command(self, cause: Cause | None = None) -> AbstractAsyncContextManager[CommandTransaction]:
+    def command(self, cause: Cause | None = None) -> AbstractAsyncContextManager[Transaction]:
         """Open the transaction of an HTTP command. It uses the pool `"api"`, and provides a consistency token."""
-        return self._begin(CommandTransaction, "api", "http", cause)
+        return self._begin("api", COMMAND, cause)
 
     @asynccontextmanager
     async def _begin(
-        self,
-        kind: type[TransactionT],
-        pool: Pool,
-        boundary: str,
-        cause: Cause | None,
-        *,
-        serializable: bool | None = None,
-    ) -> AsyncIterator[TransactionT]:
+        self, pool: Pool, boundary: str, cause: Cause | None, *, serializable: bool | None = None
+    ) -> AsyncIterator[Transaction]:
         common: Any = {"listeners": self.listeners, "commits": self._commits, "shared": self.shared}
         serializable, task = self.is_serializable if serializable is None else serializable, asyncio.current_task()
         contended, failures = self._conflicts.pop(task, ({}, 0))
         turn = Turn() if failures >= CONFLICTS_BEFORE_TURN else None
         opening = partial(self._serializable.opening, turn) if serializable else None
-        transaction = kind(DriverAccess(self.engine(pool), opening=opening), boundary, cause, **common)
+        transaction = Transaction(DriverAccess(self.engine(pool), opening=opening), boundary, cause, **common)
         transaction.contended, transaction.spare_engine = contended, self.spare_engine
         try:
             yield transaction
@@ -274,7 +266,7 @@ class Database:
     async def _fetch_serializable(
         self, statement: Statement, parameters: Mapping[str, Any], pool: Pool, *, reset: bool
     ) -> Sequence[Row[Any]]:
-        async with self._begin(Transaction, pool, "fetch", None) as transaction:
+        async with self._begin(pool, "fetch", None) as transaction:
             transaction.access.needs_reset |= reset
             return await transaction.rows.access.fetch(statement, parameters)
 

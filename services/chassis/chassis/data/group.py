@@ -1,4 +1,4 @@
-"""Group commit: HTTP commands that arrive together share one transaction, as its *members*.
+"""Group commit, an optimization: HTTP commands that arrive together share one `Transaction`, as a `Group`.
 
 Each command's endpoint gets a `Member` as its `Changes`, which collects the command's rows and events in memory. The
 members' concurrent reads are combined in one query, and their writes in one statement at the end. So a rejected command
@@ -9,58 +9,60 @@ A member has no connection of its own. If its endpoint needs one, for example to
 """
 
 import asyncio
-from collections.abc import Awaitable, Callable, Iterable, Mapping, Sequence
-from contextlib import suppress
-from typing import Any, NoReturn
+from collections.abc import Iterable, Mapping, Sequence
+from typing import Any, Literal, NoReturn, Self
 from uuid import UUID
 
 from sqlalchemy import Row, TypeDecorator
 
-from chassis.data.aggregate import Base
+from chassis.data.aggregate import Aggregate, Base
 from chassis.data.changes import AggregateT, Cause, Changes, Rule
-from chassis.data.consistency import Position, written
-from chassis.data.errors import DRIVER_ERRORS
+from chassis.data.driver.catalog import Catalog
+from chassis.data.errors import ClosedError, NeedsOwnTransactionError
+from chassis.data.orm.buffer import Buffer
 from chassis.data.transaction import Transaction
 from chassis.data.writes import Write
-from chassis.runtime import crash_points
-
-Rejected = dict[Changes, Exception]
 
 
-class CommandTransaction(Transaction):
-    """The transaction of one or several HTTP commands. `position` is the WAL position after its commit."""
+class Group:
+    """The commands that share one transaction. Use it with `async with`, so that no read outlives the transaction."""
 
-    position: Position | None = None
-    before_commit: Callable[[], Awaitable[None]] | None = None  # runs before each commit, also the endpoint's own
-    _members: Sequence[Changes] = ()
-    _opened: Sequence[Changes] = ()
-    _loader: "Loader"
+    def __init__(self, transaction: Transaction) -> None:
+        self.transaction = transaction
+        self._members: list[Member] = []
+        self._connection = asyncio.Lock()
+        self._requested: dict[type[Base], set[Any]] = {}
+        self._next_read: asyncio.Task[dict[type[Base], dict[Any, Row[Any]]]] | None = None
+        self._reads: list[asyncio.Task[Any]] = []
 
-    def members(self, causes: Iterable[Cause]) -> list[Changes]:
-        """Create a member's `Changes` for each cause. Write them with `write_members`, and always call `end_reads`."""
-        loader = self._loader = Loader(self)
-        members = [Member(loader, cause, self._state) for cause in causes]
-        for member in members:
-            member.now = self.now
-        self._opened = members
-        return [*members]
+    async def __aenter__(self) -> Self:
+        return self
 
-    async def end_reads(self) -> None:
-        """Cancel the members' reads in flight, and reject further ones, so that none outlives the transaction."""
-        for member in self._opened:
+    async def __aexit__(self, *_: object) -> None:
+        for member in self._members:
             member.seal()
-        await self._loader.close()
+        if running := [read for read in self._reads if read.cancel()]:
+            await asyncio.gather(*running, return_exceptions=True)
 
-    async def write_members(self, members: Sequence[Changes]) -> Rejected:
+    def join(self, cause: Cause) -> "Member":
+        """Return the `Changes` for one more command."""
+        member = Member(self, cause, self.transaction.shared)
+        member.now = self.transaction.now
+        self._members.append(member)
+        return member
+
+    async def write(self, members: Sequence["Member"]) -> dict[Changes, Exception]:
         """Write the members' changes without a commit. Returns the errors of rejected members, which write nothing.
 
         A read may still be running for commands that have timed out. This method first waits for such a read, and
         raises the read's error, if any.
         """
-        await self._loader.wait()
-        writes: dict[Changes, list[Write]] = {}
-        rules: dict[Rule, list[Changes]] = {}
-        rejected: Rejected = {}
+        for read in self._reads:
+            if not read.done():
+                await read
+        writes: dict[Member, list[Write]] = {}
+        rules: dict[Rule, list[Member]] = {}
+        rejected: dict[Changes, Exception] = {}
         for member in members:
             try:
                 writes[member], requested = await member.collect()
@@ -70,84 +72,50 @@ class CommandTransaction(Transaction):
             for rule in requested:
                 rules.setdefault(rule, []).append(member)
         for rule, concerned in rules.items():
-            rejected |= await rule(self, [member for member in concerned if member not in rejected])
-        checked = {member for concerned in rules.values() for member in concerned}
-        for member in checked - rejected.keys():
-            if member.is_pending:  # a rule has added changes, which need a separate transaction
+            rejected |= await rule(self.transaction, [member for member in concerned if member not in rejected])
+        for member in {member for concerned in rules.values() for member in concerned}:
+            if member not in rejected and member.is_pending:  # a rule has added changes: they need a transaction
                 rejected[member] = member.rerun_alone()
-        self._members = [member for member in members if member not in rejected]
-        # `rows` is the transaction's unit of work. It sends all staged writes in one statement.
-        self.rows.staged = [write for member in self._members for write in writes[member]]
-        await self.rows.write()
+        self.transaction.members = accepted = [member for member in members if member not in rejected]
+        self.transaction.rows.staged = [write for member in accepted for write in writes[member]]
+        await self.transaction.rows.write()  # sends all staged writes in one statement
         return rejected
 
-    @property
-    def committed(self) -> Sequence[Changes]:
-        """The members whose changes were written, or this transaction if it is not shared."""
-        return self._members or [self]
+    async def find(self, model: type[Base], keys: Sequence[Any]) -> dict[Any, Row[Any]]:
+        """Read rows by primary key, in one query with concurrent callers, like Facebook's *DataLoader*.
 
-    async def _commit_uncancelled(self) -> None:
-        await super()._commit_uncancelled()
-        crash_points.reach("http.after_commit")
-
-    async def commit(self) -> None:
-        """Commit, and read the WAL position on the same connection, so that it comes from the same node."""
-        if self.before_commit:
-            await self.before_commit()
-        await super().commit()
-        if not self.is_atomic and (driver := self.access.driver):
-            with suppress(*DRIVER_ERRORS):  # the command is committed in any case
-                self.position = await written(driver)
-
-
-class Loader:
-    """Combines concurrent reads by key, like Facebook's *DataLoader*.
-
-    A read runs in a separate task, and continues if a command that waits for it is cancelled or times out.
-    """
-
-    def __init__(self, transaction: Transaction) -> None:
-        self._transaction = transaction
-        self._connection = asyncio.Lock()
-        self._requested: dict[type[Base], set[Any]] = {}
-        self._next: asyncio.Task[dict[type[Base], dict[Any, Row[Any]]]] | None = None
-        self._reads: list[asyncio.Task[Any]] = []
-        self.catalog = transaction.access.catalog
-        self.is_serializable = transaction.is_serializable
-
-    async def find(self, model: type[Base], keys: Iterable[Any]) -> dict[Any, Row[Any]]:
-        """Read rows by primary key, in one query with concurrent callers. Returns the rows that exist, by key."""
-        wanted = list(keys)
-        self._requested.setdefault(model, set()).update(wanted)
-        if self._next is None:
-            self._next = asyncio.create_task(self._read())
-            self._reads.append(self._next)
-        rows = (await asyncio.shield(self._next))[model]
-        return {key: rows[key] for key in wanted if key in rows}
-
-    async def wait(self) -> None:
-        """Wait until no read uses the connection. Raises the error of a running read that fails."""
-        for read in self._reads:
-            if not read.done():
-                await read
-
-    async def close(self) -> None:
-        """Cancel the reads in flight, and wait until they have ended."""
-        if running := [read for read in self._reads if read.cancel()]:
-            await asyncio.gather(*running, return_exceptions=True)
+        The query runs in a separate task, and continues if a command that waits for it is cancelled or times out.
+        """
+        self._requested.setdefault(model, set()).update(keys)
+        if self._next_read is None:
+            self._next_read = asyncio.create_task(self._read())
+            self._reads.append(self._next_read)
+        rows = (await asyncio.shield(self._next_read))[model]
+        return {key: rows[key] for key in keys if key in rows}
 
     async def _read(self) -> dict[type[Base], dict[Any, Row[Any]]]:
         async with self._connection:
-            requested, self._requested, self._next = self._requested, {}, None
-            return {model: await self._transaction.find(model, keys) for model, keys in requested.items()}
+            requested, self._requested, self._next_read = self._requested, {}, None
+            return {model: await self.transaction.find(model, keys) for model, keys in requested.items()}
 
 
 class Member(Changes):
-    """The changes of one of the commands that share a transaction."""
+    """The changes of one command of a `Group`. They stay in memory until `Group.write`."""
 
-    def __init__(self, loader: Loader, cause: Cause, shared: Mapping[type, object]) -> None:
+    def __init__(self, group: Group, cause: Cause, shared: Mapping[type, object]) -> None:
         super().__init__(cause, shared)
-        self._loader = loader
+        self._group = group
+        self._buffer = Buffer()
+        # The error that `rerun_alone` returned. It is stored, because the command may catch it.
+        self.needs_own_transaction: NeedsOwnTransactionError | Literal[False] = False
+
+    def rerun_alone(self, *, always: bool = False) -> Exception:
+        """Return the error to raise if an operation needs a connection.
+
+        The route then runs the command again in a transaction of its own. With `always`, so do its later commands.
+        """
+        self.needs_own_transaction = NeedsOwnTransactionError(lasting=always)
+        return ClosedError() if self.closed else self.needs_own_transaction
 
     @property
     def session(self) -> NoReturn:
@@ -155,18 +123,49 @@ class Member(Changes):
 
     execute = scalar = scalars = session  # a command that runs alone has these, so they must not fail under load
 
-    async def locked(self, model: type[AggregateT], id_: UUID) -> AggregateT | None:
+    async def lock(self, model: type[AggregateT], ids: Iterable[UUID]) -> None:
         """Make the command rerun alone: members would overwrite each other's changes, and all wait for the lock."""
         raise self.rerun_alone()
 
+    async def locked(self, model: type[AggregateT], id_: UUID) -> AggregateT | None:
+        raise self.rerun_alone()
+
     async def find(self, model: type[Base], keys: Iterable[Any]) -> dict[Any, Row[Any]]:
-        """Read rows by primary key, in one query for all commands that read at the same time."""
         self._require_open()
-        wanted = list(keys)
+        wanted, transaction = list(keys), self._group.transaction
         # A custom type may read this command's context variables, which the shared read does not have.
         # And under SERIALIZABLE, a read must see the changes of earlier members, which are not written yet.
-        if self._loader.is_serializable or any(isinstance(each.type, TypeDecorator) for each in model.__table__.c):
+        if transaction.is_serializable or any(isinstance(each.type, TypeDecorator) for each in model.__table__.c):
             raise self.rerun_alone(always=True)
-        if self._buffer.affects(model, wanted, self._loader.catalog, self._buffer.used):
+        if self._buffer.affects(model, wanted, transaction.access.catalog, self._buffer.used):
             raise self.rerun_alone()
-        return await self._loader.find(model, wanted)
+        return await self._group.find(model, wanted)
+
+    def create(self, row: AggregateT) -> AggregateT:
+        self._require_open()
+        if not (self._buffer.accepts(row) or self._buffer.has(row)):
+            raise self.rerun_alone()
+        self._buffer.add(row)
+        return row
+
+    def has(self, row: Aggregate) -> bool:
+        return self._buffer.has(row)
+
+    holds = has  # all its rows are new
+
+    @property
+    def is_ending(self) -> bool:
+        return True  # a member is written only once, just before the commit
+
+    @property
+    def is_pending(self) -> bool:
+        """Whether there is more to write since the last `collect`."""
+        return bool(self._deferred or self._rules or self._buffer.pending(self._buffer.used))
+
+    async def _flush(self) -> None:
+        self._validate()
+        if not self._buffer.can_write(self._buffer.used, Catalog()):
+            raise self.rerun_alone()
+
+    def _take_writes(self) -> list[Write]:
+        return self._buffer.take_writes()

@@ -1,8 +1,8 @@
 """A database transaction: `Changes`, and SQLAlchemy's session. Its COMMIT is never cancelled."""
 
 import asyncio
-from collections.abc import AsyncIterator, Callable, Collection, Iterable, Mapping, Sequence
-from contextlib import asynccontextmanager
+from collections.abc import AsyncIterator, Awaitable, Callable, Collection, Iterable, Mapping, Sequence
+from contextlib import asynccontextmanager, suppress
 from functools import partial
 from typing import TYPE_CHECKING, Any
 from uuid import UUID
@@ -15,8 +15,9 @@ from sqlalchemy.util import greenlet_spawn
 from chassis.data import row_security
 from chassis.data.aggregate import Aggregate, Base
 from chassis.data.changes import AggregateT, Cause, Changes, Listener
+from chassis.data.consistency import Position, written
 from chassis.data.driver.access import Access, DriverAccess
-from chassis.data.errors import NeedsOwnTransactionError, rolled_back
+from chassis.data.errors import DRIVER_ERRORS, NeedsOwnTransactionError, rolled_back
 from chassis.data.orm import rows
 from chassis.data.orm.session import Contended, TransactionSession
 from chassis.data.orm.unit_of_work import UnitOfWork
@@ -24,6 +25,7 @@ from chassis.data.writes import Write
 from chassis.runtime import crash_points
 
 ROLLED_BACK = "the handler has rolled back a transaction that it shares: raise, or use a savepoint (`begin_nested`)"
+COMMAND = "http"  # the boundary of an HTTP command's transaction
 HALF_UNDONE = "a savepoint cannot undo `defer`, `check` or `prepare`, and was rolled back: call them after its block"
 
 
@@ -43,7 +45,7 @@ class Transaction(Changes):
 
     def __init__(
         self,
-        session: DriverAccess,
+        access: DriverAccess,
         boundary: str,
         cause: Cause | None = None,
         *,
@@ -51,9 +53,9 @@ class Transaction(Changes):
         commits: "set[asyncio.Future[None]]",
         shared: Mapping[type, object],
     ) -> None:
-        self.access = session
+        self.access = access
         self.rows = UnitOfWork(self.access, ref(self))
-        self.is_serializable = session.opening is not None
+        self.is_serializable = access.opening is not None
         self.rollbacks = 0
         self._boundary = boundary
         self._listeners = listeners
@@ -64,6 +66,9 @@ class Transaction(Changes):
         self.has_committed = False
         self.may_have_committed = False  # whether a COMMIT was sent, and is not known to have failed
         self.is_final = False  # whether the next commit is the chassis' own, which ends the transaction
+        self.before_commit: Callable[[], Awaitable[None]] | None = None  # runs also before an endpoint's own commit
+        self.position: Position | None = None  # the WAL position after an HTTP command's commit
+        self.members: Sequence[Changes] = ()  # the changes that a `Group` has written in this transaction
         self.contended: Contended = {}
         self.spare_engine: AsyncEngine | None = None
         self._is_batch = self._follows_hooks = False
@@ -248,6 +253,8 @@ class Transaction(Changes):
         if self.is_atomic:  # a handler has called this, and the chassis will commit later
             await self._flush_instead_of_commit()
             return
+        if self.before_commit:
+            await self.before_commit()
         await self._write_last()
         # A conflict was caught. Its work is lost, unless the code has begun again, and now commits that itself.
         if (conflict := self.access.conflict) and (self.is_final or not self.access.has_restarted):
@@ -257,11 +264,16 @@ class Transaction(Changes):
             await greenlet_spawn(self.rows.session().sync_session.remember_locked)
         crash_points.reach(f"{self._boundary}.before_commit")
         await self._commit_uncancelled()
+        if self._boundary == COMMAND:
+            crash_points.reach("http.after_commit")
         self.has_committed = True
         # The commit listeners start what follows: the relay publishes the events, and the runner performs the effects.
-        for changes in self.committed:
+        for changes in self.members or [self]:
             for listener in self._listeners:
                 listener(changes)
+        if self._boundary == COMMAND and (driver := self.access.driver):
+            with suppress(*DRIVER_ERRORS):  # the command is committed in any case
+                self.position = await written(driver)  # on the same connection, so that it comes from the same node
 
     async def _flush_instead_of_commit(self) -> None:
         await self.session.flush()
@@ -290,11 +302,6 @@ class Transaction(Changes):
             await self.access.connect()  # loads `access.catalog`
             if self.access.catalog.secured:
                 self._had_tenant |= await row_security.require_tenant(self.access, self._had_tenant)
-
-    @property
-    def committed(self) -> Sequence[Changes]:
-        """The changes that this transaction has written: its own, unless commands share it."""
-        return [self]
 
     async def _commit_uncancelled(self) -> None:
         before, self.may_have_committed = self.may_have_committed, True

@@ -13,6 +13,7 @@ from sqlalchemy import text
 
 from chassis.data import Changes, Transaction, Write
 from chassis.data.aggregate import Aggregate
+from chassis.data.group import Member
 from chassis.data.ids import Lineage
 from chassis.data.writes import Rows
 from chassis.effects.effect import Attempt, Effect
@@ -172,8 +173,9 @@ def _not_superseded(requests: list[Request]) -> list[Attempt]:
 
 async def _supersede(changes: Changes, requests: list[Request]) -> None:
     if requests:
-        if not isinstance(changes, Transaction):
+        if isinstance(changes, Member):
             raise changes.rerun_alone()
+        assert isinstance(changes, Transaction)
         subjects = [request.attempt.subject for request in requests]
         kinds = [request.supersedes for request in requests]
         await changes.access.fetch(SUPERSEDE, {"subject": subjects, "supersedes": kinds})

@@ -1,5 +1,7 @@
 """Commands with an idempotency key that arrive together share one transaction, because the commit is the main cost.
 
+This is an optimization: each command gets the result that `run_alone` in `routes.py` would give it.
+
 A command that finds no transaction in flight starts at once. Commands that arrive meanwhile share the next transaction,
 which `DutyCycle` delays under load so that more commands can join. A shared transaction has three steps:
 
@@ -26,6 +28,7 @@ from starlette.responses import Response
 from chassis.data import Cause, Changes, Database, consistency
 from chassis.data.database import unavailable
 from chassis.data.errors import NeedsOwnTransactionError
+from chassis.data.group import Group, Member
 from chassis.http.admission import Admission
 from chassis.http.idempotency import Key, claim_free, release
 from chassis.http.problems import LATER, ProblemError
@@ -171,13 +174,11 @@ async def _commit(database: Database, commands: Sequence[Command]) -> dict[Comma
         outcomes = {command: _stored(command.key, row) for command, row in rows.items()}
         new = [command for command, stored in outcomes.items() if stored is None]
         # 2. Call their endpoints, each with its own `Changes`.
-        members = dict(zip(new, transaction.members([command.cause for command in new]), strict=True))
-        try:
+        async with Group(transaction) as group:
+            members = {command: group.join(command.cause) for command in new}
             outcomes |= await _run(members, rows)
             # 3. Write the changes. A rule that was registered with `Changes.check` may still reject a command.
-            rejected = await transaction.write_members([members[each] for each in new if _succeeded(outcomes[each])])
-        finally:
-            await transaction.end_reads()
+            rejected = await group.write([members[each] for each in new if _succeeded(outcomes[each])])
         outcomes |= {command: rejected[changes] for command, changes in members.items() if changes in rejected}
         if any(map(_succeeded, outcomes.values())):
             failed = [rows[command] for command in new if not _succeeded(outcomes[command])]
@@ -198,7 +199,7 @@ def _stored(key: Key, claimed: Row[Any]) -> Outcome | None:
         return error
 
 
-async def _run(members: Mapping[Command, Changes], rows: Mapping[Command, Row[Any]]) -> dict[Command, Outcome]:
+async def _run(members: Mapping[Command, Member], rows: Mapping[Command, Row[Any]]) -> dict[Command, Outcome]:
     """Call the endpoints of these commands. A database error is raised, because it has aborted the transaction."""
     tasks = [asyncio.create_task(each.run(members[each], rows[each]), context=each.context) for each in members]
     outcomes = dict(zip(members, await asyncio.gather(*tasks, return_exceptions=True), strict=True))
