@@ -9,7 +9,6 @@ from collections.abc import Awaitable, Callable, Coroutine
 from contextlib import suppress
 from functools import partial
 from pathlib import Path
-from types import SimpleNamespace
 from typing import Any
 
 import pytest
@@ -39,15 +38,15 @@ from chassis.data.database import unavailable
 from chassis.data.ids import uuid7
 from chassis.data.reading import Reading
 from chassis.effects.results import Result, Results
-from chassis.http.attempts import run_alone
+from chassis.http.attempts import Attempts
 from chassis.http.bodies import JsonRequest
 from chassis.http.commands import Command, transact
 from chassis.http.idempotency import Key
+from chassis.http.routes import run_alone
 from chassis.messaging.consuming.handling import Consumer
 from chassis.messaging.consuming.processing import Processor
 from chassis.messaging.publishing.outbox import emit
 from chassis.messaging.publishing.relay import Relay
-from chassis.runtime import Shared
 
 Run = Callable[[], Coroutine[Any, Any, object]]
 STALL_SECONDS = (6, 3)  # longer than every timeout of a path; then, longer than SQLAlchemy waits for a close
@@ -77,11 +76,8 @@ async def endpoint(changes: Changes) -> Response:
 
 
 async def command(database: Database) -> Run:
-    key, shared = new_key(), Shared()
-    shared.put(database)
-    app = SimpleNamespace(state=SimpleNamespace(shared=shared))
-    request = JsonRequest({"type": "http", "app": app})
-    return partial(run_alone, request, lambda request: endpoint(request.state.changes), Cause.new(), key)
+    attempts = Attempts(JsonRequest({"type": "http"}), lambda request: endpoint(request.state.changes), yields=False)
+    return partial(run_alone, attempts, database, Cause.new(), new_key())
 
 
 async def shared_commit(database: Database) -> Run:

@@ -75,7 +75,7 @@ async def command_in_a_group(database):
 
 async def command_alone(database, endpoint=place):
     async with database.command() as transaction:
-        return await once(transaction, KEY, partial(endpoint, transaction))
+        return await once(transaction, KEY, endpoint)
 
 
 async def consume(database):

@@ -13,7 +13,7 @@ from jwt.utils import base64url_decode
 from starlette.responses import Response
 
 from chassis.data.query import NoConnectionError
-from chassis.http.attempts import run_query
+from chassis.http.attempts import Attempts
 from chassis.http.authentication import HEADER, MAX_PRINCIPAL_LENGTH, PRINCIPAL, Authenticator, Caller
 from chassis.http.bodies import JsonRequest
 from chassis.http.dependencies import (
@@ -96,7 +96,7 @@ def _as_query(authenticate: Callable[..., Any], path: str) -> Callable[[JsonRequ
     async def attempt(request: JsonRequest, *, late: bool) -> None:
         if not late:
             await request.spool.fill()
-        await run_query(endpoint, request.copy(), yields=yields, late=late)
+        await Attempts(request.copy(), endpoint, yields=yields).query(late=late)
 
     async def run(request: JsonRequest) -> Caller:
         # `authenticate` may check a signature of the body, but must hold no database connection while the body arrives.

@@ -178,12 +178,12 @@ class Key:
         return Response(row.body, row.status, headers)
 
 
-async def once(transaction: Transaction, key: Key, command: Callable[[], Awaitable[Response]]) -> Response:
+async def once(transaction: Transaction, key: Key, command: Callable[[Changes], Awaitable[Response]]) -> Response:
     """Return the key's stored response, or else run the command in this transaction and store its response."""
     if (stored := key.answer(claimed := await claim(transaction, key))) is not None:
         return stored
     async with transaction.atomic(may_roll_back=True):
-        response = await command()
+        response = await command(transaction)
     # If the command has rolled back, the key was released. Claim it again, because a duplicate may have finished since.
     if transaction.rollbacks and (stored := key.answer(claimed := await claim(transaction, key))) is not None:
         await transaction.rollback()

@@ -21,7 +21,7 @@ from sqlalchemy import Row
 from sqlalchemy.exc import DBAPIError
 from starlette.responses import Response
 
-from chassis.data import Database, Transaction, consistency
+from chassis.data import Changes, Database, Transaction, consistency
 from chassis.http.idempotency import EXISTING, Content, Key, claim, columns_of
 from chassis.http.problems import ProblemError, problem
 
@@ -60,7 +60,7 @@ class OptionalKey(Key):
         response.headers[consistency.HEADER] = database.token(transaction)
         return response
 
-    async def run(self, transaction: Transaction, command: Callable[[], Awaitable[Response]]) -> Response:
+    async def run(self, transaction: Transaction, command: Callable[[Changes], Awaitable[Response]]) -> Response:
         """Run the command, and store this key with each commit. A commit raises 409 if a duplicate has come first."""
         response: Response = problem(409, UNFINISHED)
 
@@ -76,7 +76,7 @@ class OptionalKey(Key):
             self.store(transaction, response, claimed)
 
         transaction.before_commit = store
-        response = await command()
+        response = await command(transaction)
         return response
 
     def pack(self, response: Response) -> Content:

@@ -10,7 +10,6 @@ Such a dependency is *ambiguous* if it may act on the outside instead: it takes 
 decide by, such as the database. Running it again and skipping it are both unsafe, so its route replays nothing.
 """
 
-from collections.abc import Awaitable
 from contextlib import AsyncExitStack, suppress
 from inspect import isawaitable
 from typing import Any
@@ -20,7 +19,6 @@ from fastapi.dependencies.utils import solve_dependencies
 from fastapi.params import Form
 from fastapi.security.base import SecurityBase
 from pydantic import BaseModel
-from starlette.responses import Response
 
 from chassis.data import Cause, Database
 from chassis.data.database import transient
@@ -41,7 +39,6 @@ from chassis.http.dependencies import (
     shared_of,
     walk,
 )
-from chassis.http.idempotency import REPLAYED, KeyReusedError
 from chassis.http.optional_keys import NOT_REPLAYED
 from chassis.http.peers import Peer
 from chassis.http.problems import LATER, ProblemError, shortened
@@ -52,7 +49,7 @@ UNDECIDED = "the request was processed before, but this retry could not be autho
 NOT_FOUND = "a request with this key was processed before, but its subject is gone or no longer yours"
 
 
-class _UndecidedError(ProblemError):
+class UndecidedError(ProblemError):
     """A check has neither passed nor denied."""
 
 
@@ -73,22 +70,10 @@ class Replays:
         self._checks = listed + named
         self.ambiguous = [each for each in dependencies if each.call not in known and _is_ambiguous(each)]
 
-    async def authorized(self, request: JsonRequest, command: Awaitable[Response]) -> Response:
-        """Await the command, and return its response. If the idempotency key is not new, the checks must pass, too."""
-        try:
-            response = await command
-        except KeyReusedError:
-            with suppress(_UndecidedError):
-                await self._authorize(request)
-            raise
-        if REPLAYED in response.headers:
-            await self._authorize(request)
-        return response
-
-    async def _authorize(self, request: JsonRequest) -> None:
+    async def authorize(self, request: JsonRequest) -> None:
         """Raises a check's 401 or 403, or `ProblemError`: 404, or 409 or 503 if the checks give no decision."""
         if self.ambiguous:
-            raise _UndecidedError(409, NOT_REPLAYED)
+            raise UndecidedError(409, NOT_REPLAYED)
         database, checks = shared_of(request).get(Database), list(self._checks)
         while checks:
             started: list[Dependant] = []
@@ -96,13 +81,13 @@ class Replays:
                 await database.retrying(database.systemic_seconds)(self._attempt, request, checks, started)
             except Exception as error:
                 status = 503 if transient(error) or not started else await _status(request, error)
-                if status in DENIED or isinstance(error, _UndecidedError):
+                if status in DENIED or isinstance(error, UndecidedError):
                     raise
                 if status == 404:  # "not yours", or the command itself has deleted the row
                     raise ProblemError(404, NOT_FOUND) from error
                 if status >= 500:
                     get_logger().error("a replay could not be authorized", exc_info=error)
-                    raise _UndecidedError(503, f"{UNDECIDED}; try again with the same key", headers=LATER) from error
+                    raise UndecidedError(503, f"{UNDECIDED}; try again with the same key", headers=LATER) from error
                 # Ignore this 4xx, but a later check may still deny. Rerun all other checks, because the error has ended
                 # their transaction.
                 checks.remove(started[-1])
@@ -144,7 +129,7 @@ class Replays:
                 name = shortened(".".join(map(str, location)))
                 # The input equals the first request's, so the client is not at fault.
                 if location[0] not in ("header", "cookie"):
-                    raise _UndecidedError(503, f"{UNDECIDED}: {name} is no longer valid")
+                    raise UndecidedError(503, f"{UNDECIDED}: {name} is no longer valid")
                 raise ProblemError(403, f"{name} is missing or invalid: a retry needs it to be authorized")
 
     async def _body(self, request: JsonRequest) -> dict[str, Any]:

@@ -1,12 +1,9 @@
 """The route class: an HTTP command is one transaction, which is committed before the response is sent.
 
-`Handler.handle` authenticates the caller, applies rate limits and load shedding, and then takes one of these ways:
-
-| route | way |
-|---|---|
-| a query | `run_query` in `attempts.py` |
-| an `@idempotent` command | `_transact`, then `commands.py`: commands that arrive together share a transaction |
-| such a command that needs a connection, or any other command | `_transact`, then `run_alone` in `attempts.py` |
+`Handler.handle` authenticates the caller, and applies rate limits and load shedding. A command then passes `_command`,
+which reads its idempotency key, and `_transact`, which retries. `run_alone` is the transaction itself: it begins, calls
+the endpoint, and commits. As an optimization, `@idempotent` commands that need no connection of their own share that
+transaction instead (`commands.py`).
 
 `_transact` retries a command after a transient error, but never one that may have committed without an idempotency key.
 
@@ -18,30 +15,23 @@ queries is CQRS, with the same tables for both.
 from collections.abc import AsyncGenerator, Callable, Collection
 from contextlib import nullcontext, suppress
 from dataclasses import replace
-from functools import partial
+from http import HTTPStatus
 from typing import Any
 
 from fastapi import Request
 from fastapi.dependencies.models import Dependant
 from fastapi.dependencies.utils import get_typed_return_annotation
 from fastapi.routing import APIRoute, _effective_route_context_var
+from sqlalchemy.exc import DBAPIError
 from starlette.responses import FileResponse, Response, StreamingResponse
 
-from chassis.data import Cause, Database
-from chassis.data.database import unavailable
+from chassis.data import Cause, Database, Transaction, consistency
+from chassis.data.database import transient, unavailable
 from chassis.data.errors import NeedsOwnTransactionError
 from chassis.data.ids import uuid7
 from chassis.http import metrics
 from chassis.http.admission import Admission
-from chassis.http.attempts import (
-    Endpoint,
-    own_dependencies,
-    record_transient,
-    run_alone,
-    run_command,
-    run_query,
-    translation_of,
-)
+from chassis.http.attempts import Attempts, Endpoint
 from chassis.http.authentication import Caller
 from chassis.http.bodies import JsonRequest
 from chassis.http.callers import authentication_for
@@ -65,14 +55,16 @@ from chassis.http.dependencies import (
     transaction_of,
 )
 from chassis.http.idempotency import HEADER as KEY_HEADER
-from chassis.http.idempotency import STREAMED, Key
+from chassis.http.idempotency import REPLAYED, STREAMED, Key, KeyReusedError, once
 from chassis.http.key_context import KeyContext
 from chassis.http.optional_keys import OptionalKey
 from chassis.http.parameters import Parameters
 from chassis.http.problems import MAY_HAVE_COMMITTED
-from chassis.http.replays import Replays
+from chassis.http.replays import Replays, UndecidedError
 from chassis.http.spool import Spool
 from chassis.http.streams import COMMITTED, Streams
+
+ABORTED = "the route has caught a statement's error, which undoes all its changes: run it in `session.begin_nested()`"
 
 
 class ServiceRoute(APIRoute):
@@ -154,7 +146,7 @@ class Handler:
         self._is_query = is_query(route.methods, dependant)
         self._is_generator = is_generator(dependant)
         self._yields = has_yield(dependant)  # whether a dependency uses `yield`, and so must end with each attempt
-        self._endpoint = partial(record_transient, endpoint) if self._yields else endpoint
+        self._endpoint = endpoint
         self._authenticate = authentication_for(dependant)
         self._parameters = Parameters(dependant, route.response_model if self._is_query else None)
         self._context = KeyContext(dependant)
@@ -168,14 +160,19 @@ class Handler:
 
     async def handle(self, received: Request) -> Response:
         request = await self._admit(received)
+        attempts = Attempts(request, self._endpoint, yields=self._yields)
         database = shared_of(request).get(Database)
         commits = database.commit_count
         try:
-            response = await (self._query(request) if self._is_query else self._command(request, database))
+            if self._is_query:
+                request.scope[REJECTS_WRITES] = request.method not in ("GET", "HEAD")
+                response = await attempts.query()
+            else:
+                response = await self._command(attempts, database)
         except Exception as error:
             if database.commit_count != commits and not self._is_idempotent:
                 request.scope[MAY_HAVE_COMMITTED] = True
-            if translated := translation_of(request, error):
+            if translated := attempts.translation_of(error):
                 raise translated from error
             raise
         if isinstance(response, StreamingResponse):
@@ -198,55 +195,90 @@ class Handler:
             await spool.fill()
         return request
 
-    async def _query(self, request: JsonRequest) -> Response:
-        request.scope[REJECTS_WRITES] = request.method not in ("GET", "HEAD")
-        return await run_query(self._endpoint, request, yields=self._yields)
-
-    async def _command(self, request: JsonRequest, database: Database) -> Response:
+    async def _command(self, attempts: Attempts, database: Database) -> Response:
+        """Run a command once for its idempotency key, if it has one. A retry must pass the route's checks again."""
+        request = attempts.request
         # Check the limit of streams first, as a command cannot be rejected after its commit.
         streams: Streams = request.app.state.streams
         if self._is_generator and (rejection := streams.rejection(identity_of(request))):
             metrics.STREAMS_TOTAL.labels("rejected").inc()
             return rejection
-        request.state.command_id = id_ = uuid7()
+        request.state.command_id = uuid7()
         if not self._is_idempotent and (self._is_anonymous or not request.headers.get(KEY_HEADER)):
-            return await self._transact(request, database, None)
-        caller: Caller = request.state.caller
-        key = await Key.of(request, caller.principal, id_, self._parameters.canonical(request), caller.tenant)
-        if context := self._context.hashes(request, caller):
-            key = replace(key, context=context)
-        if self._is_idempotent:
-            return await self._replays.authorized(request, self._transact(request, database, key))
-        return await self._replays.authorized(request, self._once(request, database, OptionalKey.hashing(key)))
+            return await self._transact(attempts, database, None)
+        key = await self._key(request)
+        try:
+            if self._is_idempotent:
+                response = await self._transact(attempts, database, key)
+            else:
+                response = await self._with_optional_key(attempts, database, OptionalKey.hashing(key))
+        except KeyReusedError:
+            with suppress(UndecidedError):
+                await self._replays.authorize(request)
+            raise
+        if REPLAYED in response.headers:
+            await self._replays.authorize(request)
+        return response
 
-    async def _once(self, request: JsonRequest, database: Database, key: OptionalKey) -> Response:
+    async def _key(self, request: JsonRequest) -> Key:
+        caller: Caller = request.state.caller
+        query = self._parameters.canonical(request)
+        key = await Key.of(request, caller.principal, request.state.command_id, query, caller.tenant)
+        context = self._context.hashes(request, caller)
+        return replace(key, context=context) if context else key
+
+    async def _with_optional_key(self, attempts: Attempts, database: Database, key: OptionalKey) -> Response:
         """Run a command that does not require a key, unless the key that the client has sent is stored."""
         if stored := await key.replay(database):
             return stored
         commits = database.commit_count
         try:
-            return await self._transact(request, database, key)
+            return await self._transact(attempts, database, key)
         except Exception as error:
             # A concurrent duplicate may have committed first, and so have caused this error.
             if not unavailable(error) and database.commit_count == commits and (stored := await key.replay(database)):
                 return stored
             raise
 
-    async def _transact(self, request: JsonRequest, database: Database, key: Key | None) -> Response:
+    async def _transact(self, attempts: Attempts, database: Database, key: Key | None) -> Response:
         """Run a command in a transaction, and return its response after the commit. Retries after a transient error."""
-        shared, cause = shared_of(request), Cause.new(request.state.correlation_id)
+        shared, cause = shared_of(attempts.request), Cause.new(attempts.request.state.correlation_id)
         async for attempt in database.retrying(database.systemic_seconds, idempotent=self._is_idempotent):
             with attempt:
                 if attempt.retry_state.attempt_number > 1:
                     metrics.TRANSACTION_RETRIES.labels("http").inc()
                 if key is not None and self._may_share:
-                    command = Command(key, cause, partial(run_command, request, self._endpoint))
                     with suppress(NeedsOwnTransactionError):  # the endpoint has turned out to need a connection
-                        return await shared.get(Commands).answer(command)
+                        return await shared.get(Commands).answer(Command(key, cause, attempts.command))
                 slots = shared.get(Admission).slots if self._is_idempotent else nullcontext()
-                async with own_dependencies(request) if self._yields else nullcontext(), slots:
-                    return await run_alone(request, self._endpoint, cause, key)
+                async with attempts.dependencies(), slots:
+                    return await run_alone(attempts, database, cause, key)
         raise AssertionError("retrying() returns or raises")
+
+
+async def run_alone(attempts: Attempts, database: Database, cause: Cause, key: Key | None) -> Response:
+    """Run a command in a transaction that no other command shares."""
+    async with database.command(cause) as transaction:  # commits at the end of the block
+        if key is None:
+            response = await attempts.command(transaction)
+        elif isinstance(key, OptionalKey):
+            response = await key.run(transaction, attempts.command)
+        else:
+            response = await once(transaction, key, attempts.command)
+        if response.status_code < HTTPStatus.BAD_REQUEST:
+            await _require_intact(transaction)
+    response.headers[consistency.HEADER] = database.token(transaction)
+    return response
+
+
+async def _require_intact(transaction: Transaction) -> None:
+    """Raise if the endpoint has caught a statement's error, after which Postgres treats COMMIT as a rollback."""
+    try:
+        await transaction.access.raise_if_aborted()
+    except DBAPIError as error:
+        if transient(error):
+            raise
+        raise RuntimeError(ABORTED) from error
 
 
 def _prepare_stream(request: Request, response: StreamingResponse, *, committed: bool) -> None:

@@ -7,12 +7,12 @@ from collections.abc import Awaitable, Callable
 from typing import Any
 from uuid import UUID
 
-from starlette.requests import Request
 from starlette.responses import Response
 
 from chassis.data.database import Transaction
 from chassis.effects import Attempt, RetryableError
 from chassis.http import routes
+from chassis.http.attempts import Attempts
 from chassis.messaging.consuming import handling
 from chassis.messaging.consuming.handling import Consumer
 from chassis.messaging.events import Envelope
@@ -79,8 +79,8 @@ def _hold_back(scenario: ScenarioOf) -> None:
     asked_to_cancel: set[str] = set()
 
     def attempting(attempt: Callable[..., Awaitable[Response]]) -> Any:
-        async def attempted(request: Request, *rest: Any) -> Response:
-            response = await attempt(request, *rest)
+        async def attempted(attempts: Attempts, *rest: Any) -> Response:
+            response, request = await attempt(attempts, *rest), attempts.request
             if request.url.path.endswith("/cancel"):
                 asked_to_cancel.add(request.path_params["order_id"])
             return response
