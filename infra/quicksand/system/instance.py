@@ -14,8 +14,7 @@ from starlette.types import ASGIApp
 
 from chassis.data import Database
 from chassis.effects import Attempt, Effects, RetryableError, Unanswered
-from chassis.effects.calls import result_of
-from chassis.effects.invocation import Invocation, is_blocking
+from chassis.effects.calls import Invocation, is_blocking, result_of
 from chassis.effects.leases import Selection, lease
 from chassis.effects.requests import HandOver
 from chassis.effects.results import Result, Results

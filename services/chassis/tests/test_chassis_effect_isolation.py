@@ -116,8 +116,8 @@ async def call(dependency, attempt, error=None, *, waits=True):
         if error:
             raise error
 
-    with suppress(RetryableError):
-        await dependency.call(attempt, action)
+    with suppress(RetryableError), dependency.admitting(attempt):
+        await dependency.guard.once(action, isolated=lambda: dependency.failing.is_isolated(attempt))
 
 
 @pytest.fixture

@@ -12,8 +12,7 @@ from chassis_kit import EMPTY, Noted, Thing, contract_of, envelope, in_memory
 from chassis.data import ParkError
 from chassis.data.ids import Lineage, age_of, first_id, uuid7
 from chassis.effects import Effect, EffectSettings, Performer, effect_guard, request
-from chassis.effects.calls import result_of
-from chassis.effects.invocation import Invocation
+from chassis.effects.calls import Invocation, result_of
 from chassis.effects.leases import lease
 from chassis.effects.results import Results
 from chassis.messaging import Consumer, Contract, emit

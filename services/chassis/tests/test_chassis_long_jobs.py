@@ -13,7 +13,7 @@ from prometheus_client import REGISTRY
 from structlog.testing import capture_logs
 
 from chassis.effects import EffectSettings, RetryableError, request
-from chassis.effects.invocation import Invocation
+from chassis.effects.calls import Invocation
 from chassis.effects.leases import renew
 from chassis.effects.part import sample
 from chassis.testing import attempt_at, uuid7

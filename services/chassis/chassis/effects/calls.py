@@ -2,10 +2,9 @@
 
 The usual path:
 
-1. `start` creates the task, and `_perform_guarded` waits for a bulkhead slot.
-2. `_call` makes the call, with `_call_performer`. That passes it to `Dependency.call` (`dependency.py`), which applies
-   the guard, and runs `Invocation.run` (`invocation.py`), which calls the performer's `perform`.
-3. `_call` adds the outcome to `Results` (`results.py`), which commits it.
+1. `start` creates the task, and `_perform` waits for a bulkhead slot.
+2. `_call` applies the rate limits and the guard, and `Invocation.run` calls the performer's `perform`.
+3. `_perform` adds the outcome to `Results` (`results.py`), which commits it.
 
 The rest is for calls that are long, run in a thread, or respond late. A `Lane` (`leases.py`) only says which slots a
 polled call counts against, so that retries cannot use up those of first attempts.
@@ -16,19 +15,21 @@ import inspect
 import time
 from collections import Counter
 from collections.abc import Awaitable, Callable, Mapping
-from contextlib import AbstractContextManager
-from contextvars import Context
+from concurrent.futures import Future
+from contextlib import AbstractContextManager, suppress
+from contextvars import Context, copy_context
 from dataclasses import replace
 from functools import partial
+from threading import Thread
 from typing import Any
 from uuid import UUID
 
 from opentelemetry.trace import SpanKind
 
+from chassis.data import ParkError
 from chassis.effects import metrics
 from chassis.effects.dependency import Dependency
-from chassis.effects.effect import Attempt
-from chassis.effects.invocation import Invocation, is_blocking
+from chassis.effects.effect import Attempt, Effect
 from chassis.effects.leases import INTERRUPTED, Lane
 from chassis.effects.performer import Performer, RetryableError, Unanswered
 from chassis.effects.renewals import Renewals
@@ -36,7 +37,8 @@ from chassis.effects.results import Result, Results
 from chassis.effects.timeouts import Timeout
 from chassis.resilience import RefusedError
 from chassis.runtime import crash_points
-from chassis.telemetry import bound, get_logger, log_failure, tracing
+from chassis.telemetry import get_logger, log_failure, tracing
+from chassis.telemetry.logging import bind
 from chassis.telemetry.masking import mask_rows
 from chassis.telemetry.tracing import NOTHING, Attributes, span, tracer
 from chassis.telemetry.transient import is_transient
@@ -92,8 +94,10 @@ class Calls:
 
     def start(self, attempt: Attempt, lane: Lane = Lane.NEW) -> None:
         """Start a task that performs the effect, or gives the effect up if its deadline has passed."""
-        name, context = f"effect {attempt.kind}", self._new_context()
-        task = asyncio.create_task(self._perform(attempt, lane), name=name, context=context)
+        work = self._give_up(attempt) if attempt.expired else self._perform(attempt, lane)
+        context = self._new_context()
+        context.run(bind, **attempt.log_fields)
+        task = asyncio.create_task(work, name=f"effect {attempt.kind}", context=context)
         self.running[task] = attempt
         self._in_flight[self._dependencies[attempt.kind], lane] += 1
         task.add_done_callback(partial(self._end, lane))
@@ -106,15 +110,11 @@ class Calls:
         for listener in self.listeners:
             listener()
 
-    async def _perform(self, attempt: Attempt, lane: Lane) -> None:
-        with bound(**attempt.log_fields):
-            if attempt.expired:
-                crash_points.reach("effects.after_lease")
-                self._results.add(Result.given_up(attempt))
-            else:
-                await self._perform_guarded(attempt, lane)
+    async def _give_up(self, attempt: Attempt) -> None:
+        crash_points.reach("effects.after_lease")
+        self._results.add(Result.given_up(attempt))
 
-    async def _perform_guarded(self, attempt: Attempt, lane: Lane) -> None:
+    async def _perform(self, attempt: Attempt, lane: Lane) -> None:
         dependency, timeout = self._dependencies[attempt.kind], self.timeouts[attempt.kind]
         # The call must begin while enough of the lease remains for the whole call, or until the lease is first renewed.
         begin_by = attempt.leased_at + self._lease_seconds - min(timeout.seconds, self._lease_seconds / 2)
@@ -127,9 +127,13 @@ class Calls:
                 crash_points.reach("effects.after_lease")
                 started = time.perf_counter()
                 invocation = Invocation(self.performers[attempt.kind], attempt, blocking=attempt.kind in self._blocking)
-                cancel = partial(_cancel_outdated, asyncio.current_task(), attempt, invocation)
+                cancel = partial(_cancel_outdated, asyncio.current_task(), invocation)
                 with self._renewals.keeping(attempt, cancel) if attempt.kind in self._renewed else NOTHING:
-                    unanswered = await self._call(attempt, invocation, lane, started)
+                    with _span(attempt, dependency.guard.name):
+                        result = await result_of(attempt, self._call(invocation, lane))
+                    if not isinstance(result.outcome, Unanswered):
+                        self._add(result, started)
+                        await self._outlast_thread(invocation)
         except RefusedError:
             self._results.release(attempt)
             return
@@ -139,8 +143,8 @@ class Calls:
             elif timeout.is_long and self.stopping:
                 self._results.add(Result(attempt, later=INTERRUPTED, pause_seconds=TAKE_OVER_SECONDS))
             raise
-        if unanswered:
-            self._add(await self._wait(attempt, lane, unanswered), started)
+        if isinstance(result.outcome, Unanswered):
+            self._add(await self._wait(attempt, lane, result.outcome), started)
 
     def _may_begin(self, attempt: Attempt, lane: Lane) -> bool:
         """Whether the call should still be made, after the wait for a bulkhead slot."""
@@ -148,37 +152,32 @@ class Calls:
             return False
         return lane is not Lane.NEW or not self._dependencies[attempt.kind].failing.includes(attempt)
 
-    async def _call(
-        self, attempt: Attempt, invocation: Invocation, lane: Lane, started: float
-    ) -> Unanswered[Any] | None:
-        """Make the call and add its result, or return `Unanswered`. A call in a thread is awaited past its timeout."""
-        with _span(attempt, self._dependencies[attempt.kind].guard.name):
-            result = await result_of(attempt, self._call_performer(attempt, invocation, lane))
-        if isinstance(result.outcome, Unanswered):
-            return result.outcome
-        self._add(result, started)
-        # The call has timed out, but its thread still runs. Use the late outcome, unless another attempt has begun.
-        if invocation.has_thread:
-            self._renewals.end(attempt)
-            late = await result_of(attempt, invocation.join())
-            if late.later is None and not (inspect.isawaitable(late.outcome) or isinstance(late.outcome, Unanswered)):
-                self._results.add(replace(late, is_long=True))
-        return None
-
-    async def _call_performer(self, attempt: Attempt, invocation: Invocation, lane: Lane) -> Any:
+    async def _call(self, invocation: "Invocation", lane: Lane) -> Any:
         """Return what the performer's `perform` returns, or raise its error or the guard's."""
-        performer, timeout = self.performers[attempt.kind], self.timeouts[attempt.kind]
-        dependency = self._dependencies[attempt.kind]
+        attempt, performer = invocation.attempt, invocation.performer
+        dependency, timeout = self._dependencies[attempt.kind], self.timeouts[attempt.kind]
         effect = performer.read(attempt)
-        perform = partial(invocation.run, effect)  # calls `performer.perform(effect, attempt)`
         try:
-            outcome = await dependency.call(attempt, perform, lane, performer.perform_timeout_seconds)
+            with dependency.admitting(attempt, lane):
+                outcome = await dependency.guard.once(
+                    lambda: invocation.run(effect),
+                    isolated=lambda: dependency.failing.is_isolated(attempt),
+                    timeout_seconds=performer.perform_timeout_seconds,
+                )
         except TimeoutError as error:
             if invocation.cancelled:  # otherwise the timeout comes from the performer's client library
                 raise timeout.exceeded() from error
             raise
         timeout.met()
         return outcome
+
+    async def _outlast_thread(self, invocation: "Invocation") -> None:
+        """If a call has timed out in a thread, wait for it. Its outcome counts unless another attempt has begun."""
+        if invocation.has_thread:
+            self._renewals.end(invocation.attempt)
+            late = await result_of(invocation.attempt, invocation.join())
+            if late.later is None and not (inspect.isawaitable(late.outcome) or isinstance(late.outcome, Unanswered)):
+                self._results.add(replace(late, is_long=True))
 
     def _add(self, result: Result, started: float) -> None:
         kind, seconds = result.attempt.kind, time.perf_counter() - started
@@ -204,10 +203,70 @@ class Calls:
             self._unanswered[dependency, lane] -= 1
 
 
-def _cancel_outdated(task: "asyncio.Task[Any] | None", attempt: Attempt, invocation: Invocation) -> None:
+class Invocation:
+    """One call of `perform`: of a coroutine function on the event loop, or of a `blocking` function in a thread.
+
+    A thread continues even if `run` is cancelled, and `join` waits for that thread.
+    """
+
+    def __init__(self, performer: Performer[Any, Any], attempt: Attempt, *, blocking: bool) -> None:
+        self.performer = performer
+        self.attempt = attempt
+        self._blocking = blocking
+        self.cancelled = self.has_thread = False
+
+    async def run(self, effect: Effect) -> Any:
+        """Call `perform`, and return its outcome or raise its error. A `ParkError` counts as an outcome."""
+        try:
+            outcome = await self._in_thread(effect) if self._blocking else self.performer.perform(effect, self.attempt)
+            return await outcome if inspect.isawaitable(outcome) else outcome
+        except ParkError as error:
+            return error
+        except asyncio.CancelledError:
+            self.cancelled = True
+            raise
+
+    async def _in_thread(self, effect: Effect) -> Any:
+        self._start_thread(effect)
+        try:
+            return await self.join()
+        except RuntimeError as error:
+            if type(error) is not RuntimeError:
+                raise
+            raise RuntimeError(f"{error} (a plain `perform` has no event loop: for one, write `async def`)") from error
+
+    async def join(self) -> Any:
+        """Wait for the thread, and return its outcome or raise its error."""
+        await self._ended.wait()
+        self.has_thread = False
+        return self._result.result()
+
+    def _start_thread(self, effect: Effect) -> None:
+        loop = asyncio.get_running_loop()
+        self._ended, self._result = asyncio.Event(), Future[Any]()
+
+        def work() -> None:
+            try:
+                self._result.set_result(self.performer.perform(effect, self.attempt))
+            except BaseException as error:  # noqa: BLE001  `join` raises it
+                self._result.set_exception(error)
+            with suppress(RuntimeError):  # the event loop has closed
+                loop.call_soon_threadsafe(self._ended.set)
+
+        # Use a daemon thread, because an executor's threads would keep the process from exiting while a call hangs.
+        Thread(target=copy_context().run, args=(work,), name=f"effect {self.attempt.kind}", daemon=True).start()
+        self.has_thread = True
+
+
+def is_blocking(performer: Performer[Any, Any]) -> bool:
+    """Whether `perform` is a plain function, and not just a decorator's wrapper around a coroutine function."""
+    return not inspect.iscoroutinefunction(inspect.unwrap(performer.perform, stop=inspect.iscoroutinefunction))
+
+
+def _cancel_outdated(task: "asyncio.Task[Any] | None", invocation: Invocation) -> None:
     """Cancel an outdated call. A call in a thread cannot be cancelled, so it keeps its slot until it returns."""
     if task and not invocation.has_thread:
-        get_logger().warning("cancelled the call of an outdated attempt", **attempt.log_fields)
+        get_logger().warning("cancelled the call of an outdated attempt", **invocation.attempt.log_fields)
         task.cancel()
 
 

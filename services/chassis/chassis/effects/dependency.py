@@ -1,15 +1,14 @@
 """The effect runner's state for one external system: how many calls to allow now, and which calls keep failing.
 
-Every call passes through `Dependency.call`: it checks the rate limits, lets the guard make the call, and records how
-the call went. Each limit has a method `room(wanted)`, which returns how many of `wanted` calls it would admit now.
+Every call runs inside `Dependency.admitting`, which checks the rate limits, and records how the call went. Each limit
+has a method `room(wanted)`, which returns how many of `wanted` calls it would admit now.
 """
 
 import asyncio
 import math
 import time
-from collections.abc import Awaitable, Callable, Sequence
-from functools import partial
-from typing import TypeVar
+from collections.abc import Iterator, Sequence
+from contextlib import contextmanager
 
 from chassis.effects import metrics
 from chassis.effects.effect import Attempt
@@ -18,8 +17,6 @@ from chassis.effects.leases import Lane
 from chassis.effects.performer import Performers, RateLimitedError, RetryableError
 from chassis.effects.throttle import TenantThrottles, Throttle
 from chassis.resilience import Guard, RefusedError, State
-
-T = TypeVar("T")
 
 LANE_SHARE = 1 / 4  # the share of the bulkhead for each lane (class of effects) other than first attempts
 # A lane of retries may have this many failing calls per second, or `FAILURES_SHARE` of a rate limit if that is less.
@@ -75,14 +72,9 @@ class Dependency:
         past_breaker = self.guard.breaker.room(wanted)
         return self.throttle.room(past_breaker)
 
-    async def call(
-        self,
-        attempt: Attempt,
-        action: Callable[[], Awaitable[T]],
-        lane: Lane = Lane.NEW,
-        timeout_seconds: float | None = None,
-    ) -> T:
-        """Make the attempt's call. The caller must have a slot of the bulkhead. Raises as `Guard.once` does."""
+    @contextmanager
+    def admitting(self, attempt: Attempt, lane: Lane = Lane.NEW) -> Iterator[None]:
+        """Wrap the attempt's call, and record its success or error. Raises `RefusedError` at a rate limit."""
         admitted = self.throttle.room(1)  # 1 if the dependency's rate limit admits a call now, and otherwise 0
         admitted = self.tenants.room(attempt.tenant, admitted)  # the tenant may have a limit, too
         if not admitted:
@@ -95,9 +87,7 @@ class Dependency:
         waited: list[bool] = []
         asyncio.get_running_loop().call_soon(waited.append, True)  # noqa: FBT003  an item
         try:
-            outcome = await self.guard.once(
-                action, isolated=partial(self.failing.is_isolated, attempt), timeout_seconds=timeout_seconds
-            )
+            yield
         except RefusedError:
             self.throttle.discount(began)
             raise
@@ -112,7 +102,6 @@ class Dependency:
         self.failing.succeeded(attempt)
         if budget:
             budget.record(failed=False)
-        return outcome
 
     def _record_error(self, attempt: Attempt, began: float, error: Exception) -> bool:
         """Record a failed call, and return whether it counts against its lane's budget."""

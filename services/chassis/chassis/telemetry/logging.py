@@ -60,6 +60,11 @@ class bound:  # noqa: N801  used like a function
         _BOUND.reset(self._before)
 
 
+def bind(**fields: object) -> None:
+    """Like `bound`, for the whole life of a context that belongs to one task."""
+    _BOUND.set({**_BOUND.get({}), **fields})
+
+
 def merge_bound(_: object, __: str, fields: structlog.typing.EventDict) -> structlog.typing.EventDict:
     """A structlog processor that adds the bound fields to a log line."""
     return {**_BOUND.get({}), **fields}
