@@ -19,10 +19,10 @@ from quicksand.base.errors import StackError
 from quicksand.base.project import PROJECT
 from quicksand.base.services import SERVICES
 from quicksand.clients.broker import subscriptions
+from quicksand.clients.sagas import read
 from quicksand.control_room.databases import Databases
 from quicksand.control_room.places import Places
 from quicksand.control_room.waterfall import Step, steps
-from quicksand.ops.story.steps import read
 
 LOG_BYTES = 2_000_000  # how much of the end of each service's log is searched
 LOG_LINES = 20
@@ -55,8 +55,8 @@ class Story:
 
 async def load_story(databases: Databases, logs: Path | None, subject: UUID, compensations: Collection[str]) -> Story:
     """Read a subject's history. Raises `StackError` if there is no such subject, or no node responds."""
-    history = await read(databases.ask, subject)
-    rows, inbox, effects, handled = history.events, history.deliveries, history.effects, history.handled
+    [saga] = (await read(databases.ask, [subject])).values()
+    rows, inbox, effects, handled = saga.events, saga.deliveries, saga.effects, saga.handled
     if not rows:
         raise StackError(f"there is no {PROJECT.subject} {subject}")
     began, subscribers = min(row["at"] for _, row in rows), subscriptions()
@@ -75,7 +75,7 @@ async def load_story(databases: Databases, logs: Path | None, subject: UUID, com
     ]
     log = await asyncio.to_thread(_log_lines, logs, str(subject)) if logs else None
     calls = [{"kind": row["kind"], "tries": row["tries"]} for _, row in effects]
-    trace = next(iter(history.values("trace")), None)
+    trace = next(iter(saga.values("trace")), None)
     events.sort(key=lambda event: event.after)
     waterfall = steps(subject, rows, inbox, effects, subscribers=subscribers, compensations=compensations)
     return Story(subject, events, calls, waterfall, time.time(), log, trace)

@@ -18,12 +18,12 @@ from quicksand.base.errors import StackError
 from quicksand.base.services import SERVICES
 from quicksand.clients.broker import subscriptions
 from quicksand.clients.database import CREATED_EVENTS, created_in
+from quicksand.clients.sagas import read
 from quicksand.control_room.databases import Databases
 from quicksand.control_room.lanes import KEPT_SECONDS, STARTS, LanePoller, least_id
 from quicksand.control_room.snapshot import SLOW_SECONDS, Flow, Subject
 from quicksand.control_room.waterfall import unversioned
 from quicksand.load.script import script
-from quicksand.ops.story.steps import TRIES
 
 MAX_SHOWN = 8
 NEW_PER_POLL = 2  # sagas added per poll, besides those that were started from the page
@@ -42,16 +42,6 @@ NEWEST = f"""
     WHERE {STARTS} AND subject <> ALL($2) ORDER BY id DESC LIMIT $3
 """  # noqa: S608  constants
 BY_SUBJECT = f"{FIRST} FROM outbox WHERE subject = ANY($1) AND {STARTS}"
-EVENTS = """
-    SELECT id, subject, type, coalesce(data ->> 'reason', data ->> 'kind', '') AS detail,
-           extract(epoch FROM created_at)::float8 AS at
-    FROM outbox WHERE subject = ANY($1) AND id >= $2
-"""
-HANDLED = "SELECT id FROM inbox WHERE subject = ANY($1) AND id >= $2"
-EFFECTS = f"""
-    SELECT subject, kind, {TRIES} AS tries, done_at IS NULL AS pending
-    FROM effects WHERE subject = ANY($1) AND (attempt > untried + 1 OR done_at IS NULL)
-"""  # noqa: S608  a constant
 OPEN_EFFECTS = "SELECT kind, count(*) AS number FROM effects WHERE open GROUP BY kind"
 STALLED = "SELECT subject FROM effects WHERE open AND created_at < now() - make_interval(secs => $1) LIMIT 5000"
 COUNTS = f"SELECT (SELECT count(*) FROM {CREATED_EVENTS}) AS events, (SELECT count(*) FROM parked) AS parked"  # noqa: S608  a constant
@@ -171,26 +161,16 @@ class Subjects:
 
     async def _read_events(self) -> None:
         ids = [subject.id for subject in self._shown]
-        since = min(*ids, least_id(self._shown[-1].at - LATE_SECONDS))  # lets Postgres skip earlier days' partitions
-        # Read the inboxes before the outboxes. An inbox row commits together with the events that its handler emits, so
-        # in this order no saga appears complete too early.
-        handled = {(name, row["id"]) for name, row in await self._query_all(HANDLED, ids, since)}
-        effects = [row for _, row in await self._query_all(EFFECTS, ids)]
-        events = sorted(await self._query_all(EVENTS, ids, since), key=lambda found: found[1]["at"])
+        since = min(*ids, least_id(self._shown[-1].at - LATE_SECONDS))
+        sagas = await read(self.databases.ask, ids, since=since)
         for subject in self._shown:
-            own = [(name, row) for name, row in events if row["subject"] == subject.id]
-            calls = [row for row in effects if row["subject"] == subject.id]
-            behind = (
-                subscriber
-                for name, row in own
-                for subscriber in self._subscribers[name].get(row["type"], ())
-                if (subscriber, row["id"]) not in handled
-            )
-            subject.waits = sorted({*behind, *(row["kind"] for row in calls if row["pending"])})
-            subject.tries = {row["kind"]: row["tries"] for row in calls if row["tries"] > 1}
+            saga = sagas[subject.id]
+            behind = {subscriber for _, _, subscriber in saga.unhandled(self._subscribers)}
+            subject.waits = sorted(behind | {row["kind"] for _, row in saga.open_effects})
+            subject.tries = {row["kind"]: row["tries"] for _, row in saga.effects if row["tries"] > 1}
             subject.events = [
                 (row["type"].removesuffix(".v1"), row["detail"], round(max(0.0, row["at"] - subject.at), 2))
-                for _, row in own
+                for _, row in sorted(saga.events, key=lambda found: found[1]["at"])
             ]
             subject.seconds = self._duration(subject)
 

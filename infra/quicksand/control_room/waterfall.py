@@ -10,7 +10,7 @@ from dataclasses import dataclass
 from typing import Literal
 from uuid import UUID
 
-from quicksand.ops.story.steps import Row, Rows
+from quicksand.clients.sagas import Row, Rows
 
 SKEW_SECONDS = 30.0  # if an id's time is further than this from its row's timestamp, the id's time is not trusted
 

@@ -4,50 +4,37 @@ A saga is identified by its *subject*, the id of the aggregate that the events a
 """
 
 import asyncio
-import json
 import time
 from collections.abc import Iterable
 from contextlib import suppress
 from dataclasses import dataclass
-from datetime import datetime
 from uuid import UUID
-
-import asyncpg
 
 from quicksand.base.project import PROJECT
 from quicksand.clients.broker import Subscribers
-from quicksand.clients.database import Node, from_each
+from quicksand.clients.database import Node
+from quicksand.clients.sagas import Saga, fetching, read
 from quicksand.stack import StackError
 
 POLL_SECONDS = 0.03
 TIMEOUT_SECONDS = 60
 TYPE_WIDTH = 38
 
-EVENTS = "SELECT id, type, data, created_at FROM outbox WHERE subject = $1 ORDER BY seq"
-HANDLED = "SELECT id, handled_at FROM inbox WHERE subject = $1"
-# Selects pending effects and parked (dead-lettered) work, which looks finished in `inbox` and `effects`. One statement
-# reads both tables, so that an effect is not missed while it is being parked.
-UNFINISHED = """
-    SELECT kind, NULL AS state, NULL AS reason FROM effects WHERE subject = $1 AND done_at IS NULL
-    UNION ALL SELECT type, state, reason FROM parked WHERE subject = $1
-"""
-REQUESTED = "SELECT count(*) FROM effects WHERE subject = $1 AND kind = $2"
-
 
 @dataclass(frozen=True)
 class Step:
-    """One event of a chain. `at` is when it was written, and `handled` has when each subscriber handled it."""
+    """One event of a chain. `at` is its Unix time, and `handled` has when each subscriber handled it."""
 
-    at: datetime
+    at: float
     publisher: str
     type: str
     detail: str
-    handled: dict[str, datetime | None]
+    handled: dict[str, float]
 
-    def line(self, start: datetime) -> str:
+    def line(self, start: float) -> str:
         name = f"{self.type} ({self.detail})" if self.detail else self.type
-        listeners = ", ".join(f"{subscriber} {_offset(start, when)}" for subscriber, when in self.handled.items())
-        return f"     {_offset(start, self.at)}  {name:<{TYPE_WIDTH}} -> {listeners or 'no subscriber'}"
+        listeners = ", ".join(f"{subscriber} +{when - start:.3f}" for subscriber, when in self.handled.items())
+        return f"     +{self.at - start:.3f}  {name:<{TYPE_WIDTH}} -> {listeners or 'no subscriber'}"
 
 
 @dataclass(frozen=True)
@@ -69,7 +56,7 @@ class Chain:
 
     def __str__(self) -> str:
         start = self.steps[0].at
-        heading = f"  {PROJECT.subject} {self.subject}  {self.outcome} in {(self.end.at - start).total_seconds():.2f} s"
+        heading = f"  {PROJECT.subject} {self.subject}  {self.outcome} in {self.end.at - start:.2f} s"
         return "".join(f"{line}\n" for line in (heading, *(step.line(start) for step in self.steps)))
 
 
@@ -81,7 +68,7 @@ class Chains:
     async def asked_for(self, subject: UUID, service: str, kind: str) -> None:
         """Wait until the service has requested an effect of this kind for the subject."""
         deadline = time.monotonic() + TIMEOUT_SECONDS
-        while not await self._node[service].fetchval(REQUESTED, subject, kind):
+        while (service, kind) not in {(name, row["kind"]) for name, row in (await self._read(subject)).effects}:
             if time.monotonic() > deadline:
                 raise StackError(
                     f"no {kind} of {PROJECT.subject} {subject} within {TIMEOUT_SECONDS} s: see quicksand status"
@@ -93,7 +80,7 @@ class Chains:
         found = []
         for id_ in dict.fromkeys(ids):
             with suppress(ValueError):  # skip an id that is not a UUID
-                if any((await from_each(self._node, EVENTS, subject := UUID(id_))).values()):
+                if (await self._read(subject := UUID(id_))).events:
                     found.append(subject)
         return found
 
@@ -104,56 +91,41 @@ class Chains:
         """
         deadline = time.monotonic() + TIMEOUT_SECONDS
         while True:
-            steps, missing = await self._read(subject)
-            if not steps and not missing:  # do not wait: a command's events are committed before its response
+            saga = await self._read(subject)
+            missing = self._missing(subject, saga)
+            if not saga.events and not missing:  # do not wait: a command's events are committed before its response
                 raise StackError(f"no service has emitted an event about {subject}: show the id of a saga's subject")
             if not missing:
-                return Chain(subject, steps)
+                return Chain(subject, self._steps(saga))
             if time.monotonic() > deadline:
                 raise StackError(
                     f"{PROJECT.subject} {subject} still waits for {', '.join(missing)}: try quicksand doctor"
                 )
             await asyncio.sleep(POLL_SECONDS)
 
-    async def _read(self, subject: UUID) -> tuple[list[Step], list[str]]:
-        """Return the subject's events so far, and a description of each thing that is still pending.
+    async def _read(self, subject: UUID) -> Saga:
+        return (await read(fetching(self._node), [subject], self._node))[subject]
 
-        Read the inboxes first, then the unfinished work, and the outboxes last. In this order, if every event in the
-        outboxes was already in the inboxes and no work was unfinished, then no further event can follow.
-        """
-        inboxes = await from_each(self._node, HANDLED, subject)
-        unfinished = await from_each(self._node, UNFINISHED, subject)
-        outboxes = await from_each(self._node, EVENTS, subject)
-        handled = {(service, row["id"]): row["handled_at"] for service, rows in inboxes.items() for row in rows}
-        steps = [self._step(publisher, row, handled) for publisher, rows in outboxes.items() for row in rows]
-        missing = [_describe_pending(subject, service, *row) for service, rows in unfinished.items() for row in rows]
-        missing += [
-            f"{name} to handle {step.type}" for step in steps for name, at in step.handled.items() if at is None
-        ]
-        return sorted(steps, key=lambda step: step.at), missing
+    def _missing(self, subject: UUID, saga: Saga) -> list[str]:
+        """Describe each thing that is still pending. Raises `StackError` for a dead letter."""
+        missing = [f"{service}'s {row['kind']}" for service, row in saga.open_effects]
+        for service, row in saga.parked:
+            if row["state"] == "dead":
+                raise StackError(
+                    f"{service} has parked {row['kind']} of {PROJECT.subject} {subject} ({row['outcome']}):"
+                    f" see quicksand parked list {service}"
+                )
+            missing.append(f"{service} to handle {row['kind']} ({row['outcome']})")
+        parked = {(service, row["id"]) for service, row in saga.parked}
+        for _, row, subscriber in saga.unhandled(self._subscribers):
+            if subscriber in self._node and (subscriber, row["id"]) not in parked:  # an external service has no inbox
+                missing.append(f"{subscriber} to handle {row['type'].removesuffix('.v1')}")
+        return missing
 
-    def _step(self, publisher: str, row: asyncpg.Record, handled: dict[tuple[str, UUID], datetime]) -> Step:
-        subscribers = self._subscribers[publisher].get(row["type"], ())
-        listeners = sorted(name for name in subscribers if name in self._node)  # an external service has no inbox
-        data = json.loads(row["data"])
-        return Step(
-            at=row["created_at"],
-            publisher=publisher,
-            type=row["type"].removesuffix(".v1"),
-            detail=str(data.get("reason") or data.get("kind") or ""),
-            handled={subscriber: handled.get((subscriber, row["id"])) for subscriber in listeners},
-        )
-
-
-def _describe_pending(subject: UUID, service: str, kind: str, state: str | None, reason: str | None) -> str:
-    """Describe a pending effect, or an event that is being retried. Raises `StackError` for a dead letter."""
-    error = (reason or "").partition("\n")[0]
-    if state == "dead":
-        raise StackError(
-            f"{service} has parked {kind} of {PROJECT.subject} {subject} ({error}): see quicksand parked list {service}"
-        )
-    return f"{service} to handle {kind} ({error})" if state else f"{service}'s {kind}"
-
-
-def _offset(start: datetime, at: datetime | None) -> str:
-    return "never" if at is None else f"+{(at - start).total_seconds():.3f}"
+    def _steps(self, saga: Saga) -> list[Step]:
+        steps, handled = [], saga.handled
+        for publisher, row in saga.events:
+            subscribers = sorted(self._node.keys() & self._subscribers[publisher].get(row["type"], ()))
+            times = {subscriber: handled[subscriber, row["id"]] for subscriber in subscribers}
+            steps.append(Step(row["at"], publisher, row["type"].removesuffix(".v1"), row["detail"], times))
+        return sorted(steps, key=lambda step: step.at)

@@ -8,7 +8,6 @@ settling. A parked (dead-lettered) event does not count as handled, although it 
 
 import asyncio
 import time
-from collections import defaultdict
 from collections.abc import AsyncIterator, Collection, Mapping, Sequence
 from contextlib import AsyncExitStack
 from datetime import UTC, datetime
@@ -20,6 +19,7 @@ import asyncpg
 from quicksand.base.project import PROJECT
 from quicksand.base.services import HOSTED
 from quicksand.clients.broker import subscriptions
+from quicksand.clients.sagas import fetching, read
 from quicksand.load.plan import Plan
 from quicksand.load.record import Saga
 from quicksand.load.script import FILE, script, unversioned
@@ -37,17 +37,6 @@ NONE_FOUND = f"the accepted requests left no idempotency key: START in {FILE} mu
 STARTED = """
     SELECT command_id, extract(epoch FROM created_at)::float8 FROM idempotency
     WHERE created_at >= $2 AND starts_with(key, $1 || '-') AND status < 300 ORDER BY created_at
-"""
-EVENTS = """
-    SELECT subject, id, type, extract(epoch FROM created_at)::float8, published_at IS NOT NULL
-    FROM outbox WHERE subject = ANY($1)
-"""
-HANDLED = "SELECT id, extract(epoch FROM handled_at)::float8 FROM inbox WHERE subject = ANY($1)"
-# Read both tables in one statement: parking an effect marks it as done, so two reads could mistake it for a success.
-# The last column is the type of a dead letter, and NULL for other rows.
-WORK = """
-    SELECT subject, extract(epoch FROM done_at)::float8, NULL FROM effects WHERE subject = ANY($1)
-    UNION ALL SELECT subject, NULL, CASE WHEN state = 'dead' THEN type END FROM parked WHERE subject = ANY($1)
 """
 
 
@@ -141,33 +130,21 @@ class Sagas(Reading):
                 yield {row[0]: row[1] for row in rows[first : first + BATCH_SIZE]}
 
     async def _progress(self, began: Mapping[UUID, float]) -> dict[UUID, Progress]:
-        """Read each saga's progress: first the inboxes, then effects and parked work, then the outboxes.
-
-        A step commits in one transaction with the work that it causes. In this sequence of reads, a step that is seen
-        as done therefore never has unseen successors. An effect's follow-up effects are read by the same statement.
-        """
-        handled = {(service, id_): at for service, (id_, at) in await self._query_all(HANDLED, began)}
-        events: defaultdict[UUID, list[tuple[float, str]]] = defaultdict(list)
-        steps: defaultdict[UUID, list[float | None]] = defaultdict(list)
-        parked: dict[UUID, Progress] = {}
-        for service, (subject, at, dead) in await self._query_all(WORK, began):
-            steps[subject].append(at)
+        node = {name: self._connections[service.database] for name, service in HOSTED.items()}
+        subscribers, found = subscriptions(HOSTED), {}
+        for id_, saga in (await read(fetching(node), began, node)).items():
+            dead = [
+                f"{unversioned(row['kind'])} parked in {name}" for name, row in saga.parked if row["state"] == "dead"
+            ]
             if dead:
-                parked[subject] = Progress(began[subject], None, None, f"{unversioned(dead)} parked in {service}")
-        subscribers = subscriptions()
-        for service, (subject, id_, type_, at, published) in await self._query_all(EVENTS, began):
-            events[subject].append((at, type_))
-            listeners = (name for name in subscribers[service].get(type_, ()) if name in HOSTED)
-            steps[subject] += [at if published else None, *(handled.get((name, id_)) for name in listeners)]
-        return {id_: progress(at, events[id_], steps[id_], script().ends) for id_, at in began.items()} | parked
-
-    async def _query_all(self, query: str, subjects: Collection[UUID]) -> list[tuple[str, asyncpg.Record]]:
-        """Query every service's database. Returns pairs of a service and a row."""
-        return [
-            (name, row)
-            for name, service in HOSTED.items()
-            for row in await self._connections[service.database].fetch(query, list(subjects))
-        ]
+                found[id_] = Progress(began[id_], None, None, dead[-1])
+                continue
+            events = [(row["at"], row["type"]) for _, row in saga.events]
+            steps = [*(at for at, _ in events), *saga.handled.values(), *(row["done"] for _, row in saga.effects)]
+            if saga.parked or saga.unpublished or any(saga.unhandled(subscribers)):
+                steps.append(None)
+            found[id_] = progress(began[id_], events, steps, script().ends)
+        return found
 
 
 def of_project(stack: Stack, plan: Plan) -> Sagas:

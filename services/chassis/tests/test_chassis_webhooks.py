@@ -37,7 +37,7 @@ from chassis.runtime.health import Health
 from chassis.schema.days import rotate_days
 from chassis.schema.tables import INBOX_RETENTION_DAYS, OUTBOX_RETENTION_DAYS
 from chassis.webhooks import Delivery, StandardSender, WebhookSettings, inbox, route, sign, webhook_router
-from quicksand.ops.story import steps
+from quicksand.clients import sagas
 from quicksand.verify import snapshot
 
 SECRET, OTHER = "whsec_" + "QUJD" * 8, "whsec_" + "REVG" * 8
@@ -201,7 +201,7 @@ async def test_the_tools_tell_a_webhook_from_an_event(site: Site) -> None:
     subject = uuid7()
     await site.post(body_of(subject=subject))
     assert await site.sql.fetch(snapshot.RECEIVED, subject, subject, UUID(int=0)) == []
-    assert [row["webhook"] for row in await site.sql.fetch(steps.DELIVERIES, subject)] == [True]
+    assert [row["webhook"] for row in await site.sql.fetch(sagas.DELIVERIES, [subject], sagas.FIRST_ID)] == [True]
 
 
 def test_a_simulator_signs_without_the_libraries_of_a_service() -> None:

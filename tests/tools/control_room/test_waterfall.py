@@ -3,9 +3,9 @@
 from typing import Any
 from uuid import UUID, uuid4
 
+from quicksand.clients.sagas import Rows
 from quicksand.control_room.lanes import least_id
 from quicksand.control_room.waterfall import steps
-from quicksand.ops.story.steps import Rows
 
 T = 1_800_000_000
 SUBSCRIBERS = {"order": {"order.placed.v1": {"payment"}}, "payment": {}}

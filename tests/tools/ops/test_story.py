@@ -6,7 +6,7 @@ from uuid import uuid4
 import asyncpg
 import pytest
 
-from quicksand.control_room import subjects
+from quicksand.clients import sagas
 from quicksand.control_room.story import load_story
 from quicksand.ops.story import steps
 
@@ -42,13 +42,12 @@ async def sql(database_of, database_address):
     ],
 )
 async def test_a_lease_without_a_call_is_no_attempt(sql, leases, outcome, calls, line):
-    async def ask(service, query, argument):
-        return await sql.fetch(query, argument) if service == "notification" else []
+    async def ask(service, query, *arguments):
+        return await sql.fetch(query, *arguments) if service == "notification" else []
 
     await sql.execute(EVENT, subject := uuid4())
     await sql.execute(EFFECT, subject, leases, outcome)
 
-    history = await steps.read(ask, subject)
-    assert line in [*(step.words for step in history.steps()), *history.outstanding()]
+    saga = (await sagas.read(ask, [subject]))[subject]
+    assert line in [*(step.words for step in steps.steps(saga)), *steps.outstanding(saga)]
     assert (await load_story(SimpleNamespace(ask=ask), None, subject, ())).calls == [{"kind": "mail", "tries": calls}]
-    assert [row["tries"] for row in await sql.fetch(subjects.EFFECTS, [subject])] == ([calls] if calls > 1 else [])

@@ -3,7 +3,7 @@
 A *subject* is the id of a saga's aggregate. `node` maps each service to a connection to its database.
 """
 
-from collections.abc import AsyncIterator, Mapping
+from collections.abc import AsyncIterator, Iterator, Mapping
 from dataclasses import dataclass, field
 from uuid import UUID
 
@@ -11,14 +11,15 @@ import asyncpg
 
 from quicksand.base.errors import DeclarationError
 from quicksand.base.services import SERVICES
-from quicksand.clients.broker import subscriptions
-from quicksand.clients.database import PARKED_ROWS, Connection, Node, from_each, joined, with_timers
+from quicksand.clients.broker import Subscribers, subscriptions
+from quicksand.clients.database import Connection, Node, from_each, joined, with_timers
+from quicksand.clients.sagas import Saga, fetching, read
 from quicksand.ops.doctor import unfinished
 from quicksand.ops.doctor.project import FILE, declarations
-from quicksand.ops.story.steps import TRIES
 
 PAGE_SIZE = 1_000  # subjects per query
 DEADLINE_SECONDS = 60  # a saga is overdue this long after its last event, unless the project declares a query
+NEW_SECONDS = 5  # a newer effect that has not failed does not count, as a healthy saga may keep polling for days
 INACTIVE = f"""
     SELECT subject AS id, 'unfinished' AS status,
            extract(epoch FROM now() - max(created_at))::float8 - {DEADLINE_SECONDS} AS overdue_seconds
@@ -26,19 +27,6 @@ INACTIVE = f"""
     GROUP BY subject HAVING max(created_at) < now() - interval '{DEADLINE_SECONDS} seconds'
 """  # noqa: S608  a constant of this module
 PAGE = "SELECT * FROM ({}) AS overdue WHERE id > $1 ORDER BY id LIMIT $2"
-EVENTS = """
-    SELECT outbox.id, type, shard, outbox.subject, published_at IS NOT NULL AS published, attempts, reason
-    FROM outbox LEFT JOIN outbox_blocked USING (subject) WHERE outbox.subject = ANY($1) ORDER BY seq
-"""
-HANDLED = "SELECT id FROM inbox WHERE subject = ANY($1)"
-PARKED = f"SELECT * FROM {PARKED_ROWS} WHERE subject = ANY($1) ORDER BY position"  # noqa: S608  a constant
-# Open effects (external calls), except new ones that have not failed: a healthy saga may keep polling for days.
-EFFECTS = f"""
-    SELECT subject, kind, {TRIES} AS tries, outcome,
-           greatest(0, extract(epoch FROM due_at - now()))::int AS due_in_seconds
-    FROM effects WHERE subject = ANY($1) AND done_at IS NULL
-      AND (outcome IS NOT NULL OR created_at < now() - interval '5 seconds') ORDER BY id
-"""  # noqa: S608  a constant
 TIMERS = """
     SELECT aggregate_id, kind, error FROM timers WHERE aggregate_id = ANY($1) AND due_at < now() - interval '5 seconds'
 """
@@ -94,19 +82,9 @@ async def _page(connection: Connection, query: str, after: UUID) -> list[asyncpg
 
 async def _find_waits(node: Node, subjects: list[asyncpg.Record]) -> dict[UUID, Overdue]:
     overdue = {row["id"]: Overdue(row["status"], float(row["overdue_seconds"])) for row in subjects}
-    parked = {name: await node[name].fetch(PARKED, list(overdue)) for name in SERVICES}
-    await _add_events(node, overdue, parked)
-    for name, rows in parked.items():
-        for row in rows:
-            reason = row["reason"].partition("\n")[0]
-            if row["state"] == "retrying":
-                message = f"a repair: {name} retries {row['type']} ({reason})"
-            elif row["state"] == "waiting":
-                message = f"{name} to handle {row['type']}, which {reason}"
-            else:
-                message = f"an operator: {name} has parked {row['type']} ({reason})"
-            overdue[row["subject"]].waits.append(message)
-    await _add_effects(node, overdue)
+    subscribers, since = subscriptions(), await joined(node)
+    for id_, saga in (await read(fetching(node), overdue)).items():
+        overdue[id_].waits += _waits(saga, subscribers, since)
     for name, rows in (await from_each(await with_timers(node), TIMERS, list(overdue))).items():
         for id_, kind, error in rows:
             failed = f" ({error.splitlines()[0]})" if error else ""
@@ -117,28 +95,25 @@ async def _find_waits(node: Node, subjects: list[asyncpg.Record]) -> dict[UUID, 
     return {id_: subject for id_, subject in overdue.items() if subject.waits}
 
 
-async def _add_events(node: Node, overdue: dict[UUID, Overdue], parked: Mapping[str, list[asyncpg.Record]]) -> None:
-    """Add to each subject's waits its unpublished events, and those that a subscriber has not handled."""
-    handled = {name: {row["id"] for row in await node[name].fetch(HANDLED, list(overdue))} for name in SERVICES}
-    subscribers, since = subscriptions(), await joined(node)
-    parked_ids = {(name, row["id"]) for name, rows in parked.items() for row in rows}
-    for publisher in SERVICES:
-        for event in await node[publisher].fetch(EVENTS, list(overdue)):
-            waits = overdue[event["subject"]].waits
-            if not event["published"]:
-                rejected = f" (refused {event['attempts']} times: {event['reason']})" if event["attempts"] else ""
-                waits.append(f"{publisher}'s relay to publish {event['type']}{rejected}")
-                continue
-            for subscriber in sorted(subscribers[publisher].get(event["type"], ())):
-                due = event["id"] >= since[subscriber]
-                if due and event["id"] not in handled[subscriber] and (subscriber, event["id"]) not in parked_ids:
-                    queue = f"{subscriber}.p{event['shard']:02d} in vhost {SERVICES[publisher].vhost}"
-                    waits.append(f"{subscriber} to handle {event['type']} (queue {queue})")
-
-
-async def _add_effects(node: Node, overdue: dict[UUID, Overdue]) -> None:
-    for name in SERVICES:
-        for row in await node[name].fetch(EFFECTS, list(overdue)):
+def _waits(saga: Saga, subscribers: Subscribers, since: Mapping[str, UUID]) -> Iterator[str]:
+    """Describe each event and effect that the saga waits for. `since` has the first event id of each subscriber."""
+    for name, row in saga.unpublished:
+        rejected = f" (refused {row['rejections']} times: {row['rejection']})" if row["rejections"] else ""
+        yield f"{name}'s relay to publish {row['type']}{rejected}"
+    parked = {(name, row["id"]) for name, row in saga.parked}
+    for publisher, row, name in saga.unhandled(subscribers):
+        if row["published"] and row["id"] >= since[name] and (name, row["id"]) not in parked:
+            queue = f"{name}.p{row['shard']:02d} in vhost {SERVICES[publisher].vhost}"
+            yield f"{name} to handle {row['type']} (queue {queue})"
+    for name, row in saga.parked:
+        kind, reason = row["kind"], row["outcome"].removeprefix("retrying: ")
+        if row["state"] == "retrying":
+            yield f"a repair: {name} retries {kind} ({reason})"
+        elif row["state"] == "waiting":
+            yield f"{name} to handle {kind}, which {reason}"
+        else:
+            yield f"an operator: {name} has parked {kind} ({reason})"
+    for name, row in saga.open_effects:
+        if row["outcome"] is not None or row["age_seconds"] > NEW_SECONDS:
             last = f", last: {row['outcome']}" if row["outcome"] else ""
-            message = f"{name}'s {row['kind']}: attempt {row['tries']}, next in {row['due_in_seconds']} s{last}"
-            overdue[row["subject"]].waits.append(message)
+            yield f"{name}'s {row['kind']}: attempt {row['tries']}, next in {row['due_in_seconds']} s{last}"

@@ -11,16 +11,15 @@ from collections.abc import Iterator
 from datetime import UTC, datetime, timedelta
 from uuid import UUID
 
-import asyncpg
-
 from quicksand import runtimes
 from quicksand.base.errors import StackError
 from quicksand.base.project import PROJECT
 from quicksand.clients.addresses import Addresses
 from quicksand.clients.command import Parser, sentences
 from quicksand.clients.primary import primary
+from quicksand.clients.sagas import Saga, fetching, read
 from quicksand.ops.story import logs
-from quicksand.ops.story.steps import History, Step, read, subjects_of, utc
+from quicksand.ops.story.steps import Step, outstanding, steps, subjects_of, utc
 from quicksand.stack import Stack
 
 TRACEPARENT = re.compile(r"\w\w-(\w{32})-\w{16}-\w\w")
@@ -39,20 +38,20 @@ def identifier(text: str) -> UUID:
         ) from None
 
 
-def story_lines(stack: Stack | None, subject: UUID, rows: History) -> Iterator[str]:
-    emitted = {str(row["id"]): utc(row["at"]) for _, row in rows.events}
-    correlations, traces, began = rows.values("correlation_id"), rows.values("trace"), min(emitted.values())
+def story_lines(stack: Stack | None, subject: UUID, saga: Saga) -> Iterator[str]:
+    emitted = {str(row["id"]): utc(row["at"]) for _, row in saga.events}
+    correlations, traces, began = saga.values("correlation_id"), saga.values("trace"), min(emitted.values())
     found = logs.search(stack, {str(subject), *correlations, *traces}, began - CLOCK_SKEW)
     yield f"{PROJECT.subject} {subject}, from {began:%Y-%m-%dT%H:%M:%SZ}"
     yield f"correlation {', '.join(correlations)}" + (f"; trace {', '.join(traces)}" if traces else "")
-    yield from _timeline([*rows.steps(), *logs.steps(found or [], emitted)], began)
-    yield from (f"outstanding: {message}" for message in rows.outstanding())
+    yield from _timeline([*steps(saga), *logs.steps(found or [], emitted)], began)
+    yield from (f"outstanding: {message}" for message in outstanding(saga))
     if found is None:
         yield f"the logs cannot be read from here: docker compose logs | grep {subject}"
 
 
-def _timeline(steps: list[Step], began: datetime) -> Iterator[str]:
-    for step in sorted(steps, key=lambda step: (step.at, step.phase)):
+def _timeline(found: list[Step], began: datetime) -> Iterator[str]:
+    for step in sorted(found, key=lambda step: (step.at, step.phase)):
         yield f"{(step.at - began).total_seconds():+9.3f}  {step.who:<15} {step.words}"
 
 
@@ -66,13 +65,10 @@ async def run(name: str | None, id_: UUID) -> list[str]:
             raise
         stack = None  # the services run on other hosts, with their logs
     async with primary(addresses) as node:
-
-        async def fetch(service: str, query: str, argument: UUID) -> list[asyncpg.Record]:
-            return await node[service].fetch(query, argument)
-
-        subjects = {subject: await read(fetch, subject) for subject in await subjects_of(fetch, id_)}
-    if subjects:
-        return [line for subject, rows in subjects.items() for line in story_lines(stack, subject, rows)]
+        fetch = fetching(node)
+        sagas = await read(fetch, await subjects_of(fetch, id_))
+    if sagas:
+        return [line for subject, saga in sagas.items() for line in story_lines(stack, subject, saga)]
     logged = list(logs.steps(logs.search(stack, {str(id_), id_.hex}, datetime.fromtimestamp(0, UTC)) or [], {}))
     if not logged:
         return []
