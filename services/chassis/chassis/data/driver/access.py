@@ -74,11 +74,6 @@ class DriverAccess:
         return self._connection or self.engine.sync_engine
 
     @property
-    def opaque_tables(self) -> frozenset[str]:
-        """The views, and the tables with triggers or rules. Kept only because tests of released services read it."""
-        return self.catalog.opaque
-
-    @property
     def driver(self) -> Any:
         """The asyncpg connection, or `None` if there is none. It stays available after the commit."""
         connection = self._connection
