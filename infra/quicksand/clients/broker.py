@@ -23,6 +23,7 @@ from quicksand.base.errors import StackError
 from quicksand.base.services import DECLARED, SERVICES, Service
 from quicksand.clients.addresses import Addresses
 from quicksand.clients.http import InternalServerError, ask, session
+from quicksand.clients.polling import polls
 from quicksand.topology.files import is_marker, read_definitions
 from quicksand.topology.management import READ_BACKOFF_SECONDS
 
@@ -94,15 +95,12 @@ class Broker:
 
         Raises `StackError` if a queue cannot be counted for `COUNT_TIMEOUT_SECONDS`.
         """
-        deadline = time.monotonic() + COUNT_TIMEOUT_SECONDS
-        while True:
+        async for _ in polls(COUNT_TIMEOUT_SECONDS, LEADER_TIMEOUT_SECONDS):
             counts = {f"{row['vhost']}/{row['name']}": await self._ready(row) for row in await self._queues()}
             unknown = sorted(queue for queue, count in counts.items() if count is None)
             if not unknown:
                 return {queue: count for queue, count in counts.items() if count}
-            if time.monotonic() > deadline:
-                raise StackError(f"the depth of {', '.join(unknown)} is unknown: the queue's leader does not respond")
-            await asyncio.sleep(LEADER_TIMEOUT_SECONDS)
+        raise StackError(f"the depth of {', '.join(unknown)} is unknown: the queue's leader does not respond")
 
     async def consumed(self) -> set[str]:
         """Return the queues that have a consumer now, as `vhost/queue`."""

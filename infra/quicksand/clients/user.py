@@ -1,7 +1,5 @@
 """A user of the services, for demos and end-to-end tests. Any response but a success is an error."""
 
-import asyncio
-import time
 from collections.abc import Mapping
 from typing import Any
 from uuid import uuid4
@@ -9,6 +7,7 @@ from uuid import uuid4
 from quicksand.base.errors import StackError
 from quicksand.base.tokens import with_headers
 from quicksand.clients.client import KEY, UNANSWERED, Answer, Client
+from quicksand.clients.polling import polls
 
 POLL_SECONDS = 0.02
 TIMEOUT_SECONDS = 60
@@ -60,15 +59,14 @@ class User:
 
         Raises `StackError` after a minute, or for a status other than 200 and 404.
         """
-        deadline = time.monotonic() + TIMEOUT_SECONDS
-        while True:
+        async for _ in polls(TIMEOUT_SECONDS, POLL_SECONDS):
             response = await self._send("GET", path)
             found = response.document
             if response.status == 200 and isinstance(found, dict) and fields.items() <= found.items():
                 return found
-            if response.status not in (200, 404) or time.monotonic() > deadline:
-                raise StackError(f"GET {path} does not show {fields}, but {_describe(response)}")
-            await asyncio.sleep(POLL_SECONDS)
+            if response.status not in (200, 404):
+                break
+        raise StackError(f"GET {path} does not show {fields}, but {_describe(response)}")
 
     async def _send(self, method: str, path: str, body: object = None) -> Answer:
         bearer = self.client.tokens.header(self.name, self.scope, self.claims)

@@ -19,6 +19,7 @@ from pydantic import BaseModel
 
 from quicksand.base.errors import StackError
 from quicksand.base.failures import Failures
+from quicksand.clients.polling import polls
 from quicksand.control_room import extension, links, system, verification
 from quicksand.control_room.drills import Drills, Point, Run
 from quicksand.control_room.places import Places
@@ -256,11 +257,10 @@ class Room:
 
     async def _verify_with_retries(self) -> VerifyResult:
         """Run `verify`, with retries: it needs every Postgres node, and a killed node may still be restarting."""
-        deadline = time.monotonic() + VERIFY_DEADLINE_SECONDS
-        await self._check()
-        while self._verdict.refusal and time.monotonic() < deadline:  # `refusal` says why `verify` could not run
-            await asyncio.sleep(VERIFY_RETRY_SECONDS)
+        async for _ in polls(VERIFY_DEADLINE_SECONDS, VERIFY_RETRY_SECONDS):
             await self._check()
+            if not self._verdict.refusal:  # `refusal` says why `verify` could not run
+                break
         return self._verdict
 
     async def _stop_drill(self) -> None:

@@ -22,6 +22,7 @@ from threading import Thread
 
 from quicksand.clients.command import Parser, sentences
 from quicksand.clients.history import record_fault
+from quicksand.clients.polling import polls
 from quicksand.drill.campaign import Campaign
 from quicksand.drill.declared import Drill, chosen
 from quicksand.drill.extension import extension
@@ -99,14 +100,13 @@ async def run_component_fault(target: Target, name: str, fault: Broken, history:
 
 async def _wait_until_ready(stack: Stack, name: str) -> None:
     """Wait until every component is ready, since a second fault could be fatal. Raises `StackError` on timeout."""
-    deadline = time.monotonic() + READY_SECONDS
     if await asyncio.to_thread(is_all_ready, stack):
         return
     print_json(Step(name, "waiting", "waits until every component is ready"))
-    while not await asyncio.to_thread(is_all_ready, stack):
-        if time.monotonic() > deadline:
-            raise StackError("a component is not ready, so another fault could be one too many: see quicksand status")
-        await asyncio.sleep(POLL_SECONDS)
+    async for _ in polls(READY_SECONDS, POLL_SECONDS):
+        if await asyncio.to_thread(is_all_ready, stack):
+            return
+    raise StackError("a component is not ready, so another fault could be one too many: see quicksand status")
 
 
 def _watch_stdin(repaired: asyncio.Event) -> None:

@@ -9,7 +9,6 @@ import asyncio
 import os
 import subprocess
 import sys
-import time
 from collections.abc import AsyncIterator, Iterator
 from contextlib import AsyncExitStack, asynccontextmanager, contextmanager, nullcontext
 from pathlib import Path
@@ -19,6 +18,7 @@ from pydantic import BaseModel, TypeAdapter, ValidationError
 
 from quicksand.base.files import write_atomically
 from quicksand.base.locks import try_lock
+from quicksand.clients.polling import polls
 from quicksand.drill.declared import AnyFault
 from quicksand.drill.faults import Fault, gateway
 from quicksand.metrics import drill, faults
@@ -79,14 +79,12 @@ class Journal:
                 self._write(record.model_copy(update={"repaired": True}))
 
     async def _undo(self, name: str, fault: Fault) -> None:
-        deadline = time.monotonic() + REPAIR_SECONDS
-        while True:
+        async for _ in polls(REPAIR_SECONDS, RETRY_SECONDS):
             try:
                 return await fault.repair(self._stack)
             except (StackError, ManagementError, OSError) as error:
-                if time.monotonic() > deadline:
-                    raise StackError(f"the fault of {name} ({fault}) may still be active: {error}") from None
-            await asyncio.sleep(RETRY_SECONDS)
+                reason = str(error)
+        raise StackError(f"the fault of {name} ({fault}) may still be active: {reason}")
 
     def _pushed_faults(self) -> list[str]:
         return [group["drill"] for group in groups(gateway(self._stack), faults.JOB) or ()]

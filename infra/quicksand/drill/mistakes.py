@@ -1,7 +1,6 @@
 """Faults that imitate operators' mistakes: wrong settings, a wrong clock, manual commands, a forgotten transaction."""
 
 import asyncio
-import time
 from collections.abc import AsyncIterator, Sequence
 from contextlib import ExitStack, asynccontextmanager
 from pathlib import Path
@@ -11,6 +10,7 @@ import asyncpg
 from pydantic import Field
 
 from quicksand.base.services import SERVICES
+from quicksand.clients.polling import polls
 from quicksand.drill.faults import ROLES, Fault, each, marked, require_action, resolve_targets
 from quicksand.stack import Extra, Stack, StackError
 
@@ -191,11 +191,10 @@ class Locked(Fault):
             await connection.close()
 
     async def _lock(self, connection: "asyncpg.Connection[asyncpg.Record]") -> None:
-        deadline = time.monotonic() + ROWS_SECONDS
-        while await connection.execute(self.lock) == NO_ROWS:
-            if time.monotonic() > deadline:
-                raise StackError(f"{self} has found no row to lock in {ROWS_SECONDS:.0f} s: this fault needs load")
-            await asyncio.sleep(POLL_SECONDS)
+        async for _ in polls(ROWS_SECONDS, POLL_SECONDS):
+            if await connection.execute(self.lock) != NO_ROWS:
+                return
+        raise StackError(f"{self} has found no row to lock in {ROWS_SECONDS:.0f} s: this fault needs load")
 
 
 def require_service(service: str) -> None:

@@ -5,12 +5,12 @@ import re
 import sys
 from collections import defaultdict
 from collections.abc import Mapping
-from pathlib import Path
+
+import psutil
 
 from quicksand.base.services import SERVICES
 from quicksand.base.simulators import SIMULATORS
 
-PROC = Path("/proc")
 GENERATOR, ELSEWHERE = "generator", "others on the machine"
 OUTSIDE = (*SIMULATORS, "edge", GENERATOR)  # components whose cost does not depend on the services' code
 SHOWN = (*SERVICES, "postgres", "rabbitmq", *OUTSIDE)
@@ -52,5 +52,5 @@ def _machine_seconds() -> float:
     """Return the host's busy CPU seconds, without idle time and I/O wait."""
     if sys.platform != "linux":  # elsewhere the containers run in a virtual machine, so there is no figure
         return 0.0
-    user, nice, system, _, __, irq, soft_irq = map(int, (PROC / "stat").read_text().split()[1:8])
-    return (user + nice + system + irq + soft_irq) / os.sysconf("SC_CLK_TCK")
+    times = psutil.cpu_times()
+    return float(times.user + times.nice + times.system + times.irq + times.softirq)

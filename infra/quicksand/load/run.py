@@ -17,6 +17,7 @@ from quicksand.base import killed
 from quicksand.base.failures import Failures
 from quicksand.clients.addresses import Addresses
 from quicksand.clients.history import Recorder, stream
+from quicksand.clients.polling import polls
 from quicksand.load import calibrate, record, resources, results, sagas, series
 from quicksand.load.direct import set_up
 from quicksand.load.interruption import notify
@@ -226,12 +227,10 @@ async def _run_experiment(act: Act, plan: Plan, process: Process, interrupted: a
 
 async def _wait_for_primary(stack: Stack) -> None:
     """Wait until the primary accepts connections. An interrupted experiment has not waited for the recovery."""
-    deadline = time.monotonic() + ELECTION_SECONDS
-    while time.monotonic() < deadline:
+    async for _ in polls(ELECTION_SECONDS, 1):
         with suppress(*sagas.OUTAGES):
             async with ResourceSampler(stack):
                 return
-        await asyncio.sleep(1)
 
 
 def _raise_file_limit(number: int) -> None:

@@ -5,6 +5,7 @@ import time
 from collections.abc import Container
 
 from quicksand.clients.database import DATABASES, Connection, Databases, snapshot
+from quicksand.clients.polling import polls
 from quicksand.verify.report import Result
 
 REPLAY_SECONDS = 10.0
@@ -94,12 +95,10 @@ async def _compare(primary: Connection, replica: Connection) -> tuple[Sums, Sums
 
 
 async def _caught_up(replica: Connection, position: int) -> bool:
-    deadline = time.monotonic() + REPLAY_SECONDS
-    while await replica.fetchval(REPLAYED) < position:
-        if time.monotonic() > deadline:
-            return False
-        await asyncio.sleep(POLL_SECONDS)
-    return True
+    async for _ in polls(REPLAY_SECONDS, POLL_SECONDS):
+        if await replica.fetchval(REPLAYED) >= position:
+            return True
+    return False
 
 
 async def _sums(connection: Connection, without: Container[str]) -> Sums:

@@ -4,7 +4,6 @@ Polling is cheap under load: two lookups in partial indexes per database. Rows a
 """
 
 import asyncio
-import time
 from collections.abc import Mapping
 from datetime import datetime
 from typing import Any
@@ -15,6 +14,7 @@ from uuid_utils.compat import uuid7
 
 from quicksand.base.errors import StackError
 from quicksand.clients.http import ask
+from quicksand.clients.polling import polls
 from quicksand.load.sagas import Reading
 from quicksand.stack import Stack
 
@@ -62,14 +62,13 @@ class Watch(Reading):
 
     async def wait_until_done(self, orders: int) -> None:
         """Wait until this many orders since the mark have finished. Raises `StackError` on a timeout."""
-        deadline = time.monotonic() + TIMEOUT_SECONDS
-        while not await self._is_done(orders):
-            if time.monotonic() > deadline:
-                raise StackError(
-                    f"not quiescent {TIMEOUT_SECONDS:.0f} s after the last order was placed: "
-                    "see what waits with: quicksand verify, and the services' logs with: quicksand logs"
-                )
-            await asyncio.sleep(POLL_SECONDS)
+        async for _ in polls(TIMEOUT_SECONDS, POLL_SECONDS):
+            if await self._is_done(orders):
+                return
+        raise StackError(
+            f"not quiescent {TIMEOUT_SECONDS:.0f} s after the last order was placed: "
+            "see what waits with: quicksand verify, and the services' logs with: quicksand logs"
+        )
 
     async def _is_done(self, orders: int) -> bool:
         for database, queries in IN_FLIGHT.items():
@@ -82,11 +81,9 @@ class Watch(Reading):
 
     async def wait_for_payments(self, seconds: float) -> None:
         """Wait up to `seconds` until no payment since the mark awaits a confirmation or a refund."""
-        deadline = time.monotonic() + seconds
-        while time.monotonic() < deadline:
+        async for _ in polls(seconds, POLL_SECONDS):
             if not await self._connections["payments"].fetchval(WAITING, self._since):
                 return
-            await asyncio.sleep(POLL_SECONDS)
 
     async def wait_for_outcome(self, order_id: UUID) -> None:
         while True:
@@ -96,11 +93,10 @@ class Watch(Reading):
 
     async def wait_for_refund_email(self, order_id: UUID) -> None:
         """Raises `StackError` on a timeout."""
-        deadline = time.monotonic() + TIMEOUT_SECONDS
-        while not await self._connections["notifications"].fetchval(REFUND_MAILED, order_id):
-            if time.monotonic() > deadline:
-                raise StackError(f"order {order_id} got no email about its refund: see quicksand story {order_id}")
-            await asyncio.sleep(POLL_SECONDS)
+        async for _ in polls(TIMEOUT_SECONDS, POLL_SECONDS):
+            if await self._connections["notifications"].fetchval(REFUND_MAILED, order_id):
+                return
+        raise StackError(f"order {order_id} got no email about its refund: see quicksand story {order_id}")
 
     async def completions(self, order_ids: list[UUID]) -> list[float]:
         """Return the seconds from each order's creation to its confirmation or cancellation."""
@@ -125,15 +121,14 @@ class MailWatch:
 
     async def wait_until_done(self, orders: int) -> None:
         """Wait until this many more emails have arrived. Raises `StackError` on a timeout."""
-        deadline = time.monotonic() + TIMEOUT_SECONDS
-        while (arrived := (await self._newest())["total"] - self._before) < orders:
-            if time.monotonic() > deadline:
-                raise StackError(
-                    f"the baseline sent {arrived} of {orders} emails in {TIMEOUT_SECONDS:.0f} s: see its logs, which"
-                    " lie beside the stack's: contrast-*.log"
-                )
-            await asyncio.sleep(POLL_SECONDS)
-        self._before += arrived
+        async for _ in polls(TIMEOUT_SECONDS, POLL_SECONDS):
+            if (arrived := (await self._newest())["total"] - self._before) >= orders:
+                self._before += arrived
+                return
+        raise StackError(
+            f"the baseline sent {arrived} of {orders} emails in {TIMEOUT_SECONDS:.0f} s: see its logs, which"
+            " lie beside the stack's: contrast-*.log"
+        )
 
     async def last_mail(self) -> datetime:
         return datetime.fromisoformat((await self._newest())["messages"][0]["Created"])

@@ -5,12 +5,12 @@ extra instance of the order service with a short TTL, places the order there, an
 """
 
 import asyncio
-import time
 from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager
 from dataclasses import dataclass
 
 from quicksand.base.ports import HOST, SPARE_BASE, free_base
+from quicksand.clients.polling import polls
 from quicksand.stack import Extra, Stack, StackError, probes
 
 TTL_SECONDS = 2
@@ -28,11 +28,12 @@ class ShortTtlInstance:
 
     async def ready(self) -> None:
         """Wait until the instance is ready. Raises `StackError`."""
-        deadline = time.monotonic() + START_SECONDS
-        while not await asyncio.to_thread(probes.http_ok, self.internal_port, "/readyz"):
-            if not await asyncio.to_thread(self.extra.runs) or time.monotonic() > deadline:
-                raise StackError(f"the second order service did not come up; its log says why: {self.extra.log}")
-            await asyncio.sleep(POLL_SECONDS)
+        async for _ in polls(START_SECONDS, POLL_SECONDS):
+            if await asyncio.to_thread(probes.http_ok, self.internal_port, "/readyz"):
+                return
+            if not await asyncio.to_thread(self.extra.runs):
+                break
+        raise StackError(f"the second order service did not come up; its log says why: {self.extra.log}")
 
 
 @asynccontextmanager

@@ -1,6 +1,5 @@
 """The demo's client. It records a history for `verify`, and raises `StackError` on any unexpected response."""
 
-import asyncio
 import time
 from collections.abc import Awaitable, Collection
 from contextlib import nullcontext
@@ -12,6 +11,7 @@ import aiohttp
 
 from quicksand.clients.client import KEY, UNANSWERED, Answer
 from quicksand.clients.history import Fault, Recorder
+from quicksand.clients.polling import polls
 from quicksand.clients.tokens import Tokens
 from quicksand.stack import StackError
 from shop.client import Client
@@ -65,13 +65,10 @@ class Shop:
 
     async def wait_until(self, order_id: UUID, status: str, customer: str = CUSTOMER) -> None:
         """Poll the order until it has this status."""
-        deadline = time.monotonic() + TIMEOUT_SECONDS
-        while (found := (await self._call("GET", f"/orders/{order_id}", customer=customer))["status"]) != status:
-            if time.monotonic() > deadline:
-                raise StackError(
-                    f"order {order_id} is {found} after {TIMEOUT_SECONDS} s, not {status}: see quicksand status"
-                )
-            await asyncio.sleep(POLL_SECONDS)
+        async for _ in polls(TIMEOUT_SECONDS, POLL_SECONDS):
+            if (found := (await self._call("GET", f"/orders/{order_id}", customer=customer))["status"]) == status:
+                return
+        raise StackError(f"order {order_id} is {found} after {TIMEOUT_SECONDS} s, not {status}: see quicksand status")
 
     async def _call(
         self, method: str, path: str, *, expected: Collection[int] = (200,), customer: str = CUSTOMER

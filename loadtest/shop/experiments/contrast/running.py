@@ -18,7 +18,7 @@ from urllib.parse import quote
 from quicksand import stack
 from quicksand.base.checkout import CHECKOUT, PYTHON
 from quicksand.base.ports import HOST, SPARE_BASE
-from quicksand.base.waiting import until
+from quicksand.base.waiting import attempts, until
 from quicksand.runtimes import native
 from quicksand.runtimes.native import free_base, jobs, processes, usage
 from quicksand.runtimes.native.program import installed
@@ -127,13 +127,12 @@ class Baseline(ABC):
         if component in SERVERS:
             self._stack.wait_ready(component)
             return
-        deadline = time.monotonic() + READY_SECONDS
-        while self._running[component].poll() is not None or not self._ready(component):
-            if time.monotonic() > deadline:
-                raise StackError(f"the {self.title}'s {component} does not start: see {self.log(component)}")
+        for _ in attempts(READY_SECONDS, POLL_SECONDS):
             if self._running[component].poll() is not None:
                 self._start(component)
-            time.sleep(POLL_SECONDS)
+            elif self._ready(component):
+                return
+        raise StackError(f"the {self.title}'s {component} does not start: see {self.log(component)}")
 
     @abstractmethod
     def settle(self) -> None:
