@@ -5,7 +5,7 @@
 "chassis.effects: EffectSettings.check_times: Public object was removed": *deprecated
 "chassis.effects: Performer.settle: Public object was removed": *deprecated
 "chassis.http: idempotent(alone): Parameter was removed": *deprecated
-"chassis.data: Changes: Base class was removed: [chassis.compat.sessions.FormerChanges] -> []": *deprecated
+"chassis.data: Transaction.committed: Public object was removed": Not in the manual. Group commit is in one module.
 "chassis.data: Query: Base class was removed: [chassis.compat.sessions.FormerQuery] -> []": *deprecated
 ? "chassis.data: Transaction: Base class was removed: [chassis.data.changes.Changes, chassis.compat.sessions.FormerSession] -> [chassis.data.changes.Changes]"
 : *deprecated

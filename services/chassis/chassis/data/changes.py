@@ -15,6 +15,7 @@ from collections.abc import Awaitable, Callable, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
 from datetime import datetime
 from functools import cached_property, partial
+from types import MappingProxyType
 from typing import TYPE_CHECKING, Any, Self, TypeVar
 from uuid import UUID
 
@@ -78,7 +79,7 @@ class Changes(ABC):
     is_replay = False
     """Whether a backfill is rerunning the handler to rebuild data. Events, effects and timers are then discarded."""
 
-    def __init__(self, cause: Cause | None, shared: Mapping[type, object]) -> None:
+    def __init__(self, cause: Cause | None = None, shared: Mapping[type, object] = MappingProxyType({})) -> None:
         self.cause = cause or Cause.new()
         self.shared = shared
         self._begin()

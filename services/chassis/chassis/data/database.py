@@ -133,9 +133,9 @@ class Database:
         """Whether concurrent commands may share a transaction: not with SQLAlchemy listeners."""
         return not has_listeners(self.engines["api"])
 
-    def token(self, transaction: Transaction) -> str:
+    def token(self, session: Transaction) -> str:
         """Return the consistency token with which a client can read what this transaction has committed."""
-        return token_of(self.cluster.identifier, transaction.position)
+        return token_of(self.cluster.identifier, session.position)
 
     def transaction(
         self, boundary: str, cause: Cause | None = None, *, serializable: bool | None = None

@@ -45,7 +45,7 @@ class Transaction(Changes):
 
     def __init__(
         self,
-        access: DriverAccess,
+        session: DriverAccess,
         boundary: str,
         cause: Cause | None = None,
         *,
@@ -53,9 +53,9 @@ class Transaction(Changes):
         commits: "set[asyncio.Future[None]]",
         shared: Mapping[type, object],
     ) -> None:
-        self.access = access
+        self.access = session
         self.rows = UnitOfWork(self.access, ref(self))
-        self.is_serializable = access.opening is not None
+        self.is_serializable = session.opening is not None
         self.rollbacks = 0
         self._boundary = boundary
         self._listeners = listeners
