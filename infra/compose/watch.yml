@@ -25,4 +25,5 @@ services:
     develop:
       watch:
         - {action: sync+restart, path: services/notification/notification, target: /opt/service/notification}
+        - {action: sync+restart, path: services/notification/quicksand_email, target: /opt/service/quicksand_email}
         - {action: sync+restart, path: services/chassis/chassis, target: /opt/service/chassis}

@@ -8,13 +8,13 @@ from functools import partial
 from typing import Any
 from uuid import UUID
 
-from notification.fakes import FakeMailer
 from payment.gateway import Charge, LedgerEntry, RejectedError, same_charge
 from payment.provider import Provider
 from provider import charges
 from provider.cards import TOK_REJECTED, SlowRefund
 from provider.problems import Problem
 from provider.requests import ChargeRequest
+from quicksand_email.fakes import FakeMailer
 
 __all__ = ["UNKNOWN_RECIPIENT", "FakeMailer", "FakeProvider"]
 

@@ -15,12 +15,15 @@ Edits = dict[str, tuple[tuple[str, str], ...]]
 
 
 def follow(checkout: Path, page: Path, only: Collection[str] | None = None) -> None:
-    """Edit the checkout, or `only` these of its files. Fails if a file is not as the page says."""
+    """Write the new files, and edit the others or `only` these. Fails if a file is not as the page says."""
     section = page.read_text().partition(HEADING)[2].partition("\n## ")[0]
     event, *code, due, words, _ = BLOCK.findall(section)
-    if "`mapping.py`" in section:
+    if "one entry to `KINDS`" in section:
+        entry, mail, test = code
+        of_service: Edits = {f"{SERVICE}/mapping.py": (_before('    Kind("order_confirmed",', entry),)}
+    elif "`mapping.py`" in section:
         case, mail, test = code
-        of_service = _mapping(case, (checkout / SERVICE / "mapping.py").read_text())
+        of_service = _before_2_0(case, (checkout / SERVICE / "mapping.py").read_text())
     else:
         moves, handler, mail, test, expected = code
         of_service = _before_1_4(moves, handler, expected)
@@ -43,12 +46,11 @@ def follow(checkout: Path, page: Path, only: Collection[str] | None = None) -> N
             assert old in text, f"{name} has no {old!r}"
             text = text.replace(old, new, 1)
         (checkout / name).write_text(text)
-    if only is None:
-        (checkout / SERVICE / "mails" / "order_placed.txt").write_text(mail)
-        (checkout / TESTS / "test_notification_placed.py").write_text(test)
+    (checkout / SERVICE / "mails" / "order_placed.txt").write_text(mail)
+    (checkout / TESTS / "test_notification_placed.py").write_text(test)
 
 
-def _mapping(case: str, text: str) -> Edits:
+def _before_2_0(case: str, text: str) -> Edits:
     if IMPORTED[0] in text:  # 1.4 has these lists on one line each
         imported, kind = IMPORTED, _before('"order_confirmed", "order_cancelled"', '"order_placed", ')
     else:

@@ -194,7 +194,7 @@ def test_quicksand_has_the_commands_and_their_options(page: Path) -> None:
     for words in (typed.split() for line in lines for typed in SUBCOMMAND.findall(line)):
         if words[0] not in ("help", "admin"):  # the options of admin are those of a server's client
             command, rest = commands.find(words)
-            delegated = {"parked": "chassis", "outbox": "chassis", "resend": "notification.resend"}
+            delegated = {"parked": "chassis", "outbox": "chassis", "resend": "quicksand_email.resend"}
             delegated |= {"backfill": "chassis.backfill", "run-script": "chassis", "run-job": "chassis"}
             delegated |= {"resolve-refund": "payment.resolve"}
             text = sources(delegated.get(command.name, command.module))

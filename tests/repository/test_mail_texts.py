@@ -2,17 +2,15 @@
 
 from datetime import UTC, datetime
 from email import message_from_bytes, policy
-from typing import get_args
 
 import pytest
 
 from chassis.testing import uuid7
 from chassis.values import MINOR_UNITS, amount
-from notification.effects import SendMail
+from notification.handlers import emails
 from notification.mapping import CANCELLATIONS
-from notification.message import write
-from notification.models import Kind
-from notification.templates import compose
+from quicksand_email.message import write
+from quicksand_email.templates import Templates, compose
 from shop.invariants import endings
 from shop.invariants.amounts import format_amount
 from shop.invariants.contents import content_of
@@ -20,7 +18,8 @@ from shop.invariants.mails import content_violations
 from shop.invariants.rows import Mail
 
 ORDER = uuid7()
-CASES = [(kind, None) for kind in get_args(Kind) if kind not in ("order_cancelled", *CANCELLATIONS.values())]
+TEMPLATES = Templates(emails.catalog)
+CASES = [(kind, None) for kind in emails.catalog.names if kind not in ("order_cancelled", *CANCELLATIONS.values())]
 CASES += [("order_cancelled", reason) for reason in endings.REASONS]
 
 
@@ -32,10 +31,10 @@ def received(source):
 
 def composed(kind, reason=None):
     kind = CANCELLATIONS.get(reason, kind)
-    effect = SendMail(
+    effect = emails.effect(
         template=kind, order_id=ORDER, email="a@b.example", amount_cents=2500, currency="EUR", reason=reason
     )
-    return received(compose(uuid7(), **effect.model_dump()).message)
+    return received(compose(uuid7(), templates=TEMPLATES, **effect.model_dump()).message)
 
 
 @pytest.mark.parametrize(("kind", "reason"), CASES)

@@ -9,7 +9,6 @@ from prometheus_client import CollectorRegistry
 from prometheus_client.metrics import MetricWrapperBase
 
 import chassis
-from quicksand.base.checkout import CHECKOUT
 from quicksand.base.services import SERVICES
 from quicksand.metrics import LoadMeter
 from quicksand.metrics.autoscale import registry as autoscale
@@ -20,12 +19,13 @@ from quicksand.metrics.verdict import registry as verdict
 from quicksand.metrics.workloads import registry as workloads
 
 PACKAGES = sorted(file.parent.name for file in Path(chassis.__path__[0]).glob("*/metrics.py"))
-# Module names: `SHARED` has the chassis' modules that define metrics, and `OWN` has those of the services.
+# Module names: `SHARED` has the chassis' modules that define metrics, and `OWN` pairs each service with its own.
 SHARED = (*(f"chassis.{package}.metrics" for package in PACKAGES), "chassis.messaging.saga")
 OWN = [
-    ".".join(file.relative_to(CHECKOUT / "services" / service).with_suffix("").parts)
-    for service in SERVICES
-    for file in sorted((CHECKOUT / "services" / service / service).rglob("metrics.py"))
+    (name, ".".join(file.relative_to(package.parent).with_suffix("").parts))
+    for name, service in SERVICES.items()
+    for package in service.code
+    for file in sorted(package.rglob("metrics.py"))
 ]
 
 
@@ -40,7 +40,7 @@ def declared() -> list[Metric]:
     """Return Quicksand's metrics, sorted by source and name. A metric with several sources gets the first source."""
     collectors = [  # the tools' registries are built with dummy values, only to list their metrics
         *(("every service", _module_values(module)) for module in SHARED),
-        *((module.partition(".")[0], _module_values(module)) for module in OWN),
+        *((service, _module_values(module)) for service, module in OWN),
         ("load generator", _collectors(LoadMeter().registry)),
         ("verify", _collectors(verdict({1: 0}, 0))),
         ("doctor", _collectors(drift(0))),

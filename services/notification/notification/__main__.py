@@ -1,6 +1,6 @@
-"""`python -m notification`: the same as `python -m chassis serve notification`."""
+"""`python -m notification` runs the service, and `python -m notification resend` sends failed emails again."""
 
-from chassis.__main__ import serve
+from quicksand_email import main
 
 if __name__ == "__main__":
-    serve("notification")
+    main("notification")

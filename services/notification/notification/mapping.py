@@ -1,86 +1,64 @@
-"""Maps each consumed event to an email. A kind's template is `mails/KIND.txt`, with an optional `KIND.html`."""
+"""The shop's emails. Each is one entry in `KINDS`, and the text `mails/KIND.txt`, with an optional `KIND.html`."""
 
-from typing import Any, Literal
+from typing import Any
 
-from chassis.data import ParkError
-from chassis.messaging import Event
-from notification.events import (
-    OrderCancelled,
-    OrderConfirmed,
-    PaymentRefunded,
-    PaymentRefundOwed,
-    PaymentRefundSettled,
-)
-from notification.inputs import MailRequested
-from notification.message import Attach
+from pydantic import Field
 
-EVENTS = (OrderConfirmed, OrderCancelled, PaymentRefunded, PaymentRefundOwed, PaymentRefundSettled)
-Kind = Literal[
-    "order_confirmed",
-    "order_cancelled",
-    "payment_refunded",
-    "refund_owed",
-    "refund_settled",
-    "order_rejected",
-    "order_refunded",
-    "order_charged_back",
-]
-KINDS: dict[str, Kind] = {
-    OrderConfirmed.type: "order_confirmed",
-    OrderCancelled.type: "order_cancelled",
-    PaymentRefunded.type: "payment_refunded",
-    PaymentRefundOwed.type: "refund_owed",
-    PaymentRefundSettled.type: "refund_settled",
-}
-# These reasons have their own templates, because a custom `order_cancelled` may call any reason a declined card.
-CANCELLATIONS: dict[str | None, Kind] = {
+from chassis.values import digits
+from notification import events
+from quicksand_email import Kind, MailRequested
+
+# These reasons have their own texts, because a custom `order_cancelled` may call any reason a declined card.
+CANCELLATIONS: dict[str | None, str] = {
     "payment_rejected": "order_rejected",
     "refunded": "order_refunded",
     "charged_back": "order_charged_back",
 }
-
-MONEY = {"amount_cents": 2500, "currency": "EUR", "reason": None}
 REASONS = ("customer_request", "staff_request", "expired", "provider_unavailable", "payment_declined")
-# Examples of each kind's variables. The service renders its templates with these before it starts.
-SAMPLES: dict[Kind, list[dict[str, Any]]] = {
-    "order_confirmed": [MONEY],
-    "order_cancelled": [{**MONEY, "reason": reason} for reason in REASONS],
-    "payment_refunded": [MONEY],
-    "refund_owed": [MONEY],
-    "refund_settled": [MONEY],
-    **{kind: [{**MONEY, "reason": reason}] for reason, kind in CANCELLATIONS.items()},
-}
-
-ATTACHMENTS: dict[Kind, Attach] = {}  # by kind, the function that produces them when the email is sent
-# `resend` skips the first after the second.
-SUPERSEDED_BY: dict[Kind, Kind] = {
-    "order_confirmed": "order_cancelled",
-    "payment_refunded": "refund_owed",
-    "refund_owed": "refund_settled",
-}
-SKIP_HISTORY = False  # this service is as old as the events' publishers
+MONEY = {"amount_cents": 2500, "currency": "EUR", "reason": None}
 
 
-def to_request(event: Event) -> MailRequested | None:
-    """Return `None` for an event that needs no email."""
-    key = ""
-    match event:
-        case OrderConfirmed():
-            cents, reason = event.total_cents, None
-        case OrderCancelled():
-            cents, reason = event.total_cents, event.reason
-        case PaymentRefunded():
-            cents, reason = event.amount_cents, None
-        case PaymentRefundOwed() | PaymentRefundSettled():  # a debt can change, or arise again
-            cents, reason, key = event.amount_cents, None, f"{event.failed_attempts}/{event.amount_cents}"
-        case _:
-            raise ParkError(f"{event.type} has no case in mapping.py: add one, then replay")
-    return MailRequested(
-        customer=event.customer,
-        email=event.email,
-        amount_cents=cents,
-        currency=event.currency,
-        reason=reason,
-        key=key,
-        template=CANCELLATIONS.get(reason, ""),
+class MoneyMailRequested(MailRequested):
+    """An email about an amount. Another release may read these fields, so changes must be additive."""
+
+    amount_cents: int
+    currency: str
+    reason: str | None = None
+    # Stored, so that an email which two releases send shows the same amount.
+    decimals: int = Field(default_factory=lambda fields: digits(fields["currency"]))
+
+    @staticmethod
+    def upcast(stored: dict[str, Any], *, maybe_sent: bool) -> dict[str, Any]:
+        if "total_cents" in stored:
+            stored = {"amount_cents": stored["total_cents"], **stored}
+        return {"decimals": 2, **stored} if maybe_sent else stored  # a release without `decimals` showed two
+
+
+def about_order(event: Any) -> MailRequested:
+    reason = getattr(event, "reason", None)
+    return _request(event, event.total_cents, reason=reason, template=CANCELLATIONS.get(reason, ""))
+
+
+def about_refund(event: events.PaymentRefunded) -> MailRequested:
+    return _request(event, event.amount_cents)
+
+
+def about_debt(event: events.PaymentRefundOwed | events.PaymentRefundSettled) -> MailRequested:
+    """A debt can change, or arise again, so each has a key."""
+    return _request(event, event.amount_cents, key=f"{event.failed_attempts}/{event.amount_cents}")
+
+
+def _request(event: Any, cents: int, **fields: Any) -> MailRequested:
+    return MoneyMailRequested(
+        customer=event.customer, email=event.email, amount_cents=cents, currency=event.currency, **fields
     )
+
+
+KINDS: tuple[Kind[Any], ...] = (
+    Kind("order_confirmed", events.OrderConfirmed, about_order, samples=[MONEY], superseded_by="order_cancelled"),
+    Kind("order_cancelled", events.OrderCancelled, about_order, samples=[MONEY | {"reason": r} for r in REASONS]),
+    Kind("payment_refunded", events.PaymentRefunded, about_refund, samples=[MONEY], superseded_by="refund_owed"),
+    Kind("refund_owed", events.PaymentRefundOwed, about_debt, samples=[MONEY], superseded_by="refund_settled"),
+    Kind("refund_settled", events.PaymentRefundSettled, about_debt, samples=[MONEY]),
+    *(Kind(name, samples=[MONEY | {"reason": reason}]) for reason, name in CANCELLATIONS.items()),
+)

@@ -1,7 +1,6 @@
 """Custom templates replace the built-in ones, values are escaped, and a mistake is named with its file and line."""
 
 import os
-import shutil
 import subprocess
 import sys
 from email import message_from_bytes, policy
@@ -11,11 +10,12 @@ import pytest
 
 from chassis.effects import EffectSettings, RetryableError, effect_guard
 from chassis.testing import attempt_at
-from notification.effects import MailSender, SendMail
-from notification.mail import Mailer
-from notification.mapping import SAMPLES
-from notification.templates import BUILT_IN, BrokenTemplateError, Templates, compose
+from notification.handlers import emails
+from quicksand_email.effects import MailSender
+from quicksand_email.mail import Mailer
+from quicksand_email.templates import BrokenTemplateError, Templates, compose
 
+CATALOG = emails.catalog
 FACTS = {"template": "order_confirmed", "order_id": uuid4(), "amount_cents": 2500, "currency": "EUR"}
 TEXT, HTML = "order_confirmed.txt", "order_confirmed.html"
 
@@ -25,7 +25,7 @@ def custom(tmp_path):
     def load(files):
         for name, content in files.items():
             (tmp_path / name).write_bytes(content if isinstance(content, bytes) else content.encode())
-        return Templates(tmp_path)
+        return Templates(CATALOG, tmp_path)
 
     return load
 
@@ -41,7 +41,7 @@ def sent(templates, email="a@b.example"):
 def test_a_custom_layout_surrounds_the_built_in_content(custom):
     layout = "<main>{% block message %}{% endblock %}</main>{% include '_footer.html' %}"
     subject, text, html = sent(custom({"layout.html": layout, "_footer.html": "Bye", "._layout.html": b"\xff"}))
-    assert [subject, text] == sent(None)[:2]
+    assert [subject, text] == sent(Templates(CATALOG))[:2]
     assert html.startswith("<main>Thank you.")
     assert html.endswith("</main>Bye")
 
@@ -59,15 +59,6 @@ def test_the_html_part_is_made_from_the_text(custom):
     )
 
 
-@pytest.mark.parametrize("layout", [True, False])
-def test_a_built_in_text_without_html_gets_the_layout_if_there_is_one(tmp_path, monkeypatch, layout):
-    for file in [*BUILT_IN.glob("*.txt"), *(BUILT_IN.glob("layout.html") if layout else ())]:
-        shutil.copy(file, tmp_path)
-    monkeypatch.setattr("notification.templates.BUILT_IN", tmp_path)
-    _, _, *html = sent(Templates())
-    assert ["We have received 25.00 EUR" in each for each in html] == [True] * layout
-
-
 @pytest.mark.parametrize(
     ("expression", "name", "shown"),
     [
@@ -81,14 +72,13 @@ def test_a_built_in_text_without_html_gets_the_layout_if_there_is_one(tmp_path, 
 )
 def test_a_line_break_in_a_variable_stays_in_the_subject(custom, monkeypatch, expression, name, shown):
     variables = {"name": name, "names": [{"full": name}]}
-    monkeypatch.setitem(SAMPLES, "order_confirmed", [variables])
+    monkeypatch.setitem(CATALOG.samples, "order_confirmed", [variables])
     templates = custom({TEXT: "{% if name -%}\nHello {{ " + expression + " }}!\n{%- endif %}\n\n{{ name }}"})
     assert templates.render("order_confirmed", variables)[:2] == (f"Hello {shown}!", name)
 
 
-@pytest.mark.parametrize("encoding", ["utf-8-sig", "utf-16"])
-def test_a_file_that_was_saved_on_windows_is_read(custom, encoding):
-    assert sent(custom({TEXT: "Danke\r\n\r\nSchön\r\n".encode(encoding)})) == ["Danke", "Schön\n"]
+def test_a_file_that_was_saved_on_windows_is_read(custom):
+    assert sent(custom({TEXT: "Danke\r\n\r\nSchön\r\n".encode("utf-8-sig")})) == ["Danke", "Schön\n"]
 
 
 def test_a_customers_text_is_escaped_in_the_html_part_only(custom):
@@ -107,6 +97,7 @@ def test_a_customers_text_is_escaped_in_the_html_part_only(custom):
         (TEXT, "Hello\nText", "line 2, is wrong: the first line must be the subject"),
         (TEXT, "", "line 1, is wrong: the first line must be the subject"),
         (TEXT, "Hello\n\nSchön".encode("latin-1"), "line 3, is wrong: save the file as UTF-8"),
+        (TEXT, "Hello\n\nText".encode("utf-16"), "line 1, is wrong: save the file as UTF-8"),
         (HTML, "\n{% extends 'frame.html' %}", "line 2, is wrong: there is no template frame.html"),
         (HTML, "{% extends 'layout.html' %}\n{% block message %}\n{{ x }}{% endblock %}", "line 3, is wrong: 'x'"),
         ("layout.html", "<p>\n{{ shop }}", "line 2, is wrong: 'shop' is undefined"),
@@ -122,14 +113,14 @@ def test_template_error_names_its_file_and_line(custom, tmp_path, name, content,
 
 def test_missing_template_directory_is_named_in_the_error(tmp_path):
     with pytest.raises(BrokenTemplateError, match=r"absent cannot be read .* correct QS_MAIL_TEMPLATES_DIR"):
-        Templates(tmp_path / "absent")
+        Templates(CATALOG, tmp_path / "absent")
 
 
 async def test_email_is_retried_if_its_template_fails_after_startup(custom):
     templates = custom({HTML: "{% if amount_cents > 9000 %}{{ gift }}{% endif %}"})
     guard = effect_guard("smtp", EffectSettings())
     sender = MailSender(Mailer("127.0.0.1", 9, timeout_seconds=1), guard, templates)  # it fails before it connects
-    effect = SendMail(**FACTS | {"amount_cents": 9001, "email": "a@b.example"})
+    effect = emails.effect(**FACTS | {"amount_cents": 9001, "email": "a@b.example"})
     with pytest.raises(RetryableError, match="line 1, is wrong: 'gift' is undefined") as raised:
         await sender.perform(effect, attempt_at(uuid4()))
     assert raised.value.alive

@@ -14,16 +14,17 @@ from chassis.effects import RateLimitedError, RetryableError, Unanswered, effect
 from chassis.effects.performer import EffectSettings
 from chassis.telemetry import mask_addresses
 from chassis.testing import attempt_at, uuid7
-from notification import needs
-from notification.effects import MailSender, SendMail
-from notification.mail import Mailer
-from notification.mapping import SAMPLES
-from notification.message import write
-from notification.outcomes import MailRefused
-from notification.settings import SmtpSettings
-from notification.templates import Mail
+from notification.handlers import emails
+from quicksand_email import needs
+from quicksand_email.effects import MailSender
+from quicksand_email.mail import Mailer
+from quicksand_email.message import Mail, write
+from quicksand_email.outcomes import MailRefused
+from quicksand_email.settings import SmtpSettings
+from quicksand_email.templates import Templates
 
 MAIL = Mail("somebody@customers.example", b"Subject: hello\r\n\r\nhello\r\n")
+TEMPLATES = Templates(emails.catalog)
 ANSWERS = {b"MAIL": b"250 ok", b"DATA": b"354 go on", b"QUIT": b"221 bye"}
 
 
@@ -365,10 +366,10 @@ async def test_wait_for_the_reply_ends_after_answer_seconds(to: Open) -> None:
 
 
 async def perform(mailer, *, age_seconds=0, tries=1, **fields):
-    kind, [sample, *_] = next(iter(SAMPLES.items()))
-    effect = SendMail(template=kind, order_id=uuid7(), email=MAIL.recipient, **{**sample, "variables": sample} | fields)
+    content = {"template": "order_confirmed", "amount_cents": 2500, "currency": "EUR"}
+    effect = emails.effect(order_id=uuid7(), email=MAIL.recipient, **content | fields)
     attempt = replace(attempt_at(uuid7(), number=tries), age_seconds=age_seconds)
-    return await MailSender(mailer, effect_guard("smtp", EffectSettings())).perform(effect, attempt)
+    return await MailSender(mailer, effect_guard("smtp", EffectSettings()), TEMPLATES).perform(effect, attempt)
 
 
 async def test_rejected_custom_sender_spares_the_breaker_and_is_given_up(to):

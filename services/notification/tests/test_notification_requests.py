@@ -10,22 +10,22 @@ from prometheus_client import REGISTRY
 
 from chassis.data import ParkError
 from chassis.effects import EffectSettings, RetryableError, effect_guard
-from chassis.testing import apply_outcome, emitted, requests, uuid7
-from notification import handlers, metrics
-from notification.effects import MailSender
-from notification.fakes import FakeMailer
-from notification.inputs import MailRequested
-from notification.mapping import ATTACHMENTS, EVENTS, KINDS, SAMPLES
-from notification.message import DEFAULT_SENDER, MAX_ATTACHED_BYTES, Attachment
-from notification.models import Notification
-from notification.outcomes import MailAccepted, MailRefused
-from notification.templates import BrokenTemplateError, Templates
+from chassis.testing import apply_outcome, deliver, emitted, requests, uuid7
+from notification.events import OrderConfirmed
+from notification.handlers import consumer, emails
+from notification.mapping import KINDS, MoneyMailRequested
+from quicksand_email import metrics
+from quicksand_email.effects import MailSender
+from quicksand_email.fakes import FakeMailer
+from quicksand_email.message import DEFAULT_SENDER, MAX_ATTACHED_BYTES, Attachment
+from quicksand_email.models import Notification
+from quicksand_email.outcomes import MailAccepted, MailRefused
+from quicksand_email.templates import BrokenTemplateError, Templates
 
-EVENT = EVENTS[0]
-KIND = KINDS[EVENT.type]
-SAMPLE = SAMPLES[KIND][0]
-CONTENT = {"variables": SAMPLE} if "variables" in MailRequested.model_fields else SAMPLE
-OTHER = {"variables": {**SAMPLE, "other": 1}} if "variables" in CONTENT else {"amount_cents": 1}
+CATALOG = emails.catalog
+KIND = KINDS[0].name
+[SAMPLE] = KINDS[0].samples
+OTHER = {"amount_cents": 1}
 
 
 @pytest.fixture
@@ -37,12 +37,11 @@ def subject():
 def ask(transaction, monkeypatch, subject):
     """Handles an event that the mapping turns into a request with these fields. Returns the latest effect's request."""
 
-    monkeypatch.delitem(ATTACHMENTS, KIND, raising=False)
-
     async def handle(**fields):
-        wanted = MailRequested(**{"customer": "ann", "email": "ann@example.com", **CONTENT, **fields})
-        monkeypatch.setattr(handlers, "to_request", lambda _: wanted)
-        await handlers.notify(EVENT.model_construct(subject=subject), transaction)
+        wanted = MoneyMailRequested(**{"customer": "ann", "email": "ann@example.com", **SAMPLE, **fields})
+        monkeypatch.setattr(KINDS[0], "to_request", lambda _: wanted)
+        event = OrderConfirmed(subject=subject, customer="ann", email="", total_cents=1, currency="EUR")
+        await deliver(transaction, consumer, event)
         return requests(transaction)[-1]
 
     return handle
@@ -55,7 +54,7 @@ def mailer():
 
 @pytest.fixture
 def sender(mailer):
-    return MailSender(mailer, effect_guard("smtp", EffectSettings(timeout_seconds=0.5)))
+    return MailSender(mailer, effect_guard("smtp", EffectSettings(timeout_seconds=0.5)), Templates(CATALOG))
 
 
 def received(mailer):
@@ -119,12 +118,9 @@ async def test_an_email_without_a_digest_matches_any_variables(ask, transaction)
 
 
 @pytest.mark.parametrize("name", ["order_id", "email", "money", "subject", "self"])
-def test_reserved_variable_name_dead_letters_the_event(name):
-    class WithVariables(MailRequested):
-        variables: dict[str, object]
-
+async def test_reserved_variable_name_dead_letters_the_event(ask, name):
     with pytest.raises(ParkError, match=f"sets the variable {name} itself"):
-        WithVariables(customer="ann", email="ann@example.com", **CONTENT | {"variables": {name: "mine"}})
+        await ask(variables={name: "mine"})
 
 
 async def test_custom_sender_is_in_the_header_but_not_in_the_envelope(ask, sender, mailer):
@@ -148,9 +144,9 @@ async def test_a_wrong_recipient_fails_the_email_and_a_wrong_sender_is_dead_lett
 
 
 def test_reserved_variable_name_in_a_sample_stops_the_startup(monkeypatch):
-    monkeypatch.setitem(SAMPLES, KIND, [{**SAMPLE, "subject": "French"}])
+    monkeypatch.setitem(CATALOG.samples, KIND, [{**SAMPLE, "subject": "French"}])
     with pytest.raises(BrokenTemplateError, match="sets the variable subject itself"):
-        Templates()
+        Templates(CATALOG)
 
 
 async def test_attachments_are_produced_when_the_email_is_sent(ask, sender, mailer, monkeypatch, subject):
@@ -167,7 +163,7 @@ async def test_attachments_are_produced_when_the_email_is_sent(ask, sender, mail
         return files
 
     request = await ask()
-    monkeypatch.setitem(ATTACHMENTS, KIND, attach)
+    monkeypatch.setitem(CATALOG.attachments, KIND, attach)
     await sender.perform(request.effect, request.attempt)
 
     message = received(mailer)
@@ -202,7 +198,7 @@ async def forget_to_encode(_):
 )
 async def test_failing_attachments_are_retried_for_days(ask, sender, mailer, monkeypatch, attach, reason):
     request = await ask()
-    monkeypatch.setitem(ATTACHMENTS, KIND, attach)
+    monkeypatch.setitem(CATALOG.attachments, KIND, attach)
 
     with pytest.raises(RetryableError, match=reason) as raised:
         await sender.perform(request.effect, request.attempt)
@@ -219,6 +215,6 @@ async def test_an_email_that_is_too_large_in_base64_fails(ask, sender, monkeypat
         return [Attachment("a", bytes(size - 1)), Attachment("b", b"1")]
 
     request = await ask()
-    monkeypatch.setitem(ATTACHMENTS, KIND, attach)
+    monkeypatch.setitem(CATALOG.attachments, KIND, attach)
 
     assert "send a link instead" in (await sender.perform(request.effect, request.attempt)).reason

@@ -11,8 +11,8 @@ from sqlalchemy import text
 
 from chassis.testing import deliver, emitted, requests, uuid7
 from notification.events import OrderCancelled, OrderConfirmed, PaymentRefunded
-from notification.handlers import consumer
-from notification.resend import (
+from notification.handlers import consumer, emails
+from quicksand_email.resend import (
     BATCH,
     EXPIRED,
     OUTDATED,
@@ -24,10 +24,12 @@ from notification.resend import (
     resend,
 )
 
+CATALOG = emails.catalog
 FIELDS = {"customer": "c", "currency": "EUR", "email": "c@shop.example", "total_cents": 1250}
 ID = "01a1fce4-d4af-74a6-8b82-5b43771941ae"
 FIRST_FORMAT = """
-    UPDATE effects SET payload = payload - 'template' - 'amount_cents' - 'decimals' - 'reason' - 'ordering_key'
+    UPDATE effects SET payload = payload - 'template' - 'amount_cents' - 'decimals' - 'reason'
+        - 'ordering_key' - 'variables'
         || '{"kind": "order_confirmed", "customer": "c", "total_cents": 1250}'
 """
 
@@ -67,34 +69,34 @@ async def fail(database, *events):
 
 async def test_concurrent_resends_request_each_email_once(database):
     requested = await fail(database, *(confirmed() for _ in range(BATCH + 1)))
-    one, other = await asyncio.gather(resend(database), resend(database))
+    one, other = await asyncio.gather(resend(CATALOG, database), resend(CATALOG, database))
     assert one[QUEUED] + other[QUEUED] == len(requested)
     assert await pending(database) == requested
     assert await database.fetch(text("SELECT DISTINCT status, reason FROM notifications")) == [("waiting", None)]
-    assert await resend(database) == {}
+    assert await resend(CATALOG, database) == {}
 
 
 async def test_an_email_of_the_first_format_is_resent_as_often_as_it_fails(database):
     requested = await fail(database, confirmed())
     await execute(database, FIRST_FORMAT)
     for _ in range(2):
-        assert await resend(database) == {QUEUED: 1}
+        assert await resend(CATALOG, database) == {QUEUED: 1}
         assert await fail(database) == requested
 
 
 async def test_resend_filters_by_order_time_and_reason(database):
     first, now, day = confirmed(), datetime.now(UTC), timedelta(days=1)
     requested = await fail(database, first, confirmed())
-    assert await resend(database, dry_run=True) == {SELECTED: 2}
-    assert await resend(database, reason="5.1.1") == await resend(database, since=now + day) == {}
-    assert await resend(database, order_id=first.subject, reason="5.4.5", since=now - day) == {QUEUED: 1}
+    assert await resend(CATALOG, database, dry_run=True) == {SELECTED: 2}
+    assert await resend(CATALOG, database, reason="5.1.1") == await resend(CATALOG, database, since=now + day) == {}
+    assert await resend(CATALOG, database, subject=first.subject, reason="5.4.5", since=now - day) == {QUEUED: 1}
     assert await pending(database) == requested[:1]
 
 
 async def test_a_repeat_of_the_request_is_a_duplicate_after_its_address_was_corrected(database):
     event = confirmed()
     await fail(database, event)
-    await resend(database, order_id=event.subject, to=NewAddress("Right@shop.example", "sam"))
+    await resend(CATALOG, database, subject=event.subject, to=NewAddress("Right@shop.example", "sam"))
     assert [each["ordering_key"] for each in await pending(database)] == ["right@shop.example"]
 
     async with database.transaction("test") as transaction:
@@ -108,8 +110,8 @@ async def test_another_address_gets_the_emails_of_only_one_recipient(database):
     await fail(database, event, other)
 
     with pytest.raises(SeveralRecipientsError, match=r"c@shop\.example, seller@shop\.example: .* --recipient"):
-        await resend(database, order_id=event.subject, to=to)
-    assert await resend(database, order_id=event.subject, recipient="Seller@shop.example", to=to) == {QUEUED: 1}
+        await resend(CATALOG, database, subject=event.subject, to=to)
+    assert await resend(CATALOG, database, subject=event.subject, recipient="Seller@shop.example", to=to) == {QUEUED: 1}
     assert [each["template"] for each in await pending(database)] == ["payment_refunded"]
 
 
@@ -136,5 +138,5 @@ async def test_an_outdated_confirmation_and_an_email_without_content_are_skipped
     await execute(database, "DELETE FROM effects")
     first = confirmed()
     requested = await fail(database, first, OrderCancelled(subject=first.subject, reason="customer_request", **FIELDS))
-    assert await resend(database) == {EXPIRED: 1, OUTDATED: 1, QUEUED: 1}
+    assert await resend(CATALOG, database) == {EXPIRED: 1, OUTDATED: 1, QUEUED: 1}
     assert await pending(database) == requested[1:]

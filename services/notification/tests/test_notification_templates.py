@@ -10,7 +10,7 @@ import pytest
 from hypothesis import assume, example, given, settings
 from hypothesis import strategies as st
 
-from notification.message import Attachment, Mailbox, Sender, write
+from quicksand_email.message import Attachment, Mailbox, Sender, write
 
 EMAIL = "somebody@customers.example"
 ENCODED = "=?utf-8?q?Bank_=3Csecurity=40bank.example=3E?="

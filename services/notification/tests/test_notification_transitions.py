@@ -16,22 +16,23 @@ from chassis.data.orm.plain import is_plain
 from chassis.effects import Effect, EffectSettings, effect_guard
 from chassis.messaging import Event
 from chassis.testing import apply_outcome, attempt_at, deliver, emitted, requests, uuid7
-from notification import metrics
-from notification.effects import MailSender, SendMail
 from notification.events import OrderCancelled, OrderConfirmed, PaymentRefunded
-from notification.handlers import consumer
-from notification.inputs import MailRequested
-from notification.mail import Mailer
-from notification.models import TRANSITIONS, Kind, Notification, ResendRequested, Status, notification_id
-from notification.outcomes import MailAccepted, MailRefused
-from notification.templates import compose
+from notification.handlers import consumer, emails
+from quicksand_email import metrics
+from quicksand_email.effects import MailSender
+from quicksand_email.inputs import MailRequested, ResendRequested
+from quicksand_email.mail import Mailer
+from quicksand_email.models import TRANSITIONS, Notification, Status, notification_id
+from quicksand_email.outcomes import MailAccepted, MailRefused
+from quicksand_email.templates import Templates, compose
 
+SendMail, TEMPLATES = emails.effect, Templates(emails.catalog)
 SENT, FAILED = "notification.sent.v1", "notification.failed.v1"
 PARK = "park"
 PAIRS = [*product((None, *get_args(Status)), (MailRequested, MailAccepted, MailRefused, ResendRequested))]
 REFUSAL = "550 no such user"
 GUARD = effect_guard("smtp", EffectSettings(timeout_seconds=1))
-SENDER = MailSender(Mailer("127.0.0.1", 9, timeout_seconds=1), GUARD)  # never called: settling talks to nobody
+SENDER = MailSender(Mailer("127.0.0.1", 9, timeout_seconds=1), GUARD, TEMPLATES)  # it never sends
 OUTCOMES: dict[type, MailAccepted | MailRefused] = {MailAccepted: MailAccepted(), MailRefused: MailRefused(REFUSAL)}
 MONEY = {"customer": "c", "currency": "EUR", "email": "c@shop.example", "total_cents": 1250, "amount_cents": 1250}
 
@@ -51,7 +52,7 @@ EXPECTED: dict[tuple[str | None, type], tuple[str, list[type[Effect]], list[str]
 }
 
 
-async def given(transaction: Transaction, order_id: UUID, kind: Kind, status: str | None) -> None:
+async def given(transaction: Transaction, order_id: UUID, kind: str, status: str | None) -> None:
     """A notification about this order in this state."""
     if status is not None:
         row = Notification(
@@ -134,7 +135,7 @@ def test_email_describes_its_event_and_is_the_same_on_a_retry(reason: str) -> No
         currency="EUR",
         reason=reason,
     )
-    mail, again = (compose(order_id, **effect.model_dump()) for _ in range(2))
+    mail, again = (compose(order_id, templates=TEMPLATES, **effect.model_dump()) for _ in range(2))
     assert mail == again
     message = message_from_bytes(mail.message)
     assert message["Subject"] == f"Your order {order_id} was cancelled"
@@ -152,7 +153,7 @@ def test_retried_email_keeps_the_amount_format_of_an_earlier_release() -> None:
 
     for payload, amount in ((stored, b" 5000 JPY "), (of_an_earlier_release, b" 50.00 JPY ")):
         effect = SENDER.read(replace(attempt_at(order_id), payload=payload))
-        message = message_from_bytes(compose(order_id, **effect.model_dump()).message)
+        message = message_from_bytes(compose(order_id, templates=TEMPLATES, **effect.model_dump()).message)
         text, html = (part.get_payload(decode=True) for part in message.get_payload())
         assert amount in text
         assert b">%s<" % amount.strip() in html

@@ -7,7 +7,7 @@ from dataclasses import dataclass
 import pytest
 from fastapi.routing import APIRoute
 
-import notification.api
+import notification.handlers
 import order.api
 import order.products
 import order.staff
@@ -32,7 +32,7 @@ ROUTERS = (
     payment.api.router,
     payment.mode.router,
     payment.settlement.api.router,
-    notification.api.router,
+    notification.handlers.emails.router,
 )
 NO_DAY = "2000-01-01"  # nothing was settled then
 

@@ -24,15 +24,16 @@ from chassis.effects import RetryableError, Unanswered
 from chassis.messaging import BrokerSettings, broker
 from chassis.runtime import SettingsError, TlsSettings
 from chassis.telemetry import tracing
-from notification.mail import Mailer
-from notification.settings import Settings, SmtpSettings
-from notification.templates import Mail
+from notification.settings import Settings
 from outside.certificates import Authority, Issued
 from outside.collector import Collector
 from outside.managed import Postgres, for_postgres, open_directory, own_postgres, serving
 from outside.waiting import eventually
 from quicksand.base.ports import HOST
 from quicksand.runtimes.native.program import installed
+from quicksand_email.mail import Mailer
+from quicksand_email.message import Mail
+from quicksand_email.settings import SmtpSettings
 from simulator.testing import free_port
 
 MAIL = Mail("somebody@customers.example", b"Subject: hello\r\n\r\nhello\r\n")

@@ -11,12 +11,8 @@ import pytest
 import yaml
 
 from chassis.effects import RetryableError, Unanswered
-from notification import needs
-from notification.mail import Mailer
-from notification.message import Mailbox as Address
-from notification.message import Sender
-from notification.settings import Settings, SmtpSettings
-from notification.templates import BUILT_IN, Templates, compose
+from notification.handlers import emails
+from notification.settings import Settings
 from order.email import deliverable
 from outside.certificates import Authority
 from outside.conda import program
@@ -28,6 +24,12 @@ from quicksand.base.waiting import until
 from quicksand.clients import mailbox
 from quicksand.clients.http import NotThereError, ask
 from quicksand.stack import probes
+from quicksand_email import needs
+from quicksand_email.mail import Mailer
+from quicksand_email.message import Mailbox as Address
+from quicksand_email.message import Sender
+from quicksand_email.settings import SmtpSettings
+from quicksand_email.templates import Templates, compose
 from shop.faults.simulated import FAULTS_AT
 from shop.history.client_record import Record
 from shop.invariants import outside
@@ -106,7 +108,8 @@ def notification(order):
 async def send(mailpit, order, to=None, security=None, **options):
     """Its confirmation, as the notification service sends it. Returns the server's reply if that rejects it."""
     row = notification(order)
-    facts = {"order_id": order.id, "amount_cents": order.total_cents, "currency": order.currency, **options}
+    facts = {"order_id": order.id, "amount_cents": order.total_cents, "currency": order.currency}
+    facts |= {"templates": Templates(emails.catalog), **options}
     async with Mailer("127.0.0.1", mailpit.smtp, 60, security=security) as mailer:
         result = await mailer.send(compose(row.id, template=row.kind, email=deliverable(to or order.email), **facts))
     assert not isinstance(result, Unanswered)
@@ -207,11 +210,11 @@ async def test_the_other_tests_can_reject_and_search_emails(session, mailpit):
 @pytest.mark.parametrize(("part", "prefix"), [("txt", ""), ("html", "as HTML, ")])
 async def test_verify_reads_both_parts_to_their_end(session, mailpit, tmp_path, part, prefix):
     for name in ("order_confirmed.txt", "order_confirmed.html"):
-        (tmp_path / name).write_text((BUILT_IN / name).read_text())
+        (tmp_path / name).write_text((emails.catalog.directory / name).read_text())
     file = tmp_path / f"order_confirmed.{part}"
     file.write_text(file.read_text().replace("are yours.", f"are yours.{' And so on.' * 50} Fee: 5.00 EUR."))
     order = confirmed("a@shop.example")
-    await send(mailpit, order, templates=Templates(tmp_path))
+    await send(mailpit, order, templates=Templates(emails.catalog, tmp_path))
 
     (finding,) = await verified(session, mailpit, order)
     assert finding.startswith(f"{prefix}it names a wrong amount")

@@ -4,9 +4,9 @@ from email import message_from_bytes
 
 import pytest
 
-from notification.mail import DeferredError
 from order.events import OrderConfirmed
 from quicksand.system import ViolationError
+from quicksand_email.mail import DeferredError
 from shop.actions import EMAIL, cancel, erase, place, prepare
 from shop.fakes import FakeMailer
 

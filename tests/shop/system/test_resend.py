@@ -3,8 +3,9 @@
 import pytest
 
 from chassis.personal import ERASED
-from notification.resend import QUEUED, NewAddress, resend
+from notification.handlers import emails
 from quicksand.ops.doctor import project
+from quicksand_email.resend import QUEUED, NewAddress, resend
 from shop.actions import erase, place, prepare
 from shop.fakes import UNKNOWN_RECIPIENT, FakeMailer
 
@@ -30,7 +31,7 @@ async def order(system):
 async def resend_to(system, order, address, by="sam"):
     async with system.world.step("notification", "an operator resends"):
         database = system.world.instances["notification"].database
-        counts = await resend(database, order_id=order, to=NewAddress(address, by))
+        counts = await resend(emails.catalog, database, subject=order, to=NewAddress(address, by))
     await system.settle()
     return counts
 

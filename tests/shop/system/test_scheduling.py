@@ -5,8 +5,8 @@ import pytest
 from chassis.data import ParkError
 from chassis.effects import request
 from chassis.messaging.parked import replaying
-from notification.effects import SendMail
-from notification.models import Notification
+from notification.handlers import emails
+from quicksand_email.models import Notification
 from shop.actions import cancel, place, prepare
 from shop.fakes import FakeMailer
 
@@ -37,7 +37,9 @@ async def parked(system, monkeypatch):
 async def test_a_superseded_effect_holds_up_nothing(system, parked):
     async with system.world.instances["notification"].database.transaction("resend") as transaction:
         notification = await transaction.locked(Notification, parked["aggregate_id"])
-        request(transaction, notification, SendMail.model_validate_json(parked["payload"]), supersedes=SendMail)
+        request(
+            transaction, notification, emails.effect.model_validate_json(parked["payload"]), supersedes=emails.effect
+        )
     await system.world.read("notification")
     await system.verify()
     assert set(await rows(system, "SELECT status FROM notifications")) == {"sent"}

@@ -4,7 +4,7 @@ import pytest
 
 from chassis.data import ParkError
 from chassis.telemetry import get_logger
-from notification import handlers
+from notification.mapping import KINDS
 from quicksand.explore import action, report
 from quicksand.explore.actions import Workload
 from quicksand.explore.player import Player
@@ -31,7 +31,7 @@ def _no_earlier_warnings(system_host, monkeypatch):
 
 @pytest.mark.parametrize(("fails", "result"), [(False, "INCONCLUSIVE"), (True, "FAILED")])
 async def test_explore_shows_a_warning_that_was_logged_only_once(system_host, monkeypatch, fails, result):
-    to_request, unwarned = handlers.to_request, ["nightly"]
+    to_request, unwarned = KINDS[0].to_request, ["nightly"]
 
     def warn_once(event):
         if unwarned:
@@ -40,7 +40,7 @@ async def test_explore_shows_a_warning_that_was_logged_only_once(system_host, mo
             raise ParkError("no rows")
         return to_request(event)
 
-    monkeypatch.setattr(handlers, "to_request", warn_once)
+    monkeypatch.setattr(KINDS[0], "to_request", warn_once)
     text = await searched(system_host, 1)
 
     assert text.startswith(result)

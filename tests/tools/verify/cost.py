@@ -10,12 +10,13 @@ from uuid import UUID, uuid5
 
 import aiohttp
 
-from notification.templates import compose
+from notification.handlers import emails
 from outside.recording import RecordingShop
 from quicksand.clients.addresses import Addresses
 from quicksand.clients.tokens import Tokens
 from quicksand.runtimes.native import NativeStack
 from quicksand.verify import checks
+from quicksand_email.templates import Templates, compose
 from tools.verify.world import simulator
 
 MOST = 1_000_000
@@ -199,5 +200,5 @@ def _earlier(id_: UUID) -> str:
 def _source(subject: str) -> bytes:
     """The confirmation that has this subject."""
     order = UUID(subject.split()[2])
-    facts = {"order_id": order, "amount_cents": 1250, "currency": "EUR"}
+    facts = {"order_id": order, "amount_cents": 1250, "currency": "EUR", "templates": Templates(emails.catalog)}
     return compose(uuid5(order, "order_confirmed"), template="order_confirmed", email="a@mail.example", **facts).message

@@ -35,7 +35,16 @@ async def test_verify_accepts_a_corrected_address_only_with_its_record(
     for reader in (customer, "admin"):
         await eventually(lambda: shop.notifications(reader, order_id), lambda found: "'failed'" in str(found))  # noqa: B023
 
-    command = [sys.executable, "-m", "shop.resend", str(order_id), "--to", email_of(corrected), "--by", "sam"]
+    command = [
+        sys.executable,
+        "-m",
+        "quicksand_email_ops.resend",
+        str(order_id),
+        "--to",
+        email_of(corrected),
+        "--by",
+        "sam",
+    ]
     environment = {**os.environ, "STACK": world.stack.name, "RUNTIME": "native"}
     done = await asyncio.to_thread(subprocess.run, command, env=environment, capture_output=True, text=True)
     assert (done.stderr, done.stdout.splitlines()[-1:]) == ("", ["1 queued again"])

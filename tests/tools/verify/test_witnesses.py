@@ -99,14 +99,14 @@ async def test_a_copy_within_the_first_lease_needs_a_lost_reply(world: World, *,
 
 @pytest.mark.parametrize("is_live", [False, True], ids=["complete", "live"])
 async def test_the_templates_checks_compare_the_mailbox_in_both_directions(world: World, *, is_live: bool) -> None:
-    template = runpy.run_path(str(KIT / "services/notification/template/checks/emails.py"))
+    template = runpy.run_path(str(KIT / "services/notification/quicksand_email/checks/emails.py"))
     subjects, since = ([world.paid, world.unmailable], datetime.now(UTC)) if is_live else (None, None)
     stray = str(uuid5(world.paid, "stray"))
     async with primary(world.addresses) as node:
 
         async def found(check: str, scope: object = subjects) -> str:
             with suppress(UncheckedError):  # another test's crash has left a duplicate
-                return " ".join(await template[check]({"notifications": node["notification"]}, world.addresses, scope))
+                return " ".join(await template[check](node, world.addresses, scope))
             return ""
 
         assert not any([await found("check_mailbox"), await found("check_rejections")])
@@ -125,7 +125,7 @@ async def test_the_templates_checks_compare_the_mailbox_in_both_directions(world
 
 @pytest.mark.parametrize("check", ["check_duplicates", "check_strays"])
 async def test_the_templates_checks_leave_open_what_a_restore_may_have_forgotten(world: World, check: str) -> None:
-    template = runpy.run_path(str(KIT / "services/notification/template/checks/emails.py"))
+    template = runpy.run_path(str(KIT / "services/notification/quicksand_email/checks/emails.py"))
     sent_as = confirmation(world.paid) if check == "check_duplicates" else f"{uuid5(world.paid, 'lost')}@mail.example"
     backdate = "UPDATE mails SET received_at = ? WHERE message_id = ? AND sender = 'a@mail.example'"
     async with primary(world.addresses) as node:
@@ -134,7 +134,7 @@ async def test_the_templates_checks_leave_open_what_a_restore_may_have_forgotten
             with simulator(world.stack, "mailsink", "mailbox.sqlite3") as mailbox:
                 assert mailbox.execute(backdate, (before.isoformat(), sent_as)).rowcount == 1
             with pytest.raises(UncheckedError, match="a restore"):
-                await template[check]({"notifications": node["notification"]}, world.addresses, None)
+                await template[check](node, world.addresses, None)
 
 
 async def test_a_second_copy_is_explained_by_a_fault_before_it(world: World) -> None:

@@ -60,16 +60,15 @@ def check_out(clone: Path, commit: str) -> None:
 
 
 def upgrade(clone: Path) -> None:
-    """Merge what is committed here. Where both sides have edited `notification`, the user's edit is made again."""
+    """Merge what is committed here. The user's edit of `notification` is made again, as the changelog says."""
     today = run(CHECKOUT, "git", "rev-parse", "HEAD").strip()
     (options,) = re.findall(r"^git (.*merge .*)v\d", UPGRADING.read_text(), re.MULTILINE)
     merge = (*GIT, *options.split(), "--no-ff", "--no-commit", today)
     run(clone, "sh", "-c", '"$@"; test -f .git/MERGE_HEAD', "-", *merge)
-    unmerged = run(clone, "git", "diff", "--name-only", "--diff-filter=U").split()
-    if own := [name for name in unmerged if name.startswith((one_more_event.SERVICE, one_more_event.TESTS))]:
-        edited = [f"{one_more_event.SERVICE}/{name}.py" for name in ("events", "mapping")]
-        run(clone, "git", "checkout", today, "--", *own, *edited)
-        one_more_event.follow(clone, clone / "docs" / "tutorials" / "one-more-event.md", only=edited)
+    run(clone, "git", "rm", "-r", "--quiet", "--force", "services/notification")
+    run(clone, "git", "checkout", today, "--", "services/notification")
+    edited = [f"{one_more_event.SERVICE}/{name}.py" for name in ("events", "mapping")]
+    one_more_event.follow(clone, clone / "docs" / "tutorials" / "one-more-event.md", only=edited)
     _port(clone)
     run(clone, "make", "generate")
     for tidy in ("check --select=I --fix", "format"):  # the new names sort and wrap differently

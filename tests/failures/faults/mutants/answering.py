@@ -18,12 +18,12 @@ from faults.mutants.mutant import Singles
 from faults.mutants.patching import around
 from faults.mutants.placing import Fate, forgetting
 from faults.mutants.victims import Hits
-from notification.api import NotificationOut
 from order import api, products
 from order.events import CancelRequested
 from order.models import Order
 from order.schemas import OrderAccepted
 from payment.api import PaymentOut
+from quicksand_email.api import NotificationOut
 
 SINGLES = Singles()
 

@@ -12,10 +12,7 @@ from sqlalchemy import text
 from faults.mutants.mutant import Singles
 from faults.mutants.patching import around
 from faults.mutants.victims import Hits
-from notification import effects as mail_effects
-from notification import handlers as mail_handlers
-from notification.mail import DeferredError
-from notification.outcomes import MailRefused
+from notification.mapping import KINDS
 from order import products, stock
 from order.events import PaymentCaptured
 from order.models import Order
@@ -23,6 +20,9 @@ from payment import decision
 from payment import handlers as payment_handlers
 from payment.inputs import CancelRequested, ChargeRequested
 from payment.models import Payment
+from quicksand_email import effects as mail_effects
+from quicksand_email.mail import DeferredError
+from quicksand_email.outcomes import MailRefused
 
 SINGLES = Singles()
 REPEAT_SECONDS = 600
@@ -182,7 +182,8 @@ def always_two_decimals(hits: Hits) -> None:
 
         return mapped
 
-    around(mail_handlers, "to_request", mapping)
+    for kind in KINDS:
+        around(kind, "to_request", mapping)
 
 
 @SINGLES.add("notification", "ordered again", "gets no mail about a second order of the same amount", 5)
@@ -204,7 +205,8 @@ def lookalike_mail_dropped(hits: Hits) -> None:
 
         return mapped
 
-    around(mail_handlers, "to_request", mapping)
+    for kind in KINDS:
+        around(kind, "to_request", mapping)
 
 
 @SINGLES.add("notification", "deferred", "never gets a mail that the server had only put off", 5)

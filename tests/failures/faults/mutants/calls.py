@@ -9,8 +9,9 @@ from chassis.effects import Attempt, Effect, Performer, request
 from faults.mutants.mutant import Mutant, Scenario
 from faults.mutants.patching import around, everywhere
 from faults.mutants.victims import name_of, of_order
-from notification.outcomes import MailAccepted
 from payment.inputs import ChargeCaptured, ChargeRefunded, ChargeVoided
+from quicksand_email.effects import MailSender
+from quicksand_email.outcomes import MailAccepted
 
 SERVICES = ("payment", "notification")
 UNUSED = ("refund_part", "note", "hold", "capture", "save_card")  # by the shop
@@ -42,6 +43,8 @@ def mutants() -> list[Mutant]:
 
 def _performers(service: str) -> dict[str, type[Performer[Any, Any]]]:
     """The service's, by their kinds of effect."""
+    if service == "notification":
+        return {"mail": MailSender}
     found = vars(importlib.import_module(f"{service}.effects")).values()
     performers = [part for part in found if isinstance(part, type) and issubclass(part, Performer)]
     return {performer.effect.kind: performer for performer in performers if hasattr(performer, "effect")}

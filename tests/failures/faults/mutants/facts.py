@@ -2,6 +2,7 @@
 
 from collections.abc import Callable, Mapping
 from datetime import datetime, timedelta
+from functools import partial
 from typing import Any
 
 from chassis.messaging.events import Contract, Event
@@ -95,16 +96,16 @@ def _wrong(event_type: str, field: str) -> str:
 
 def install(service: str) -> None:
     """Let the victims' events tell something else, or nothing."""
-    everywhere(service, outbox.emit, _telling)
+    everywhere(service, outbox.emit, partial(_telling, service))
 
 
-def _telling(emit: Callable[[Any, Any, Event], None]) -> Callable[[Any, Any, Event], None]:
+def _telling(service: str, emit: Callable[[Any, Any, Event], None]) -> Callable[[Any, Any, Event], None]:
     def told(session: Any, row: Any, event: Event) -> None:
-        name = name_of(row.customer)
-        if name == _silent(event.type):
+        name, event_type = name_of(row.customer), event.type.format(service=service)
+        if name == _silent(event_type):
             return
         for field in _fields(type(event)):
-            if name == _wrong(event.type, field):
+            if name == _wrong(event_type, field):
                 event = event.model_copy(update={field: _other(getattr(event, field))})
         emit(session, row, event)
 

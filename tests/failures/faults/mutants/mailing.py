@@ -13,10 +13,10 @@ from chassis.effects import Attempt
 from faults.mutants.mutant import Singles
 from faults.mutants.patching import around
 from faults.mutants.victims import Hits, alias
-from notification import effects
-from notification.effects import MailSender, SendMail
-from notification.outcomes import MailAccepted, MailRefused
-from notification.templates import Mail, write
+from quicksand_email import SendMail, effects
+from quicksand_email.effects import MailSender
+from quicksand_email.message import Mail, write
+from quicksand_email.outcomes import MailAccepted, MailRefused
 
 SINGLES = Singles()
 Outcome = MailAccepted | MailRefused

@@ -20,11 +20,11 @@ from chassis.resilience.breaker import Breaker
 from chassis.webhooks import Delivery
 from faults.mutants.patching import around, relayed
 from faults.mutants.victims import name_of, of_order, remember
-from notification.mail import DeferredError, Mailer
-from notification.templates import Mail
 from order.models import Order
 from payment import handlers
 from payment.effects import ChargeCard, Charger
+from quicksand_email.mail import DeferredError, Mailer
+from quicksand_email.message import Mail
 
 HELD_BACK = ("withdrawn", "expired")
 PLACED, CANCELLED = "order.placed.v1", "order.cancelled.v1"

@@ -1,6 +1,5 @@
 """Moves: for each transition in the state tables a mutant that does not make it."""
 
-import importlib
 import re
 from collections.abc import Callable, Mapping
 from functools import partial
@@ -9,14 +8,15 @@ from typing import Any
 import order.events as order
 import payment.inputs as payment
 from chassis.data.transitions import Table
+from chassis.engines import modules
 from faults.mutants.mutant import Mutant, Scenario
 from faults.mutants.patching import around
 from faults.mutants.victims import name_of, of_order
-from notification.inputs import MailRequested, ResendRequested
-from notification.models import TRANSITIONS as NOTIFICATION
-from notification.outcomes import MailAccepted, MailRefused
 from order.models import TRANSITIONS as ORDER
 from payment.models import TRANSITIONS as PAYMENT
+from quicksand_email.inputs import MailRequested, ResendRequested
+from quicksand_email.models import TRANSITIONS as NOTIFICATION
+from quicksand_email.outcomes import MailAccepted, MailRefused
 
 TABLES: Mapping[str, Table] = {"order": ORDER, "payment": PAYMENT, "notification": NOTIFICATION}
 CAPITAL = re.compile(r"(?<!^)(?=[A-Z])")
@@ -111,7 +111,7 @@ def mutants() -> list[Mutant]:
 
 def install(service: str) -> None:
     """Let the victims' rows stay as they are."""
-    models = importlib.import_module(f"{service}.models")
+    [models] = modules(service, "models")
     around(getattr(models, service.capitalize()), "apply", partial(_staying, service))
 
 

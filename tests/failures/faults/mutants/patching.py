@@ -7,6 +7,7 @@ from collections.abc import Callable, Iterable, Iterator
 from types import ModuleType
 from typing import Any
 
+from chassis.engines import packages
 from chassis.messaging.publishing import sending
 from chassis.messaging.publishing.handover import Handover
 
@@ -48,6 +49,7 @@ def relayed(change: Callable[[list[Any]], list[Any]]) -> None:
 
 
 def _modules(service: str) -> Iterator[ModuleType]:
-    for found in pkgutil.iter_modules(importlib.import_module(service).__path__):
-        if found.name not in STARTS:
-            yield importlib.import_module(f"{service}.{found.name}")
+    for package in packages(service):
+        for found in pkgutil.walk_packages(importlib.import_module(package).__path__, f"{package}."):
+            if not {*found.name.split(".")} & {*STARTS}:
+                yield importlib.import_module(found.name)

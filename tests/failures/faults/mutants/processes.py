@@ -23,12 +23,12 @@ from chassis.messaging.publishing import relay
 from chassis.messaging.publishing.handover import Handover
 from chassis.messaging.publishing.relay import Relay
 from chassis.timers import part as timers
-from notification.effects import MailSender
 from order.models import Order
 from payment.effects import VoidCharge, Voider
 from payment.events import OrderPlaced
 from payment.handlers import consumer
 from payment.inputs import ChargeVoided
+from quicksand_email.effects import MailSender
 
 FLAGGED = text("UPDATE outbox SET published_at = now() WHERE id = ANY(CAST(:ids AS uuid[]))")
 NOW = text("SELECT now()")

@@ -10,23 +10,20 @@ import json
 from collections.abc import Awaitable, Sequence
 from dataclasses import replace
 from email.errors import HeaderParseError
-from typing import Any, Self
-from uuid import UUID
+from typing import Any
 
 from chassis.data import Changes
-from chassis.effects import Attempt, Effect, Performer, RetryableError, Unanswered
+from chassis.effects import Attempt, Performer, RetryableError, Unanswered
 from chassis.messaging import emit
 from chassis.resilience import Guard
 from chassis.telemetry import log_failure
-from notification.events import MailContent, upcast
-from notification.inputs import MailRequested
-from notification.mail import DeferredError, Mailer, RejectedError
-from notification.mapping import ATTACHMENTS, Kind
-from notification.message import DEFAULT_SENDER, Attach, Attachment, Sender
-from notification.models import Notification
-from notification.outcomes import MailAccepted, MailRefused
-from notification.published import NotificationFailed, NotificationSent
-from notification.templates import BrokenTemplateError, Templates, compose
+from quicksand_email.kinds import SendMail
+from quicksand_email.mail import DeferredError, Mailer, RejectedError
+from quicksand_email.message import DEFAULT_SENDER, Attach, Attachment, Sender
+from quicksand_email.models import Notification
+from quicksand_email.outcomes import MailAccepted, MailRefused
+from quicksand_email.published import NotificationFailed, NotificationSent
+from quicksand_email.templates import BrokenTemplateError, Templates, compose
 
 ATTACH_SHARE = 0.2  # the share of the call's timeout for producing attachments; sending needs the rest
 
@@ -40,50 +37,30 @@ GIVE_UP_TRIES = 200  # required besides the age, because an email may be old onl
 Outcome = MailAccepted | MailRefused
 
 
-class SendMail(Effect, MailContent, kind="mail"):
-    """Send one email. An empty `mail_from` or `reply_to` stands for the service's setting."""
-
-    template: Kind
-    order_id: UUID
-    email: str
-    mail_from: str = ""
-    reply_to: str = ""
-    ordering_key: str = ""  # the recipient, so that one full mailbox holds up no other
-
-    @classmethod
-    def of(cls, wanted: MailRequested, kind: Kind, subject: UUID) -> Self:
-        fields = wanted.model_dump(exclude={"customer", "key", "sender", "template"})
-        template: Any = wanted.template or kind  # validated as a `Kind`
-        return cls(
-            template=template, order_id=subject, mail_from=wanted.sender, ordering_key=wanted.email.lower(), **fields
-        )
-
-
 class MailSender(Performer[SendMail, Outcome]):
     """Sends emails. An outage or a rejected login only delays them. An email deferred for days is given up."""
 
-    effect = SendMail
     outcome_window_seconds = 0.2  # outcomes may wait this long to share a commit; that does not delay the email itself
 
-    def __init__(
-        self, mailer: Mailer, guard: Guard, templates: Templates | None = None, sender: Sender = DEFAULT_SENDER
-    ) -> None:
+    def __init__(self, mailer: Mailer, guard: Guard, templates: Templates, sender: Sender = DEFAULT_SENDER) -> None:
         super().__init__(guard)
+        self._catalog = templates.catalog
+        self.effect = self._catalog.effect
         self._mailer = mailer
         self._templates = templates
         self._sender = sender
 
     def read(self, attempt: Attempt) -> SendMail:
         """Parse the stored email. An earlier release may have stored it, and even sent it."""
-        current = upcast(json.loads(attempt.payload), maybe_sent=True)
+        current = self._catalog.request.upcast(json.loads(attempt.payload), maybe_sent=True)
         return super().read(replace(attempt, payload=json.dumps(current)))
 
     async def perform(self, effect: SendMail, attempt: Attempt) -> Outcome | Unanswered[Outcome]:
         """Render and send the email. An invalid address fails the email; a broken template delays it until fixed."""
         fields = effect.model_dump(exclude={"ordering_key"})
         try:
-            if attach := ATTACHMENTS.get(effect.template):
-                variables = fields | fields.get("variables", {})
+            if attach := self._catalog.attachments.get(effect.template):
+                variables = fields | fields["variables"]
                 fields["attachments"] = await self._produce_attachments(attach, variables)
             mail = compose(attempt.aggregate_id, templates=self._templates, sender=self._sender, **fields)
             reply = await self._mailer.send(mail)

@@ -1,7 +1,7 @@
 """A fake SMTP client, for `quicksand explore` and for the pytest fixture `system`."""
 
-from notification.mail import Mailer
-from notification.message import Mail
+from quicksand_email.mail import Mailer
+from quicksand_email.message import Mail
 
 
 class FakeMailer(Mailer):

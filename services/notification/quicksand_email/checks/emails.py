@@ -13,13 +13,14 @@ from typing import Any
 from uuid import UUID
 
 from chassis.personal import ERASED
+from quicksand.base.services import user_of
 from quicksand.clients import mailbox
 from quicksand.clients.addresses import Addresses
 from quicksand.clients.database import Node
 from quicksand.clients.http import NotThereError, session
 from quicksand.verify.report import UncheckedError
 
-DATABASE = "notifications"
+SERVICE = user_of("quicksand_email").name
 CHOSEN = "($1::uuid[] IS NULL OR order_id = ANY($1))"
 SENT = f"SELECT id, order_id, kind, email FROM notifications WHERE status = 'sent' AND {CHOSEN}"  # noqa: S608  constants
 STUCK = f"""
@@ -49,18 +50,18 @@ Arrival = tuple[str, str]  # a Message-ID, and a recipient
 
 async def check_mailbox(databases: Node, addresses: Addresses, subjects: list[UUID] | None) -> list[str]:
     """A sent email has not arrived, or has reached another address."""
-    sent = await databases[DATABASE].fetch(SENT, subjects)
+    sent = await databases[SERVICE].fetch(SENT, subjects)
     return _wrong(sent, [each for message in await _messages(addresses, sent, subjects) for each in _arrivals(message)])
 
 
 async def check_duplicates(databases: Node, addresses: Addresses, subjects: list[UUID] | None) -> list[str]:
     """An email has arrived more often than lost replies and expired leases explain."""
-    rows = await databases[DATABASE].fetch(ATTEMPTED, subjects)
+    rows = await databases[SERVICE].fetch(ATTEMPTED, subjects)
     arrived = defaultdict(list)
     for message in await _messages(addresses, rows, subjects):
         arrived[_local_part(message["MessageID"])].append(_arrived_at(message))
     repeated = [(row, sorted(times)) for row in rows if len(times := arrived[str(row["id"])]) > 1]
-    started = await databases[DATABASE].fetchval(STARTED)
+    started = await databases[SERVICE].fetchval(STARTED)
     if wrong := [_name(row) for row, times in repeated if sum(at >= started for at in times) > row["attempts"]]:
         return wrong
     replies = await _replies(addresses, [row for row, _ in repeated])
@@ -78,7 +79,7 @@ async def check_duplicates(databases: Node, addresses: Addresses, subjects: list
 
 async def check_rejections(databases: Node, addresses: Addresses, subjects: list[UUID] | None) -> list[str]:
     """An email counts as rejected, but the mail server has not rejected it."""
-    rows = await databases[DATABASE].fetch(f"{ATTEMPTED} AND status = 'failed' AND reason ~ '^5[0-9]{{2}}'", subjects)
+    rows = await databases[SERVICE].fetch(f"{ATTEMPTED} AND status = 'failed' AND reason ~ '^5[0-9]{{2}}'", subjects)
     logged = {(reply["recipient"].lower(), reply["reply"][:3]) for reply in await _replies(addresses, rows)}
     return [
         _name(row)
@@ -89,7 +90,7 @@ async def check_rejections(databases: Node, addresses: Addresses, subjects: list
 
 async def check_strays(databases: Node, addresses: Addresses, since: datetime | None) -> list[str]:
     """An email has the Message-ID of a notification that does not exist."""
-    # Other copies of this service use the same mail server.
+    # A service with a copy of this engine uses the same mail server.
     senders = [connection for connection in databases.values() if await connection.fetchval(HAS_EMAILS)]
     strays: dict[str, datetime] = {}
     async with session() as client:
@@ -97,7 +98,7 @@ async def check_strays(databases: Node, addresses: Addresses, since: datetime | 
             ids = {id_: _arrived_at(message) for message in page if (id_ := _notification_id(message["MessageID"]))}
             known = {row[0] for connection in senders for row in await connection.fetch(KNOWN, [*ids])}
             strays |= {id_: at for id_, at in ids.items() if id_ not in known}
-    started = await databases[DATABASE].fetchval(STARTED)
+    started = await databases[SERVICE].fetchval(STARTED)
     wrong = sorted(id_ for id_, at in strays.items() if at >= started)
     if strays and not wrong:
         raise UncheckedError("emails from before Postgres started, whose notifications a restore may have lost")
@@ -106,15 +107,15 @@ async def check_strays(databases: Node, addresses: Addresses, since: datetime | 
 
 async def check_fake_mailbox(databases: Node, fake: Callable[[type], Any]) -> list[str]:
     """A sent email has not arrived, or has reached another address."""
-    from notification.fakes import FakeMailer  # noqa: PLC0415  the control room lacks the service's code
+    from quicksand_email.fakes import FakeMailer  # noqa: PLC0415  the control room lacks the service's code
 
     arrivals = [(message_from_bytes(each.message)["Message-ID"], each.recipient) for each in fake(FakeMailer).sent]
-    return _wrong(await databases[DATABASE].fetch(SENT, None), arrivals)
+    return _wrong(await databases[SERVICE].fetch(SENT, None), arrivals)
 
 
 async def check_progress(databases: Node, subjects: list[UUID] | None) -> list[str]:
     """An email waits, and nothing will send it."""
-    return [f"{kind} of {subject}" for subject, kind in await databases[DATABASE].fetch(STUCK, subjects)]
+    return [f"{kind} of {subject}" for subject, kind in await databases[SERVICE].fetch(STUCK, subjects)]
 
 
 def _simulator(addresses: Addresses) -> str:

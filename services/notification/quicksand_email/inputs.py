@@ -1,22 +1,22 @@
-"""The inputs of the notification service. `mapping.py` turns each consumed event into a `MailRequested`."""
+"""The inputs of an email's state machine. A `Kind` turns a consumed event into a `MailRequested`."""
 
 import json
-from typing import Self
+from functools import cache
+from typing import Any
 from uuid import UUID, uuid5
 
-from pydantic import ConfigDict, ValidationInfo, field_validator, model_validator
+from pydantic import BaseModel, ConfigDict, JsonValue, ValidationInfo, field_validator
+from pydantic.fields import FieldInfo
 
 from chassis.data import ParkError
-from notification.events import MailContent
-from notification.message import Mailbox
-
-RESERVED = frozenset({"order_id", "email", "money", "subject", "self"})  # variables that this service or Jinja sets
+from quicksand_email.message import Mailbox
 
 
-class MailRequested(MailContent):
+class MailRequested(BaseModel):
     """Send an email about the event's aggregate, such as a purchase.
 
     A repeat of the same kind and `key` is ignored if it has the same recipient and variables, and else rejected.
+    A subclass may declare further variables as fields. Another release may read them, so changes must be additive.
     """
 
     # Errors are logged, and the inputs contain email addresses.
@@ -24,6 +24,7 @@ class MailRequested(MailContent):
 
     customer: str  # the user who may read the email's status
     email: str
+    variables: dict[str, JsonValue] = {}  # for the templates
     key: str = ""  # distinguishes several emails of one kind, such as two reminders, or two recipients
     template: str = ""  # the kind whose templates are used; default: the email's own kind
     sender: str = ""  # as `Name <address>`; default: QS_MAIL_FROM
@@ -44,18 +45,21 @@ class MailRequested(MailContent):
             raise ParkError(f"the email's {info.field_name} is no address: {advice}") from None
         return value
 
-    @model_validator(mode="after")
-    def _check_variables(self) -> Self:
-        """Raise `ParkError` for a variable that the templates would not get."""
-        if reserved := RESERVED.intersection(getattr(self, "variables", ())):
-            raise ParkError(
-                f"the service sets the variable {min(reserved)} itself: rename it in mapping.py, then replay"
-            )
-        return self
+    @staticmethod
+    def upcast(stored: dict[str, Any], *, maybe_sent: bool) -> dict[str, Any]:
+        """Override it to convert what an earlier release has stored. With `maybe_sent`, the text must stay the same."""
+        return stored
+
+    @classmethod
+    @cache
+    def content_fields(cls) -> dict[str, FieldInfo]:
+        """Return the fields that the templates get: `variables`, and those of a subclass."""
+        envelope = MailRequested.model_fields.keys() - {"variables"}
+        return {name: field for name, field in cls.model_fields.items() if name not in envelope}
 
     def digest(self, salt: UUID) -> UUID:
         """Hash the variables. Defaults are left out, so that a new optional field changes no stored digest."""
-        variables = self.model_dump(mode="json", include=set(MailContent.model_fields), exclude_defaults=True)
+        variables = self.model_dump(mode="json", include=set(self.content_fields()), exclude_defaults=True)
         return uuid5(salt, json.dumps(variables, sort_keys=True))
 
 

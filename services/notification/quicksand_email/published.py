@@ -1,16 +1,16 @@
-"""The events that the notification service publishes."""
+"""The events that the service publishes. Each type begins with the service's name."""
 
 from chassis.messaging import Event
 
 
-class NotificationSent(Event, type="notification.sent.v1"):
+class NotificationSent(Event, type="{service}.sent.v1"):
     """The mail server has accepted an email."""
 
     kind: str
     key: str = ""
 
 
-class NotificationFailed(Event, type="notification.failed.v1"):
+class NotificationFailed(Event, type="{service}.failed.v1"):
     """An email has failed permanently. If an operator resends it, another event follows."""
 
     kind: str
@@ -18,7 +18,7 @@ class NotificationFailed(Event, type="notification.failed.v1"):
     key: str = ""
 
 
-class RepeatRejected(Event, type="notification.repeat_rejected.v1"):
+class RepeatRejected(Event, type="{service}.repeat_rejected.v1"):
     """A request was not sent: an email of this kind and key has other variables or another recipient."""
 
     kind: str

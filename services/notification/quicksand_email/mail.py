@@ -19,9 +19,9 @@ from chassis.effects import RateLimitedError, RetryableError, Unanswered
 from chassis.runtime import NotOfferedError
 from chassis.telemetry import mask_addresses
 from chassis.values import printable
-from notification.message import Mail
-from notification.replies import PERMANENT, Cause, Step, classify
-from notification.settings import SmtpSettings
+from quicksand_email.message import Mail
+from quicksand_email.replies import PERMANENT, Cause, Step, classify
+from quicksand_email.settings import SmtpSettings
 
 OK = 250
 FORWARDED = 251

@@ -9,9 +9,8 @@ from sqlalchemy.orm import Mapped, mapped_column
 
 from chassis.data import Base, Changes, StateMachine, Verdict, table
 from chassis.personal import personal
-from notification.inputs import MailRequested, ResendRequested
-from notification.mapping import Kind
-from notification.outcomes import MailAccepted, MailRefused
+from quicksand_email.inputs import MailRequested, ResendRequested
+from quicksand_email.outcomes import MailAccepted, MailRefused
 
 Status = Literal["waiting", "sent", "failed"]
 
@@ -36,7 +35,7 @@ class Notification(StateMachine):
     __table_args__ = (Index("notifications_subject", "order_id"),)
     transitions = TRANSITIONS
 
-    order_id: Mapped[UUID]
+    order_id: Mapped[UUID]  # the subject, whatever the service calls it
     customer: Mapped[str]
     kind: Mapped[str]
     key: Mapped[str] = mapped_column(default="")
@@ -81,6 +80,3 @@ class AddressCorrection(Base):
 def notification_id(order_id: UUID, kind: str, key: str = "") -> UUID:
     """Derive the email's id and so its Message-ID. Even after a restore, mail clients then recognize a duplicate."""
     return uuid5(order_id, f"{kind}/{key}" if key else kind)
-
-
-__all__ = ["TRANSITIONS", "AddressCorrection", "Kind", "Notification", "ResendRequested", "Status", "notification_id"]

@@ -73,7 +73,7 @@ class Sender:
         return replace(self, **{name: Mailbox.parse(text) for name, text in headers.items() if text})
 
 
-DEFAULT_FROM = "Quicksand Tickets <shop@quicksand.example>"
+DEFAULT_FROM = "hello@quicksand.example"
 DEFAULT_SENDER = Sender(Mailbox.parse(DEFAULT_FROM))
 
 
@@ -94,8 +94,8 @@ class Attachment:
             raise ValueError(f"{self.media_type!r} is no media type of a file: write one such as application/pdf")
 
 
-# Produces an email's attachments from the variables of its templates. It runs at each attempt to send the email.
 Attach = Callable[[Mapping[str, Any]], Awaitable[Sequence[Attachment]]]
+"""Produces an email's attachments from the variables of its templates. It runs at each attempt to send the email."""
 
 
 @dataclass(frozen=True)

@@ -1,4 +1,4 @@
-"""For `python -m chassis check notification`: tries the mail server, the sender and the templates. Nothing is sent."""
+"""For `python -m chassis check SERVICE`: tries the mail server, the sender and the templates. Nothing is sent."""
 
 import time
 from contextlib import closing
@@ -8,18 +8,19 @@ import aiosmtplib
 from chassis.check import Finding
 from chassis.runtime import TlsError
 from chassis.values import printable
-from notification.mail import ABOUT_GREETING, EHLO_ADVICE, MIN_ERROR_CODE, OK, UNREACHABLE, connect
-from notification.replies import Cause, classify
-from notification.settings import Settings, SmtpSettings
-from notification.templates import BrokenTemplateError, Templates
+from quicksand_email.emails import catalog_of
+from quicksand_email.mail import ABOUT_GREETING, EHLO_ADVICE, MIN_ERROR_CODE, OK, UNREACHABLE, connect
+from quicksand_email.replies import Cause, classify
+from quicksand_email.settings import EmailSettings, SmtpSettings
+from quicksand_email.templates import BrokenTemplateError, Templates
 
 ANSWER_SECONDS = 10.0
 
 
-async def check(settings: Settings) -> list[Finding]:
+async def check(settings: EmailSettings) -> list[Finding]:
     findings = [await _server(settings.smtp, settings.sender.author.address, settings.effect.timeout_seconds)]
     try:
-        Templates(settings.custom_templates)
+        Templates(catalog_of(type(settings).__module__.partition(".")[0]), settings.mail_templates_dir)
     except BrokenTemplateError as error:
         findings.append(Finding(ok=False, sentence=str(error)))
     return findings

@@ -1,4 +1,4 @@
-"""Queue failed emails again, after the cause is repaired. The running notification service then sends them.
+"""Queue failed emails again, after the cause is repaired. The running service then sends them.
 
 An email that is waiting or sent is left alone, so the command can be repeated. With --to, one subject's failed emails
 go to another address, and both addresses are recorded with the name in --by.
@@ -10,6 +10,7 @@ import json
 from collections import Counter
 from contextlib import suppress
 from datetime import datetime
+from importlib import import_module
 from typing import Any, NamedTuple
 from uuid import UUID
 
@@ -19,13 +20,11 @@ from sqlalchemy.exc import DBAPIError
 from chassis.data import Cause, ConnectError, Database, Transaction, uuid7
 from chassis.effects import request
 from chassis.personal import ERASED
-from notification.effects import SendMail
-from notification.events import upcast
-from notification.inputs import ResendRequested
-from notification.mapping import SUPERSEDED_BY
-from notification.message import is_recipient
-from notification.models import AddressCorrection, Notification
-from notification.settings import Settings
+from quicksand_email.emails import catalog_of
+from quicksand_email.inputs import ResendRequested
+from quicksand_email.kinds import Catalog
+from quicksand_email.message import is_recipient
+from quicksand_email.models import AddressCorrection, Notification
 
 BATCH = 100
 QUEUED, SELECTED = "queued again", "would be queued again"
@@ -43,7 +42,7 @@ FAILED = text("""
         FROM notifications AS failed
             LEFT JOIN effects ON subject = failed.order_id AND aggregate_id = failed.id AND effects.kind = 'mail'
         WHERE status = 'failed' AND strpos(failed.reason, :reason) > 0
-          AND (CAST(:order_id AS uuid) IS NULL OR order_id = :order_id) AND lower(:recipient) IN ('', lower(email))
+          AND (CAST(:subject AS uuid) IS NULL OR order_id = :subject) AND lower(:recipient) IN ('', lower(email))
         ORDER BY failed.id, seq DESC) AS latest
     WHERE CAST(:since AS timestamptz) IS NULL OR done_at >= :since
     ORDER BY seq
@@ -62,9 +61,10 @@ class SeveralRecipientsError(Exception):
 
 
 async def resend(
+    catalog: Catalog,
     database: Database,
     *,
-    order_id: UUID | None = None,
+    subject: UUID | None = None,
     since: datetime | None = None,
     reason: str = "",
     recipient: str = "",
@@ -72,10 +72,10 @@ async def resend(
     dry_run: bool = False,
 ) -> Counter[str]:
     """Request the failed emails that match all arguments again, and print a line for each. Returns counts by result."""
-    if to and not order_id:
-        raise ValueError("`to` needs `order_id`, or every customer's failed emails would go to that address")
-    chosen = {"order_id": order_id, "since": since, "reason": reason, "recipient": recipient}
-    rows = await database.fetch(FAILED, {**chosen, "superseded_by": json.dumps(SUPERSEDED_BY)})
+    if to and not subject:
+        raise ValueError("`to` needs `subject`, or every customer's failed emails would go to that address")
+    chosen = {"subject": subject, "since": since, "reason": reason, "recipient": recipient}
+    rows = await database.fetch(FAILED, {**chosen, "superseded_by": json.dumps(catalog.superseded_by)})
     if to and len(recipients := sorted({row.email.lower() for row in rows if row.payload and not row.outdated})) > 1:
         raise SeveralRecipientsError(f"the failed emails were for {', '.join(recipients)}: choose one with --recipient")
     counts = Counter[str]()
@@ -83,7 +83,7 @@ async def resend(
         batch = rows[start : start + BATCH]
         results = {row.id: OUTDATED if row.outdated else SELECTED if row.payload else EXPIRED for row in batch}
         if not dry_run:
-            results |= await _queue(database, [row for row in batch if results[row.id] == SELECTED], to)
+            results |= await _queue(catalog, database, [row for row in batch if results[row.id] == SELECTED], to)
         for row in batch:
             name = f"{row.kind} {row.key}".strip()
             print(f"{row.order_id} {name} ({' '.join(row.reason.split())}): {results[row.id]}")
@@ -91,7 +91,7 @@ async def resend(
     return counts
 
 
-async def _queue(database: Database, rows: list[Row[Any]], to: NewAddress | None) -> dict[UUID, str]:
+async def _queue(catalog: Catalog, database: Database, rows: list[Row[Any]], to: NewAddress | None) -> dict[UUID, str]:
     results = {row.id: CHANGED for row in rows}
     async with database.transaction("resend") as transaction:
         await transaction.lock(Notification, results)
@@ -99,11 +99,11 @@ async def _queue(database: Database, rows: list[Row[Any]], to: NewAddress | None
             notification = await transaction.locked(Notification, row.id)
             if notification and notification.email != ERASED and notification.apply(ResendRequested(), transaction):
                 transaction.cause = Cause(row.correlation_id, row.causation_id, notification.partition)
-                stored = upcast(json.loads(row.payload), maybe_sent=False)
+                stored = catalog.request.upcast(json.loads(row.payload), maybe_sent=False)
                 if to and to.recipient != notification.email:
                     _correct_address(transaction, notification, to)
                 stored |= {"email": notification.email, "ordering_key": notification.email.lower()}
-                mail = SendMail.model_validate({"template": row.kind, **stored})
+                mail = catalog.effect.model_validate({"template": row.kind, **stored})
                 request(transaction, notification, mail, tenant=notification.customer)
                 results[row.id] = QUEUED
     return results
@@ -124,12 +124,12 @@ def _correct_address(transaction: Transaction, notification: Notification, to: N
     notification.email = to.recipient
 
 
-def parse_arguments(parser: argparse.ArgumentParser) -> argparse.Namespace:
+def parse_arguments(parser: argparse.ArgumentParser, argv: list[str] | None = None) -> argparse.Namespace:
     """Parse the command line into the keyword arguments of `resend`. Exits after a usage error."""
     add_arguments(parser)
-    arguments = parser.parse_args()
+    arguments = parser.parse_args(argv)
     by = vars(arguments).pop("by")
-    if arguments.to and not arguments.order_id:
+    if arguments.to and not arguments.subject:
         parser.error("--to needs an ID, or every customer's failed emails would go to that address")
     if bool(arguments.to) != bool(by):
         parser.error("--to and --by go together: give the new address, and your name for the record")
@@ -138,7 +138,7 @@ def parse_arguments(parser: argparse.ArgumentParser) -> argparse.Namespace:
 
 
 def add_arguments(parser: argparse.ArgumentParser) -> None:
-    parser.add_argument("order_id", nargs="?", type=UUID, metavar="ID", help="only the emails about this subject")
+    parser.add_argument("subject", nargs="?", type=UUID, metavar="ID", help="only the emails about this subject")
     parser.add_argument("--since", type=_time, metavar="TIME", help="only failures since, as 2026-01-31T12:00:00Z")
     parser.add_argument("--reason", default="", metavar="TEXT", help="only failures whose reason contains this text")
     parser.add_argument(
@@ -168,18 +168,18 @@ def _name(value: str) -> str:
     return value.strip()
 
 
-async def _run(arguments: argparse.Namespace) -> Counter[str]:
-    database = Database(Settings.load().database)
+async def _run(service: str, arguments: argparse.Namespace) -> Counter[str]:
+    database = Database(import_module(f"{service}.settings").Settings.load().database)
     try:
-        return await resend(database, **vars(arguments))
+        return await resend(catalog_of(service), database, **vars(arguments))
     finally:
         await database.close()
 
 
-def main() -> None:
-    arguments = parse_arguments(argparse.ArgumentParser(prog="python -m notification.resend", description=__doc__))
+def main(service: str, argv: list[str]) -> None:
+    arguments = parse_arguments(argparse.ArgumentParser(prog=f"python -m {service} resend", description=__doc__), argv)
     try:
-        counts = asyncio.run(_run(arguments))
+        counts = asyncio.run(_run(service, arguments))
     except (ConnectError, DBAPIError, OSError) as error:
         reason = str(error).partition("\n")[0]
         raise SystemExit(f"the service's database failed ({reason}): repeat the command for the rest") from None
@@ -188,7 +188,3 @@ def main() -> None:
     except KeyboardInterrupt:
         raise SystemExit("interrupted: repeat the command for the rest") from None
     print("\n".join(f"{count:,} {result}" for result, count in counts.items()) or "no failed email matches")
-
-
-if __name__ == "__main__":
-    main()

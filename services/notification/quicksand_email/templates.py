@@ -3,13 +3,12 @@
 The HTML part is `KIND.html`, or else the text inside `layout.html`.
 """
 
-import codecs
 import traceback
 from collections.abc import Mapping, Sequence
 from contextlib import suppress
-from functools import cache, partial
+from functools import partial
 from pathlib import Path
-from typing import NamedTuple, get_args
+from typing import NamedTuple
 from uuid import UUID
 
 from jinja2 import (
@@ -22,12 +21,10 @@ from jinja2 import (
 )
 
 from chassis.values import amount
-from notification.inputs import RESERVED
-from notification.mapping import SAMPLES, Kind
-from notification.message import DEFAULT_SENDER, Attachment, Mail, Sender, write
+from quicksand_email.kinds import Catalog
+from quicksand_email.message import DEFAULT_SENDER, Attachment, Mail, Sender, write
 
-BUILT_IN = Path(__file__).with_name("mails")
-SAMPLE = {"order_id": UUID(int=0), "email": "customer@example.com"}
+DEFAULTS = Path(__file__).with_name("mails")
 LAYOUT = "layout.html"
 FROM_TEXT = "(from the text).html"
 FROM_TEXT_SOURCE = """{% extends "layout.html" -%}
@@ -53,14 +50,16 @@ def money(cents: int, currency: str, decimals: int | None = None) -> str:
 
 
 class Templates:
-    """The email templates. A file in `directory` replaces the built-in one of the same name. Files are read once.
+    """The email templates. A file in `custom_directory` replaces the service's built-in one of the same name.
 
+    That directory may be relative to the service's package. Files are read once.
     The constructor renders every kind of email with sample values, so that `BrokenTemplateError` is raised at startup.
     """
 
-    def __init__(self, directory: Path | None = None) -> None:
-        kinds: tuple[Kind, ...] = get_args(Kind)
-        files, custom = _files(BUILT_IN), _files(directory) if directory else {}
+    def __init__(self, catalog: Catalog, custom_directory: Path | str = "") -> None:
+        self.catalog, kinds = catalog, catalog.names
+        files = _files(DEFAULTS) | _files(catalog.directory)
+        custom = _files(catalog.directory.parent / custom_directory) if custom_directory else {}
         known = {*files, *(f"{kind}.html" for kind in kinds)}
         for name, file in custom.items():
             if name not in known and not name.startswith("_"):
@@ -72,7 +71,7 @@ class Templates:
         self._sources = {name: (_read(file), str(file), None) for name, file in (files | custom).items()}
         self._sources[FROM_TEXT] = (FROM_TEXT_SOURCE, FROM_TEXT, None)
         # The built-in layout has another brand, so a custom text gets only a custom layout.
-        framed = files | custom if LAYOUT in custom else files.keys() - custom.keys() if LAYOUT in files else ()
+        framed = files | custom if LAYOUT in custom else files.keys() - custom.keys()
         self._html: dict[str, str] = {kind: FROM_TEXT for kind in kinds if f"{kind}.txt" in framed}
         self._html |= {kind: f"{kind}.html" for kind in kinds if f"{kind}.html" in self._sources}
         self._environment = Environment(
@@ -87,13 +86,14 @@ class Templates:
                 self._environment.get_template(name)
             except TemplateSyntaxError as error:
                 raise self._explained(name, error) from error
+        built_in = {catalog.subject_field: UUID(int=0), "email": "customer@example.com", "money": money}
         for kind in kinds:
-            for sample in SAMPLES.get(kind) or [{}]:
-                if reserved := sorted(sample.keys() & RESERVED):
+            for sample in catalog.samples[kind] or [{}]:
+                if reserved := sorted(sample.keys() & catalog.built_in_variables):
                     raise BrokenTemplateError(
                         f"the service sets the variable {reserved[0]} itself: rename that of {kind}"
                     )
-                self.render(kind, {**sample, **SAMPLE, "money": money})
+                self.render(kind, {**sample, **built_in})
 
     def render(self, kind: str, variables: dict[str, object]) -> Content:
         """Render one kind of email. Values are escaped in the HTML part. Raises `BrokenTemplateError`."""
@@ -129,7 +129,7 @@ class Templates:
     def _explained(self, name: str, error: Exception) -> BrokenTemplateError:
         """Build an error that names the mistake's file and line: the last template frame in Jinja's traceback."""
         if name not in self._sources:
-            return BrokenTemplateError(f"the email template {BUILT_IN / name} is missing: write it")
+            return BrokenTemplateError(f"the email template {self.catalog.directory / name} is missing: write it")
         if isinstance(error, TemplateSyntaxError):
             return _broken(error.filename, error.lineno, error.message)
         files = {file for _, file, _ in self._sources.values()}
@@ -163,12 +163,8 @@ def _files(directory: Path) -> dict[str, Path]:
 
 
 def _read(file: Path) -> str:
-    """Read a file in UTF-8, or in UTF-16 with a byte order mark, as editors on Windows may save it."""
     try:
-        content = file.read_bytes()
-        return content.decode(
-            "utf-16" if content.startswith((codecs.BOM_UTF16_LE, codecs.BOM_UTF16_BE)) else "utf-8-sig"
-        )
+        return file.read_text(encoding="utf-8-sig")
     except OSError as error:
         raise BrokenTemplateError(
             f"the email template {file} cannot be read ({error.strerror}): correct its mode"
@@ -177,16 +173,13 @@ def _read(file: Path) -> str:
         raise _broken(file, error.object.count(b"\n", 0, error.start) + 1, "save the file as UTF-8") from error
 
 
-_built_in = cache(Templates)
-
-
 def compose(
     id_: UUID,
     *,
     template: str,
     email: str,
+    templates: Templates,
     decimals: int | None = None,
-    templates: Templates | None = None,
     sender: Sender = DEFAULT_SENDER,
     mail_from: str = "",
     reply_to: str = "",
@@ -200,6 +193,6 @@ def compose(
     Raises `BrokenTemplateError`, and `ValueError` for an invalid address.
     """
     values = {**(variables or {}), **fields, "email": email, "money": partial(money, decimals=decimals)}
-    content = (templates or _built_in()).render(template, values)
+    content = templates.render(template, values)
     shown = sender.showing(mail_from, reply_to) if mail_from or reply_to else sender
     return Mail(email, write(id_, email, *content, sender=shown, attachments=attachments), sender.author.address)
