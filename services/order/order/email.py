@@ -6,6 +6,9 @@ shop cannot check before it charges the customer.
 
 A quoted local part is accepted, because mobile carriers have issued addresses that are valid only in quotation marks:
 `"a..b"@docomo.ne.jp`.
+
+The package email-validator is not used. It rejects deliverable domains, such as `ab--cd.example` and Persian ones with
+a non-joiner, and it lowercases some local parts.
 """
 
 import re
