@@ -5,9 +5,7 @@ from typing import Any
 
 from quicksand.base.tokens import ADMIN
 from quicksand.clients import client
-from quicksand.clients.client import KEY, PROBLEM, UNANSWERED, Answer, Headers
-
-__all__ = ["KEY", "PROBLEM", "UNANSWERED", "Answer", "Client", "Headers", "Items"]
+from quicksand.clients.client import Answer, Headers
 
 Items = Mapping[str, int]  # units by SKU
 

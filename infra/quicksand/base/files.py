@@ -15,15 +15,15 @@ REMEDIES = {
 }
 
 
-def write_atomically(file: Path, text: str, *, mode: int | None = None) -> None:
-    """Write UTF-8 text. A reader sees the old content or the new, also after a crash or on a full disk.
+def write_atomically(file: Path, content: str | bytes, *, mode: int | None = None) -> None:
+    """Write text as UTF-8. A reader sees the old content or the new, also after a crash or on a full disk.
 
     A new file gets `mode`, or else what the umask allows. An existing file keeps its mode, and also its owner if this
     user may set the owner. A symbolic link is followed. A container that mounts the file itself, not its directory,
     keeps seeing the old content. The directory must be writable. Raises `OSError` with the file's name.
     """
     try:
-        _replace(file.resolve(), text.encode(), mode)
+        _replace(file.resolve(), content.encode() if isinstance(content, str) else content, mode)
     except OSError as error:
         raise OSError(error.errno, error.strerror, str(file)) from None
 

@@ -4,14 +4,27 @@ While a password is being rotated, its file has the new password in the first li
 """
 
 from pathlib import Path
+from secrets import token_urlsafe
 
 from quicksand.base.errors import StackError
 from quicksand.base.secret_files import secret_problem
 from quicksand.base.services import DECLARED, EXTERNAL, SERVICES, names
+from quicksand.base.shared_secrets import SHARED_SECRETS
 
 POSTGRES_ROLES = names.postgres_roles(SERVICES)
 RABBITMQ_USERS = names.broker_users(DECLARED)
 FILES = dict(names.password_files(SERVICES, EXTERNAL))
+
+
+def new() -> str:
+    """Return a random password that needs no quoting in a URL, a shell or a server's configuration."""
+    return token_urlsafe(24)
+
+
+def missing(directory: Path, *more: str) -> dict[Path, str]:
+    """Return a new password for each file that the directory lacks: of the users, the shared secrets, and `more`."""
+    places = (*FILES.values(), *(shared.place for shared in SHARED_SECRETS), *more)
+    return {directory / place: new() for place in places if not (directory / place).exists()}
 
 
 def of_service(name: str) -> dict[str, str]:

@@ -3,6 +3,7 @@
 import ssl
 from collections.abc import AsyncIterator, Sequence
 from contextlib import asynccontextmanager
+from datetime import datetime
 from typing import Any
 
 import aiohttp
@@ -10,6 +11,8 @@ import aiohttp
 from quicksand.base.errors import StackError
 
 TIMEOUT_SECONDS = 60.0  # enough for a response with ten thousand rows on a busy host
+
+Pages = AsyncIterator[list[dict[str, Any]]]
 
 
 @asynccontextmanager
@@ -50,3 +53,14 @@ async def ask(client: aiohttp.ClientSession, method: str, url: str, body: object
         raise StackError(
             f"{url} does not respond ({str(error) or type(error).__name__}); see quicksand status"
         ) from None
+
+
+async def pages(
+    client: aiohttp.ClientSession, url: str, name: str, *, limit: int, since: datetime | None, after: int | None = 0
+) -> Pages:
+    """Page through the list `name` of a simulator: the rows after the number `after`, or else since `since`."""
+    window = {"since": since.isoformat()} if since else {}
+    while after is not None:
+        page = await ask(client, "GET", url, None, after=after, limit=limit, **window)
+        after = page["next"]
+        yield page[name]

@@ -1,17 +1,15 @@
 """Finds emails by their Message-ID or their time, at the SMTP simulator or at Mailpit."""
 
-from collections.abc import AsyncIterator, Iterable
+from collections.abc import Iterable
 from datetime import datetime
 from typing import Any
 
 import aiohttp
 
-from quicksand.clients.http import NotThereError, ask
+from quicksand.clients.http import NotThereError, Pages, ask, pages
 
 BATCH_SIZE = 1_000  # the most ids that the simulator accepts in one request
 PAGE = 5_000
-
-Pages = AsyncIterator[list[dict[str, Any]]]
 
 
 async def look_up(client: aiohttp.ClientSession, url: str, ids: Iterable[object]) -> list[dict[str, Any]]:
@@ -37,7 +35,7 @@ async def arrivals(client: aiohttp.ClientSession, url: str, since: datetime | No
     At Mailpit, a new arrival can make an email appear twice.
     """
     try:
-        async for page in _pages(client, f"{url}/api/v1/arrivals", "messages", since, 0):
+        async for page in pages(client, f"{url}/api/v1/arrivals", "messages", limit=PAGE, since=since):
             yield page
     except NotThereError:  # Mailpit only lists the newest first
         start = 0
@@ -55,14 +53,4 @@ def replies(client: aiohttp.ClientSession, url: str, since: datetime | None = No
     The log has rejections, and acceptances that the sender may not have read (`heard` is false for those). Raises
     `NotThereError` at Mailpit, which has no log, and `StackError`.
     """
-    return _pages(client, f"{url}/api/v1/log", "replies", since, after)
-
-
-async def _pages(
-    client: aiohttp.ClientSession, url: str, name: str, since: datetime | None, after: int | None
-) -> Pages:
-    window = {"since": since.isoformat()} if since else {}
-    while after is not None:
-        page = await ask(client, "GET", url, None, after=after, limit=PAGE, **window)
-        after = page["next"]
-        yield page[name]
+    return pages(client, f"{url}/api/v1/log", "replies", limit=PAGE, since=since, after=after)

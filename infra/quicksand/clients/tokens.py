@@ -5,9 +5,9 @@ from collections.abc import Mapping
 from pathlib import Path
 from typing import Self
 
-from quicksand.base.tokens import ADMIN, ALGORITHM, AUDIENCE, DEV_KEY_MARK, LIFETIME_SECONDS, Signer
+from quicksand.base.tokens import ADMIN, Signer
 
-__all__ = ["ADMIN", "ALGORITHM", "AUDIENCE", "DEV_KEY_MARK", "LIFETIME_SECONDS", "Tokens"]
+__all__ = ["ADMIN", "Tokens"]
 
 
 class Tokens(Signer):

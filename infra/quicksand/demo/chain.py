@@ -3,8 +3,6 @@
 A saga is identified by its *subject*, the id of the aggregate that the events are about.
 """
 
-import asyncio
-import time
 from collections.abc import Iterable
 from contextlib import suppress
 from dataclasses import dataclass
@@ -13,6 +11,7 @@ from uuid import UUID
 from quicksand.base.project import PROJECT
 from quicksand.clients.broker import Subscribers
 from quicksand.clients.database import Node
+from quicksand.clients.polling import polls
 from quicksand.clients.sagas import Saga, fetching, read
 from quicksand.stack import StackError
 
@@ -67,13 +66,10 @@ class Chains:
 
     async def asked_for(self, subject: UUID, service: str, kind: str) -> None:
         """Wait until the service has requested an effect of this kind for the subject."""
-        deadline = time.monotonic() + TIMEOUT_SECONDS
-        while (service, kind) not in {(name, row["kind"]) for name, row in (await self._read(subject)).effects}:
-            if time.monotonic() > deadline:
-                raise StackError(
-                    f"no {kind} of {PROJECT.subject} {subject} within {TIMEOUT_SECONDS} s: see quicksand status"
-                )
-            await asyncio.sleep(POLL_SECONDS)
+        async for _ in polls(TIMEOUT_SECONDS, POLL_SECONDS):
+            if (service, kind) in {(name, row["kind"]) for name, row in (await self._read(subject)).effects}:
+                return
+        raise StackError(f"no {kind} of {PROJECT.subject} {subject} within {TIMEOUT_SECONDS} s: see quicksand status")
 
     async def subjects(self, ids: Iterable[str]) -> list[UUID]:
         """Return those of the `ids` that are the subject of an event, without duplicates."""
@@ -89,19 +85,14 @@ class Chains:
 
         Raises `StackError` if an event or effect is parked, or is still unhandled after `TIMEOUT_SECONDS`.
         """
-        deadline = time.monotonic() + TIMEOUT_SECONDS
-        while True:
+        async for _ in polls(TIMEOUT_SECONDS, POLL_SECONDS):
             saga = await self._read(subject)
             missing = self._missing(subject, saga)
             if not saga.events and not missing:  # do not wait: a command's events are committed before its response
                 raise StackError(f"no service has emitted an event about {subject}: show the id of a saga's subject")
             if not missing:
                 return Chain(subject, self._steps(saga))
-            if time.monotonic() > deadline:
-                raise StackError(
-                    f"{PROJECT.subject} {subject} still waits for {', '.join(missing)}: try quicksand doctor"
-                )
-            await asyncio.sleep(POLL_SECONDS)
+        raise StackError(f"{PROJECT.subject} {subject} still waits for {', '.join(missing)}: try quicksand doctor")
 
     async def _read(self, subject: UUID) -> Saga:
         return (await read(fetching(self._node), [subject], self._node))[subject]

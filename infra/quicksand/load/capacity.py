@@ -20,7 +20,6 @@ from quicksand.load.words import ONE, SUBJECTS
 DAY_SECONDS, MONTH_DAYS = 86_400, 30
 MAX_UTILIZATION = 0.6  # the target utilization of a core at the peak; beyond it, queueing delays grow fast
 MULTI_CORE = ("postgres", "rabbitmq", "edge")  # components that use several cores
-NODES = 2  # primary and replica; each writes all of the WAL
 SERVICE_CORES = 1  # one event loop
 MIN_SAMPLES = 6  # the fewest samples from which a growth rate is computed
 MIN_SAGAS = 100

@@ -3,14 +3,13 @@
 import argparse
 import os
 import runpy
-import subprocess
 import sys
 from collections.abc import Callable
 from pathlib import Path
 
 from chassis import cli
 from quicksand import runtimes
-from quicksand.base import own_servers
+from quicksand.base import own_servers, programs
 from quicksand.base.errors import StackError
 from quicksand.base.parser import Parser
 from quicksand.base.services import ADDRESSES, SERVICES
@@ -65,10 +64,7 @@ def output_as(service: str, *module_and_arguments: str) -> str:
     else:
         variables = stack.variables(service)
     argv = [sys.executable, "-m", *module_and_arguments]
-    done = subprocess.run(argv, env=os.environ | variables, capture_output=True, encoding="utf-8", check=False)  # noqa: S603  our own modules
-    if done.returncode:
-        raise StackError(f"{service}: {done.stderr.strip()}")
-    return done.stdout
+    return programs.run(argv, name=service, env=os.environ | variables).stdout
 
 
 def _remote_variables(service: str) -> dict[str, str]:

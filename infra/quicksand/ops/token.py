@@ -7,7 +7,8 @@ from argparse import ArgumentTypeError
 from chassis import durations
 from quicksand.base.errors import StackError
 from quicksand.base.parser import Parser
-from quicksand.clients.tokens import LIFETIME_SECONDS, Tokens
+from quicksand.base.tokens import LIFETIME_SECONDS
+from quicksand.clients.tokens import Tokens
 
 
 def main() -> None:

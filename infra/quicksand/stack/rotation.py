@@ -20,21 +20,19 @@ from contextlib import contextmanager
 from functools import partial
 from hashlib import sha256
 from pathlib import Path
-from secrets import token_urlsafe
 
+from quicksand.base import passwords
 from quicksand.base.errors import StackError
 from quicksand.base.keys import RELOAD_SECONDS
 from quicksand.base.locks import try_lock
-from quicksand.base.passwords import FILES
-from quicksand.base.passwords import read as read_password
 from quicksand.base.services import ROOM, SIDECARS
 from quicksand.stack.stack import Stack
 
 TOKENS = "tokens"
-KINDS = (TOKENS, *dict.fromkeys(path.partition("/")[0] for path in FILES.values()))  # postgres, rabbitmq, ..
+KINDS = (TOKENS, *dict.fromkeys(path.partition("/")[0] for path in passwords.FILES.values()))  # postgres, rabbitmq, ..
 # The password files of sidecars' roles. They are not rotated, because the stack does not administer that Postgres
 # server.
-EXTERNAL = {FILES[f"{name}_{kind}"] for name in SIDECARS for kind in ("app", "owner")}
+EXTERNAL = {passwords.FILES[f"{name}_{kind}"] for name in SIDECARS for kind in ("app", "owner")}
 Lines = Mapping[str, list[str]]  # maps a file's relative path to its lines: the new password, then the old ones
 
 
@@ -42,9 +40,11 @@ def rotate(stack: Stack, kinds: Collection[str]) -> None:
     """Rotate the secrets of these kinds, and of any kind whose rotation was interrupted. Raises `StackError`."""
     directory = stack.own_secrets
     with _rotation_lock(directory):
-        for user in FILES:  # validate each file: reading raises if servers and services would parse it differently
-            read_password(directory, user)
-        found = {path: read(directory / path) for path in FILES.values()}
+        for (
+            user
+        ) in passwords.FILES:  # validate each file: reading raises if servers and services would parse it differently
+            passwords.read(directory, user)
+        found = {path: read(directory / path) for path in passwords.FILES.values()}
         wanted = {*kinds, *(_kind(path) for path, lines in found.items() if len(lines) > 1)}
         old = {path: lines for path, lines in found.items() if _kind(path) in wanted and path not in EXTERNAL}
         replace = partial(_replace, stack, directory, old) if old else stack.tell_services
@@ -58,7 +58,7 @@ def rotate(stack: Stack, kinds: Collection[str]) -> None:
 
 def _replace(stack: Stack, directory: Path, old: Lines) -> None:
     """Replace the passwords in `old` with new random ones: steps 1 to 4 above, apart from the key."""
-    new, kinds = {path: token_urlsafe(24) for path in old}, set(map(_kind, old))
+    new, kinds = {path: passwords.new() for path in old}, set(map(_kind, old))
     _update_redis(stack, new)
     write(directory, {path: [password, *old[path]] for path, password in new.items()})
     stack.tell_services()
@@ -90,7 +90,7 @@ def is_current(directory: Path, deployed: Mapping[str, str]) -> bool:
 
     def matches(path: str, content: str) -> bool:
         ours = read(directory / path)
-        if path in FILES.values():
+        if path in passwords.FILES.values():
             return bool({*ours} & {line.strip() for line in content.splitlines()})
         # The ids of the public keys, the newest first.
         own, theirs = ([key["kid"] for key in json.loads(text)["keys"]] for text in ("".join(ours), content))

@@ -8,11 +8,11 @@ from pathlib import Path
 from typing import TypeVar
 from uuid import UUID
 
-from quicksand.clients.history import Fault, Line, Recorder, record_fault, stream, unknown
+from quicksand.clients.history import Fault, Line, stream, unknown
 from shop.history import lines
 from shop.history.lines import OK, Placed, ProductPut
 
-__all__ = ["Price", "Record", "Recorder", "Shelf", "read", "record_fault", "stream"]  # re-exported for compatibility
+__all__ = ["Price", "Record", "Shelf", "read", "stream"]
 
 LineT = TypeVar("LineT")
 Price = tuple[int, str]  # cents and currency

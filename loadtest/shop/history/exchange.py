@@ -7,11 +7,9 @@ from urllib.parse import parse_qsl, unquote
 from pydantic import ValidationError
 
 from quicksand.base.tokens import ADMIN
-from quicksand.clients.history import READING, REPLAYED, SERVED_BY, TOKEN, Exchange, Line, Status, default_line
+from quicksand.clients.history import READING, REPLAYED, SERVED_BY, Exchange, Line, Status, default_line
 from shop.history import lines
 from shop.history.lines import ACCEPTED, OK
-
-__all__ = ["CURRENCY", "TOKEN", "Exchange", "line"]  # `TOKEN` and `Exchange` are re-exported for compatibility
 
 CURRENCY = "EUR"  # the default for a product
 ROUTES = ("orders", "products", "payments", "notifications")  # the first path segments of the shop's own API

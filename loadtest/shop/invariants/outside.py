@@ -8,7 +8,7 @@ from typing import Any
 import aiohttp
 
 from quicksand.clients import mailbox
-from quicksand.clients.http import ask
+from quicksand.clients.http import ask, pages
 from shop.invariants.contents import content_of, read_each, read_sources
 from shop.invariants.mails import DOMAIN
 from shop.invariants.rows import Entry, Mail, ProviderRequest
@@ -22,11 +22,11 @@ Pages = AsyncIterator[list[Document]]
 
 
 def ledger_pages(client: aiohttp.ClientSession, url: str, since: datetime | None = None) -> Pages:
-    return _pages(client, f"{url}/v1/ledger", "entries", since)
+    return pages(client, f"{url}/v1/ledger", "entries", limit=PAGE, since=since)
 
 
 def request_pages(client: aiohttp.ClientSession, url: str, since: datetime | None = None) -> Pages:
-    return _pages(client, f"{url}/v1/requests", "requests", since)
+    return pages(client, f"{url}/v1/requests", "requests", limit=PAGE, since=since)
 
 
 async def mail_pages(client: aiohttp.ClientSession, url: str) -> Pages:
@@ -147,12 +147,3 @@ async def read_ledger(client: aiohttp.ClientSession, url: str) -> dict[str, list
 async def read_mails(client: aiohttp.ClientSession, url: str) -> dict[str, list[Mail]]:
     """Read all emails into memory. Use this only for a stack with few orders."""
     return mails_of([mail async for page in whole_mail_pages(client, url) for mail in page])
-
-
-async def _pages(client: aiohttp.ClientSession, url: str, name: str, since: datetime | None = None) -> Pages:
-    window = {"since": since.isoformat()} if since else {}
-    after: int | None = 0
-    while after is not None:
-        page = await ask(client, "GET", url, None, after=after, limit=PAGE, **window)
-        after = page["next"]
-        yield page[name]

@@ -13,7 +13,8 @@ import pytest
 from chassis.http.keys import KeyFile
 from quicksand.base import keys
 from quicksand.base.shared_secrets import SHARED_SECRETS
-from quicksand.clients.tokens import LIFETIME_SECONDS, Tokens
+from quicksand.base.tokens import LIFETIME_SECONDS
+from quicksand.clients.tokens import Tokens
 from quicksand.runtimes.docker import preflight
 from quicksand.runtimes.docker.production import COMMITTED, make_secrets, rotate_key
 from quicksand.runtimes.kubernetes import secret

@@ -8,6 +8,7 @@ import pytest
 
 from quicksand.clients import broker, database
 from quicksand.clients.addresses import Addresses
+from quicksand.clients.history import Recorder
 from quicksand.clients.http import ask, session
 from quicksand.clients.tokens import Tokens
 from quicksand.demo.chain import Chains
@@ -16,7 +17,6 @@ from quicksand.verify import quiescence
 from shop.demo import stories
 from shop.demo.shop import Shop
 from shop.demo.stories import Stage
-from shop.history import client_record
 from shop.simulators import provider_faults
 from tools.verify.world import UNMAILABLE, World
 
@@ -30,7 +30,7 @@ def addresses(stack: NativeStack) -> Addresses:
 @pytest.fixture(scope="session")
 async def stage(stack: NativeStack, addresses: Addresses, record: Path) -> AsyncIterator[Stage]:
     """What the demonstration's stories are played with."""
-    with client_record.Recorder(record) as recorder:
+    with Recorder(record) as recorder:
         async with database.connect(addresses) as databases, aiohttp.ClientSession() as http:
             shop = Shop(http, addresses.edge, recorder, Tokens.load(stack.name))
             for product in stories.PRODUCTS:
@@ -52,7 +52,7 @@ async def world(stack: NativeStack, addresses: Addresses, stage: Stage, record: 
         await story(stage)
         for story in (stories.paid, stories.declined, stories.cancelled_before_capture, stories.cancelled_after_capture)
     ]
-    with client_record.Recorder(record) as recorder:
+    with Recorder(record) as recorder:
         async with aiohttp.ClientSession() as http:
             shop = Shop(http, addresses.edge, recorder, Tokens.load(stack.name), UNMAILABLE)
             played.append(await shop.place({"qs-test-concert-floor": 1}, "tok_ok"))

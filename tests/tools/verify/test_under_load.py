@@ -14,12 +14,12 @@ import aiohttp
 import pytest
 
 from quicksand.base.errors import StackError
+from quicksand.clients.history import Recorder
 from quicksand.clients.tokens import Tokens
 from quicksand.runtimes.native import NativeStack
 from quicksand.verify.report import UUIDS
 from shop.bench.run import own_stack
 from shop.demo.shop import Product, Shop
-from shop.history import client_record
 from tools.verify.cost import Copies
 from tools.verify.world import charged_again, confirmation, simulator
 
@@ -110,7 +110,7 @@ def faults(stack: NativeStack) -> Iterator[Callable[[], None]]:
 
 @pytest.mark.timeout(3600)
 async def test_thirty_live_runs_find_each_planted_fault_at_once_and_nothing_else(tmp_path) -> None:
-    with own_stack("live-load") as stack, client_record.Recorder(tmp_path / "told") as recorder, ExitStack() as lasting:
+    with own_stack("live-load") as stack, Recorder(tmp_path / "told") as recorder, ExitStack() as lasting:
         stack.up()
         async with aiohttp.ClientSession() as http:
             shop = Shop(http, stack.url("edge"), recorder, Tokens.load(stack.name))

@@ -121,8 +121,8 @@ class Service:
 
         If `given` is `os.environ`, .env is read too.
         """
-        if self.sidecar and given is os.environ and (file := CHECKOUT / ".env").exists():
-            given = {**env_file.read(file), **given}
+        if self.sidecar and given is os.environ:
+            given = env_file.settings()
         return {name: given[variable] for name, variable in self.overriding.items() if variable in given}
 
     def in_checkout(self, variables: Mapping[str, str]) -> dict[str, str]:

@@ -1,13 +1,13 @@
 """The variables with which `docker compose` builds the images."""
 
 import os
-import tempfile
 from collections.abc import Iterator
 from contextlib import suppress
 from pathlib import Path
 
 from quicksand.base import env_file
 from quicksand.base.checkout import CHECKOUT
+from quicksand.base.files import write_atomically
 from quicksand.runtimes.docker import images
 from quicksand.stack import StackError
 
@@ -27,7 +27,10 @@ def variables() -> dict[str, str]:
         found[name] = str(file)
         if not file.is_relative_to(CHECKOUT):
             with suppress(OSError):  # only builds need the file, and they call `check_secrets` first
-                found[name] = str(_copy(file, COPIES / f"{name}-{file.name}"))
+                COPIES.mkdir(exist_ok=True)
+                copy = COPIES / f"{name}-{file.name}"
+                write_atomically(copy, file.read_bytes(), mode=0o600)  # a pip.conf may contain a password
+                found[name] = str(copy)
     return found
 
 
@@ -48,14 +51,3 @@ def _secrets() -> Iterator[tuple[str, Path]]:
         if value := os.environ.get(name) or written.get(name) or default:
             file = env_file.path(str(value))
             yield name, (file if file.exists() else CHECKOUT / file).resolve()
-
-
-def _copy(file: Path, copy: Path) -> Path:
-    """Copy a file atomically. Only the owner may read the copy, because a pip.conf may contain a password."""
-    content = file.read_bytes()
-    if not copy.exists() or copy.read_bytes() != content:
-        COPIES.mkdir(exist_ok=True)
-        with tempfile.NamedTemporaryFile(dir=COPIES, delete=False) as new:
-            new.write(content)
-        Path(new.name).replace(copy)
-    return copy

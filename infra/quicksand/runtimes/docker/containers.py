@@ -112,11 +112,6 @@ class Container:
             raise StackError(f"{self.name} does not run: start it with: quicksand start {self.name}")
         return [*self.engine, "exec", "--interactive", *options, self.id, *command]
 
-    def variable(self, name: str) -> str:
-        """Return the value of one of the container's environment variables, or an empty string."""
-        lines = json.loads(docker.run(*self.engine, "inspect", "--format", "{{json .Config.Env}}", self.id))
-        return next((line.partition("=")[2] for line in lines if line.startswith(f"{name}=")), "")
-
     def mounted(self, target: str) -> Path:
         """Return the host path that is mounted at `target`."""
         mounts = json.loads(docker.run(*self.engine, "inspect", "--format", "{{json .Mounts}}", self.id))

@@ -39,7 +39,7 @@ def check_all(project: str, variables: Mapping[str, str], chosen: Images) -> Non
     for shared in SHARED_SECRETS:
         require_readable_file(shared_file(shared))
     if node := containers.of(project).get("postgres-1"):
-        backup_settings.reject_forgotten(node.variable(backup_settings.VARIABLE))
+        backup_settings.reject_forgotten(node.environment.get(backup_settings.VARIABLE, ""))
     building.check_secrets()
     require_readable(bind_sources(variables, chosen))
     check_volumes(project)

@@ -5,15 +5,13 @@ world-readable, in a directory that only its owner can enter.
 """
 
 import json
-import secrets
 from collections.abc import Callable
 from contextlib import ExitStack
 from pathlib import Path
 
-from quicksand.base import certificates, env_file, keys
+from quicksand.base import certificates, env_file, keys, passwords
 from quicksand.base.checkout import INFRA
 from quicksand.base.files import write_atomically
-from quicksand.base.shared_secrets import SHARED_SECRETS
 from quicksand.base.tokens import LIFETIME_SECONDS
 from quicksand.runtimes.docker import containers, images
 from quicksand.runtimes.docker.preflight import COOKIE, ETCD, NODES, PASSWORDS, PRODUCTION, SIGNING_KEY, TOKEN_KEYS
@@ -92,8 +90,7 @@ def rotate_key(directory: Path, tell_services: Callable[[], None] = lambda: None
 
 
 def _missing(directory: Path) -> dict[Path, str]:
-    files = [directory / path for path in (*PASSWORDS, COOKIE, *(shared.place for shared in SHARED_SECRETS))]
-    made = {file: secrets.token_urlsafe(24) for file in files if not file.exists()}
+    made = passwords.missing(directory, *PASSWORDS, COOKIE)
     private, public = directory / SIGNING_KEY, directory / TOKEN_KEYS
     # Generate keys only if both are absent. A single file means that tokens are signed elsewhere, or a key was lost.
     if not (private.exists() or public.exists()):

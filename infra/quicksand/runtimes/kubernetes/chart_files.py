@@ -118,9 +118,9 @@ def _risks() -> Row:
     return found
 
 
-def host_ports(base: int = DEFAULT_BASE) -> dict[str, str]:
+def host_ports() -> dict[str, str]:
     """Return the variables with the simulators' host ports, for links in a browser."""
-    return {port.host_variable: str(base + port.offset) for port in PORTS}
+    return {port.host_variable: str(DEFAULT_BASE + port.offset) for port in PORTS}
 
 
 def environment(container: Row, variables: Mapping[str, str]) -> dict[str, str]:

@@ -5,10 +5,9 @@ secrets shared with a simulator. Each process gets copies of only the secrets th
 QS_SECRETS_DIR). Each copy is named after the setting that it provides.
 """
 
-import secrets
 from pathlib import Path
 
-from quicksand.base.passwords import FILES, RABBITMQ_USERS, of_service, read
+from quicksand.base.passwords import FILES, RABBITMQ_USERS, missing, of_service, read
 from quicksand.base.services import SERVICES
 from quicksand.base.shared_secrets import SHARED_SECRETS
 from quicksand.runtimes.native.layout import Layout, write
@@ -17,10 +16,8 @@ from quicksand.runtimes.native.layout import Layout, write
 def generate(layout: Layout) -> None:
     """Create the missing passwords, and distribute all of them. Existing passwords stay."""
     layout.secrets.mkdir(mode=0o700, parents=True, exist_ok=True)
-    for path in (*FILES.values(), *(shared.place for shared in SHARED_SECRETS)):
-        file = layout.secrets / path
-        if not file.exists():
-            write(file, secrets.token_urlsafe(24))
+    for file, new in missing(layout.secrets).items():
+        write(file, new)
     for user in FILES:  # validate each file: reading raises if servers and services would parse it differently
         password(layout, user)
     distribute(layout)
