@@ -19,6 +19,7 @@ services:
     develop:
       watch:
         - {action: sync+restart, path: services/payment/payment, target: /opt/service/payment}
+        - {action: sync+restart, path: services/payment/quicksand_payment, target: /opt/service/quicksand_payment}
         - {action: sync+restart, path: services/chassis/chassis, target: /opt/service/chassis}
   notification:
     <<: *watched

@@ -4,14 +4,14 @@ Each `check_*` function returns the violations that it finds, and its docstring 
 """
 
 from collections.abc import Iterable
-from functools import partial
+from typing import Literal
 
 from chassis.personal import ERASED
-from provider import charges
 from provider.cards import SlowRefund
 from quicksand.explore import action
 from quicksand.system import System
-from shop.fakes import UNKNOWN_RECIPIENT, FakeMailer, FakeProvider
+from quicksand_payment.fakes import FakeProvider
+from shop.fakes import UNKNOWN_RECIPIENT, FakeMailer
 
 EMAIL = "ann@shop.example"
 # Only customers with this address are erased, because an erasure adds many steps to a simulated run.
@@ -94,7 +94,8 @@ def _waits_for_customer(system: System, order: str) -> bool:
 
 @action(after=place, when=_waits_for_customer, confirms=[True, True, False])
 async def decide_at_bank(system: System, order: str, *, confirms: bool) -> None:
-    system.fake(FakeProvider).apply(order, charges.confirm if confirms else charges.reject)
+    provider = system.fake(FakeProvider)
+    (provider.confirm if confirms else provider.reject)(order)
 
 
 def _is_captured(system: System, order: str) -> bool:
@@ -106,18 +107,18 @@ def _is_captured(system: System, order: str) -> bool:
 @action(after=place, when=_is_captured, cents=[None, 100])
 async def refund_in_dashboard(system: System, order: str, cents: int | None) -> None:
     """Refund all or a part at the provider, as staff."""
-    system.fake(FakeProvider).apply(order, partial(charges.refund_by_hand, amount_cents=cents))
+    system.fake(FakeProvider).refund_by_hand(order, cents)
     await system.webhook(
         "/payments/webhooks", {"type": "charge.refunded", "data": {"key": order}, "timestamp": system.now}
     )
 
 
 @action(after=place, when=_is_captured, result=["won", "lost"])
-async def dispute(system: System, order: str, result: str) -> None:
+async def dispute(system: System, order: str, result: Literal["won", "lost"]) -> None:
     """The customer's bank opens a dispute, and decides it."""
     body = {"type": "charge.dispute.updated", "data": {"key": order}}
     for status in ("open", result):
-        system.fake(FakeProvider).apply(order, partial(charges.dispute, status=status))
+        system.fake(FakeProvider).dispute(order, status)
         await system.webhook("/payments/webhooks", body | {"timestamp": system.now})
 
 

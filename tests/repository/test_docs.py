@@ -196,7 +196,7 @@ def test_quicksand_has_the_commands_and_their_options(page: Path) -> None:
             command, rest = commands.find(words)
             delegated = {"parked": "chassis", "outbox": "chassis", "resend": "quicksand_email.resend"}
             delegated |= {"backfill": "chassis.backfill", "run-script": "chassis", "run-job": "chassis"}
-            delegated |= {"resolve-refund": "payment.resolve"}
+            delegated |= {"resolve-refund": "quicksand_payment.commands.resolve"}
             text = sources(delegated.get(command.name, command.module))
             options = {word.partition("=")[0] for word in rest if word.startswith("--")} - {"--help"}
             assert [option for option in options if f'"{option}"' not in text] == [], words

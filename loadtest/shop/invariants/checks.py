@@ -11,7 +11,6 @@ from datetime import datetime
 from functools import partial
 from uuid import UUID
 
-from payment_ops.stripe_account import StripeAccount
 from quicksand.base.errors import StackError
 from quicksand.clients.addresses import Addresses
 from quicksand.clients.database import Node
@@ -20,6 +19,7 @@ from quicksand.verify.report import Result
 from quicksand.verify.scope import Scoped
 from quicksand.verify.snapshot import Snapshot
 from quicksand.verify.window import Batch, Window
+from quicksand_payment_ops.stripe_account import StripeAccount
 from shop.invariants import (
     acknowledgements,
     asynchronous,

@@ -7,10 +7,10 @@ from dataclasses import dataclass, field
 import aiohttp
 from pydantic_core import to_json
 
-from payment_ops.stripe_account import StripeAccount
 from quicksand.clients import mailbox
 from quicksand.clients.http import NotThereError
 from quicksand.verify.spool import Row, Spool, subject_of
+from quicksand_payment_ops.stripe_account import StripeAccount
 from shop.invariants import outside
 from shop.invariants.rows import Failures, MailLog
 

@@ -15,7 +15,6 @@ from uuid import UUID
 import asyncpg
 from pydantic_core import from_json, to_json
 
-from payment_ops.stripe_account import account_of
 from quicksand.clients.database import Connection, Node
 from quicksand.clients.http import session
 from quicksand.verify.deliveries import Events
@@ -24,6 +23,7 @@ from quicksand.verify.progress import progress
 from quicksand.verify.scope import Scoped
 from quicksand.verify.snapshot import Snapshot
 from quicksand.verify.spool import FIRST, LAST, Row, Spool, array, spooling
+from quicksand_payment_ops.stripe_account import account_of
 from shop.history import on_disk
 from shop.history.client_record import Record
 from shop.invariants import charges, outside, rows

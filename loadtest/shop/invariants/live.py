@@ -9,13 +9,13 @@ from uuid import UUID
 
 import aiohttp
 
-from payment_ops.stripe_account import StripeAccount, account_of
 from quicksand.base.errors import StackError
 from quicksand.clients.http import ask, session
 from quicksand.verify.report import UUIDS, Result
 from quicksand.verify.sagas import periods
 from quicksand.verify.spool import Spool, spooling
 from quicksand.verify.window import Batch, Window
+from quicksand_payment_ops.stripe_account import StripeAccount, account_of
 from shop.history import on_disk
 from shop.history.client_record import Record
 from shop.invariants import charges, facts, outside, sold, stock

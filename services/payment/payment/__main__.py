@@ -1,13 +1,6 @@
-"""`python -m payment`: run the service. With `settle <day>`, settle that day instead."""
+"""`python -m payment`: run the service, or an operator's command such as `settle DAY`."""
 
-import sys
+from quicksand_payment import main
 
 if __name__ == "__main__":
-    if len(sys.argv) > 1:
-        from payment.settlement import command
-
-        command.main()
-    else:
-        from chassis.__main__ import serve
-
-        serve("payment")
+    main("payment")

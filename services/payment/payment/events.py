@@ -4,7 +4,7 @@ from datetime import datetime
 
 from chassis.messaging import Contract, Event
 from chassis.personal import ErasureRequested, erasure_report
-from payment.published import (
+from quicksand_payment import (
     PUBLISHED,
     PaymentAuthorized,
     PaymentCaptureRejected,

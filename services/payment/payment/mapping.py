@@ -3,7 +3,7 @@
 from chassis.data import ParkError
 from chassis.messaging import Event
 from payment.events import OrderCancelled, OrderPlaced
-from payment.inputs import CancelRequested, ChargeRequested, Request
+from quicksand_payment import CancelRequested, ChargeRequested, Request
 
 EVENTS = (OrderPlaced, OrderCancelled)
 CHARGED_ON = (OrderPlaced,)  # `reconcile` does not refund a charge whose subject has such an event

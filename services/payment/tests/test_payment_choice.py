@@ -7,6 +7,7 @@ import sys
 import pytest
 
 from chassis.runtime import SettingsError
+from payment.handlers import payments
 from payment.settings import Settings
 from simulator.testing import environment
 
@@ -32,7 +33,8 @@ STRIPE = {"QS_PROVIDER": "stripe", "QS_STRIPE_API_KEY": KEY, "QS_EFFECT_TIMEOUT_
 )
 @pytest.mark.slow
 def test_stripes_library_is_imported_only_if_it_is_chosen(variables, printed):
-    code = "import sys; from payment import app; print(type(app.provider).__name__, 'stripe' in sys.modules)"
+    code = "import sys; from payment.app import payments, settings; gateway = payments.gateway(settings);"
+    code += "print(type(gateway).__name__, 'stripe' in sys.modules)"
     done = subprocess.run(
         [sys.executable, "-c", code], env=environment(COMMON | variables), capture_output=True, text=True, check=False
     )
@@ -43,7 +45,7 @@ def test_stripes_library_is_imported_only_if_it_is_chosen(variables, printed):
 @pytest.mark.parametrize(
     ("variables", "message"),
     [
-        ({"QS_PROVIDER": "strip"}, "QS_PROVIDER Input should be 'simulator' or 'stripe'"),
+        ({"QS_PROVIDER": "strip"}, "QS_PROVIDER is 'strip': choose from simulator, stripe"),
         ({"QS_PROVIDER": "simulator"}, "QS_PROVIDER_URL is not set"),
         ({"QS_STRIPE_API_KEY": ""}, "set the secret 'stripe_api_key'"),
         ({"QS_STRIPE_API_KEY": f"p{KEY[1:]}"}, "begins with sk_ or rk_"),
@@ -56,5 +58,5 @@ def test_a_wrong_setting_is_named_without_the_key(monkeypatch, variables, messag
     monkeypatch.setattr(os, "environ", environment(COMMON | STRIPE | variables))
 
     with pytest.raises(SettingsError, match=message) as raised:
-        Settings.load()
+        payments.parts(Settings.load())
     assert KEY[-6:] not in str(raised.value)

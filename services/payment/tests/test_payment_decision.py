@@ -5,12 +5,12 @@ from typing import get_args
 import pytest
 
 from chassis.testing import uuid7
-from payment.calls import CheckCharge
-from payment.decision import decide
-from payment.gateway import Charge, ChargeStatus
-from payment.inputs import CallRejected
-from payment.models import Payment, Records, Status
-from payment.polling import Waiting
+from quicksand_payment.core.calls import CheckCharge
+from quicksand_payment.core.decision import decide
+from quicksand_payment.core.inputs import CallRejected
+from quicksand_payment.core.polling import Waiting
+from quicksand_payment.gateways.interface import Charge, ChargeStatus
+from quicksand_payment.models import Payment, Records, Status
 
 # For each status of a payment: the charge's statuses -> the payment's next status, and its call. `stay` moves nothing.
 # The statuses under `impossible` are dead-lettered.

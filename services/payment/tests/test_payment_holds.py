@@ -1,6 +1,8 @@
 """Holds, and cards that are saved without a charge: from a request to the fake provider, and back to the events."""
 
-from datetime import UTC, datetime, timedelta
+import time
+from dataclasses import replace
+from datetime import timedelta
 
 import pytest
 
@@ -8,11 +10,9 @@ from chassis.data import ParkError
 from chassis.effects import EffectSettings, effect_guard
 from chassis.testing import apply_outcome, emitted, fire, requests, uuid7
 from chassis.webhooks import Delivery
-from payment.effects import Capturer, CardSaver, Charger, Checker, Holder, PartRefunder, Refunder, Voider
-from payment.fakes import FakeProvider
-from payment.gateway import Gateway, RejectedError
-from payment.handlers import check_charge, handle_request, timers
-from payment.inputs import (
+from quicksand_payment.core.effects import ProviderCall
+from quicksand_payment.core.handlers import check_charge, handle_request, timers
+from quicksand_payment.core.inputs import (
     CancelRequested,
     CaptureRequested,
     ChargeRequested,
@@ -20,7 +20,9 @@ from payment.inputs import (
     RefundRequested,
     SaveCardRequested,
 )
-from payment.models import Payment
+from quicksand_payment.fakes import FakeProvider
+from quicksand_payment.gateways.interface import Gateway, RejectedError
+from quicksand_payment.models import Payment
 
 GUARD = effect_guard("provider", EffectSettings())
 BODY = {"amount_cents": 5000, "currency": "EUR", "payment_token": "tok_ok"}
@@ -56,11 +58,9 @@ class Rental:
     async def handle(self, *wanted):
         for each in wanted:
             await handle_request(each, self.transaction)
-        performers = [kind(self.provider, GUARD) for kind in (Capturer, Checker, Voider, Refunder, PartRefunder)]
-        performers += [kind(self.provider, GUARD, None) for kind in (Charger, Holder, CardSaver)]
         while waiting := requests(self.transaction)[self._performed :]:
             self._performed, each = self._performed + 1, waiting[0]
-            [performer] = [one for one in performers if one.kind == each.effect.kind]
+            performer = ProviderCall(type(each.effect), self.provider, GUARD)
             outcome = await performer.perform(each.effect, each.attempt)
             if each.effect.kind not in [later.supersedes for later in waiting[1:]]:
                 await apply_outcome(self.transaction, performer, each.attempt, outcome)
@@ -71,7 +71,8 @@ class Rental:
         return [(entry.kind, entry.amount_cents) for entry in self.provider.ledger]
 
     def end_time(self):
-        self.provider.charges[self.subject].held_until = datetime.now(UTC)
+        key = str(self.subject)
+        self.provider.charges[key] = replace(self.provider.charges[key], held_until=time.time())
 
 
 @pytest.fixture
@@ -83,7 +84,7 @@ def rental(transaction):
 async def held(rental):
     [(name, event)] = (await rental.hold(reference="deposit")).items()
     assert (name, event.amount_cents, event.reference) == ("authorized", 5000, "deposit")
-    assert event.held_until == rental.provider.charges[rental.subject].held_until
+    assert event.held_until == (await rental.provider.look_up(rental.subject)).held_until
     return rental
 
 
@@ -120,7 +121,7 @@ async def test_a_cancellation_that_races_the_capture_keeps_nothing(held):
     capture = CaptureRequested(subject=held.subject, amount_cents=1600)
 
     assert [*await held.handle(capture, CancelRequested(subject=held.subject))] == ["voided", "capture_rejected"]
-    assert held.ledger() == [("hold", 5000), ("capture", 1600), ("refund", 1600)]
+    assert held.ledger() == [("hold", 5000), ("capture", 1600), ("refund", 1600), ("void", 0)]
 
 
 async def test_a_hold_is_polled_only_once_its_time_is_over(held):

@@ -8,11 +8,11 @@ import pytest
 from chassis.data import ParkError
 from chassis.data.orm.plain import is_plain
 from chassis.testing import deliver, requests, uuid7
-from payment.effects import ChargeCard, VoidCharge
 from payment.events import OrderCancelled, OrderPlaced
 from payment.handlers import consumer
 from payment.mapping import to_request
-from payment.models import Payment
+from quicksand_payment.core.calls import ChargeCard, VoidCharge
+from quicksand_payment.models import Payment
 
 CARD = {"currency": "EUR", "payment_token": "tok_ok"}
 PLACED = OrderPlaced(

@@ -7,8 +7,8 @@ from uuid import uuid4
 import pytest
 
 from chassis.effects import RetryableError
-from payment.gateway import RejectedError
-from payment.provider import Provider
+from quicksand_payment.gateways.interface import RejectedError
+from quicksand_payment.gateways.simulator import Provider
 
 AT_ONCE = 4
 ANSWER = b"HTTP/1.1 404 Not Found\r\nContent-Length: 0\r\n\r\n"  # to who looks up a charge: there is none

@@ -11,38 +11,25 @@ from chassis.effects import EffectSettings, effect_guard
 from chassis.personal import ERASED
 from chassis.testing import apply_outcome, emitted, fire, requests, uuid7
 from chassis.webhooks import Delivery
-from payment import metrics
-from payment.effects import Charger, Checker, PartRefunder, Refunder
-from payment.fakes import FakeProvider
-from payment.gateway import Gateway
-from payment.handlers import check_charge, handle_request, timers
-from payment.inputs import CancelRequested, ChargeRequested, RefundRequested
-from payment.models import Payment
-from payment.polling import Waiting
+from provider.cards import SlowRefund
+from provider.charges import end_part
+from quicksand_payment import metrics
+from quicksand_payment.core.effects import ProviderCall
+from quicksand_payment.core.handlers import check_charge, handle_request, timers
+from quicksand_payment.core.inputs import CancelRequested, ChargeRequested, RefundRequested
+from quicksand_payment.core.polling import Waiting
+from quicksand_payment.fakes import FakeProvider
+from quicksand_payment.gateways.interface import Gateway
+from quicksand_payment.models import Payment
 
 GUARD = effect_guard("provider", EffectSettings())
-
-
-class Bank(FakeProvider):
-    """While it `is_slow`, partial refunds stay pending until `end`."""
-
-    is_slow = False
-
-    async def refund_part(self, key, id_, refund_id, amount_cents):
-        await super().refund_part(key, id_, refund_id, amount_cents)
-        self.charges[key].parts[refund_id].status = "pending" if self.is_slow else "succeeded"
-        return await self.look_up(key)
-
-    def end(self, key):
-        [part] = self.charges[key].parts.values()
-        part.status = "succeeded"
 
 
 class Service:
     """Handles requests about one subject, and performs their effects at once."""
 
     def __init__(self, transaction):
-        self.transaction, self.provider, self.subject = transaction, Bank(), uuid7()
+        self.transaction, self.provider, self.subject = transaction, FakeProvider(), uuid7()
         self._performed = self._published = 0
 
     async def charge(self, card="tok_ok", **options):
@@ -67,12 +54,10 @@ class Service:
         """Returns the new events, by the middle of their type."""
         await handle_request(wanted, self.transaction)
         waiting = Waiting(void_unconfirmed=True)
-        others = [kind(self.provider, GUARD, waiting) for kind in (Checker, Refunder, PartRefunder)]
-        performers = {each.kind: each for each in (Charger(self.provider, GUARD, None, waiting), *others)}
         while self._performed < len(requests(self.transaction)):
             each = requests(self.transaction)[self._performed]
             self._performed += 1
-            performer = performers[each.effect.kind]
+            performer = ProviderCall(type(each.effect), self.provider, GUARD, waiting)
             outcome = await performer.perform(each.effect, each.attempt)
             await apply_outcome(self.transaction, performer, each.attempt, outcome)
         new, self._published = emitted(self.transaction)[self._published :], len(emitted(self.transaction))
@@ -80,6 +65,9 @@ class Service:
 
     async def payment(self):
         return await self.transaction.locked(Payment, self.subject)
+
+    def delay_refunds(self):
+        self.provider.slow_refunds[str(self.subject)] = SlowRefund(seconds=3600)
 
     def refunds(self):
         return [entry.amount_cents for entry in self.provider.ledger if entry.kind == "refund"]
@@ -159,8 +147,10 @@ async def test_parts_that_add_up_to_the_charge_are_a_full_refund(paid):
 
 @pytest.mark.parametrize("is_slow", [False, True])
 async def test_a_refund_that_cannot_be_made_is_rejected_with_its_reason(paid, is_slow):
-    paid.provider.is_slow = is_slow
+    if is_slow:
+        paid.delay_refunds()
     await paid.refund("a", 900)
+    paid.provider.slow_refunds.clear()
 
     assert (await paid.refund("b", 2001))["refund_rejected"].reason == "exceeds_charge"
     assert (await paid.refund("a", 901))["refund_rejected"].reason == "key_reused"
@@ -181,11 +171,11 @@ async def test_a_mistake_in_a_refunds_mapping_is_parked(key, cents):
 
 
 async def test_a_pending_part_is_polled_and_published_once_it_has_succeeded(paid):
-    paid.provider.is_slow = True
+    paid.delay_refunds()
     assert await paid.refund("a", 900) == await paid.poll(seconds=5) == {}
     assert (await paid.payment()).waiting_for == "refund"
 
-    paid.provider.end(paid.subject)
+    paid.provider._apply(paid.subject, lambda charge: end_part(charge, charge.parts[0].key))
     assert [*await paid.poll(seconds=10)] == ["partially_refunded"]
     assert (await paid.payment()).waiting_for is None
 
@@ -203,8 +193,9 @@ async def test_a_part_that_fails_later_is_made_again_until_its_third_failure(pai
 
 
 async def test_a_cancellation_does_not_wait_for_a_pending_part(paid):
-    paid.provider.is_slow = True
+    paid.delay_refunds()
     await paid.refund("a", 900)
+    paid.provider.slow_refunds.clear()
 
     assert [*await paid.cancel()] == ["partially_refunded", "refunded"]
     assert "refund_part" in [each.supersedes for each in requests(paid.transaction)]
@@ -216,7 +207,7 @@ async def test_a_part_that_fails_after_the_full_refund_is_refunded_again(paid):
     paid.provider.fail_refund(paid.subject)
 
     assert [*await paid.webhook()] == ["partially_refunded", "refunded"]
-    assert paid.provider.charges[paid.subject].status == "refunded"
+    assert paid.provider.charges[str(paid.subject)].status == "refunded"
 
 
 async def test_a_part_of_a_charge_that_a_person_has_refunded_is_done(paid):
@@ -315,7 +306,7 @@ async def test_a_saved_card_is_declined_for_another_customer(service):
     service.subject = uuid7()
 
     assert (await service.charge(token, off_session=True, customer="bob"))["declined"].reason == "not_card_owner"
-    assert service.subject not in service.provider.charges
+    assert str(service.subject) not in service.provider.charges
 
 
 async def test_a_card_without_a_known_owner_is_not_charged(service):

@@ -21,13 +21,14 @@ from chassis.data import Database
 from chassis.effects import RetryableError
 from chassis.testing import uuid7
 from chassis.testing.databases import as_owner, settings_at
-from payment.gateway import Charge, LedgerEntry, RejectedError
-from payment.provider import Provider
-from payment.settlement import books
-from payment.settlement.books import Books, BusyError, Entries, Settlement, alone, settle
-from payment.settlement.command import report
-from payment.settlement.daily import settle_next
 from provider.testing import RunningProvider
+from quicksand_payment.commands.settle import report
+from quicksand_payment.gateways.interface import Charge, LedgerEntry, RejectedError
+from quicksand_payment.gateways.simulator import Provider
+from quicksand_payment.models import Settlement
+from quicksand_payment.settlement import books
+from quicksand_payment.settlement.books import Books, BusyError, Entries, alone, settle
+from quicksand_payment.settlement.daily import settle_next
 from simulator.testing import free_port
 
 CENTS = 1250
@@ -324,7 +325,7 @@ async def test_a_day_is_read_in_pages_and_what_agrees_is_forgotten(
             held.append((len(ours), len(self.ours) + len(self.theirs)))
 
     monkeypatch.setattr(books, "Books", Watched)
-    monkeypatch.setattr("payment.provider.PAGE", 5)
+    monkeypatch.setattr("quicksand_payment.gateways.simulator.PAGE", 5)
     await settle(database, provider, today)
     left = held[-1][1]
     held.clear()

@@ -12,11 +12,12 @@ from prometheus_client import REGISTRY
 from chassis.data import ParkError, Transaction
 from chassis.effects import Effect, EffectSettings, Performer, effect_guard
 from chassis.testing import apply_outcome, attempt_at, emitted, requests, uuid7
-from payment import inputs, metrics
-from payment.effects import ChargeCard, Charger, RefundCharge, Refunder, VoidCharge, Voider
-from payment.gateway import Charge, RejectedError
-from payment.handlers import handle_request
-from payment.inputs import (
+from quicksand_payment import metrics
+from quicksand_payment.core import inputs
+from quicksand_payment.core.calls import ChargeCard, RefundCharge, VoidCharge
+from quicksand_payment.core.effects import ProviderCall
+from quicksand_payment.core.handlers import handle_request
+from quicksand_payment.core.inputs import (
     ActionRequired,
     CallRejected,
     CancelRequested,
@@ -32,8 +33,9 @@ from payment.inputs import (
     RefundFailed,
     RefundPending,
 )
-from payment.models import PROVIDER_UNAVAILABLE, TRANSITIONS, Payment, Status
-from payment.provider import Provider
+from quicksand_payment.gateways.interface import Charge, RejectedError
+from quicksand_payment.gateways.simulator import Provider
+from quicksand_payment.models import PROVIDER_UNAVAILABLE, TRANSITIONS, Payment, Status
 
 DECLARED = [each for each in vars(inputs).values() if isinstance(each, type) and each.__module__ == inputs.__name__]
 # test_payment_requests.py and test_payment_holds.py have the others.
@@ -43,8 +45,8 @@ STAY, PARK = "stay", "park"
 GIVING_BACK = ("voiding", "voided", "refunding", "refund_pending", "refunded")
 NOBODY = Provider("http://127.0.0.1:9", connections=1)  # never called: settling talks to nobody
 GUARD = effect_guard("provider", EffectSettings(timeout_seconds=1))
-CHARGER = Charger(NOBODY, GUARD, give_up_seconds=2)
-VOIDER, REFUNDER = Voider(NOBODY, GUARD), Refunder(NOBODY, GUARD)
+CHARGER = ProviderCall(ChargeCard, NOBODY, GUARD)
+VOIDER, REFUNDER = ProviderCall(VoidCharge, NOBODY, GUARD), ProviderCall(RefundCharge, NOBODY, GUARD)
 OUTCOMES: dict[type, tuple[Performer[Any, Any], object]] = {
     ChargeCreated: (CHARGER, ChargeCreated("ch_1", "tok_ok")),
     ActionRequired: (CHARGER, ActionRequired("ch_1", "https://bank.example/1")),
@@ -216,7 +218,7 @@ async def rejected_charge(transaction: Transaction, number: int) -> Payment:
     payment = await given(transaction, "pending")
     assert payment is not None
     attempt = attempt_at(payment.id, number=number)
-    charger = Charger(Rejecting("http://127.0.0.1:9", connections=1), GUARD, give_up_seconds=2)
+    charger = ProviderCall(ChargeCard, Rejecting("http://127.0.0.1:9", connections=1), GUARD)
     charge = ChargeCard(amount_cents=9, currency="EUR", payment_token="tok_ok")
     await apply_outcome(transaction, charger, attempt, await charger.perform(charge, attempt))
     return payment
@@ -260,7 +262,7 @@ class Wordless(Provider):
 async def test_a_decline_without_a_reason_is_published(transaction: Transaction) -> None:
     payment = await given(transaction, "pending")
     assert payment is not None
-    charger = Charger(Wordless("http://127.0.0.1:9", connections=1), GUARD, give_up_seconds=2)
+    charger = ProviderCall(ChargeCard, Wordless("http://127.0.0.1:9", connections=1), GUARD)
     attempt, charge = attempt_at(payment.id), ChargeCard(amount_cents=9, currency="EUR", payment_token="tok_ok")
     await apply_outcome(transaction, charger, attempt, await charger.perform(charge, attempt))
     assert payment.status == "declined"

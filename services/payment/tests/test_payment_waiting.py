@@ -12,14 +12,15 @@ from chassis.data import ParkError
 from chassis.effects import EffectSettings, RetryableError, effect_guard, request
 from chassis.testing import apply_outcome, attempt_at, emitted, fire, requests, uuid7
 from chassis.webhooks import Delivery
-from payment import api, metrics
-from payment.effects import ChargeCard, Charger, CheckCharge, Checker, RefundCharge, Refunder, VoidCharge, Voider
-from payment.gateway import Charge, Dispute, RejectedError
-from payment.handlers import check_charge, handle_request, timers
-from payment.inputs import ActionRequired, CancelRequested, ChargeVoided
-from payment.models import Payment, Status
-from payment.polling import Waiting
-from payment.provider import Provider
+from quicksand_payment import api, metrics
+from quicksand_payment.core.calls import ChargeCard, CheckCharge, RefundCharge, VoidCharge
+from quicksand_payment.core.effects import ProviderCall
+from quicksand_payment.core.handlers import check_charge, handle_request, timers
+from quicksand_payment.core.inputs import ActionRequired, CancelRequested, ChargeVoided
+from quicksand_payment.core.polling import Waiting
+from quicksand_payment.gateways.interface import Charge, Dispute, RejectedError
+from quicksand_payment.gateways.simulator import Provider
+from quicksand_payment.models import Payment, Status
 
 GUARD = effect_guard("provider", EffectSettings())
 CARD = ChargeCard(amount_cents=9, currency="EUR", payment_token="tok_ok")
@@ -41,7 +42,7 @@ class Responding(Provider):
     refund = void
 
 
-CHECKER = Checker(Responding(status="processing"), GUARD)
+CHECKER = ProviderCall(CheckCharge, Responding(status="processing"), GUARD)
 
 
 async def given(transaction, status, provider_id="ch_1"):
@@ -68,7 +69,9 @@ async def test_an_impossible_status_of_the_charge_is_parked(transaction):
 
 async def test_polls_back_off_until_the_customer_has_confirmed(transaction):
     payment = await given(transaction, "pending", provider_id=None)
-    await apply_outcome(transaction, Charger(None, GUARD, 30), attempt_at(payment.id), ActionRequired("ch_2", None))
+    await apply_outcome(
+        transaction, ProviderCall(ChargeCard, None, GUARD), attempt_at(payment.id), ActionRequired("ch_2", None)
+    )
 
     for seconds in (5, 10, 20, 20):
         assert await fire(transaction, timers, after=timedelta(seconds=seconds - 1)) == []
@@ -85,14 +88,14 @@ async def test_polls_back_off_until_the_customer_has_confirmed(transaction):
 
 async def test_an_unconfirmed_charge_is_declined_only_after_its_void(transaction):
     payment, waiting = await given(transaction, "requires_action"), Charge(status="requires_action")
-    checker = Checker(None, GUARD, Waiting(action_ttl_seconds=30, void_unconfirmed=True))
+    checker = ProviderCall(CheckCharge, None, GUARD, Waiting(action_ttl_seconds=30, void_unconfirmed=True))
 
     await checked(transaction, payment, waiting, CheckCharge(polls=1000))  # by default it waits for a cancellation
     await checked(transaction, payment, waiting, CheckCharge(polls=2), checker)  # after 15 s
     assert payment.status == "requires_action"
     await checked(transaction, payment, waiting, CheckCharge(polls=3), checker)  # after 35 s
     assert (effects(transaction), emitted(transaction)) == ([VoidCharge(provider_id="ch_1")], [])
-    await apply_outcome(transaction, Voider(None, GUARD), attempt_at(payment.id), ChargeVoided())
+    await apply_outcome(transaction, ProviderCall(VoidCharge, None, GUARD), attempt_at(payment.id), ChargeVoided())
 
     [declined] = emitted(transaction)
     assert (declined.type, declined.event.reason) == ("payment.declined.v1", "not_confirmed")
@@ -128,7 +131,9 @@ async def test_a_rejected_check_ends_so_that_a_void_does_not_wait_behind_it(tran
             raise RejectedError("no")
 
     payment = await given(transaction, "requires_action")
-    outcome = await Checker(Rejecting(status="processing"), GUARD).perform(CheckCharge(), attempt_at(payment.id))
+    outcome = await ProviderCall(CheckCharge, Rejecting(status="processing"), GUARD).perform(
+        CheckCharge(), attempt_at(payment.id)
+    )
     await checked(transaction, payment, outcome)
 
     assert await fire(transaction, timers, after=timedelta(seconds=5)) == ["poll"]
@@ -171,7 +176,7 @@ async def test_a_webhook_changes_nothing_but_requests_a_check(transaction, statu
 
 async def test_the_providers_id_is_stored_before_money_can_be_taken_and_is_used_for_the_void(transaction):
     payment, provider = await given(transaction, "pending", provider_id=None), Responding(status="created", id="pi_1")
-    charger, attempt = Charger(provider, GUARD, 30), attempt_at(payment.id)
+    charger, attempt = ProviderCall(ChargeCard, provider, GUARD), attempt_at(payment.id)
 
     await apply_outcome(transaction, charger, attempt, await charger.perform(CARD, attempt))
     [confirm] = effects(transaction)
@@ -183,11 +188,11 @@ async def test_the_providers_id_is_stored_before_money_can_be_taken_and_is_used_
     assert effects(transaction)[-1] == VoidCharge(provider_id="pi_1")
 
 
-@pytest.mark.parametrize(("performer", "effect"), [(Voider, VoidCharge()), (Refunder, RefundCharge())])
+@pytest.mark.parametrize("effect", [VoidCharge(), RefundCharge()])
 @pytest.mark.parametrize("theirs", ["created", "processing", "requires_action", "captured"])
-async def test_a_compensation_is_retried_while_the_provider_has_or_may_take_the_money(performer, effect, theirs):
+async def test_a_compensation_is_retried_while_the_provider_has_or_may_take_the_money(effect, theirs):
     with pytest.raises(RetryableError, match=f"still {theirs}"):
-        await performer(Responding(status=theirs), GUARD).perform(effect, attempt_at(uuid7()))
+        await ProviderCall(type(effect), Responding(status=theirs), GUARD).perform(effect, attempt_at(uuid7()))
 
 
 async def test_the_third_failed_refund_is_recorded_and_then_parked(transaction):

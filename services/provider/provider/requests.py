@@ -33,11 +33,11 @@ class ChargeRequest(BaseModel):
     off_session: bool = False
     hold: bool = False
 
-    def of(self, key: str) -> Charge:
+    def of(self, key: str, id_: str | None = None) -> Charge:
         """Build the requested charge. Its fingerprint tells a retry from a different request with the same key."""
         content = f"{self.amount_cents} {self.currency} {self.payment_token}"
         content += " save_card" * self.save_card + " off_session" * self.off_session + " hold" * self.hold
-        id_ = f"ch_{token_hex(12)}"
+        id_ = id_ or f"ch_{token_hex(12)}"
         card = cards.token_of_saved_card(self.payment_token) if self.off_session else self.payment_token
         return Charge(
             key,

@@ -112,7 +112,7 @@ def pushed(shell, registry, directory):
         docker.run("tag", f"{NAME}-{name}", f"{registry}/{name}:{version()}")
     (context := directory / "payment").mkdir()
     app = (CHECKOUT / "services/payment/payment/app.py").read_text()
-    (context / "app.py").write_text(app.replace("service = Service(", JOB).replace("    timers,", "    timers, cron,"))
+    (context / "app.py").write_text(app.replace("service = Service(", JOB).replace("CONTRACT, *", "CONTRACT, cron, *"))
     (context / "Dockerfile").write_text(f"FROM {NAME}-payment\nCOPY --chmod=644 app.py /opt/service/payment/\n")
     run(context, "docker", "buildx", "build", "--load", f"--tag={registry}/payment:{version()}", ".")
     for name in images.BUILT:

@@ -12,13 +12,11 @@ import order.api
 import order.products
 import order.staff
 import order.timeline
-import payment.api
-import payment.mode
-import payment.settlement.api
 from outside.forger import Forger
 from outside.http import PROBLEM, Answer
 from outside.shop import Shop, email_of, fresh
 from outside.waiting import eventually
+from payment.handlers import payments
 from quicksand.clients.tokens import Tokens
 from quicksand.runtimes.native import NativeStack
 from quicksand.runtimes.native import tokens as stack_tokens
@@ -29,10 +27,8 @@ ROUTERS = (
     order.timeline.router,
     order.products.router,
     order.staff.router,
-    payment.api.router,
-    payment.mode.router,
-    payment.settlement.api.router,
     notification.handlers.emails.router,
+    *payments.routers,
 )
 NO_DAY = "2000-01-01"  # nothing was settled then
 

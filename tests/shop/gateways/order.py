@@ -6,7 +6,7 @@ from uuid import UUID
 
 from chassis.data import uuid7
 from gateways.parties import Moves, Party
-from payment.gateway import Charge, Gateway
+from quicksand_payment.gateways.interface import Charge, Gateway
 
 
 @dataclass

@@ -20,15 +20,15 @@ import pytest
 
 from gateways.proxy import StripeScript
 from outside.conda import program
-from payment.fakes import FakeProvider
-from payment.gateway import Charge, Gateway
-from payment.provider import Provider
-from payment.settings import StripeSettings
-from payment.stripe_gateway import StripeGateway
-from payment_ops.stripe_account import StripeAccount
 from provider.testing import RunningProvider
 from quicksand.base.checkout import CHECKOUT
 from quicksand.clients.http import ask
+from quicksand_payment.fakes import FakeProvider
+from quicksand_payment.gateways.interface import Charge, Gateway, RejectedError
+from quicksand_payment.gateways.simulator import Provider
+from quicksand_payment.gateways.stripe import StripeGateway
+from quicksand_payment.settings import StripeSettings
+from quicksand_payment_ops.stripe_account import StripeAccount
 from shop.invariants import outside
 from simulator.testing import free_port
 
@@ -146,7 +146,7 @@ class Simulator(Party):
 
 
 class Fake(Party):
-    """The fake that a copy of the service has for its tests and for `explore`."""
+    """The fake for tests and for `explore`."""
 
     can = frozenset({"idempotency", "search", "authentication", "any_currency", "disputes", "expiry"})
     cards = Simulator.cards
@@ -168,9 +168,11 @@ class Fake(Party):
 
     async def authenticate(self, charge: Charge, *, passed: bool) -> bool:
         key = UUID(charge.action.url.rpartition("/")[2])
-        is_open = self.fake.charges[key].status == "requires_action"
-        (self.fake.confirm if passed else self.fake.reject)(key)
-        return is_open
+        try:
+            (self.fake.confirm if passed else self.fake.reject)(key)
+        except RejectedError:
+            return False
+        return True
 
     async def dispute(self, key: UUID, status: str) -> None:
         self.fake.dispute(key, status)
@@ -204,10 +206,10 @@ class Stripe(Party):
 
     @property
     def account(self) -> StripeAccount:
-        return StripeAccount(self.url, self.api_key())
+        return StripeAccount(self.url, self.api_key(), "order")
 
     def gateway(self, url: str, **settings: Any) -> Gateway:
-        return StripeGateway(StripeSettings(**{"api_key": self.api_key(), "api_base": url} | settings))
+        return StripeGateway(StripeSettings(**{"api_key": self.api_key(), "api_base": url} | settings), "order")
 
     async def api(self, path: str, form: dict[str, str] | None = None) -> Any:
         """A GET, or a POST of the form."""

@@ -9,17 +9,17 @@ from chassis.messaging import Consumer
 from chassis.messaging.parked import replaying
 from chassis.testing import uuid7
 from gateways.account import Account
-from payment import handlers
 from payment.events import OrderCancelled, OrderPlaced
-from payment.inputs import CaptureRequested, HoldRequested, RefundRequested, SaveCardRequested
-from payment.provider import Provider
-from payment.resolve import resolve
-from payment.settings import StripeSettings
-from payment.settlement.books import settle
-from payment.stripe_gateway import StripeGateway
-from payment_ops import stripe_account
-from payment_ops.ledger import Ledger
+from payment.handlers import payments
 from quicksand.base.checkout import CHECKOUT
+from quicksand_payment.commands.resolve import resolve
+from quicksand_payment.core.inputs import CaptureRequested, HoldRequested, RefundRequested, SaveCardRequested
+from quicksand_payment.gateways.simulator import Provider
+from quicksand_payment.gateways.stripe import StripeGateway
+from quicksand_payment.settings import StripeSettings
+from quicksand_payment.settlement.books import settle
+from quicksand_payment_ops import stripe_account
+from quicksand_payment_ops.ledger import Ledger
 
 PRICE, DEPOSIT = 2900, 4000
 COMMAND = re.compile(r"`quicksand resolve-refund (\S+) (\d+) HOW --debt (\S+)`")
@@ -28,14 +28,16 @@ COLUMNS = """
     SELECT string_agg(quote_ident(attname), ', ') FROM pg_attribute
     WHERE attrelid = $1::text::regclass AND attnum > 0 AND NOT attisdropped AND attgenerated = ''
 """
-CHECKS = runpy.run_path(str(CHECKOUT / "services/payment/template/checks/money.py"))
+CHECKS = runpy.run_path(str(CHECKOUT / "services/payment/quicksand_payment/checks/money.py"))
 
 
 class AtStripe(Provider):
     """Passes the service's calls to the real `StripeGateway`."""
 
     def __init__(self, account):
-        gateway = type("Gateway", (StripeGateway,), {"_client": account})(StripeSettings(api_key="sk_test_none"))
+        gateway = type("Gateway", (StripeGateway,), {"_client": account})(
+            StripeSettings(api_key="sk_test_none"), "order"
+        )
         calls = ("charge", "void", "refund", "refund_part", "look_up", "disputes", "hold", "capture", "save_card")
         for name in (*calls, "add_notes", "pages"):
             setattr(self, name, getattr(gateway, name))
@@ -49,7 +51,7 @@ class Subject:
         self.instance = system.world.instances["payment"]
         self.gateway = AtStripe(self.stripe)
         system.use(self.gateway)
-        to_request = handlers.to_request
+        to_request = payments.to_request
 
         def with_all_requests(event):
             match getattr(event, "payment_token", "").split("/", 1):
@@ -64,7 +66,7 @@ class Subject:
                     return HoldRequested(**charge | {"payment_token": card, "off_session": card.startswith("cus_")})
             return to_request(event)
 
-        monkeypatch.setattr(handlers, "to_request", with_all_requests)
+        monkeypatch.setattr(payments, "to_request", with_all_requests)
 
     async def save_card(self):
         """Save a card under another subject, and return its token."""
@@ -172,6 +174,6 @@ class Subject:
 
     async def findings(self):
         """What a copy's checks report in `verify`."""
-        payments = (await self.system.world.databases())["payment"]
-        ledger = Ledger(stripe_account._entries(self.stripe.expanded()))
-        return [*await ledger.differences(payments), *await CHECKS["check_progress"]({"payment": payments}, None)]
+        database = (await self.system.world.databases())["payment"]
+        ledger = Ledger(stripe_account._entries(self.stripe.expanded(), "order"))
+        return [*await ledger.differences(database), *await CHECKS["check_progress"]({"payment": database}, None)]

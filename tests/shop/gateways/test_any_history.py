@@ -17,14 +17,15 @@ from chassis.effects import request
 from chassis.testing import uuid7
 from gateways.account import MINIMUM, PART
 from gateways.subject import PRICE, Subject
-from payment import balance, controller, decision, effects, handlers, resolve
-from payment.calls import RefundPart
-from payment.gateway import ANY_REFUND, Gateway
-from payment.inputs import RefundedInParts, RefundFailed
-from payment.models import Payment
-from payment.settlement import books
-from payment.stripe_gateway import StripeGateway
 from quicksand.system.system import started
+from quicksand_payment.commands import resolve
+from quicksand_payment.core import balance, controller, decision, effects, handlers
+from quicksand_payment.core.calls import RefundPart
+from quicksand_payment.core.inputs import RefundedInParts, RefundFailed
+from quicksand_payment.gateways.interface import ANY_REFUND, Gateway
+from quicksand_payment.gateways.stripe import StripeGateway
+from quicksand_payment.models import Payment
+from quicksand_payment.settlement import books
 
 PARTS = {"a": 900, "b": 500, "c": 1500, "d": 2000, "e": 900}  # together they exceed the charge
 STEPS = (2, 12, 24)
@@ -360,12 +361,12 @@ def paid_whole(parts, *_):
     return [replace(each, paid_cents=max(each.paid_cents, each.amount_cents * bool(each.paid_cents))) for each in parts]
 
 
-def judged_without_chargebacks(parts, charge, totals, *, judged=balance._judged, **more):
-    return judged(parts, charge, replace(totals, charged_back_cents=0), **more)
+def judged_without_chargebacks(parts, payment, charge, money, judged=balance._judged):
+    return judged(parts, payment, charge, replace(money, charged_back_cents=0))
 
 
-def undoubted(totals, *_):
-    return replace(totals, left_cents=totals.left_cents + totals.doubtful_cents, doubtful_cents=0)
+def undoubted(money, *_):
+    return replace(money, free_cents=money.free_cents + money.doubtful_cents, doubtful_cents=0)
 
 
 async def any_customer(*_):
@@ -386,7 +387,7 @@ FAULTS = {
     "a statement goes to any debt of its amount": changed(resolve, "_named", of_same_amount),
     "a dispute before the capture is dropped": (Payment, "remember_news", lambda _: None),
     "a credit that was charged back is asked for": (balance, "_judged", judged_without_chargebacks),
-    "an exchange rate makes a chargeback partial": changed(balance, "_totals", undoubted),
+    "an exchange rate makes a chargeback partial": changed(balance, "_money", undoubted),
     "a card without an owner pays for anyone": (handlers, "may_charge", any_customer),
     "the lost webhook of a failed refund is not made up for": (books, "CHECKED_KINDS", ()),
     "a cancellation refunds what was repaid": (

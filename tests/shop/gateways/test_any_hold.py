@@ -15,9 +15,10 @@ import stripe
 
 from gateways.account import HOLD_SECONDS, MINIMUM
 from gateways.subject import DEPOSIT, PRICE, Subject
-from payment import holds, stripe_gateway
-from payment.models import Payment
 from quicksand.system.system import started
+from quicksand_payment.core import holds
+from quicksand_payment.gateways import stripe as stripe_gateway
+from quicksand_payment.models import Payment
 
 STEPS = 9
 

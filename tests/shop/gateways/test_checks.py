@@ -7,11 +7,11 @@ from types import SimpleNamespace
 import pytest
 
 from chassis.data import uuid7
-from payment.provider import Provider
 from provider.testing import RunningProvider
 from quicksand.base.checkout import KIT
+from quicksand_payment.gateways.simulator import Provider
 
-CHECKS = runpy.run_path(str(KIT / "services/payment/template/checks/money.py"))
+CHECKS = runpy.run_path(str(KIT / "services/payment/quicksand_payment/checks/money.py"))
 CARD = {"amount_cents": 2900, "currency": "EUR", "payment_token": "tok_ok"}
 CAPTURED = """
     INSERT INTO payments (id, partition, version, status, customer, amount_cents, currency, email, refunded_cents)

@@ -10,7 +10,7 @@ import pytest
 
 from chassis.effects import RateLimitedError, RetryableError
 from gateways.proxy import error
-from payment.gateway import ConflictError, RejectedError
+from quicksand_payment.gateways.interface import ConflictError, RejectedError
 
 ENDED_UNPAID = ("voided", "declined")
 GIVEN_BACK = ("voided", "refunded")

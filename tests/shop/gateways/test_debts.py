@@ -1,8 +1,7 @@
 """What a dead letter asks of an operator, and what becomes of their answer, on the model of a Stripe account."""
 
 import re
-import runpy
-import sys
+from argparse import ArgumentParser
 from functools import partial
 from importlib import import_module
 from uuid import uuid4
@@ -13,12 +12,12 @@ from prometheus_client import REGISTRY
 from chassis.restores import CarriedOver
 from chassis.testing import uuid7
 from gateways.subject import PRICE
-from payment.gateway import Gateway
-from payment.resolve import NotResolvedError
-from payment.restores import StackName
-from payment_ops.providers import Providers, repaid_subjects
-from quicksand.base.checkout import CHECKOUT
 from quicksand.base.errors import StackError
+from quicksand_payment.commands import COMMANDS
+from quicksand_payment.commands.resolve import NotResolvedError
+from quicksand_payment.core.restores import StackName
+from quicksand_payment.gateways.interface import Gateway
+from quicksand_payment_ops.providers import Providers, repaid_subjects
 
 # What `quicksand restore --in-place` leaves in the recovered database.
 CARRY = "INSERT INTO chassis_carried (name, record) SELECT 'debts', jsonb_array_elements($1::text::jsonb)"
@@ -334,7 +333,7 @@ async def ownerless(subject, system):
 
 
 async def test_the_migration_fills_in_the_owner_of_an_older_card(subject, system, ownerless):
-    await system.fetch("payment", import_module("payment.migrations.0008_debts").FILL_IN_OWNERS)
+    await system.fetch("payment", import_module("quicksand_payment.migrations.0008_debts").FILL_IN_OWNERS)
     subject.hold(ownerless)
     await system.settle()
 
@@ -343,22 +342,18 @@ async def test_the_migration_fills_in_the_owner_of_an_older_card(subject, system
 
 
 @pytest.mark.parametrize(("owner", "event"), [("ann", "authorized"), ("bob", "declined")])
-async def test_a_card_without_an_owner_pays_once_an_operator_has_named_it(
-    subject, system, monkeypatch, ownerless, owner, event
-):
+async def test_a_card_without_an_owner_pays_once_an_operator_has_named_it(subject, system, ownerless, owner, event):
     subject.hold(ownerless)
     await system.settle()
     [letter] = await subject.rows("parked")
     assert (subject.stripe.intents, ownerless in letter["reason"]) == ({}, False)
 
-    script, *arguments = re.search("`quicksand run-script payment (.*)`", letter["reason"])[1].split()
-    main = runpy.run_path(str(CHECKOUT / script))["main"]
-    monkeypatch.setattr(sys, "argv", [script, *arguments])
+    name, *arguments = re.search("`quicksand (.*)`", letter["reason"])[1].split()
+    COMMANDS[name].add_arguments(parser := ArgumentParser())
     with pytest.raises(SystemExit, match="the id of the card's owner"):
-        await main(subject.instance.database)
-    sys.argv[-1] = owner
+        await COMMANDS[name].run(parser.parse_args(arguments), subject.instance.database)
     for _ in range(2):
-        await main(subject.instance.database)
+        await COMMANDS[name].run(parser.parse_args([*arguments[:-1], owner]), subject.instance.database)
     await subject.replay()
     assert subject.published(event)
 

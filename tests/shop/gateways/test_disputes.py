@@ -6,9 +6,9 @@ import pytest
 from prometheus_client import REGISTRY
 
 from gateways.subject import PRICE
-from payment.handlers import check_charge
-from payment.metrics import update_disputed
-from payment.stripe_gateway import StripeSender
+from quicksand_payment.core.handlers import check_charge
+from quicksand_payment.gateways.stripe import StripeSender
+from quicksand_payment.metrics import update_disputed
 
 
 @pytest.fixture
@@ -22,7 +22,7 @@ async def dispute(subject, system):
         data = {"object": {"id": "dp_0", "metadata": {}, "payment_intent": subject.stripe.intent["id"]}}
         event = {"id": "evt_1", "created": 1_800_000_000, "type": "charge.dispute.updated", "data": data}
         async with subject.instance.database.transaction("webhook") as transaction:
-            await check_charge(StripeSender().read({}, json.dumps(event).encode()), transaction)
+            await check_charge(StripeSender("order").read({}, json.dumps(event).encode()), transaction)
         await system.world.read("payment")
         await system.settle()
 

@@ -11,12 +11,12 @@ import stripe
 
 from chassis.testing import uuid7
 from gateways.subject import PRICE, AtStripe
-from payment import controller
-from payment.balance import compare
-from payment.gateway import Charge, Gateway
-from payment.models import Payment, Records, Refund
-from payment.resolve import NotResolvedError
-from payment_ops.stripe_account import API_VERSION
+from quicksand_payment.commands.resolve import NotResolvedError
+from quicksand_payment.core import controller
+from quicksand_payment.core.balance import compare
+from quicksand_payment.gateways.interface import Charge, Gateway
+from quicksand_payment.models import Payment, Records, Refund
+from quicksand_payment_ops.stripe_account import API_VERSION
 
 
 @pytest.fixture
@@ -153,7 +153,7 @@ async def test_the_migration_withholds_a_part_that_was_parked_before_it(paid, sy
     await paid.drop()
     paid.stripe.is_readable = True
 
-    await system.fetch("payment", import_module("payment.migrations.0004_owed_refunds").WITHHOLD_PARKED)
+    await system.fetch("payment", import_module("quicksand_payment.migrations.0004_owed_refunds").WITHHOLD_PARKED)
     await paid.webhook()
     await system.settle()
     assert (paid.stripe.total("succeeded"), await paid.asked_cents()) == (0, 900)

@@ -9,9 +9,9 @@ import pytest
 from chassis.effects import RetryableError
 from gateways.test_contract import ENDED_UNPAID, GIVEN_BACK, at_once
 from outside.waiting import eventually
-from payment.gateway import ConflictError, RejectedError
-from payment_ops.ledger import Ledger
-from payment_ops.providers import Providers
+from quicksand_payment.gateways.interface import ConflictError, RejectedError
+from quicksand_payment_ops.ledger import Ledger
+from quicksand_payment_ops.providers import Providers
 
 
 @pytest.fixture

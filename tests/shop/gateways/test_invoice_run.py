@@ -20,14 +20,16 @@ from sqlalchemy import text
 
 from chassis.data import Cause, Database
 from chassis.effects import Effects
+from chassis.service import Clients
 from chassis.testing import uuid7
 from chassis.testing.databases import as_owner, settings_at
 from outside.waiting import eventually
 from payment.events import OrderPlaced
-from payment.handlers import handle_event
-from payment.models import Payment
+from payment.mapping import to_request
 from provider.testing import RunningProvider
 from quicksand.system.composition import Secrets
+from quicksand_payment.core.handlers import handle_request
+from quicksand_payment.models import Payment
 from simulator.testing import environment
 
 pytestmark = pytest.mark.long
@@ -48,13 +50,14 @@ async def place(database, count):
         async with database.transaction("consumer", Cause(uuid7(), uuid7(), 0)) as transaction:
             await transaction.lock(Payment, [order.subject for order in orders])
             for order in orders:
-                await handle_event(order, transaction)
+                await handle_request(to_request(order), transaction)
 
 
 async def serve(orders):
     app = runpy.run_module("payment.app")
     [effects] = [part for part in app["service"].parts if isinstance(part, Effects)]
-    async with app["provider"]:
+    [clients] = [part for part in app["service"].parts if isinstance(part, Clients)]
+    async with clients.clients[0]:
         await asyncio.gather(effects.run(), place(app["service"].shared.get(Database), orders))
 
 

@@ -11,7 +11,7 @@ import pytest
 
 from chassis.effects import RetryableError
 from gateways.subject import PRICE, RESTORED
-from payment.resolve import NotResolvedError
+from quicksand_payment.commands.resolve import NotResolvedError
 
 CASES = json.loads(Path(__file__).with_name("release_1_5.json").read_text())
 

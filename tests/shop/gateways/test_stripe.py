@@ -17,11 +17,11 @@ from chassis.data import uuid7
 from chassis.effects import RetryableError
 from chassis.runtime.settings import SecretFile
 from gateways.proxy import error, search_result
-from payment import stripe_gateway
-from payment.gateway import ConflictError, Note, RejectedError
-from payment_ops import stripe_account
-from payment_ops.stripe_account import StripeAccount
 from quicksand.base.errors import StackError
+from quicksand_payment.gateways import stripe as stripe_gateway
+from quicksand_payment.gateways.interface import ConflictError, Note, RejectedError
+from quicksand_payment_ops import stripe_account
+from quicksand_payment_ops.stripe_account import StripeAccount
 
 pytestmark = pytest.mark.needs("stripe")
 
@@ -489,7 +489,7 @@ async def test_a_wrong_key_is_no_decline_and_is_never_logged(order_with, party, 
 
     with pytest.raises(RetryableError, match="stripe_api_key") as of_gateway:
         await order.charge()
-    account = StripeAccount(proxy.url, key)
+    account = StripeAccount(proxy.url, key, "order")
     with pytest.raises(StackError, match="STRIPE_LEDGER_KEY") as of_tools:
         await account.keeps(party.session, "pi_0123")
     tracebacks = [line for raised in (of_gateway, of_tools) for line in traceback.format_exception(raised.value)]
@@ -502,7 +502,7 @@ async def test_reconciles_refund_waits_for_the_rate_limit(order_with, party, pro
     for _ in range(2):
         proxy.reject("/refunds", 429)
 
-    await StripeAccount(proxy.url, party.api_key()).refund(party.session, order.id)
+    await StripeAccount(proxy.url, party.api_key(), "order").refund(party.session, order.id)
 
     assert [each.body for each in proxy.posts("/refunds")] == [f"payment_intent={order.id}"] * 3
     assert await order.moves() == (1, 1)

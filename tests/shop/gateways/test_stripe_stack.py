@@ -12,10 +12,10 @@ from gateways.order import Order
 from gateways.parties import Localstripe
 from outside.shop import Shop
 from outside.waiting import eventually
-from payment.gateway import Action, Charge
 from quicksand.base.checkout import PYTHON
 from quicksand.clients.tokens import Tokens
 from quicksand.dev.stacks import verified_stack
+from quicksand_payment.gateways.interface import Action, Charge
 
 pytestmark = pytest.mark.long
 

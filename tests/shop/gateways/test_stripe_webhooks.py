@@ -11,12 +11,12 @@ import pytest
 from aiohttp import web
 
 from chassis.webhooks import SignatureError
-from payment.stripe_gateway import StripeSender
+from quicksand_payment.gateways.stripe import StripeSender
 
 SECRET = "whsec_test"
 ORDER = uuid4()
 OURS = {"quicksand_order_id": str(ORDER)}
-SENDER = StripeSender()
+SENDER = StripeSender("order")
 
 
 def event(type_, **fields):

@@ -11,14 +11,14 @@ from uuid import UUID
 
 import pytest
 
-from payment.gateway import LedgerEntry
+from order_ops.reconcile import search
+from order_ops.reconcile.witnesses import Observed
 from quicksand.explore import Call, Deliver, GiveUp, Run, Wait
 from quicksand.system.steps import effects
 from quicksand.system.system import started
+from quicksand_payment.fakes import FakeProvider
+from quicksand_payment.gateways.interface import LedgerEntry
 from shop import actions
-from shop.fakes import FakeProvider
-from shop.reconcile import search
-from shop.reconcile.witnesses import Observed
 
 STEPS = ("to_payment", "to_order", "perform", "lose", "give_up", "expire", "cancel")
 CENTS = 500

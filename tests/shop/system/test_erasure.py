@@ -5,11 +5,13 @@ from dataclasses import replace
 import pytest
 
 from chassis.personal import ERASED, copies, subjects
-from payment import handlers, mapping
+from payment import mapping
+from payment.handlers import payments
 from quicksand.explore import Deliver, Run
 from quicksand.system import ResponseError
+from quicksand_payment.fakes import FakeProvider
 from shop.actions import EMAIL, cancel, decide_at_bank, erase, place, prepare
-from shop.fakes import FakeMailer, FakeProvider
+from shop.fakes import FakeMailer
 
 SERVICES = ("order", "payment", "notification")
 TABLES = "SELECT relname FROM pg_class WHERE relkind = 'r' AND relnamespace = 'public'::regnamespace"
@@ -66,7 +68,7 @@ async def test_the_address_is_erased_everywhere_and_all_else_stays(system, order
 @pytest.mark.parametrize("is_repeat", [False, True])
 async def test_tokens_are_erased_and_a_saved_card_pays_no_more(system, monkeypatch, is_repeat):
     def with_cards(**options):
-        monkeypatch.setattr(handlers, "to_request", lambda event: replace(mapping.to_request(event), **options))
+        monkeypatch.setattr(payments, "to_request", lambda event: replace(mapping.to_request(event), **options))
 
     await prepare(system)
     with_cards(save_card=True)
@@ -75,7 +77,7 @@ async def test_tokens_are_erased_and_a_saved_card_pays_no_more(system, monkeypat
     [token] = [each.data["payment_token"] for each in system.events if each.type == "payment.card_saved.v1"]
     if is_repeat:  # of an erasure by an instance of 1.4.0, as the upgrade step says
         with monkeypatch.context() as patch:
-            patch.setattr(handlers.erasures, "inventory", replace(handlers.erasures.inventory, also=()))
+            patch.setattr(payments.erasures, "inventory", replace(payments.erasures.inventory, also=()))
             await completed(system, await erase(system, order))
     assert await places(system, token)
 

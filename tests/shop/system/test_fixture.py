@@ -12,8 +12,9 @@ from order.models import Order
 from quicksand.base.errors import StackError
 from quicksand.explore import Call, Deliver, LateRequest, LateResponse, Redeliver
 from quicksand.system import ResponseError, ViolationError
+from quicksand_payment.fakes import FakeProvider
 from shop.actions import cancel, place, prepare
-from shop.fakes import FakeMailer, FakeProvider
+from shop.fakes import FakeMailer
 
 PLACED = Deliver("payment", "order.placed #1")
 

@@ -11,8 +11,6 @@ from chassis.data import Verdict
 from chassis.effects import RetryableError
 from chassis.http.failures import CONSECUTIVE
 from order.models import Order
-from payment.inputs import CancelRequested
-from payment.models import TRANSITIONS
 from quicksand.base.errors import StackError
 from quicksand.explore import Act, Deliver, Redeliver, Wait, action, actions, replay, report
 from quicksand.explore.actions import Workload
@@ -20,8 +18,10 @@ from quicksand.explore.history import Plan
 from quicksand.explore.player import Player
 from quicksand.explore.search import Search
 from quicksand.explore.shrinking import Shrinker
+from quicksand_payment.core.inputs import CancelRequested
+from quicksand_payment.fakes import FakeProvider
+from quicksand_payment.models import TRANSITIONS
 from shop.actions import place, prepare
-from shop.fakes import FakeProvider
 
 
 async def searched(host, only):

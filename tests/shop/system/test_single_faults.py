@@ -12,8 +12,8 @@ from quicksand.explore.history import Plan
 from quicksand.explore.paths import Paths, distinct
 from quicksand.explore.player import Player
 from quicksand.explore.search import Search
+from quicksand_payment.fakes import FakeProvider
 from shop.actions import check_money, place, prepare
-from shop.fakes import FakeProvider
 
 BUY, PLACED = Act("buy", "#1"), Deliver("payment", "order.placed #1")
 

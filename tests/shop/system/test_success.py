@@ -7,8 +7,8 @@ from quicksand.explore import Act, Call, Deliver, action, report
 from quicksand.explore.actions import Workload
 from quicksand.explore.player import Player
 from quicksand.explore.search import Search
+from quicksand_payment.fakes import FakeProvider
 from shop.actions import place, prepare
-from shop.fakes import FakeProvider
 
 CONFIRMED = ["order.confirmed"]
 BUY = Act("buy", "#1")

@@ -28,9 +28,9 @@ import asyncio, sys
 from chassis.data import uuid7
 from chassis.effects import request
 from chassis.messaging import emit
-from payment.effects import ChargeCard
-from payment.published import PaymentDeclined
-from payment.models import Payment
+from quicksand_payment.core.calls import ChargeCard
+from quicksand_payment import PaymentDeclined
+from quicksand_payment.models import Payment
 
 async def main(database):
     async with database.transaction("script") as transaction:

@@ -4,9 +4,9 @@ from uuid import uuid4
 
 import pytest
 
+from order_ops.reconcile.cases import compare
+from order_ops.reconcile.witnesses import Observed, Stored
 from quicksand.base.errors import StackError
-from shop.reconcile.cases import compare
-from shop.reconcile.witnesses import Observed, Stored
 
 ID = uuid4()
 CONFIRMED = Stored("confirmed", "me", frozenset({"mail"}))

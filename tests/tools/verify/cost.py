@@ -38,7 +38,7 @@ COLUMNS = """
     WHERE table_schema = 'public' AND table_name = '{table}' AND is_identity = 'NO' AND is_generated = 'NEVER'
 """
 # A process inherits the peak that `getrusage` reports, so it reads its own.
-MODULES = {"verify": "quicksand.verify", "reconcile": "shop.reconcile"}
+MODULES = {"verify": "quicksand.verify", "reconcile": "order_ops.reconcile"}
 MEASURED = """
 import atexit, re, runpy, sys, time
 {prepare}

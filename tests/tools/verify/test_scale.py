@@ -13,8 +13,8 @@ from tools.verify.cost import Copies
 
 # Pages and slices that a thousand orders fill.
 SMALL = """
-from payment_ops import providers
-from shop.reconcile import witnesses
+from quicksand_payment_ops import providers
+from order_ops.reconcile import witnesses
 from shop.invariants import facts, outside
 outside.PAGE = providers.PAGE = facts.SLICE = facts.ROWS_AT_A_TIME = witnesses.SLICE_ROWS = 250
 """

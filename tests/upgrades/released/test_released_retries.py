@@ -21,7 +21,7 @@ from chassis.messaging.consuming.processing import Processor
 from chassis.messaging.parked.retries import Retries
 from chassis.testing import _received, uuid7
 from chassis.testing.databases import settings_at
-from payment.models import Payment
+from quicksand_payment.models import Payment
 
 class Said(Event, type="x.said.v1"):
     word: str

@@ -22,8 +22,8 @@ from order import api, products
 from order.events import CancelRequested
 from order.models import Order
 from order.schemas import OrderAccepted
-from payment.api import PaymentOut
 from quicksand_email.api import NotificationOut
+from quicksand_payment.api import PaymentOut
 
 SINGLES = Singles()
 

@@ -16,13 +16,13 @@ from notification.mapping import KINDS
 from order import products, stock
 from order.events import PaymentCaptured
 from order.models import Order
-from payment import decision
-from payment import handlers as payment_handlers
-from payment.inputs import CancelRequested, ChargeRequested
-from payment.models import Payment
+from payment.handlers import payments
 from quicksand_email import effects as mail_effects
 from quicksand_email.mail import DeferredError
 from quicksand_email.outcomes import MailRefused
+from quicksand_payment.core import decision
+from quicksand_payment.core.inputs import CancelRequested, ChargeRequested
+from quicksand_payment.models import Payment
 
 SINGLES = Singles()
 REPEAT_SECONDS = 600
@@ -80,7 +80,7 @@ def first_card_kept(hits: Hits) -> None:
 
         return mapped
 
-    around(payment_handlers, "to_request", mapping)
+    around(payments, "to_request", mapping)
 
 
 @SINGLES.add("payment", "cancelled at the bank", "pays for a cancelled order, and is never refunded", 3)

@@ -1,17 +1,17 @@
 """Calls to the outside world: for each kind a mutant that never asks for it, and one that only pretends to make it."""
 
-import importlib
 from collections.abc import Callable, Mapping
-from functools import partial
 from typing import Any
 
 from chassis.effects import Attempt, Effect, Performer, request
 from faults.mutants.mutant import Mutant, Scenario
 from faults.mutants.patching import around, everywhere
 from faults.mutants.victims import name_of, of_order
-from payment.inputs import ChargeCaptured, ChargeRefunded, ChargeVoided
 from quicksand_email.effects import MailSender
 from quicksand_email.outcomes import MailAccepted
+from quicksand_payment.core.calls import FIRST_CALLS, LATER_CALLS
+from quicksand_payment.core.effects import ProviderCall
+from quicksand_payment.core.inputs import ChargeCaptured, ChargeRefunded, ChargeVoided
 
 SERVICES = ("payment", "notification")
 UNUSED = ("refund_part", "note", "hold", "capture", "save_card")  # by the shop
@@ -45,9 +45,7 @@ def _performers(service: str) -> dict[str, type[Performer[Any, Any]]]:
     """The service's, by their kinds of effect."""
     if service == "notification":
         return {"mail": MailSender}
-    found = vars(importlib.import_module(f"{service}.effects")).values()
-    performers = [part for part in found if isinstance(part, type) and issubclass(part, Performer)]
-    return {performer.effect.kind: performer for performer in performers if hasattr(performer, "effect")}
+    return {each.kind: ProviderCall for each in (*FIRST_CALLS.values(), *LATER_CALLS)}
 
 
 def install(service: str) -> None:
@@ -55,8 +53,8 @@ def install(service: str) -> None:
     if service not in SERVICES:
         return
     everywhere(service, request, _asking)
-    for kind, performer in _performers(service).items():
-        around(performer, "perform", partial(_pretending, kind))
+    for performer in {*_performers(service).values()}:
+        around(performer, "perform", _pretending)
 
 
 def _asking(ask: Callable[..., None]) -> Callable[..., None]:
@@ -67,10 +65,10 @@ def _asking(ask: Callable[..., None]) -> Callable[..., None]:
     return asked
 
 
-def _pretending(kind: str, perform: Callable[..., Any]) -> Callable[..., Any]:
+def _pretending(perform: Callable[..., Any]) -> Callable[..., Any]:
     async def pretended(performer: Any, effect: Effect, attempt: Attempt) -> Any:
-        if of_order(attempt.subject) == f"pretended.{kind}":
-            return CALLS[kind][2]
+        if of_order(attempt.subject) == f"pretended.{effect.kind}":
+            return CALLS[effect.kind][2]
         return await perform(performer, effect, attempt)
 
     return pretended

@@ -5,15 +5,16 @@ from collections.abc import Awaitable, Callable
 from typing import Any
 from uuid import UUID
 
-from chassis.effects import Attempt
+from chassis.effects import Attempt, Effect
 from faults.mutants.mutant import Singles
 from faults.mutants.patching import around
 from faults.mutants.victims import Hits, alias
-from payment.decision import Outcome
-from payment.effects import Charger, VoidCharge, Voider
-from payment.gateway import Charge
-from payment.inputs import ChargeCaptured, ChargeDeclined, ChargeVoided
-from payment.provider import Provider
+from quicksand_payment.core import effects
+from quicksand_payment.core.calls import ChargeCard, VoidCharge
+from quicksand_payment.core.decision import Outcome
+from quicksand_payment.core.inputs import ChargeCaptured, ChargeDeclined, ChargeVoided
+from quicksand_payment.gateways.interface import Charge
+from quicksand_payment.gateways.simulator import Provider
 
 SINGLES = Singles()
 Body = dict[str, Any]
@@ -66,12 +67,13 @@ def _answered(hits: Hits, instead: Outcome) -> None:
     """Take the provider's answer to a victim's charge for another one."""
 
     def settling(settle: Callable[..., Awaitable[None]]) -> Any:
-        async def settled(charger: Charger, attempt: Attempt, outcome: Outcome, session: Any) -> None:
-            await settle(charger, attempt, instead if hits.order(attempt.subject) else outcome, session)
+        async def settled(call: effects.ProviderCall, attempt: Attempt, outcome: Outcome, session: Any) -> None:
+            is_hit = call.effect is ChargeCard and hits.order(attempt.subject)
+            await settle(call, attempt, instead if is_hit else outcome, session)
 
         return settled
 
-    around(Charger, "apply_outcome", settling)
+    around(effects.ProviderCall, "apply_outcome", settling)
 
 
 @SINGLES.add("payment", "declined", "gets tickets without paying", 3)
@@ -87,27 +89,27 @@ def captured_is_declined(hits: Hits) -> None:
 @SINGLES.add("payment", "unanswered", "a charge that comes late would be taken", 3)
 def refunded_instead_of_voided(hits: Hits) -> None:
     def performing(perform: Callable[..., Awaitable[object]]) -> Any:
-        async def performed(voider: Voider, effect: VoidCharge, attempt: Attempt) -> object:
-            if not hits.order(attempt.subject):
-                return await perform(voider, effect, attempt)
-            await voider._provider.refund(attempt.subject)
+        async def performed(provider: Provider, effect: Effect, attempt: Attempt) -> object:
+            if not (isinstance(effect, VoidCharge) and hits.order(attempt.subject)):
+                return await perform(provider, effect, attempt)
+            await provider.refund(attempt.subject)
             return ChargeVoided()
 
         return performed
 
-    around(Voider, "perform", performing)
+    around(effects, "give_back", performing)
 
 
 @SINGLES.add("payment", "unanswered", "is charged after all, once the charge was called off", 3)
 def charged_after_the_void(hits: Hits) -> None:
     def performing(perform: Callable[..., Awaitable[object]]) -> Any:
-        async def performed(voider: Voider, effect: VoidCharge, attempt: Attempt) -> object:
-            outcome = await perform(voider, effect, attempt)
-            if hits.order(attempt.subject):
+        async def performed(provider: Provider, effect: Effect, attempt: Attempt) -> object:
+            outcome = await perform(provider, effect, attempt)
+            if isinstance(effect, VoidCharge) and hits.order(attempt.subject):
                 body = {"amount_cents": 2500, "currency": "EUR", "payment_token": "tok_ok"}
-                await voider._provider.charge(alias(attempt.subject, 0), body)
+                await provider.charge(alias(attempt.subject, 0), body)
             return outcome
 
         return performed
 
-    around(Voider, "perform", performing)
+    around(effects, "give_back", performing)

@@ -21,10 +21,11 @@ from chassis.webhooks import Delivery
 from faults.mutants.patching import around, relayed
 from faults.mutants.victims import name_of, of_order, remember
 from order.models import Order
-from payment import handlers
-from payment.effects import ChargeCard, Charger
 from quicksand_email.mail import DeferredError, Mailer
 from quicksand_email.message import Mail
+from quicksand_payment.core import effects, handlers
+from quicksand_payment.core.calls import ChargeCard
+from quicksand_payment.gateways.interface import Gateway
 
 HELD_BACK = ("withdrawn", "expired")
 PLACED, CANCELLED = "order.placed.v1", "order.cancelled.v1"
@@ -111,30 +112,30 @@ def _keep_waiting(scenario: ScenarioOf) -> None:
         return handled
 
     def performing(perform: Callable[..., Awaitable[Any]]) -> Any:
-        async def performed(charger: Charger, effect: ChargeCard, attempt: Attempt) -> Any:
+        async def performed(provider: Gateway, effect: ChargeCard, attempt: Attempt) -> Any:
             if scenario(attempt.subject) == "withdrawn" and attempt.subject not in heard:
                 raise RetryableError("try again", alive=True)
-            return await perform(charger, effect, attempt)
+            return await perform(provider, effect, attempt)
 
         return performed
 
     around(handling, "handle_one", listening)
-    around(Charger, "perform", performing)
+    around(effects, "charge", performing)
 
 
 def _lose_responses(scenario: ScenarioOf) -> None:
     """The provider takes the money, and the charge is given up. Unlike the provider's own fault, it spares the void."""
 
     def performing(perform: Callable[..., Awaitable[Any]]) -> Any:
-        async def performed(charger: Charger, effect: ChargeCard, attempt: Attempt) -> Any:
-            outcome = await perform(charger, effect, attempt)
+        async def performed(provider: Gateway, effect: ChargeCard, attempt: Attempt) -> Any:
+            outcome = await perform(provider, effect, attempt)
             if scenario(attempt.subject) == "voided slowly":
                 raise RetryableError("the response was lost", alive=True)
             return outcome
 
         return performed
 
-    around(Charger, "perform", performing)
+    around(effects, "charge", performing)
 
 
 def _defer(scenarios: dict[str, str]) -> None:

@@ -6,17 +6,17 @@ from functools import partial
 from typing import Any
 
 import order.events as order
-import payment.inputs as payment
+import quicksand_payment.core.inputs as payment
 from chassis.data.transitions import Table
 from chassis.engines import modules
 from faults.mutants.mutant import Mutant, Scenario
 from faults.mutants.patching import around
 from faults.mutants.victims import name_of, of_order
 from order.models import TRANSITIONS as ORDER
-from payment.models import TRANSITIONS as PAYMENT
 from quicksand_email.inputs import MailRequested, ResendRequested
 from quicksand_email.models import TRANSITIONS as NOTIFICATION
 from quicksand_email.outcomes import MailAccepted, MailRefused
+from quicksand_payment.models import TRANSITIONS as PAYMENT
 
 TABLES: Mapping[str, Table] = {"order": ORDER, "payment": PAYMENT, "notification": NOTIFICATION}
 CAPITAL = re.compile(r"(?<!^)(?=[A-Z])")

@@ -24,11 +24,12 @@ from chassis.messaging.publishing.handover import Handover
 from chassis.messaging.publishing.relay import Relay
 from chassis.timers import part as timers
 from order.models import Order
-from payment.effects import VoidCharge, Voider
 from payment.events import OrderPlaced
 from payment.handlers import consumer
-from payment.inputs import ChargeVoided
 from quicksand_email.effects import MailSender
+from quicksand_payment.core import effects
+from quicksand_payment.core.calls import VoidCharge
+from quicksand_payment.core.inputs import ChargeVoided
 
 FLAGGED = text("UPDATE outbox SET published_at = now() WHERE id = ANY(CAST(:ids AS uuid[]))")
 NOW = text("SELECT now()")
@@ -102,10 +103,12 @@ def leases_ignored() -> None:
 def void_skipped() -> None:
     """Take it for granted that a charge whose outcome is unknown has not gone through."""
 
-    async def pretend(self: Voider, effect: VoidCharge, attempt: Attempt) -> ChargeVoided:
-        return ChargeVoided()
+    give_back = effects.give_back
 
-    Voider.perform = pretend  # type: ignore[method-assign]
+    async def pretend(provider: Any, effect: Any, attempt: Attempt) -> Any:
+        return ChargeVoided() if isinstance(effect, VoidCharge) else await give_back(provider, effect, attempt)
+
+    effects.give_back = pretend
 
 
 def poison_raises() -> None:

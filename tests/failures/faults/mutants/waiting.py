@@ -3,58 +3,59 @@
 from collections.abc import Awaitable, Callable
 from typing import Any
 
-from chassis.effects import Attempt, Effect, Performer
+from chassis.effects import Attempt, Effect
 from faults.mutants.answering import stated
 from faults.mutants.mutant import Singles
 from faults.mutants.patching import around
 from faults.mutants.victims import Hits
 from order.models import Order
 from order.schemas import OrderOut
-from payment.effects import Charger, Checker, Refunder
-from payment.inputs import ActionRequired, ChargeCaptured, ChargeRefunded
-from payment.models import Payment
-from payment.polling import Waiting
+from quicksand_payment.core.calls import ChargeCard, CheckCharge, RefundCharge
+from quicksand_payment.core.effects import ProviderCall
+from quicksand_payment.core.inputs import ActionRequired, ChargeCaptured, ChargeRefunded
+from quicksand_payment.core.polling import Waiting
+from quicksand_payment.models import Payment
 
 SINGLES = Singles()
 
 
-def _misread(hits: Hits, performer: type[Performer[Any, Any]], instead: Callable[[Any], object]) -> None:
+def _misread(hits: Hits, kind: type[Effect], instead: Callable[[Any], object]) -> None:
     """Change the outcome of a victim's calls."""
 
     def performing(perform: Callable[..., Awaitable[object]]) -> Any:
         async def performed(self: object, effect: Effect, attempt: Attempt) -> object:
             outcome = await perform(self, effect, attempt)
-            return instead(outcome) if hits.order(attempt.subject) else outcome
+            return instead(outcome) if isinstance(effect, kind) and hits.order(attempt.subject) else outcome
 
         return performed
 
-    around(performer, "perform", performing)
+    around(ProviderCall, "perform", performing)
 
 
 @SINGLES.add("payment", "rejected", "gets tickets without paying", 3)
 def confirmed_without_asking(hits: Hits) -> None:
-    _misread(hits, Checker, lambda charge: charge.model_copy(update={"status": "captured"}))
+    _misread(hits, CheckCharge, lambda charge: charge.model_copy(update={"status": "captured"}))
 
 
 @SINGLES.add("payment", "paid", "is asked to confirm a payment that is made", 16)
 def asked_without_the_bank(hits: Hits) -> None:
-    _misread(hits, Charger, lambda captured: ActionRequired(captured.id, "https://bank.example"))
+    _misread(hits, ChargeCard, lambda captured: ActionRequired(captured.id, "https://bank.example"))
 
 
 @SINGLES.add("payment", "paid", "a refund would go to another charge", 3)
 def another_provider_id(hits: Hits) -> None:
-    _misread(hits, Charger, lambda _: ChargeCaptured("ch_another"))
+    _misread(hits, ChargeCard, lambda _: ChargeCaptured("ch_another"))
 
 
 @SINGLES.add("payment", "refund fails", "is told of a refund that never arrives", 3)
 def pending_refund_is_done(hits: Hits) -> None:
-    _misread(hits, Refunder, lambda _: ChargeRefunded())
-    _misread(hits, Checker, lambda _: None)
+    _misread(hits, RefundCharge, lambda _: ChargeRefunded())
+    _misread(hits, CheckCharge, lambda _: None)
 
 
 @SINGLES.add("payment", "refund fails", "waits for ever for a refund that has failed", 3)
 def failed_refund_forgotten(hits: Hits) -> None:
-    _misread(hits, Checker, lambda charge: charge.model_copy(update={"status": "refund_pending"}))
+    _misread(hits, CheckCharge, lambda charge: charge.model_copy(update={"status": "refund_pending"}))
 
 
 @SINGLES.add("payment", "webhook lost", "has confirmed in time, and the order expires", 12)

@@ -16,11 +16,11 @@ from outside.mailbox import Mailbox
 from outside.provider import Provider
 from outside.shop import Shop, fresh
 from outside.waiting import eventually
-from payment.gateway import Action, Charge
 from production.host import NAME, new_host, printed
 from production.third_parties import CA, S3_SECRET, STRIPE, ThirdParties
 from quicksand.base.ports import HOST
 from quicksand.clients.tokens import Tokens
+from quicksand_payment.gateways.interface import Action, Charge
 from web_pages.chromium import chromium
 from web_pages.storefront import Storefront
 

@@ -1,0 +1,95 @@
+"""The payment engine: saves cards, holds, captures, charges and refunds money, and follows disputes.
+
+A service maps its consumed events to requests, and gives that function to `Payments`. The names here, and
+`quicksand_payment.fakes`, are public. See docs/how-to/payments.md.
+"""
+
+from quicksand_payment.commands import main
+from quicksand_payment.core.inputs import (
+    CancelRequested,
+    CaptureRequested,
+    ChargeRequested,
+    HoldRequested,
+    RefundRequested,
+    Request,
+    SaveCardRequested,
+)
+from quicksand_payment.core.published import (
+    PUBLISHED,
+    PaymentActionRequired,
+    PaymentAuthorized,
+    PaymentCaptured,
+    PaymentCaptureRejected,
+    PaymentCardSaved,
+    PaymentChargedBack,
+    PaymentDeclined,
+    PaymentDisputeClosed,
+    PaymentDisputeOpened,
+    PaymentExternallyRefunded,
+    PaymentHoldExpired,
+    PaymentPartiallyRefunded,
+    PaymentRefunded,
+    PaymentRefundOwed,
+    PaymentRefundRejected,
+    PaymentRefundSettled,
+    PaymentVoided,
+    RepeatRejected,
+)
+from quicksand_payment.engine import Payments
+from quicksand_payment.gateways.interface import (
+    Action,
+    Charge,
+    ConflictError,
+    Dispute,
+    Gateway,
+    LedgerEntry,
+    Note,
+    OtherRefunds,
+    Part,
+    RejectedError,
+    same_charge,
+)
+from quicksand_payment.settings import PaymentSettings
+
+__all__ = [
+    "PUBLISHED",
+    "Action",
+    "CancelRequested",
+    "CaptureRequested",
+    "Charge",
+    "ChargeRequested",
+    "ConflictError",
+    "Dispute",
+    "Gateway",
+    "HoldRequested",
+    "LedgerEntry",
+    "Note",
+    "OtherRefunds",
+    "Part",
+    "PaymentActionRequired",
+    "PaymentAuthorized",
+    "PaymentCaptureRejected",
+    "PaymentCaptured",
+    "PaymentCardSaved",
+    "PaymentChargedBack",
+    "PaymentDeclined",
+    "PaymentDisputeClosed",
+    "PaymentDisputeOpened",
+    "PaymentExternallyRefunded",
+    "PaymentHoldExpired",
+    "PaymentPartiallyRefunded",
+    "PaymentRefundOwed",
+    "PaymentRefundRejected",
+    "PaymentRefundSettled",
+    "PaymentRefunded",
+    "PaymentSettings",
+    "PaymentVoided",
+    "Payments",
+    "RefundRequested",
+    "RejectedError",
+    "RepeatRejected",
+    "Request",
+    "SaveCardRequested",
+    "main",
+    "same_charge",
+]

@@ -1,0 +1,1 @@
+"""The payment's state machine and its controller. Begin with `handlers.py`."""

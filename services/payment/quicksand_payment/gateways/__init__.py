@@ -1,0 +1,1 @@
+"""The clients of payment providers. `interface.py` says what each must do."""
