@@ -1,15 +1,16 @@
-"""A blocking HTTP client for a stack's components. It uses no proxy, and follows no redirect.
+"""A blocking HTTP client for a stack's components. It ignores proxies configured in the environment.
 
 It is not urllib3, whose import would slow `quicksand status` down.
 """
 
 import base64
 import ssl
+import urllib.error
+import urllib.request
 from collections.abc import Mapping
-from contextlib import closing
-from http.client import HTTPConnection, HTTPException, HTTPSConnection
+from functools import lru_cache
+from http.client import HTTPException
 from typing import NamedTuple
-from urllib.parse import urlsplit
 
 
 class NotHttpError(OSError):
@@ -39,20 +40,21 @@ def request(
     headers: Mapping[str, str] | None = None,
     tls: ssl.SSLContext | None = None,
 ) -> Response:
-    """Send a request. An error status is returned; a missing or partial response raises `OSError`."""
+    """Send a request and follow redirects.
+
+    An error status is returned; a missing or partial response raises `OSError`.
+    """
     try:
-        scheme, host, path, query, _ = urlsplit(url)
-        if scheme == "https":
-            connection: HTTPConnection = HTTPSConnection(host, timeout=timeout_seconds, context=tls)
-        elif scheme == "http":
-            connection = HTTPConnection(host, timeout=timeout_seconds)
-        else:
-            raise NotHttpError(f"{url} does not begin with http:// or https://")
-        with closing(connection):
-            connection.request(method, f"{path}?{query}" if query else path, body, dict(headers or {}))
-            response = connection.getresponse()
+        prepared = urllib.request.Request(url, body, dict(headers or {}), method=method)  # noqa: S310  a stack URL
+        try:
+            response = _opener(tls).open(prepared, timeout=timeout_seconds)
+        except urllib.error.HTTPError as error:
+            response = error
+        with response:
             return Response(response.status, response.reason, response.read())
-    except OSError:  # some are also among the errors below, such as `RemoteDisconnected` and a rejected certificate
+    except urllib.error.URLError as error:
+        raise (error.reason if isinstance(error.reason, OSError) else NotHttpError(error.reason)) from None
+    except ConnectionError:  # pass these on: `RemoteDisconnected` is also an `HTTPException`, and would match below
         raise
     except (ValueError, HTTPException) as error:
         raise NotHttpError(repr(error)) from None
@@ -61,3 +63,9 @@ def request(
 def basic(user: str, password: str) -> dict[str, str]:
     """Return the header for HTTP Basic authentication."""
     return {"Authorization": "Basic " + base64.b64encode(f"{user}:{password}".encode()).decode()}
+
+
+@lru_cache(maxsize=2)
+def _opener(tls: ssl.SSLContext | None) -> urllib.request.OpenerDirector:
+    """Return an opener. It is cached, because building one may load the system's certificates."""
+    return urllib.request.build_opener(urllib.request.ProxyHandler({}), urllib.request.HTTPSHandler(context=tls))
