@@ -65,9 +65,9 @@ def bus(stack: NativeStack) -> Bus:
     return Bus(stack)
 
 
-@pytest.fixture(params=RELEASES[1:], ids=lambda each: each.name)
+@pytest.fixture(params=RELEASES[4:], ids=lambda each: each.name)
 def release(request: pytest.FixtureRequest, tmp_path: Path) -> Release:
-    """Each release but the first, whose chassis had no public API. It needs a clone with its history."""
+    """Each release that runs on today's schema: 1.2.0 and later. It needs a clone with its history."""
     (tmp_path / "release").mkdir()
     return Release(tmp_path / "release", request.param.commit)
 

@@ -96,7 +96,7 @@ def test_there_are_few_suites():
 
 def test_a_release_upgrades_from_the_last_one():
     [step] = lanes.steps(MANIFEST.runs()["test-released.short"])
-    assert f"{RELEASES[-1].name} or programs" in step.arguments
+    assert RELEASES[-1].name in step.arguments
 
 
 @pytest.mark.parametrize(

@@ -65,16 +65,6 @@ async def check_bookings_end(databases: Node) -> list[asyncpg.Record]:
 ```
 """
 
-# A subquery for the table `parked` (dead letters), with each row's `state`: retrying, waiting or dead. A database of
-# Quicksand 1.1 lacks the columns `state` and `failing_since`, so Postgres takes both from `derived` there.
-PARKED_ROWS = """(
-    SELECT found.* FROM parked AS stored,
-        LATERAL (SELECT CASE WHEN reason ^@ 'retrying: ' THEN 'retrying' WHEN reason ^@ 'waits behind' THEN 'waiting'
-                             ELSE 'dead' END AS state, parked_at AS failing_since) AS derived,
-        LATERAL (SELECT id, position, type, subject, state, failing_since,
-                        regexp_replace(reason, '^retrying: ', '') AS reason FROM (SELECT stored.*) AS own) AS found
-) AS parked"""
-
 KEPT_DAYS = 6  # services keep events for seven days; subtract one, because midnight may pass during a check
 TODAY = "SELECT current_date"
 HAS_TIMERS = """

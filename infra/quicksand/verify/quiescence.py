@@ -19,7 +19,7 @@ from dataclasses import dataclass, field, replace
 from quicksand.base.project import PROJECT
 from quicksand.base.services import SIDECARS
 from quicksand.clients.broker import STATISTICS_AGE_SECONDS, Broker, subscriptions
-from quicksand.clients.database import INBOX_EVENTS, PARKED_ROWS, Node, from_each, kept_since, with_timers
+from quicksand.clients.database import INBOX_EVENTS, Node, from_each, kept_since, with_timers
 from quicksand.verify import project
 from quicksand.verify.backlog import Backlog, subscribers_of
 from quicksand.verify.report import Result
@@ -45,13 +45,13 @@ DUE = """
     SELECT count(*) FROM timers
     WHERE due_at <= now() AND (kind <> ALL($1::text[]) OR error IS NOT NULL OR due_at < now() - interval '5 seconds')
 """
-RETRIED = f"""
+RETRIED = """
     SELECT count(*) FROM (
-        SELECT FROM {PARKED_ROWS} GROUP BY subject
+        SELECT FROM parked GROUP BY subject
         HAVING bool_and(state <> 'dead')
            AND NOT bool_or(ARRAY[id::text, subject::text] && $1::text[])
     ) AS subjects
-"""  # noqa: S608  a constant
+"""
 INTAKE = "SELECT count(*) FROM chassis_intake"
 PUBLISHED = "SELECT type, count(*) FROM outbox WHERE id >= $1 GROUP BY type"
 RECEIVED = f"SELECT type, count(*), sum(seen) AS seen FROM {INBOX_EVENTS} WHERE id >= $1 GROUP BY type"  # noqa: S608  a constant

@@ -18,7 +18,6 @@ from quicksand.clients.database import (
     CREATED_ID,
     INBOX_EVENTS,
     IS_WEBHOOK,
-    PARKED_ROWS,
     Node,
     created_in,
     first_id,
@@ -41,15 +40,15 @@ POLLING = "SELECT aggregate_id FROM timers WHERE kind = ANY($1)"
 
 # Work queued behind a dead letter is left out, because it waits for an operator. $1 has the ids given with
 # `--explained`.
-WORK = f"""
+WORK = """
     SELECT subject, 'has not published ' || type, created_at FROM outbox WHERE published_at IS NULL
     UNION ALL SELECT subject, 'has not performed ' || kind, created_at FROM effects
         WHERE open AND NOT EXISTS (SELECT FROM effects AS first WHERE subject = effects.subject AND outcome = 'parked'
                                    AND id IN (SELECT id FROM parked))
-    UNION ALL SELECT subject, 'retries an event', min(coalesce(failing_since, now())) FROM {PARKED_ROWS}
+    UNION ALL SELECT subject, 'retries an event', min(coalesce(failing_since, now())) FROM parked
         WHERE subject IS NOT NULL GROUP BY subject
         HAVING bool_and(state <> 'dead') AND NOT bool_or(ARRAY[id::text, subject::text] && $1::text[])
-"""  # noqa: S608  a constant
+"""
 DUE = "SELECT aggregate_id, 'has not fired the timer ' || kind, due_at FROM timers WHERE due_at <= now()"
 INTAKE = """
     SELECT subject, 'has not taken its application''s ' || type, coalesce(committed_at, now()) FROM chassis_intake

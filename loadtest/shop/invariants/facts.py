@@ -113,7 +113,6 @@ CORRECTIONS = """
 STORED = {"order": "SELECT id FROM orders WHERE id = ANY($1)", "payment": "SELECT id FROM payments WHERE id = ANY($1)"}
 MAILED = "SELECT id, order_id FROM notifications"
 KEYS = "SELECT caller AS customer, key, command_id, body FROM idempotency WHERE route = 'POST /orders'"
-HAS_ERASURES = "SELECT to_regclass('chassis_erasures') IS NOT NULL"  # version 1.1 lacks this table
 ERASURES = "SELECT user_id, last_subject FROM chassis_erasures WHERE last_subject >= $1 ORDER BY last_subject"
 STOCK = """
     WITH ordered AS (
@@ -325,7 +324,7 @@ async def reading(snapshot: Snapshot) -> AsyncIterator[Reading]:
 
 
 async def _erasures(order: Connection, first: UUID) -> dict[str, UUID]:
-    return {row[0]: row[1] for row in await order.fetch(ERASURES, first)} if await order.fetchval(HAS_ERASURES) else {}
+    return {row[0]: row[1] for row in await order.fetch(ERASURES, first)}
 
 
 async def _absent(primary: Node, explained: Collection[str]) -> set[str]:

@@ -13,7 +13,6 @@ from chassis.schema import branches, chassis_migrations
 from chassis.schema.chassis_migrations import Migration
 from chassis.schema.migrations import MigrationPendingError, NotMigratedError, check_migrated, upgrade
 from chassis.testing.databases import _recreate, settings_at
-from quicksand.clients.database import PARKED_ROWS
 
 TODAY = chassis_migrations.known()
 EXPAND = Migration("9001_note", ("ALTER TABLE parked ADD COLUMN note text DEFAULT '100% :plain'",))
@@ -50,6 +49,8 @@ async def deployment(database_address: str, monkeypatch: pytest.MonkeyPatch) -> 
 
 
 async def test_new_code_waits_for_the_job_and_older_code_keeps_working(deployment: Deployment) -> None:
+    deployment.code = TODAY
+    await deployment.migrate()
     deployment.code = [*TODAY, EXPAND]
     with pytest.raises(MigrationPendingError, match=r"needs chassis/9001_note: run python -m chassis migrate maker"):
         await deployment.start()
@@ -87,17 +88,39 @@ async def test_a_migration_that_fails_leaves_nothing_of_itself(deployment: Deplo
         assert await sql.fetch("SELECT note FROM parked") == []
 
 
-async def test_parked_rows_keep_their_state_and_the_tools_read_it_before_and_after(deployment: Deployment) -> None:
+async def test_parked_rows_get_the_state_that_their_reason_names(deployment: Deployment) -> None:
     insert = "INSERT INTO parked (id, source, type, body, reason) VALUES (gen_random_uuid(), 's', 't', '', $1)"
-    states = f"SELECT array_agg(state ORDER BY position) FROM {PARKED_ROWS}"  # noqa: S608  a constant
+    reasons = ["retrying: KeyError: 1", "failed like others, and is tried again: KeyError: 1", BEHIND, "KeyError: 1"]
     async with connected(deployment.settings) as sql:
-        await sql.executemany(insert, [("retrying: KeyError: 1",), (BEHIND,), ("ParkError: impossible",)])
-        assert await sql.fetchval(states) == ["retrying", "waiting", "dead"]
+        await sql.executemany(insert, [(reason,) for reason in reasons])
         deployment.code = TODAY
         await deployment.migrate()
-        assert await sql.fetchval(states) == ["retrying", "waiting", "dead"]
-        await sql.execute("UPDATE parked SET state = 'dead' WHERE retry_at <= now()")
-        assert await sql.fetchval(states) == ["dead", "waiting", "dead"]
+        rows = await sql.fetch("SELECT state, retry_at IS NOT NULL FROM parked ORDER BY position")
+    assert [*map(tuple, rows)] == [("retrying", True), ("retrying", True), ("waiting", False), ("dead", False)]
+
+
+async def test_a_recovery_that_is_kept_in_idempotency_goes_on(deployment: Deployment) -> None:
+    deployment.code = [each for each in TODAY if each.name < "0014"]
+    await deployment.migrate()
+    async with connected(deployment.settings) as sql:
+        await sql.execute("""
+            INSERT INTO chassis_recovery DEFAULT VALUES;
+            INSERT INTO idempotency (caller, route, key, command_id, request_hash, headers, created_at)
+            VALUES ('', 'relay', 'marker', gen_random_uuid(), '',
+                    jsonb_build_object('lost_at', now(), 'cursor', gen_random_uuid()), 'infinity')
+        """)
+        [kept] = await sql.fetch(
+            "SELECT (headers ->> 'lost_at')::timestamptz, (headers ->> 'cursor')::uuid FROM idempotency"
+        )
+        deployment.code = TODAY
+        assert await deployment.migrate(while_serving=True) is None
+        assert await sql.fetch("SELECT lost_at, cursor FROM chassis_recovery") == [kept]
+        assert await sql.fetch("SELECT FROM idempotency") == []
+
+
+async def test_instances_without_the_state_columns_must_stop_for_the_upgrade(deployment: Deployment) -> None:
+    deployment.code = TODAY
+    assert await deployment.migrate(while_serving=True) == "chassis/0014_one_state"
 
 
 async def test_the_dead_letters_of_effects_that_were_superseded_before_are_removed(deployment: Deployment) -> None:

@@ -25,7 +25,6 @@ from chassis.messaging.parked.retries import Retries
 from chassis.messaging.parked.schedule import MIN_SUBJECTS
 
 LEFT = "SELECT (SELECT count(*) FROM parked) + (SELECT count(*) FROM quarantine)"
-FORMER = "failed like others, and is tried again: "
 AGED = """
     UPDATE parked SET parked_at = parked_at - make_interval(secs => $1),
         retry_at = retry_at - make_interval(secs => $1), failing_since = failing_since - make_interval(secs => $1)
@@ -256,21 +255,6 @@ async def test_an_unblocked_event_is_found_among_many_dead_letters(lone, lone_sq
     await until_noted(retries, lone_sql, 1)
 
 
-async def test_the_state_follows_an_older_instance_that_writes_only_the_reason(lone_sql):
-    state = "RETURNING state, failure_kind, retry_at IS NOT NULL, failing_since > parked_at"
-    insert = "INSERT INTO parked (id, source, type, subject, body, reason) VALUES ($1, 's', 't', $1, '', $2) " + state  # noqa: S608  a constant
-    update = "UPDATE parked SET reason = $2 WHERE id = $1 " + state  # noqa: S608  a constant
-    first, second = uuid7(), uuid7()
-    for statement, id_, reason, expected in [
-        (insert, first, "retrying: KeyError: 1", ("retrying", "t KeyError", True, False)),
-        (insert, second, BEHIND, ("waiting", "", False, None)),
-        (update, first, "retrying: OSError: 2", ("retrying", "t OSError", True, False)),
-        (update, first, "OSError: 2", ("dead", "t OSError", False, False)),
-        (update, second, "retrying: KeyError: 1", ("retrying", "t KeyError", True, True)),
-    ]:
-        assert tuple(await lone_sql.fetchrow(statement, id_, reason)) == expected
-
-
 async def test_a_later_event_is_not_judged_while_an_earlier_one_fails(lone, lone_sql, listening, retries):
     await listening.process(lone, said(REFUSED, "park", subject=uuid7()))
     await retries.step()
@@ -386,18 +370,6 @@ async def test_instances_a_person_and_new_events_at_once_handle_each_event_once_
     await eventually(nothing_is_left)
     rows = await lone_sql.fetch("SELECT array_agg(word ORDER BY id) AS words FROM notes GROUP BY subject")
     assert [row["words"] for row in rows] == [["raise", "0", "1", "2", "3"]] * len(subjects)
-
-
-async def test_what_format_3_has_marked_for_a_retry_is_retried_and_nothing_else(lone, lone_sql, listening, retries):
-    marked, unmarked = said("raise", "behind", subject=uuid7()), said("raise")
-    await listening.process(lone, [*marked, *unmarked])
-    await lone_sql.execute("UPDATE parked SET reason = replace(reason, 'retrying: ', '')")
-    await lone_sql.execute("UPDATE parked SET reason = $1 || reason WHERE id = $2", FORMER, marked[0].id)
-    await lone_sql.execute(AGED, 2 * retries.give_up_seconds)
-    listening.repaired = True
-    await drained(retries)
-    assert await noted(lone_sql) == ["raise", "behind"]
-    assert await parked(lone_sql) == [(unmarked[0].id, "LookupError: no such thing")]
 
 
 @pytest.mark.parametrize("word", ["sql", "locked"])

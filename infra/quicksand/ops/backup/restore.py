@@ -56,7 +56,8 @@ SELECT count(*) = 1 AS found FROM pg_database WHERE datname = '{ours}' \gset
     \connect postgres
 \endif
 """
-# The statement for `{forget}` above. A restored database may lack either table.
+# The statement for `{forget}` above. A restored database may lack either table, and the migration job would copy the
+# row of `idempotency` to the other one.
 FORGET_RECOVERY = """
     DO $$ BEGIN
         IF to_regclass('idempotency') IS NOT NULL THEN DELETE FROM idempotency WHERE route = 'relay'; END IF;

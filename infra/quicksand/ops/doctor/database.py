@@ -6,7 +6,7 @@ import asyncpg
 
 from quicksand.base.project import PROJECT
 from quicksand.base.services import SIDECARS
-from quicksand.clients.database import PARKED_ROWS, Connection
+from quicksand.clients.database import Connection
 from quicksand.ops.doctor.findings import Finding, broken
 
 SYSTEMIC_FAULT = "SystemicFault"
@@ -55,11 +55,12 @@ ROW_HOLDERS = """
     GROUP BY pid, usename, application_name
 """
 # The oldest event that has been failing for over 3 s. A shorter failure may be only a brief conflict.
-FAILING = f"""
-    WITH failing AS (SELECT * FROM {PARKED_ROWS} WHERE state = 'retrying')
-    SELECT subject, type, reason, (SELECT count(DISTINCT subject) FROM failing) AS subjects
+FAILING = """
+    WITH failing AS (SELECT * FROM parked WHERE state = 'retrying')
+    SELECT subject, type, regexp_replace(reason, '^retrying: ', '') AS reason,
+           (SELECT count(DISTINCT subject) FROM failing) AS subjects
     FROM failing WHERE failing_since < now() - interval '3 seconds' ORDER BY position LIMIT 1
-"""  # noqa: S608  a constant
+"""
 MAX_LISTED = 3  # how many tables are listed
 
 

@@ -13,10 +13,8 @@ RUNBOOK = "BrokerDataLost"
 # The relay's record of recovering from a data loss in the broker (chassis.messaging.publishing.recovery).
 # A finished recovery is still reported for an hour after the loss.
 RECOVERY = """
-    SELECT lost_at, active FROM (
-        SELECT (headers ->> 'lost_at')::timestamptz AS lost_at, headers ->> 'cursor' IS NOT NULL AS active
-        FROM idempotency WHERE (caller, route, key) = ('', 'relay', 'marker')) AS state
-    WHERE active OR lost_at > now() - interval '1 hour'
+    SELECT lost_at, cursor IS NOT NULL AS active FROM chassis_recovery
+    WHERE cursor IS NOT NULL OR lost_at > now() - interval '1 hour'
 """
 # Events that were published long enough ago to show in the broker's queue statistics, if they are still queued.
 PUBLISHED = """

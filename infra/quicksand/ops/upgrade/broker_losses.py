@@ -28,8 +28,9 @@ FAR_ENDS = f"""
 RECEIVED = (
     "SELECT '{{{0}}}'::uuid[] <@ ARRAY(SELECT id FROM inbox WHERE id = ANY('{{{0}}}') UNION SELECT id FROM parked)"
 )
-UNAWARE = """SELECT EXISTS (SELECT FROM outbox WHERE published_at IS NOT NULL)
-    AND NOT EXISTS (SELECT FROM idempotency WHERE (route, key) = ('relay', 'marker'))"""
+HAS_PUBLISHED = "SELECT EXISTS (SELECT FROM outbox WHERE published_at IS NOT NULL)"
+HAS_RECOVERY_TABLE = "SELECT to_regclass('chassis_recovery') IS NOT NULL"  # the database may not be migrated yet
+HAS_MARKER = "SELECT EXISTS (SELECT FROM chassis_recovery)"
 # A day stays in the outbox while one of its events was published within the retention.
 KEEP = """UPDATE outbox SET published_at = now()
     WHERE id IN (SELECT max(id::text)::uuid FROM outbox WHERE published_at IS NOT NULL GROUP BY tableoid)"""
@@ -47,7 +48,7 @@ def possible(stack: Stack) -> list[str]:
             found.append(f"any queued event of {publisher}, which has no outbox")
         elif subscribers and publisher in SIDECARS:
             found.append(f"any queued event of {publisher} that its outbox no longer has")
-        elif subscribers and stack.sql(UNAWARE, HOSTED[publisher].database) == "t":
+        elif subscribers and _would_miss_the_loss(stack, HOSTED[publisher].database):
             found.append(f"any queued event of {publisher}, unless you then run: quicksand outbox republish")
         else:
             for subscriber in sorted({name for names in subscribers.values() for name in names}):
@@ -58,6 +59,15 @@ def possible(stack: Stack) -> list[str]:
                         f" over {DAYS} days old"
                     )
     return found
+
+
+def _would_miss_the_loss(stack: Stack, database: str) -> bool:
+    """Whether the service has published events, but no marker by whose absence its relay notices a loss."""
+
+    def holds(query: str) -> bool:
+        return stack.sql(query, database) == "t"
+
+    return holds(HAS_PUBLISHED) and not (holds(HAS_RECOVERY_TABLE) and holds(HAS_MARKER))
 
 
 def _has_caught_up(stack: Stack, publisher: str, subscriber: str, types: Collection[str]) -> bool:

@@ -60,7 +60,7 @@ class Outcome:
 
     @property
     def reason(self) -> str:
-        """The text for an operator. Instances up to version 1.1 recognize a retry by the prefix "retrying:"."""
+        """The text for an operator."""
         return printable(f"retrying: {self.description}" if self.state == "retrying" else self.description)
 
     def columns(self, type_: str) -> dict[str, str]:

@@ -23,7 +23,6 @@ from sqlalchemy.ext.asyncio import AsyncConnection
 
 from chassis.data import Database
 from chassis.messaging.events import Contract
-from chassis.messaging.publishing import recovery_state
 from chassis.messaging.publishing.locks import AWAIT_PASSES, BATCH_LOCK, LOCK_CLASS
 from chassis.messaging.publishing.marker import Marker
 from chassis.schema.tables import INBOX_RETENTION_DAYS
@@ -31,6 +30,15 @@ from chassis.telemetry import get_logger
 
 HIGHEST_ID = UUID(int=2**128 - 1)
 
+# All relays of a service share the one row of `chassis_recovery`, which exists once the first marker was written.
+# `lost_at` is when the last loss was noticed. `cursor` is the highest id that may still need republishing, or NULL.
+LOAD_STATE = text("SELECT lost_at, cursor FROM chassis_recovery")
+CREATE_STATE = text("INSERT INTO chassis_recovery DEFAULT VALUES ON CONFLICT DO NOTHING")
+SAVE_STATE = text("""
+    INSERT INTO chassis_recovery (lost_at, cursor)
+    VALUES (coalesce(CAST(:lost_at AS timestamptz), statement_timestamp()), :cursor)
+    ON CONFLICT (id) DO UPDATE SET lost_at = excluded.lost_at, cursor = excluded.cursor
+""")
 LOCK_BATCH = text(f"SELECT pg_try_advisory_xact_lock({LOCK_CLASS}, {BATCH_LOCK})")
 # Types that the contract no longer has are left out: the broker would reject them.
 # Events so old that an inbox may have forgotten them are left out too. The outbox can hold such events, because it
@@ -120,7 +128,7 @@ class Recovery:
 
     async def _state(self) -> Row[Any] | None:
         async with self._engine.begin() as connection:
-            state: Row[Any] | None = (await connection.execute(recovery_state.LOAD)).one_or_none()
+            state: Row[Any] | None = (await connection.execute(LOAD_STATE)).one_or_none()
         return state
 
     async def _keep_marker(self, *, known: bool) -> None:
@@ -134,18 +142,18 @@ class Recovery:
                 async with self._engine.begin() as connection:
                     # Wait for running passes, or the cursor would miss events that the old broker confirmed to them.
                     await connection.execute(AWAIT_PASSES)
-                    await connection.execute(recovery_state.SAVE, {"lost_at": None, "cursor": HIGHEST_ID})
+                    await connection.execute(SAVE_STATE, {"lost_at": None, "cursor": HIGHEST_ID})
             await self._marker.write()
         if not known:
             async with self._engine.begin() as connection:
-                await connection.execute(recovery_state.CREATE)
+                await connection.execute(CREATE_STATE)
 
     async def _next_subjects(self, connection: AsyncConnection) -> list[UUID]:
         """Return the subjects of the next batch, if one is due and no other instance is sending one."""
         if time.monotonic() < self._due or not await connection.scalar(LOCK_BATCH):
             return []
         self._due = time.monotonic() + self.interval_seconds
-        state = (await connection.execute(recovery_state.LOAD)).one_or_none()
+        state = (await connection.execute(LOAD_STATE)).one_or_none()
         # End only on reading a cleared cursor, because the pass that clears it may roll back.
         if state is None or state.cursor is None:
             get_logger().info("the outbox is republished")
@@ -155,5 +163,5 @@ class Recovery:
         newest = (await connection.execute(NEWEST, {"cursor": state.cursor, "batch": self.batch, **self._stale})).all()
         # The cursor stays at the start of this batch, so that the next one repeats what is not confirmed now.
         cursor = newest[0].id if newest else None
-        await connection.execute(recovery_state.SAVE, {"lost_at": state.lost_at, "cursor": cursor})
+        await connection.execute(SAVE_STATE, {"lost_at": state.lost_at, "cursor": cursor})
         return [row.subject for row in newest]

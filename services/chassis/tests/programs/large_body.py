@@ -1,4 +1,4 @@
-"""Since 1.2.0: an exception handler can read a large body."""
+"""An exception handler can read a large body."""
 
 import io
 

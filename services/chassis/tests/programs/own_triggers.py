@@ -1,4 +1,4 @@
-"""Since 1.2.0: a transaction's own statements and triggers are no conflict, so a block needs no retry for them."""
+"""A transaction's own statements and triggers are no conflict, so a block needs no retry for them."""
 
 from archive.kit import migrate, serve
 from sqlalchemy import select, text

@@ -1,4 +1,4 @@
-"""Since 1.3.0: no unit of work sees what another one or a lifespan has set, and a plain `perform` has a thread."""
+"""No unit of work sees what another one or a lifespan has set, and a plain `perform` has a thread."""
 
 import decimal
 import threading

@@ -1,4 +1,4 @@
-"""Since 1.3.0: `Database.fetch` runs in autocommit mode, also beside a listener that sets the tenant."""
+"""`Database.fetch` runs in autocommit mode, also beside a listener that sets the tenant."""
 
 from archive.kit import migrate, serve
 from sqlalchemy import event, func, select, text

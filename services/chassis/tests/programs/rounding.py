@@ -1,4 +1,4 @@
-"""Since 1.2.0: the decimal context and the context variables of the start apply everywhere."""
+"""The decimal context and the context variables of the start apply everywhere."""
 
 import decimal
 from contextvars import ContextVar

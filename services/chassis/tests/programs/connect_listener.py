@@ -1,4 +1,4 @@
-"""Since 1.2.0: what a listener of `connect` sets lasts as long as the connection, and it runs once for each."""
+"""What a listener of `connect` sets lasts as long as the connection, and it runs once for each."""
 
 from archive.kit import migrate, serve
 from fastapi import APIRouter

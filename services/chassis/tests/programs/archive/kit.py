@@ -1,4 +1,4 @@
-"""Runs a program's parts in a real `Service`, without those that need a broker. It works with 1.2.0 and later."""
+"""Runs a program's parts in a real `Service`, without those that need a broker."""
 
 import asyncio
 import json
