@@ -187,13 +187,13 @@ Tools:
       hardware: two cores of an AMD EPYC
       commit: "a768fb6"
       results: |
-        The starter with four generated services, in rounds that alternate with 1.4.0. The host was overloaded, with a load
-        average of 7 to 12. CPU time is that of the command and its children, without the servers, the instances and Docker's engine.
+        The starter with four generated services. The host was overloaded, with a load average of 7 to 12. CPU time is that
+        of the command and its children, without the servers, the instances and Docker's engine.
 
-        | | seconds, per round | in 1.4.0 | CPU seconds | in 1.4.0 |
-        |---|---:|---:|---:|---:|
-        | native | 17, 22, 13 | 55, 48, 43 | 4 | 16 |
-        | Compose | 27, 22 | 60, 84 | 9 | 17 |
+        | | seconds, per round | CPU seconds |
+        |---|---:|---:|
+        | native | 17, 22, 13 | 4 |
+        | Compose | 27, 22 | 9 |
   Explore:
     - command: pytest -s tests/projects/explore
       hardware: two cores of an AMD EPYC

@@ -103,7 +103,7 @@ class World:
 
     def note_transition(self, transition: Transition) -> None:
         self.reached.add(transition)
-        if transition.result in (Verdict.IGNORE, Verdict.RECORD):
+        if transition.result is Verdict.IGNORE:
             self._note(Note(f"ignores {transition.event} in state {transition.state}"))
 
     def note_error(self, error: str) -> None:

@@ -9,6 +9,7 @@
 "chassis.data: Query: Base class was removed: [chassis.compat.sessions.FormerQuery] -> []": *deprecated
 ? "chassis.data: Transaction: Base class was removed: [chassis.data.changes.Changes, chassis.compat.sessions.FormerSession] -> [chassis.data.changes.Changes]"
 : *deprecated
+"chassis.data: Verdict.RECORD: Public object was removed": It was another name of `IGNORE`.
 "chassis.cron: Cron.job(missed): Parameter default was changed: 'latest' -> None": No job skips a run unless it says so.
 "metric idempotency_unscoped_replays_total is gone": Such a replay is rejected.
 "quicksand lock: --workspace is gone": A project from before 1.3 is converted on 1.5.0.

@@ -36,7 +36,7 @@ class Deal(StateMachine):
     transitions: ClassVar[Table] = {
         (None, Made): "new",
         ("new", Paid): "done",
-        ("new", Seen): Verdict.RECORD,  # as released tables say it
+        ("new", Seen): Verdict.IGNORE,
         ("done", Paid): Verdict.IGNORE,
         ("done", Made): Verdict.PARK,
         (None, Paid): Verdict.PARK,

@@ -17,6 +17,7 @@ RENAMED = {
     "QuerySession": "CurrentQuery",
     "locked_or_new": "locked_or_draft",
     "settle": "apply_outcome",
+    "Verdict.RECORD": "Verdict.IGNORE",
     "quicksand.verify.database": "quicksand.clients.database",
 }
 

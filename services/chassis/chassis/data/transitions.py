@@ -20,12 +20,11 @@ from chassis.data.errors import ParkError
 class Verdict(Enum):
     """An entry of a transition table that leaves the state unchanged.
 
-    `IGNORE`: the event is expected, or late, and there is nothing to do. `RECORD` has the same effect. `PARK`: the
-    event is illegal in this state, and raises `ParkError`.
+    `IGNORE`: the event is expected, or late, and there is nothing to do. `PARK`: the event is illegal in this state,
+    and raises `ParkError`.
     """
 
     IGNORE = "ignore"  # expected, maybe late: there is nothing left to do
-    RECORD = "record"  # the same as IGNORE; kept because the tables of released services use both
     PARK = "park"  # impossible: the event is parked for manual handling
 
 

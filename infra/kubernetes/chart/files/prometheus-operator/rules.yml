@@ -82,8 +82,7 @@ groups:
         }}has expired{{ end }}', runbook_url: '{{ $externalURL }}/user/runbooks.html#CertificateExpiring', dashboard_url: '{{
         $externalLabels.grafana_url }}/d/services'}
   - alert: OutboxStalled
-    expr: max by (service) (outbox_backlog_age_seconds{namespace="${NAMESPACE}"} or outbox_oldest_age_seconds{namespace="${NAMESPACE}"})
-      > 15
+    expr: max by (service) (outbox_backlog_age_seconds{namespace="${NAMESPACE}"}) > 15
     for: 15s
     labels: {severity: page, namespace: '${NAMESPACE}'}
     annotations: {summary: 'the oldest unpublished event in the outbox of {{ $labels.service }} is {{ $value | humanizeDuration

@@ -127,8 +127,7 @@ groups:
         annotations: *certificate
       # Delivery and latency of events.
       - alert: OutboxStalled
-        # Instances of version 1.1 have only the second metric, which includes blocked subjects.
-        expr: max by (service) (outbox_backlog_age_seconds or outbox_oldest_age_seconds) > 15
+        expr: max by (service) (outbox_backlog_age_seconds) > 15
         for: 15s
         labels: {severity: page}
         annotations:
