@@ -33,7 +33,8 @@ def _metrics(tree: Path) -> str:
 
 def _variables(tree: Path) -> dict[str, dict[str, bool]]:
     """Return, for each process, the variables that it reads and whether each is required."""
-    services = {file.parent.name for file in (tree / "services").glob("*/*/settings.py")} - {"chassis"}
+    packages = (file.parent for file in (tree / "services").glob("*/*/settings.py"))
+    services = {package.name for package in packages if package.name == package.parent.name} - {"chassis"}
     found: dict[str, dict[str, bool]] = scripts.read("variables", tree, *sorted(services))
     return found
 

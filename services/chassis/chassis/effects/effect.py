@@ -15,7 +15,7 @@ class Effect(StoredPayload):
 
     An effect is stored as JSON, which another version of the service may read, so changes must be additive.
 
-    A subject's effects run in order. To order only some of them, such as the emails to one recipient, declare a field
+    A subject's effects run in order. To order only some of them, such as the calls for one recipient, declare a field
     `ordering_key: str`. An effect then waits only for those with the same key, and for those without that field.
 
     ```python
