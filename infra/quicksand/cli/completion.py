@@ -5,6 +5,7 @@ import re
 from collections.abc import Callable, Iterable, Sequence
 from contextlib import redirect_stdout, suppress
 
+from quicksand.base import engines
 from quicksand.base.checkout import CHECKOUT, PACKAGE
 from quicksand.base.errors import StackError
 from quicksand.base.parser import OPTION, Parser
@@ -57,8 +58,8 @@ def _complete_arguments(command: Command, typed: Sequence[str], prefix: str, run
     if len(typed) >= len(takes):
         return ()
     if takes[len(typed)] == "DRILL":
-        files = (*PACKAGE.glob("drill/drills/*.yml"), *CHECKOUT.glob("loadtest/drills/*.yml"))
-        names = [file.stem for file in files]
+        folders = (PACKAGE / "drill", *engines.in_use().values(), CHECKOUT / "loadtest")
+        names = [*dict.fromkeys(file.stem for folder in folders for file in folder.glob("drills/*.yml"))]
         per_service = [name.replace("SERVICE", service) for service in _services() for name in names]
         return [name for name in (*names, *per_service) if "SERVICE" not in name]
     if takes[len(typed)] == "SERVICE":

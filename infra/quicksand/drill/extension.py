@@ -1,13 +1,16 @@
 """Loads the project's additions to drills and chaos from its module `faults`: docs/how-to/drills.md#custom-faults."""
 
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from functools import cache
+from importlib import import_module
+from importlib.util import find_spec
 from inspect import isabstract
 from types import MappingProxyType
 from typing import NamedTuple
 
 from quicksand.base.errors import DeclarationError, StackError
 from quicksand.base.project import PROJECT
+from quicksand.base.services import SERVICES
 from quicksand.drill.faults import Fault
 from quicksand.drill.gray import Buggy
 from quicksand.drill.mistakes import Locked
@@ -72,7 +75,15 @@ def extension() -> Extension:
         expected, accepts = RULES[name]
         if not accepts(value):
             raise DeclarationError(f"loadtest/{PROJECT.package}/faults: {name} must be {expected}")
+    given["KINDS"] = (*_kinds_of_engines(), *given.get("KINDS", ()))
     return Extension(**{name.lower(): value for name, value in given.items()})
+
+
+def _kinds_of_engines() -> Iterator[type[Fault]]:
+    """Yield the kinds that the engines' drills need. An engine's code for the tools is its package `ENGINE_ops`."""
+    for service in SERVICES.values():
+        if service.engine and find_spec(name := f"{service.engine}_ops.faults"):
+            yield from import_module(name).KINDS
 
 
 def scenario(name: str | None) -> Scenario:

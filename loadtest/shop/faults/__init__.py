@@ -3,12 +3,13 @@
 from quicksand.drill.extension import Scenario
 from quicksand.drill.gray import Buggy
 from quicksand.drill.mistakes import Locked
+from quicksand_payment_ops.faults import ProviderFault
 from shop.faults.customer import Customer
 from shop.faults.disputes import Disputed
+from shop.faults.mail import MailFault
 from shop.faults.recovery import OrderRecovery
-from shop.faults.simulated import Simulated
 
-KINDS = (Customer, Disputed, Simulated)
+KINDS = (Customer, Disputed, MailFault)
 RECOVERY = OrderRecovery
 CALLED = {"provider": "the card provider", "mailsink": "the mail server"}  # how messages name the simulators
 
@@ -19,7 +20,7 @@ _UNRELIABLE = {
     "refund_delay_ms": 2000,
     "refund_failure_rate": 0.3,
 }
-SCENARIOS = {"confirmations": Scenario("confirmations", (Simulated(simulator="provider", faults=_UNRELIABLE),))}
+SCENARIOS = {"confirmations": Scenario("confirmations", (ProviderFault(simulator="provider", faults=_UNRELIABLE),))}
 
 _NEWEST = "FROM orders ORDER BY id DESC LIMIT 1"
 # Gray failures: locks and bugs that stall some of the orders while every service still looks healthy.

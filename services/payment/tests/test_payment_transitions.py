@@ -38,8 +38,8 @@ from quicksand_payment.gateways.simulator import Provider
 from quicksand_payment.models import PROVIDER_UNAVAILABLE, TRANSITIONS, Payment, Status
 
 DECLARED = [each for each in vars(inputs).values() if isinstance(each, type) and each.__module__ == inputs.__name__]
-# test_payment_requests.py and test_payment_holds.py have the others.
-OTHERS = ("RefundRequested", "Hold", "Capture", "SaveCard", "CardSaved")
+# test_payment_requests.py and test_payment_holds.py have the others, and the first two are base classes.
+OTHERS = ("Move", "Approved", "RefundRequested", "Hold", "Capture", "SaveCard", "CardSaved")
 PAIRS = [*product((None, *get_args(Status)), [each for each in DECLARED if not each.__name__.startswith(OTHERS)])]
 STAY, PARK = "stay", "park"
 GIVING_BACK = ("voiding", "voided", "refunding", "refund_pending", "refunded")

@@ -30,7 +30,7 @@ from quicksand_email.message import Mailbox as Address
 from quicksand_email.message import Sender
 from quicksand_email.settings import SmtpSettings
 from quicksand_email.templates import Templates, compose
-from shop.faults.simulated import FAULTS_AT
+from shop.faults.mail import MailFault
 from shop.history.client_record import Record
 from shop.invariants import outside
 from shop.invariants.mails import check_mails
@@ -184,7 +184,7 @@ async def test_the_arrivals_since_a_time_are_read(session, mailpit, monkeypatch)
 
 async def test_the_drills_fault_is_temporary_and_ends(session, mailpit):
     fault = yaml.safe_load((CHECKOUT / "loadtest/drills/mail-refused.yml").read_text())["fault"]
-    url, order = mailpit.url + FAULTS_AT[fault["simulator"]][1], confirmed("a@shop.example")
+    url, order = mailpit.url + MailFault.path, confirmed("a@shop.example")
 
     await ask(session, "PUT", url, fault["faults"])
     assert (await ask(session, "GET", url))["Recipient"]["Probability"] == 100  # the control room shows this

@@ -278,8 +278,8 @@ def _about_unreadable(payment: Payment, outcome: Outcome, check: CheckCharge) ->
 def _status_events(  # noqa: C901, PLR0912  a table
     payment: Payment, status: str, move: Move, balance: Balance | None, waiting: Waiting
 ) -> Iterator[Event]:
-    if token := getattr(move, "saved_card", None):
-        yield published.PaymentCardSaved.of(payment, payment_token=token)
+    if isinstance(move, inputs.Approved) and move.saved_card:
+        yield published.PaymentCardSaved.of(payment, payment_token=move.saved_card)
     match status, move:
         case _, inputs.CancelRequested():  # its void or refund is published
             return

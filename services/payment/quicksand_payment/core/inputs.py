@@ -17,6 +17,10 @@ UNREADABLE = "the provider does not show the charge: check QS_PROVIDER, the API 
 Kind = Literal["charge", "hold", "save_card"]
 
 
+class Move:
+    """An input that changes the status of a payment that exists."""
+
+
 @dataclass(frozen=True, kw_only=True)
 class ChargeRequested:
     """Charge a card. A subject is charged once, even after a decline: see `repeats.py` for any further request."""
@@ -67,7 +71,7 @@ class RefundRequested:
 
 
 @dataclass(frozen=True, kw_only=True)
-class CancelRequested:
+class CancelRequested(Move):
     """Void the subject's charge or hold, or refund what is left of it. A later request for a charge is ignored."""
 
     subject: UUID
@@ -113,14 +117,14 @@ def _is_amount(cents: object) -> bool:
 
 
 @dataclass(frozen=True)
-class DeadlinePassed:
+class DeadlinePassed(Move):
     """The request had expired before the service handled it."""
 
     reason: str = "expired"
 
 
 @dataclass(frozen=True)
-class ChargeCreated:
+class ChargeCreated(Move):
     """The provider has assigned an id to the charge. A second call, with the same card, must now confirm it."""
 
     provider_id: str
@@ -129,7 +133,7 @@ class ChargeCreated:
 
 
 @dataclass(frozen=True)
-class ActionRequired:
+class ActionRequired(Move):
     """The bank asks the customer to confirm the charge (3-D Secure)."""
 
     provider_id: str | None
@@ -138,15 +142,19 @@ class ActionRequired:
 
 
 @dataclass(frozen=True)
-class ChargeCaptured:
-    """The provider has captured the charge, and has saved the card if that was requested."""
+class Approved(Move):
+    """The bank has accepted the card. It has a token in `saved_card` if it was to be saved."""
 
     provider_id: str | None = None
     saved_card: str | None = field(default=None, repr=False)
 
 
+class ChargeCaptured(Approved):
+    """The provider has captured the charge."""
+
+
 @dataclass(frozen=True)
-class ChargeDeclined:
+class ChargeDeclined(Move):
     """The provider has declined the charge. That is final."""
 
     reason: str
@@ -154,79 +162,50 @@ class ChargeDeclined:
 
 
 @dataclass(frozen=True)
-class ChargeGivenUp:
+class ChargeGivenUp(Move):
     """The charge has timed out, and its outcome is unknown."""
 
     unconfirmed: bool = False  # true if the customer did not respond in time; false if the provider did not
 
 
-class ChargeVoided:
+class ChargeVoided(Move):
     """The provider keeps no money, and rejects a late charge."""
 
 
-class ChargeRefunded:
+class ChargeRefunded(Move):
     """The provider has refunded the whole charge."""
 
 
-class RefundedInParts:
+class RefundedInParts(Move):
     """Without a cancellation, the whole charge has gone back: by partial refunds, or by those of a person."""
 
 
-class RefundPending:
+class RefundPending(Move):
     """The provider has accepted the refund, and the customer does not have the money yet."""
 
 
-class RefundFailed:
+class RefundFailed(Move):
     """The customer's bank has returned a refund, which may have looked successful before."""
 
 
 @dataclass(frozen=True)
-class CallRejected:
+class CallRejected(Move):
     """The provider has rejected a call for good. No status accepts this input, so the call is dead-lettered."""
 
     reason: str
 
 
-@dataclass(frozen=True)
-class HoldAuthorized:
-    """The provider has reserved the amount, and has saved the card if that was requested."""
-
-    provider_id: str | None = None
-    saved_card: str | None = field(default=None, repr=False)
+class HoldAuthorized(Approved):
+    """The provider has reserved the amount."""
 
 
-class HoldExpired:
+class HoldExpired(Move):
     """The provider has released a hold that nobody has captured."""
 
 
-class CaptureFailed:
+class CaptureFailed(Move):
     """The provider has rejected a capture, and still holds the amount."""
 
 
-@dataclass(frozen=True)
-class CardSaved:
+class CardSaved(Approved):
     """The provider has saved the card, without a charge."""
-
-    provider_id: str | None = None
-    saved_card: str | None = field(default=None, repr=False)
-
-
-Move = (
-    CancelRequested
-    | DeadlinePassed
-    | ChargeCreated
-    | ActionRequired
-    | ChargeCaptured
-    | ChargeDeclined
-    | ChargeGivenUp
-    | ChargeVoided
-    | ChargeRefunded
-    | RefundedInParts
-    | RefundPending
-    | RefundFailed
-    | CallRejected
-    | HoldAuthorized
-    | HoldExpired
-    | CaptureFailed
-    | CardSaved
-)

@@ -1,6 +1,6 @@
 title: Most charges fail
 pattern: Retry with backoff and jitter
-question: How many calls does an order cost when 60 % of them fail?
+question: How many calls does a charge cost when 60 % of them fail?
 fault: {simulator: provider, faults: {error_rate: 0.6}}
 symptom:
   query: >-
