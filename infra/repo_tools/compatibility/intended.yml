@@ -15,3 +15,4 @@
 "quicksand lock: --workspace is gone": A project from before 1.3 is converted on 1.5.0.
 "quicksand.verify: Window.__init__(until): Parameter was added as required": Only `verify` constructs a window.
 "GATEWAYS=: is gone": Only a former target named it. The tests still read it from the environment.
+"python -m notification.resend: is gone": The email engine has the command, as `python -m notification resend`.
