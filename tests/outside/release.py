@@ -16,9 +16,6 @@ class Release:
     def __init__(self, directory: Path, commit: str) -> None:
         self.directory, self.commit = directory, commit
         release.unpack(commit, directory)
-        package = directory / "infra" / "quicksand" / "__init__.py"
-        if not package.exists():  # a namespace package would lose to today's, wherever it is on the path
-            package.write_text(f"__path__.append({str(directory / 'loadtest' / 'quicksand')!r})\n")
 
     def code(self, *packages: str) -> str:
         """A PYTHONPATH with these packages of the release. All others are today's."""
@@ -27,10 +24,8 @@ class Release:
     def variables(self, stack: NativeStack, component: str) -> dict[str, str]:
         """What the release starts an instance with, as its own command says."""
         own = os.pathsep.join(str(self.directory / part) for part in ("infra", "loadtest", "services/chassis"))
-        has_ops = (self.directory / "infra/quicksand/ops/lifecycle.py").exists()
-        module = "quicksand.ops.lifecycle" if has_ops else "quicksand.runtime"
         said = subprocess.run(
-            [PYTHON, "-m", module, "env", component, "--json", "--stack", stack.name],
+            [PYTHON, "-m", "quicksand.ops.lifecycle", "env", component, "--json", "--stack", stack.name],
             env={**os.environ, "PYTHONPATH": own, "RUNTIME": "native"},
             stdout=subprocess.PIPE,
             check=True,
