@@ -6,6 +6,7 @@ from functools import partial
 from typing import Any
 
 from fastapi import APIRouter
+from sqlalchemy.orm import QueryableAttribute
 
 from chassis.cache import Redis
 from chassis.data import Every, OnCommit, Transaction
@@ -43,6 +44,9 @@ class Payments:
     by which charges are found, so never change it. The routes are below `path`, by default `/SERVICE`, and below
     `settlements_path`. `gateways` has a factory for each further value of `QS_PROVIDER`, which takes the settings.
 
+    The service takes part in erasures if its contract consumes `ErasureRequested`. `subjects`, `users`, `also` and
+    `keep` add its own tables and fields, as in `ErasureParticipant`.
+
     Raises `ValueError` for an invalid noun, and for an event that the contract does not consume.
 
     ```python
@@ -63,6 +67,10 @@ class Payments:
         path: str | None = None,
         settlements_path: str | None = None,
         gateways: Mapping[str, Factory] | None = None,
+        subjects: Sequence[QueryableAttribute[Any]] = (),
+        users: Sequence[QueryableAttribute[Any]] = (),
+        also: Sequence[str] = (),
+        keep: Sequence[QueryableAttribute[Any] | str] = (),
     ) -> None:
         if not re.fullmatch("[a-z][a-z0-9]{1,26}", noun) or noun == "refund":  # each must make a metadata key
             raise ValueError(f"{noun!r} is no noun for what is paid for: use a lower-case word such as 'ride'")
@@ -81,8 +89,9 @@ class Payments:
         self.consumer = Consumer(contract, Payment, timeout_seconds=1)
         self.consumer.on(*events, skip_history=skip_history)(self._handle_event)
         if ErasureRequested.type in contract.homes:
-            subjects, also = [Payment.id, SavedCard.payment_id], ["payment_token", "card_digest", "card_owner"]
-            self.erasures = ErasureParticipant(self.consumer, subjects=subjects, also=also)
+            subjects = [Payment.id, SavedCard.payment_id, *subjects]
+            also = ["payment_token", "card_digest", "card_owner", *also]
+            self.erasures = ErasureParticipant(self.consumer, subjects=subjects, users=users, also=also, keep=keep)
 
     def parts(
         self, settings: PaymentSettings, *routers: APIRouter, performers: Sequence[Performer[Any, Any]] = ()
