@@ -4,7 +4,7 @@ import asyncio
 import time
 from collections.abc import AsyncIterator, Iterable, Mapping
 from contextlib import AsyncExitStack, asynccontextmanager, nullcontext
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from datetime import UTC, date, datetime, timedelta
 from typing import TypeAlias
 from uuid import UUID
@@ -36,6 +36,10 @@ JOINED = f"""
     SELECT min(applied_at), (SELECT id FROM {INBOX_EVENTS} WHERE substr(id::text, 15, 1) = '7' ORDER BY id LIMIT 1)
     FROM applied_migrations
 """  # noqa: S608  a constant
+HAS_SUBSCRIPTIONS = "SELECT to_regclass('chassis_subscriptions') IS NOT NULL"  # Quicksand 1.5 has no such table
+LATER_SUBSCRIPTIONS = """
+    SELECT type, since FROM chassis_subscriptions WHERE since > (SELECT min(applied_at) FROM applied_migrations)
+"""
 CREATED_AT = "SELECT created_at FROM outbox WHERE id = $1"
 # An event's id has the time of its first cause. The index `outbox_late` has the events that were created more than
 # `LAG` after that, and serves a query only if it has exactly this condition.
@@ -250,8 +254,19 @@ def newest_events(number: int | str) -> str:
     )"""  # noqa: S608  constants
 
 
-async def joined(node: Node) -> dict[str, UUID]:
-    """Return the lowest event id that each service must have received. A service added later gets no earlier events.
+@dataclass(frozen=True)
+class Joined:
+    """The lowest event id that each service must have received. `later` has subscriptions, by service and type."""
+
+    services: Mapping[str, UUID]
+    later: Mapping[tuple[str, str], UUID] = field(default_factory=dict)
+
+    def of(self, service: str, type_: str) -> UUID:
+        return self.later.get((service, type_), self.services[service])
+
+
+async def joined(node: Node) -> Joined:
+    """Return from when on events are due. A service or a subscription that was added later gets no earlier events.
 
     Normally the id corresponds to the time of the service's first migration. If the inbox has older events, as after a
     backfill, the id is that of the oldest event. Events from the last `JOIN_PERIOD` before the migration do not count
@@ -264,7 +279,9 @@ async def joined(node: Node) -> dict[str, UUID]:
             times = (row[0] for rows in (await from_each(node, CREATED_AT, oldest)).values() for row in rows)
             if (created := max([oldest, *map(first_id, times)])) < joining:
                 found[service] = created
-    return found
+    recording = {name: node[name] for name, [row] in (await from_each(node, HAS_SUBSCRIPTIONS)).items() if row[0]}
+    later = await from_each(recording, LATER_SUBSCRIPTIONS)
+    return Joined(found, {(name, type_): first_id(since) for name, rows in later.items() for type_, since in rows})
 
 
 async def with_timers(node: Node) -> Node:

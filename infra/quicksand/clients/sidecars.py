@@ -2,6 +2,8 @@
 
 The result is valid under load, because each inbox is read before the sidecar's outbox. Do not run the comparison in
 open transactions: an old snapshot of the outbox would lack recent events.
+
+The id of an application's event has the time of its own commit, whatever has caused it (`chassis.sidecar.intake`).
 """
 
 from collections.abc import AsyncIterator

@@ -9,6 +9,7 @@ from uuid import UUID
 from quicksand.base.project import PROJECT
 from quicksand.base.services import EXTERNAL, SIDECARS
 from quicksand.clients.broker import Subscribers
+from quicksand.clients.database import Joined
 from quicksand.verify.report import Result
 from quicksand.verify.spool import Slice
 
@@ -45,10 +46,10 @@ class Deliveries:
     """Compares outboxes with inboxes, one slice (a range of subjects) at a time.
 
     `parked` has the ids of each service's parked events. `joined` has the lowest event id that each service must
-    receive, because a service that was added later is not expected to have earlier events.
+    receive, because a service or a subscription that was added later is not expected to have earlier events.
     """
 
-    def __init__(self, subscribers: Subscribers, parked: Mapping[str, Set[UUID]], joined: Mapping[str, UUID]) -> None:
+    def __init__(self, subscribers: Subscribers, parked: Mapping[str, Set[UUID]], joined: Joined) -> None:
         self._joined = joined
         self._subscribers = subscribers
         self._parked = parked
@@ -81,7 +82,7 @@ class Deliveries:
                 subscribers[event.id] = self._subscribers[publisher].get(event.type, ())
                 at = created[event.id] if created else event.id
                 for subscriber in subscribers[event.id]:
-                    if at < self._joined[subscriber] and event.id not in known[subscriber]:
+                    if at < self._joined.of(subscriber, event.type) and event.id not in known[subscriber]:
                         self.result.counts[OLDER] = self.result.counts.get(OLDER, 0) + 1
                         self.result.loud = True
                         continue

@@ -3,7 +3,7 @@
 A saga is identified by its subject, the id of its aggregate.
 """
 
-from collections.abc import AsyncIterator, Collection, Iterator, Mapping, Sequence
+from collections.abc import AsyncIterator, Collection, Iterator, Sequence
 from dataclasses import dataclass, field
 from datetime import UTC, datetime, timedelta
 from typing import NamedTuple
@@ -18,6 +18,7 @@ from quicksand.clients.database import (
     CREATED_ID,
     INBOX_EVENTS,
     IS_WEBHOOK,
+    Joined,
     Node,
     created_in,
     first_id,
@@ -128,7 +129,7 @@ class Reader:
 
     primary: Node
     since: UUID
-    joined: Mapping[str, UUID]
+    joined: Joined
     explained: Collection[str]
     subscribers: Subscribers = field(default_factory=subscriptions)
 
@@ -150,7 +151,7 @@ class Reader:
             saga.created[event.id] = created
             for name in self.subscribers[service].get(event.type, ()) if published_at else ():
                 has_arrived = event in saga.received.get(name, ()) or (name, event.id) in saga.others
-                if created >= self.joined[name] and not has_arrived:
+                if created >= self.joined.of(name, event.type) and not has_arrived:
                     saga.waits.add(Wait(name, f"has not handled {event.type}", published_at, service))
         return sagas
 

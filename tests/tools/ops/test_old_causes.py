@@ -8,7 +8,7 @@ from uuid import UUID, uuid4
 import asyncpg
 import pytest
 
-from quicksand.clients.database import first_id, kept_since
+from quicksand.clients.database import Joined, first_id, kept_since
 from quicksand.control_room.lanes import LanePoller
 from quicksand.control_room.subjects import Subjects
 from quicksand.ops.doctor import progress, unfinished
@@ -73,7 +73,7 @@ async def test_a_live_run_finds_the_saga_and_reads_no_history(node):
 
 async def test_the_delivery_is_checked_if_the_cause_precedes_retention_and_subscriber(node):
     id_ = await publish(node["payment"], cause_days=8)
-    since, joined = await kept_since(node), dict.fromkeys(node, first_id(ago(days=1)))
+    since, joined = await kept_since(node), Joined(dict.fromkeys(node, first_id(ago(days=1))))
 
     async def check() -> tuple[list[str], list[str]]:
         [saga] = (await sagas.Reader(node, since, joined, (), SUBSCRIBERS).read([SUBJECT])).values()
@@ -97,6 +97,12 @@ async def test_doctor_finds_the_missing_delivery(node):
     id_ = await publish(node["payment"], cause_days=2)
     assert await unfinished.subjects(node) == {SUBJECT}
     await receive(node["order"], id_)
+    assert not await unfinished.subjects(node)
+
+
+async def test_an_event_from_before_its_subscription_is_not_missing(node):
+    await publish(node["payment"], cause_days=2)
+    await node["order"].execute("INSERT INTO chassis_subscriptions VALUES ($1, now() + INTERVAL '1 s')", CAPTURED)
     assert not await unfinished.subjects(node)
 
 

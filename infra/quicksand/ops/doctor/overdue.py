@@ -3,8 +3,9 @@
 A *subject* is the id of a saga's aggregate. `node` maps each service to a connection to its database.
 """
 
-from collections.abc import AsyncIterator, Iterator, Mapping
+from collections.abc import AsyncIterator, Iterator
 from dataclasses import dataclass, field
+from datetime import UTC, datetime
 from uuid import UUID
 
 import asyncpg
@@ -12,7 +13,7 @@ import asyncpg
 from quicksand.base.errors import DeclarationError
 from quicksand.base.services import SERVICES
 from quicksand.clients.broker import Subscribers, subscriptions
-from quicksand.clients.database import Connection, Node, from_each, joined, with_timers
+from quicksand.clients.database import Connection, Joined, Node, first_id, from_each, joined, with_timers
 from quicksand.clients.sagas import Saga, fetching, read
 from quicksand.ops.doctor import unfinished
 from quicksand.ops.doctor.project import FILE, declarations
@@ -95,14 +96,15 @@ async def _find_waits(node: Node, subjects: list[asyncpg.Record]) -> dict[UUID, 
     return {id_: subject for id_, subject in overdue.items() if subject.waits}
 
 
-def _waits(saga: Saga, subscribers: Subscribers, since: Mapping[str, UUID]) -> Iterator[str]:
-    """Describe each event and effect that the saga waits for. `since` has the first event id of each subscriber."""
+def _waits(saga: Saga, subscribers: Subscribers, since: Joined) -> Iterator[str]:
+    """Describe each event and effect that the saga waits for."""
     for name, row in saga.unpublished:
         rejected = f" (refused {row['rejections']} times: {row['rejection']})" if row["rejections"] else ""
         yield f"{name}'s relay to publish {row['type']}{rejected}"
     parked = {(name, row["id"]) for name, row in saga.parked}
     for publisher, row, name in saga.unhandled(subscribers):
-        if row["published"] and row["id"] >= since[name] and (name, row["id"]) not in parked:
+        created = max(row["id"], first_id(datetime.fromtimestamp(row["at"], UTC)))  # an id has its first cause's time
+        if row["published"] and created >= since.of(name, row["type"]) and (name, row["id"]) not in parked:
             queue = f"{name}.p{row['shard']:02d} in vhost {SERVICES[publisher].vhost}"
             yield f"{name} to handle {row['type']} (queue {queue})"
     for name, row in saga.parked:

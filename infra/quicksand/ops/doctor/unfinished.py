@@ -7,7 +7,17 @@ from datetime import UTC, datetime, timedelta
 from uuid import UUID
 
 from quicksand.clients.broker import Subscribers, subscriptions
-from quicksand.clients.database import CREATED_ID, INBOX_EVENTS, IS_LATE, Node, first_id, from_each, joined, with_timers
+from quicksand.clients.database import (
+    CREATED_ID,
+    INBOX_EVENTS,
+    IS_LATE,
+    Joined,
+    Node,
+    first_id,
+    from_each,
+    joined,
+    with_timers,
+)
 
 WAITING = """
     SELECT subject FROM outbox WHERE published_at IS NULL
@@ -41,11 +51,12 @@ async def subjects(node: Node) -> set[UUID]:
         for name in {name for names in subscribers[publisher].values() for name in names}:
             due = [row for row in rows if name in subscribers[publisher].get(row["type"], ())]
             handled = {id_ for [id_] in await node[name].fetch(HANDLED, [row["id"] for row in due])}
-            found |= {row["subject"] for row in due if row["id"] not in handled and row["created"] >= first[name]}
+            missing = [row for row in due if row["id"] not in handled]
+            found |= {row["subject"] for row in missing if row["created"] >= first.of(name, row["type"])}
     return found
 
 
-async def _undelivered(node: Node, subscribers: Subscribers, first: dict[str, UUID], *period: UUID) -> set[UUID]:
+async def _undelivered(node: Node, subscribers: Subscribers, first: Joined, *period: UUID) -> set[UUID]:
     """Return the subjects with a missing delivery. Only the minutes whose checksums differ are read in full."""
     inboxes = await from_each(node, SUMS.format(INBOX_EVENTS), *period)
     received = {(name, *row) for name, rows in inboxes.items() for row in rows}
@@ -55,7 +66,7 @@ async def _undelivered(node: Node, subscribers: Subscribers, first: dict[str, UU
             type_, minute = row[:2]
             low, high = UUID(bytes=minute.ljust(16, b"\x00")), UUID(bytes=minute.ljust(16, b"\xff"))
             for name in subscribers[publisher].get(type_, ()):
-                if (name, *row) not in received and high >= first[name]:
+                if (name, *row) not in received and high >= first.of(name, type_):
                     published = await node[publisher].fetch(EVENTS.format("outbox"), low, high, type_)
                     handled = {id_ for id_, _ in await node[name].fetch(EVENTS.format("inbox"), low, high, type_)}
                     found |= {subject for id_, subject in published if id_ not in handled}
