@@ -178,6 +178,33 @@ async def test_a_repeatable_job_runs_again_after_a_restore(site, database_addres
     assert await site.at("02 12:00", cron) == ["02 03:00"]
 
 
+async def test_a_repeated_run_gives_a_known_row_the_same_ids_and_never_those_of_another(site):
+    async def set_time(time):
+        await site.database.fetch(text("UPDATE clock SET at = :at"), {"at": datetime.fromisoformat(time)})
+
+    async def run():
+        cron, batches = Cron(), [False, True]
+
+        @cron.job("billing", NIGHTLY, missed="all", repeatable=True)
+        async def bill(_, transaction):
+            known = await transaction.locked(Thing, member) or transaction.create(Thing(id=member, partition=0))
+            for word, thing in {"known": known, "random": transaction.create(Thing(id=uuid7(), partition=0))}.items():
+                emit(transaction, thing, Noted(subject=thing.id, word=word))
+            return batches.pop()
+
+        await site.database.fetch(text("DELETE FROM timers"))
+        await set_time("2026-01-01T12:00Z")
+        await cron.firing.create(site.database)
+        await set_time("2026-01-02T03:00Z")
+        while await cron.firing.step(site.database):
+            pass
+        return {*map(tuple, await site.database.fetch(text("DELETE FROM outbox RETURNING data ->> 'word', id")))}
+
+    member = uuid7()
+    first, second = await run(), await run()
+    assert (len(first), [word for word, _ in first & second]) == (4, ["known", "known"])
+
+
 async def test_a_jobs_context_variable_does_not_reach_the_next_job(site):
     tenant, seen = ContextVar("tenant", default=None), []
 

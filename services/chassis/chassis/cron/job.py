@@ -18,12 +18,15 @@ from chassis.cron_times import Schedule
 from chassis.data import Database, Transaction
 from chassis.data.database import retrying
 from chassis.data.errors import is_serialization_failure
+from chassis.data.ids import Lineage
 from chassis.data.row_security import current_job
 from chassis.data.serializable import CONFLICTS_BEFORE_TURN
 from chassis.messaging.parked.parking import described
+from chassis.messaging.publishing.outbox import Declared
 from chassis.runtime.loop import failing_on_foreign_cancellation
 from chassis.telemetry import bound, get_logger, log_failure
 from chassis.telemetry.masking import mask_rows
+from chassis.values.ids import hashed_uuid7
 
 Work = Callable[[datetime, Transaction], Awaitable[bool | None]]
 Missed = Literal["latest", "all"]
@@ -80,6 +83,7 @@ class Run(BaseModel):
     schedule: str
     due: datetime
     begun: bool = False  # whether the run keeps its due time, because it has failed or has committed a batch
+    batches: int = 0  # how many transactions of the run are committed
     restored_at: datetime | None = None  # set by a restore: the runs until then may have happened in the lost time
 
 
@@ -134,9 +138,12 @@ class Job:
                 read, transaction.now = rows[0].run, rows[0].now
                 run = self._begin(Run.model_validate_json(read), rows[0].now)
                 failed = run.model_dump_json()
+                self._derive_ids(run, transaction)
                 more = await self._call(run.due, transaction)
                 following = run.due if more else self.schedule.after(run.due)
-                await transaction.access.fetch(STORE, self._row(following, begun=more))
+                await transaction.access.fetch(
+                    STORE, self._row(following, begun=more, batches=run.batches + 1 if more else 0)
+                )
         except Exception as error:  # noqa: BLE001  the service's own code may raise anything
             if is_serialization_failure(error) and conflicts < CONFLICTS_BEFORE_TURN:
                 return await self.attempt(database, conflicts + 1)
@@ -175,7 +182,7 @@ class Job:
         async with database.transaction("timers", serializable=False) as transaction:
             for stored in await transaction.access.fetch(LOCK_RESTORED, {"kind": self.kind}):
                 run = Run.model_validate_json(stored.run)
-                row = self._row(run.due, begun=run.begun)
+                row = self._row(run.due, begun=run.begun, batches=run.batches)
                 await transaction.access.fetch(
                     STORE, self._row(self.schedule.after(stored.at)) if lost == "skip" else row
                 )
@@ -194,6 +201,15 @@ class Job:
             get_logger().info("a scheduled job skips runs", job=self.name, first_skipped=run.due.isoformat())
         return run.model_copy(update={"due": due, "begun": True})
 
+    def _derive_ids(self, run: Run, transaction: Transaction) -> None:
+        """Let the ids of this batch's outputs follow from the run, so that they are the same after a restore.
+
+        New rows are not numbered, because a job that reads in another sequence would give one row the ids of another.
+        """
+        cause = hashed_uuid7(run.due, self.kind, run.schedule, str(run.due.timestamp()), str(run.batches))
+        service, now = transaction.state(Declared).service, transaction.now.timestamp()
+        transaction.state(Lineage).begin(cause, service=service, waited_until=now, numbers_rows=False)
+
     async def _call(self, due: datetime, transaction: Transaction) -> bool:
         """Call the job's function. Returns whether it has more to do."""
         await transaction.access.fetch(EXTEND_IDLE_TIMEOUT, {"seconds": self.timeout_seconds})
@@ -207,6 +223,6 @@ class Job:
                     raise TimeoutError(f"the job did not end within {self.timeout_seconds:g} s") from error
                 raise
 
-    def _row(self, due: datetime, *, begun: bool = False) -> dict[str, object]:
-        run = Run(schedule=str(self.schedule), due=due, begun=begun)
+    def _row(self, due: datetime, *, begun: bool = False, batches: int = 0) -> dict[str, object]:
+        run = Run(schedule=str(self.schedule), due=due, begun=begun, batches=batches)
         return {"kind": self.kind, "run": run.model_dump_json(), "due": due}

@@ -44,19 +44,27 @@ class Lineage:
     _cause: UUID | None = None
 
     def begin(
-        self, cause: UUID, row: UUID | None = None, *, service: str = "", at: float = 0, waited_until: float = 0
+        self,
+        cause: UUID,
+        row: UUID | None = None,
+        *,
+        service: str = "",
+        at: float = 0,
+        waited_until: float = 0,
+        numbers_rows: bool = True,
     ) -> None:
         """Begin the handler of this cause, which is about `row`. One cause must commit only once.
 
         Name the `service` if others have the same cause. `at` is the Unix time of a cause that is no UUIDv7.
         `waited_until` is when a stored cause became due. The ids' time catches up with that in whole weeks, because an
         endless chain would keep its first day's partition for ever, and smaller steps would differ after a restore.
+        Without `numbers_rows`, the outputs of a new row with a random id get other ids each time.
         """
         milliseconds = cause.int >> 80 if cause.version == 7 else int(at * 1000)
         milliseconds += max(0, int(waited_until * 1000) - milliseconds) // WEEK_MS * WEEK_MS
         now = time.time_ns() // 1_000_000
         self._milliseconds = milliseconds + 1 if 0 <= milliseconds < now + MAX_AHEAD_MS else now
-        self._cause, self._service = cause, service
+        self._cause, self._service, self._numbers_rows = cause, service, numbers_rows
         self._names: dict[UUID | None, str] = {row: ""}
         self._unnamed = 0
         self._taken: list[tuple[str, str]] = []
@@ -85,6 +93,7 @@ class Lineage:
         if (name := self._names.get(row.id)) is None:
             is_uuid4 = getattr(row.id, "version", None) == 4
             is_random = row.id in self._generated or (is_uuid4 and not instance_state(row).has_identity)
+            is_random = is_random and self._numbers_rows
             self._unnamed += is_random
             name = self._names[row.id] = str(self._unnamed if is_random else row.id)
         return name
