@@ -67,6 +67,8 @@ migrations:
   # true permits a migration that is incompatible with the running version. The services are then stopped before their new
   # version starts. false: such an upgrade fails, and the running version keeps serving.
   allowDowntime: false
+  # The events, effects and timers whose breaking change this upgrade may deploy. See docs/how-to/changing-events.md.
+  accept: []
 
 # HAProxy, the only entry point for clients.
 edge:

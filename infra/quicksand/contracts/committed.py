@@ -11,13 +11,12 @@ from dataclasses import replace
 from pathlib import Path
 
 from chassis.contracts import rules
-from chassis.contracts.snapshot import Snapshot
+from chassis.contracts.snapshot import FILE, Snapshot
 from quicksand.base import text
 from quicksand.base.checkout import CHECKOUT
 from quicksand.base.errors import StackError
 from quicksand.contracts import messages
 
-FILE = "docs/contracts.json"
 ORIGINAL = "QUICKSAND_COPY_OF"  # in a copy without `.git`, this variable names the original checkout
 
 

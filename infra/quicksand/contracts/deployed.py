@@ -3,27 +3,27 @@
 The deployed contracts are stored in the database `postgres`, so all clones see them. They are deleted with the data.
 """
 
+import os
 import subprocess
 import sys
 from collections.abc import Collection, Iterator
 from contextlib import ExitStack, contextmanager, suppress
 from dataclasses import replace
-from graphlib import CycleError, TopologicalSorter
 from pathlib import Path
 
 from chassis.contracts import rules
-from chassis.contracts.snapshot import Snapshot
+from chassis.contracts.snapshot import ACCEPT, FILE, Snapshot
 from quicksand.base.checkout import CHECKOUT
 from quicksand.base.ports import split_instance
 from quicksand.base.services import SERVICES
 from quicksand.contracts import committed, messages
 from quicksand.stack import Report, Stack, StackError
+from quicksand.stack.rollout import Rollout
 from quicksand.topology import leftovers
 from quicksand.topology.files import Row
 from quicksand.topology.management import Management, ManagementError
 
 COMMAND = "quicksand up"
-ONE_BY_ONE = ("native", "compose")  # the runtimes that can replace one service before another
 # Imports create little garbage, so without the collector they take a fifth less time.
 DESCRIBE = "import gc, runpy; gc.disable(); runpy.run_module('quicksand.contracts.describing', run_name='__main__')"
 
@@ -32,12 +32,14 @@ DESCRIBE = "import gc, runpy; gc.disable(); runpy.run_module('quicksand.contract
 def checked(stack: Stack, accept: Collection[str], report: Report, root: Path = CHECKOUT) -> Iterator[None]:
     """Check the contracts around a deployment, and record them. Raises `StackError` for an unaccepted breaking change.
 
-    Sets `stack.readers_first`, and unbinds the events that a service no longer consumes. If the block fails, the
+    Sets `stack.rollout`, and unbinds the events that a service no longer consumes. If the block fails, the
     services that keep running get their former bindings back.
 
-    If the stack is stopped, its deployed contracts can be read only after the block has started Postgres, so the check
-    before the block uses the contracts in git instead.
+    The deployed contracts of a stopped stack cannot be read, so the check uses those in git. The migration jobs then
+    compare with their own records, before a service starts. They get `accept` through the environment.
     """
+    if accept:
+        os.environ[ACCEPT] = ",".join(accept)
     generated = committed.generated(root)
     if (code := _describe_code(report) or committed.intact(root)) is None:
         yield
@@ -45,13 +47,12 @@ def checked(stack: Stack, accept: Collection[str], report: Report, root: Path = 
     code = replace(code, accepted=generated.accepted if generated else [], known=[])
     stored = _load(stack)
     old = stored or (next(iter(committed.baselines(root)), None) if _has_data(stack) else None)
-    found = _unaccepted(old or Snapshot(), code, accept)
-    if old and (breaks := _breaks(old, found)):
+    found = rules.unaccepted(old or Snapshot(), code, accept)
+    if old and (breaks := rules.breaks(old, found)):
         messages.reject_unknown(accept, old, code)
         messages.reject(breaks, "deployed" if stored else "committed", COMMAND)
-    if old and _instances(stack) and stack.running:
-        fields = [each for each in rules.new_fields(old, code) if each.name not in accept]
-        stack.readers_first = _readers_first(stack, fields)
+    readers = rules.readers_of_new_fields(old, code) if old and stack.running else {}
+    stack.rollout = Rollout(readers, {service: code.digest(service) for service in SERVICES})
     for warning in messages.warnings(found):
         report(warning)
 
@@ -66,52 +67,9 @@ def checked(stack: Stack, accept: Collection[str], report: Report, root: Path = 
         undo.pop_all()
 
     latest = _load(stack)
-    if latest and not stored:
-        _check_started(stack, latest, code, accept)
     record = _snapshot_to_store(latest or old or Snapshot(), code, accept)
     if record != latest and not _store(stack, record) and old:
         report("warning: the deployed contracts cannot be stored in this Postgres: up checks only uncommitted changes")
-
-
-def _unaccepted(old: Snapshot, code: Snapshot, accept: Collection[str]) -> list[rules.Finding]:
-    # Ignore earlier acceptances of removals. A removal must be accepted for each stack anew, because this stack may
-    # still have such payloads in its queues or tables.
-    accepted = {*code.accepted, *old.accepted} - {each.key for each in rules.removals(old)}
-    return [each for each in rules.findings(old, code) if each.name not in accept and not each.is_in(accepted)]
-
-
-def _breaks(old: Snapshot, found: list[rules.Finding]) -> list[rules.Finding]:
-    """Return the findings that block the deployment: those that are neither harmless nor already present in `old`."""
-    known = {each.key for each in rules.findings(old, old)}  # comparing `old` with itself gives its own problems
-    return [each for each in found if not (each.harmless or each.is_in(known))]
-
-
-def _readers_first(stack: Stack, fields: list[rules.Finding]) -> dict[str, set[str]]:
-    """Map each publisher to the readers of its new fields. Raises `StackError` if they cannot be replaced first."""
-    readers = {each.writer: {one.reader for one in fields if one.writer == each.writer} for each in fields}
-    try:
-        TopologicalSorter(readers).prepare()
-    except CycleError as error:
-        messages.reject(
-            [each for each in fields if {each.writer, each.reader} <= {*error.args[1]}], "deployed", COMMAND
-        )
-    if stack.runtime not in ONE_BY_ONE:
-        messages.reject(fields, "deployed", COMMAND)
-    return readers
-
-
-def _check_started(stack: Stack, old: Snapshot, code: Snapshot, accept: Collection[str]) -> None:
-    """Check a stack that was stopped before this deployment, once its deployed contracts can be read.
-
-    Forward compatibility does not matter, because no old version ran beside the new one. After a breaking change the
-    old contracts stay recorded, so that the next `up` reports the change again.
-    """
-    found = [each for each in _unaccepted(old, code, accept) if each.rule is not rules.Rule.FORWARD]
-    try:
-        messages.reject(_breaks(old, found), "deployed", COMMAND)
-    except StackError as error:
-        _store(stack, old.with_history([code]))
-        raise StackError(f"'{stack.name}' was stopped and now runs the new code, but {error}") from None
 
 
 def _snapshot_to_store(old: Snapshot, code: Snapshot, accept: Collection[str]) -> Snapshot:
@@ -139,7 +97,7 @@ def _describe_code(report: Report) -> Snapshot | None:
     done = subprocess.run(command, capture_output=True, text=True, errors="replace", check=False)  # noqa: S603  our own module
     if (code := Snapshot.parse(done.stdout)) is None:
         reason = done.stderr.strip().rpartition("\n")[2]
-        report(f"the services cannot be imported here ({reason}): checking {committed.FILE} instead of their code")
+        report(f"the services cannot be imported here ({reason}): checking {FILE} instead of their code")
     return code
 
 

@@ -1,21 +1,15 @@
 """Derives the JSON schemas that the services' code writes and reads. Run as a program, it prints them."""
 
 import sys
-from collections.abc import Container, Iterable, Iterator, Mapping, Sequence
+from collections.abc import Container, Iterable, Mapping, Sequence
 from contextlib import redirect_stdout
 
-from pydantic import BaseModel
-
 from chassis.contracts.snapshot import Payload, Raw, Snapshot
-from chassis.effects import Effect
+from chassis.describing import Stored, effects_and_timers, stored_payloads
 from chassis.messaging.events import Contract
 from chassis.messaging.schemas import expected, written
-from chassis.timers import Timer
 from quicksand.base.services import SERVICES, SIDECARS
-from quicksand.topology.contracts import Undescribed, load, members
-
-# A payload that a service stores in its database, as opposed to an event that it publishes.
-Stored = type[Effect] | type[Timer]
+from quicksand.topology.contracts import Undescribed, load
 
 
 def describe(
@@ -33,25 +27,14 @@ def describe(
         for event in contract.publishes:
             schema = None if issubclass(event, Undescribed) else written(event)
             payloads[event.type] = Payload("event", service, schema, readers.get(event.type, {}))
-        for model in stored.get(service, ()):
-            kind = "effect" if issubclass(model, Effect) else "timer"
-            payloads[f"{service}.{kind}.{model.kind}"] = Payload(
-                kind, service, written(model), {service: expected(model)}
-            )
+        payloads |= stored_payloads(service, stored.get(service, ()))
     intake = {event.type: expected(event) for each in contracts if each.service in sidecars for event in each.publishes}
     return Snapshot([each.service for each in contracts], dict(sorted(payloads.items())), intake=intake)
 
 
 def of_services(contracts: Sequence[Contract]) -> Snapshot:
     """Returns the project's snapshot. Imports the services' modules."""
-    return describe(contracts, {name: _effects_and_timers(name) for name in SERVICES}, SIDECARS)
-
-
-def _effects_and_timers(service: str) -> Iterator[Stored]:
-    for member in members(service):
-        is_model = isinstance(member, type(BaseModel))
-        if is_model and issubclass(member, Effect | Timer) and not member.__module__.startswith("chassis."):
-            yield member
+    return describe(contracts, {name: effects_and_timers(name) for name in SERVICES}, SIDECARS)
 
 
 if __name__ == "__main__":

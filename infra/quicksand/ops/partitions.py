@@ -24,7 +24,7 @@ from quicksand.clients.primary import primary
 from quicksand.ops.doctor.project import FILE, declarations
 from quicksand.stack import Stack, partitions
 from quicksand.topology import apply
-from quicksand.topology.drift import differences
+from quicksand.topology.drift import contains, differences
 from quicksand.topology.files import is_marker, read_definitions
 from quicksand.topology.management import Management
 from quicksand.topology.partitions import extended, with_live_partitions
@@ -126,8 +126,10 @@ async def _in_sidecars(stack: Stack, statement: str) -> None:
 
 def _declare(management: Management, count: int) -> set[str]:
     """Declare the missing partitions on the broker, and return the names of all subscribers' queues."""
-    declared = read_definitions()
-    if apply.without_new_bindings(declared, management.get("definitions")) != declared:
+    declared, live = read_definitions(), management.get("definitions")
+    queues = {(row["vhost"], row["name"]) for row in live["queues"]}
+    bindings = [row for row in declared["bindings"] if (row["vhost"], row["destination"]) in queues]
+    if not contains(live, "bindings", bindings):
         # Do not add new bindings here: the running services have no handler for their events, and would hold them up.
         raise StackError("the broker lacks bindings that this checkout declares: run quicksand up first")
     definitions = extended(with_live_partitions(declared, management), count)

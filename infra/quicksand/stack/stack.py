@@ -21,6 +21,7 @@ from quicksand.base.project import PROJECT
 from quicksand.base.services import SERVICES
 from quicksand.base.waiting import until
 from quicksand.stack import internal
+from quicksand.stack.rollout import NO_CHANGES, Rollout
 
 DEFAULT_STACK = PROJECT.name
 ACTIONS = frozenset({"kill", "lose", "freeze", "stop", "restart", "failover", "control"})
@@ -90,7 +91,7 @@ class Stack(Protocol):
 
     runtime: ClassVar[str]
     name: str
-    readers_first: Mapping[str, Collection[str]] = {}  # for each service, those that `up` must replace before it
+    rollout: Rollout = NO_CHANGES  # set by the contract check, for the next `up`
     _base_port: int | None
     _report: Report
 

@@ -31,7 +31,7 @@ def main() -> int:
     applying.add_argument("--brokers", type=int, default=1, help="members of the cluster, each with all queues")
     applying.add_argument("--users", type=Path, metavar="FILE", help="new users to import into a running broker")
     applying.add_argument(
-        "--while-serving", action="store_true", help="bind no event yet that running consumers may not know"
+        "--while-serving", action="store_true", help="skip the permissions of users that the broker lacks"
     )
     options = parser.parse_args()
     try:

@@ -5,7 +5,7 @@ it.
 """
 
 import os
-from collections.abc import Sequence
+from collections.abc import Container, Sequence
 
 from chassis.runtime import crash_points
 from quicksand.topology import leftovers, members
@@ -31,8 +31,7 @@ def run(
     """Apply the definitions if `change` is true, then compare. Prints each difference, and returns 1 if there is any.
 
     Leftovers of removed services only cause warnings. `rendered` lists users to create if the broker lacks them.
-    `while_serving` omits new bindings of existing queues, for a rollout that cannot undo them if it fails: a consumer
-    holds up the subject of an event whose type it does not know yet.
+    `while_serving` is for the start of an upgrade, before new services have passwords: it omits their permissions.
     """
     reject_unknown_settings()
     if not (url := os.environ.get("QS_MANAGEMENT_URL")):
@@ -42,14 +41,14 @@ def run(
     def problem(api: Management) -> str:
         if change:
             add_new_users(rendered, api)
-        return missing_users(definitions, api) or members.missing(brokers, api)
+        return ("" if while_serving else missing_users(definitions, api)) or members.missing(brokers, api)
 
     management.wait(problem, wait_seconds)
     lines = []
     try:
         definitions = with_live_partitions(definitions, management)
         if while_serving:
-            definitions = without_new_bindings(definitions, management.get("definitions"))
+            definitions = of_users(definitions, {row["name"] for row in management.get("users")})
         lines = import_definitions(definitions, management) if change else []
         lines += differences(definitions, management)
         gone = leftovers.removed_services(definitions, management.get("definitions"))
@@ -88,26 +87,11 @@ def import_definitions(definitions: Definitions, management: Management) -> list
     return []
 
 
-def without_new_bindings(definitions: Definitions, live: Definitions) -> Definitions:
-    """Return the definitions without the new bindings of existing queues.
-
-    If an event type then has no binding in the broker, its bindings to new queues are omitted too. The publisher then
-    retries such events, instead of delivering them to the new subscriber alone.
-    """
-
-    def event(row: Row) -> tuple[str, ...]:
-        return row["vhost"], row["source"], row["routing_key"]
-
-    def named(row: Row) -> tuple[str, ...]:
-        return row["vhost"], row["source"], row["destination"], row["routing_key"]
-
-    queues = {(row["vhost"], row["name"]) for row in live["queues"]}
-    bound = set(map(named, live["bindings"]))
-    new = [row for row in definitions["bindings"] if named(row) not in bound]
-    premature = [row for row in new if (row["vhost"], row["destination"]) in queues]
-    unroutable = set(map(event, premature)) - set(map(event, live["bindings"]))
-    now = [row for row in definitions["bindings"] if row not in premature and event(row) not in unroutable]
-    return {**definitions, "bindings": now}
+def of_users(definitions: Definitions, users: Container[str]) -> Definitions:
+    """Return the definitions without the permissions of other users."""
+    return {
+        key: [row for row in rows if "user" not in row or row["user"] in users] for key, rows in definitions.items()
+    }
 
 
 def add_new_users(rendered: Sequence[Row], management: Management) -> None:

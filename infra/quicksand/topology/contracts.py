@@ -4,9 +4,7 @@ An event without a publisher never arrives, and an event without a consumer is s
 """
 
 import importlib
-import pkgutil
 from collections.abc import Iterator, Mapping, Sequence
-from typing import Any
 
 from pydantic import create_model
 
@@ -15,9 +13,6 @@ from chassis.messaging.events import Contract, Event
 from chassis.messaging.payloads import read_keys, written_keys
 from quicksand.base.checkout import CHECKOUT
 from quicksand.base.services import DECLARED, Service
-
-NOT_IMPORTED = {"app", "__main__", "migrations"}  # `app` and `__main__` read the environment when imported
-OF_TOOLS = {"checks"}  # an engine's folder that is no part of the running service
 
 
 class ContractError(SystemExit):
@@ -36,31 +31,6 @@ def load(services: Mapping[str, Service] = DECLARED) -> list[Contract]:
     owners |= {type_: one for one in external for type_ in one.publishes}
     found |= {one.name: _external_contract(one, owners) for one in external}
     return [found[name] for name in sorted(found)]
-
-
-def members(service: str) -> Iterator[Any]:
-    """Import the modules of the service and of its engine, and yield every object that they define or import.
-
-    An engine builds its routers and its consumer for the service. So the attributes of its objects count, too.
-    """
-    for package in engines.packages(service):
-        skipped = NOT_IMPORTED if package == service else NOT_IMPORTED | OF_TOOLS
-        for module in pkgutil.walk_packages(importlib.import_module(package).__path__, f"{package}."):
-            if skipped.isdisjoint(module.name.split(".")):
-                for member in [*vars(importlib.import_module(module.name)).values()]:
-                    yield member
-                    if package == service and is_of_engine(member):
-                        yield from _attributes(member)
-
-
-def is_of_engine(member: object) -> bool:
-    """Whether this is an object of an engine's class."""
-    return type(member).__module__.startswith(engines.PREFIX)
-
-
-def _attributes(member: object) -> Iterator[Any]:
-    for value in getattr(member, "__dict__", {}).values():
-        yield from value if isinstance(value, list | tuple) else [value]
 
 
 def _import_contract(name: str, service: Service) -> Contract:

@@ -23,6 +23,8 @@ sidecar      optional: events from an existing application's transactions
 overload     optional: rate limit, load shedding
 resilience   optional: timeouts, retries, circuit breakers, bulkheads
 
+contracts    the rules for changes of events, effects and timers
+describing   a service's contracts, for its migration job
 check        preflight checks of a service's servers
 backfill     past events for a subscriber
 cli          `python -m chassis`: serve, migrate, parked, outbox

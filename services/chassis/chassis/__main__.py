@@ -6,10 +6,14 @@ gc.disable()  # imports create little garbage, so pausing the collector saves a 
 
 import argparse
 import importlib.util
+import sys
 
 from chassis import cli, durations
+from chassis.schema.contracts import BreakingChangeError
 from chassis.schema.drift import import_models
 from chassis.schema.migrations import migrate
+
+BREAKING_CHANGE = 3  # the exit status by which the Helm chart tells that from any other failure of the migration job
 
 
 def serve(service: str) -> None:
@@ -17,16 +21,32 @@ def serve(service: str) -> None:
     importlib.import_module(f"{service}.app").service.run()
 
 
+def _migrate(arguments: argparse.Namespace) -> None:
+    from chassis import describing  # noqa: PLC0415  it imports optional parts
+
+    options = {name: getattr(arguments, name) for name in ("while_serving", "contracts_only", "wait_seconds")}
+    try:
+        migrate(arguments.service, code=describing.of_service(arguments.service), **options)
+    except BreakingChangeError as error:
+        print(error, file=sys.stderr)
+        raise SystemExit(BREAKING_CHANGE) from None
+
+
 def main() -> None:
     parser = argparse.ArgumentParser(prog="python -m chassis", description=__doc__)
     commands = parser.add_subparsers(dest="command", required=True)
     commands.add_parser("serve", help="run a service").add_argument("service")
-    migrating = commands.add_parser("migrate", help="apply a service's migrations")
+    migrating = commands.add_parser("migrate", help="check a service's contracts, and apply its migrations")
     migrating.add_argument("service")
     migrating.add_argument(
         "--while-serving",
         action="store_true",
         help="if a migration is incompatible with the running version, apply none and print the first",
+    )
+    migrating.add_argument(
+        "--contracts-only",
+        action="store_true",
+        help="only check the contracts, and tell the running version of new fields",
     )
     migrating.add_argument(
         "--wait-seconds", type=durations.seconds, default=0, help="how long to wait for the database to exist"
@@ -45,7 +65,7 @@ def main() -> None:
         return
     gc.enable()
     if arguments.command == "migrate":
-        migrate(arguments.service, while_serving=arguments.while_serving, wait_seconds=arguments.wait_seconds)
+        _migrate(arguments)
     elif arguments.command == "check":
         from chassis.check import command  # noqa: PLC0415  a service starts faster without it
 

@@ -3,11 +3,16 @@
 The service's `__init__.py` names the package, as in `ENGINE = "quicksand_email"`. See docs/how-to/templates.md.
 """
 
+import pkgutil
+from collections.abc import Iterator
 from importlib import import_module
 from importlib.util import find_spec
 from types import ModuleType
+from typing import Any
 
 PREFIX = "quicksand_"  # of every engine's name
+NOT_IMPORTED = {"app", "__main__", "migrations"}  # `app` and `__main__` read the environment when imported
+OF_TOOLS = {"checks"}  # an engine's folder that is no part of the running service
 
 
 def engine_of(service: str) -> str | None:
@@ -23,3 +28,28 @@ def packages(service: str) -> list[str]:
 def modules(service: str, name: str) -> list[ModuleType]:
     """Import the module `name` of each of the service's packages that has one."""
     return [import_module(f"{package}.{name}") for package in packages(service) if find_spec(f"{package}.{name}")]
+
+
+def members(service: str) -> Iterator[Any]:
+    """Import the modules of the service and of its engine, and yield every object that they define or import.
+
+    An engine builds its routers and its consumer for the service. So the attributes of its objects count, too.
+    """
+    for package in packages(service):
+        skipped = NOT_IMPORTED if package == service else NOT_IMPORTED | OF_TOOLS
+        for module in pkgutil.walk_packages(import_module(package).__path__, f"{package}."):
+            if skipped.isdisjoint(module.name.split(".")):
+                for member in [*vars(import_module(module.name)).values()]:
+                    yield member
+                    if package == service and is_of_engine(member):
+                        yield from _attributes(member)
+
+
+def is_of_engine(member: object) -> bool:
+    """Whether this is an object of an engine's class."""
+    return type(member).__module__.startswith(PREFIX)
+
+
+def _attributes(member: object) -> Iterator[Any]:
+    for value in getattr(member, "__dict__", {}).values():
+        yield from value if isinstance(value, list | tuple) else [value]

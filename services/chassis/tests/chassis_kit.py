@@ -57,7 +57,7 @@ CREATE CONSTRAINT TRIGGER held AFTER INSERT ON notes DEFERRABLE INITIALLY DEFERR
 """
 EMPTIED = """
     things notes outbox outbox_blocked inbox parked quarantine suspects effects idempotency invalidations members
-    chassis_recovery chassis_subscriptions
+    chassis_recovery chassis_subscriptions chassis_contracts chassis_new_fields
 """
 EMPTY = "".join(f"DELETE FROM {table};" for table in EMPTIED.split())  # noqa: S608  names of this module
 EMPTY += "UPDATE partitions SET holder = NULL, generation = 0;"

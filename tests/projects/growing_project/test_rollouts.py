@@ -44,12 +44,13 @@ def project(request, tmp_path):
         project.run("down", "--volumes")
 
 
+def subjects(project, database, rows):
+    return {*project.stack.sql(f"SELECT subject FROM {rows}", database).split()}  # noqa: S608  the test's own text
+
+
 def test_a_new_field_and_a_new_subscription_miss_nothing(project):
     def append(path, text):
         (project.services / path).write_text((project.services / path).read_text() + text)
-
-    def subjects(database, rows):
-        return {*project.stack.sql(f"SELECT subject FROM {rows}", database).split()}  # noqa: S608  the test's own text
 
     (project.services / "slot/slot/migrations/0002_seen.py").write_text(MIGRATION)
     project.add("booking/booking/events.py", "    hours: Decimal", "    guests: int")
@@ -74,8 +75,53 @@ def test_a_new_field_and_a_new_subscription_miss_nothing(project):
     with project.under_load():
         project.run("up")
 
-    with_guests = subjects("bookings", "outbox WHERE data ->> 'guests' = '2'")
-    assert with_guests == subjects("slots", "seen WHERE what = '2'") != set()
+    with_guests = subjects(project, "bookings", "outbox WHERE data ->> 'guests' = '2'")
+    assert with_guests == subjects(project, "slots", "seen WHERE what = '2'") != set()
     ready = project.stack.sql("SELECT max(since) FROM members", "slots")
     while_late = f"outbox WHERE type = 'booking.confirmed.v1' AND created_at + INTERVAL '15 s' > '{ready}'"
-    assert set() != subjects("bookings", while_late) <= subjects("slots", "seen WHERE what = 'confirmed'")
+    assert (
+        set()
+        != subjects(project, "bookings", while_late)
+        <= subjects(project, "slots", "seen WHERE what = 'confirmed'")
+    )
+
+    services_gain_fields_from_each_other(project)
+    a_breaking_change_is_stopped_before_its_service_starts(project)
+
+
+def services_gain_fields_from_each_other(project):
+    """No order is safe, and one of the two old versions meets the other's new field."""
+    project.add("booking/booking/events.py", "    guests: int", "    pets: int = 3")
+    project.add("slot/slot/events.py", "    guests: int = 0", "    pets: int = 0")
+    project.edit("slot/slot/handlers.py", "str(event.guests)", "str(event.pets)")
+    project.add("slot/slot/events.py", "    slot: str", "    floor: int")
+    project.edit("slot/slot/handlers.py", "SlotHeld.of(hold)", "SlotHeld.of(hold, floor=4)")
+    project.add("booking/booking/events.py", '    """From the slot service."""', "\n    floor: int = 0")
+    project.edit(
+        "booking/booking/handlers.py", "BookingConfirmed.of(booking)", "BookingConfirmed.of(booking, floor=event.floor)"
+    )
+    project.add("booking/booking/events.py", '    """The slot is held for the customer."""', "\n    floor: int")
+    project.run("generate")
+    project.commit()
+
+    with project.under_load():
+        project.run("up")
+
+    with_pets = subjects(project, "bookings", "outbox WHERE data ? 'pets'")
+    assert with_pets == subjects(project, "slots", "seen WHERE what = '3'") != set()
+    confirmed = subjects(project, "bookings", "outbox WHERE type = 'booking.confirmed.v1'")
+    with_floor = subjects(project, "slots", "outbox WHERE data ? 'floor'") & confirmed
+    assert with_floor == subjects(project, "bookings", "outbox WHERE data ->> 'floor' = '4'") != set()
+
+
+def a_breaking_change_is_stopped_before_its_service_starts(project):
+    """Each stack must accept a removal, and this one is down when the commit does."""
+    project.run("down")
+    project.edit("slot/slot/app.py", LATE, "")
+    project.edit("booking/booking/events.py", 'kind="timed_out"', 'kind="expired"')
+    project.run("generate", "--accept", "booking.timer.timed_out")
+    project.commit()
+    assert "a stored timer would never run" in project.run("up", status=1)
+    assert not any(each.pid for each in project.stack.components() if each.name.startswith("booking"))
+    project.run("up", "--accept", "booking.timer.timed_out")
+    project.run("verify")

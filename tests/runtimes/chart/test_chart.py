@@ -165,7 +165,7 @@ def test_the_laptop_requests_less_than_3_gb(rendered: dict[str, Objects]) -> Non
 
 def test_only_pods_that_use_the_api_have_a_token(rendered: dict[str, Objects]) -> None:
     found = {name for name, pod in pods(rendered["values.yaml"]).items() if pod["spec"]["automountServiceAccountToken"]}
-    assert found == {"postgres", "prometheus", "topology", "workload-exporter"}
+    assert found == {"postgres", "prometheus", "workload-exporter"}
 
 
 def test_in_production_two_members_never_share_one_of_three_nodes() -> None:

@@ -141,7 +141,7 @@ def test_a_matcher_is_added_to_selectors_and_to_nothing_else(expected: str) -> N
     assert restricted(expected.replace("{N}", "").replace("{N,", "{"), "N") == expected
 
 
-def test_without_monitoring_only_the_topology_jobs_account_is_left() -> None:
+def test_without_monitoring_only_the_migration_jobs_account_is_left() -> None:
     left = render("monitoring.enabled=false", "grafana.enabled=false", "grafana.dashboards=false")
     assert ("ServiceAccount", "workload-reader") in left
     ours = re.compile("prometheus|alertmanager|pushgateway|grafana|dashboard-|workload-exporter|quicksand$")

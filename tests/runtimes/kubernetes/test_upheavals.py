@@ -11,7 +11,6 @@ from outside.probing import REACHED, statuses_during
 from outside.rotated import passwords, rotate_by_hand
 from outside.waiting import eventually
 from quicksand.clients.prometheus import Prometheus
-from quicksand.stack import StackError
 from restore.story import Scene, deleted_and_restored
 
 pytestmark = pytest.mark.long
@@ -64,7 +63,7 @@ async def test_a_version_that_never_gets_ready_is_rolled_back(stack, loaded):
             try:
                 await eventually(
                     lambda: asyncio.to_thread(stack.lacking),
-                    "order, topology are not ready".__eq__,  # the migrations have ended; topology awaits the rollout
+                    "order is not ready".__eq__,  # the jobs have ended
                     seconds=RECOVERY_SECONDS,
                     poll_seconds=5,
                 )
@@ -72,22 +71,6 @@ async def test_a_version_that_never_gets_ready_is_rolled_back(stack, loaded):
             finally:
                 await watched.helm("rollback", stack.name, "--force-conflicts")
         assert {pod.name for pod in pods() if pod.ready} == serving
-
-
-async def test_the_job_of_a_failed_upgrade_applies_nothing_after_the_next_one(stack, shop, told, request):
-    def jobs():
-        return {job["metadata"]["name"] for job in stack.release().jobs if "topology" in job["metadata"]["name"]}
-
-    async with under_load(stack, shop, told, request, LOW_RATE) as watched:
-        async with watched.fault("a failed upgrade, and another one", unnoticed=True):
-            with pytest.raises(StackError):
-                await watched.upgrade("--set=services.order.env.QS_BROKER_HOST=missing", "--wait", "--timeout=5s")
-            (abandoned,) = jobs()
-            await watched.upgrade("--set=services.order.env.QS_BROKER_HOST=rabbitmq")
-        (current,) = jobs() - {abandoned}
-        output = {name: stack.cluster.run("logs", f"job/{name}") for name in (abandoned, current)}
-        stack.cluster.run("delete", "job", abandoned)
-        assert [name for name, text in output.items() if "a later upgrade has replaced" in text] == [abandoned]
 
 
 async def test_with_downtime_a_migration_starts_after_the_old_pods_have_ended(stack, shop, told, request):

@@ -1,5 +1,6 @@
 """`generate` and `up` stop a change that breaks the contracts, and let its safe steps pass."""
 
+import os
 import re
 import subprocess
 from contextlib import suppress
@@ -10,15 +11,18 @@ from typing import Annotated, Literal
 import pytest
 from pydantic import AliasChoices, Field, PlainSerializer, create_model
 
-from chassis.contracts.snapshot import Snapshot
+from chassis import describing
+from chassis.contracts.snapshot import ACCEPT, FILE, Snapshot
 from chassis.effects import Effect
 from chassis.messaging import Contract, Event
 from chassis.timers import Timer
 from quicksand.base.errors import StackError
+from quicksand.base.services import SERVICES
 from quicksand.contracts import committed, deployed
 from quicksand.contracts.describing import describe
 from quicksand.dev.scaffold import trial
 from quicksand.stack import Component, Stack
+from quicksand.stack.rollout import Rollout
 
 TYPE = "ride.ended.v1"
 OPTIONAL = (int, 0)
@@ -71,7 +75,7 @@ def with_v2(reads):
 
 class Repository:
     def __init__(self, root):
-        self.root, self.file = root, root / committed.FILE
+        self.root, self.file = root, root / FILE
         self.git("init", "--initial-branch=main")
         self.git("commit", "--allow-empty", "--message", "first")
 
@@ -362,6 +366,7 @@ def up(repository, database_address, monkeypatch):
     stack.sql("DROP TABLE IF EXISTS deployed_contracts")
 
     def deploy(code, *accept, fails=False, replaces=True, stopped=False):
+        monkeypatch.setenv(ACCEPT, "")
         monkeypatch.setattr(deployed, "_describe_code", lambda _: code)
         stack.running = not stopped
         with suppress(InterruptedError), deployed.checked(stack, accept, print, repository.root):
@@ -369,7 +374,7 @@ def up(repository, database_address, monkeypatch):
             stack.started += replaces
             if fails:
                 raise InterruptedError
-        return vars(stack).pop("readers_first", {})
+        return stack.rollout.readers
 
     deploy.stack = stack
     return deploy
@@ -384,19 +389,17 @@ def test_up_replaces_the_reader_of_a_new_field_first(up):
         assert up(with_tip, fails=True) == {"ride": {"wallet"}}
 
 
-@pytest.mark.parametrize("obstacle", ["a cycle", "kubernetes"])
-def test_up_asks_for_two_steps_where_no_order_is_safe(up, obstacle):
-    def version(writes, reads):
-        there = events(writes, reads)
-        reply = replace(there.payloads[TYPE], writer="wallet", readers={"ride": there.payloads[TYPE].readers["wallet"]})
-        return replace(there, payloads={**there.payloads, "ride.paid.v1": reply}) if obstacle == "a cycle" else there
+def test_in_a_cycle_the_reader_that_follows_its_publisher_is_told_first():
+    chain = Rollout({"notification": {"order"}, "order": {"payment"}})
+    assert (chain.services, chain.late) == (["payment", "order", "notification"], [])
+    cycle = Rollout({"order": {"payment"}, "payment": {"order"}})
+    first, second = (name for name in cycle.services if name != "notification")
+    assert (cycle.late, cycle.before(first), cycle.before(second)) == ([second], set(), {first})
 
-    up.stack.runtime = "kubernetes" if obstacle == "kubernetes" else "compose"
-    up(version({}, {}))
-    with pytest.raises(StackError, match=r"would ignore what ride writes .*\n.*the new field in wallet first"):
-        up(version({"tip": int}, {"tip": OPTIONAL}))
-    up(version({}, {"tip": OPTIONAL}))
-    up(version({"tip": int}, {"tip": OPTIONAL}))
+
+def test_a_migration_job_and_the_tools_find_the_same_contracts():
+    for service in SERVICES:
+        assert describing.of_service(service).own(service) == committed.generated().own(service)
 
 
 def test_a_sidecars_field_becomes_required_once_that_is_accepted(repository, up):
@@ -437,14 +440,10 @@ def test_up_forgets_a_deployment_that_replaced_no_instance(up):
     up(both(tip=(str, "")))
 
 
-def test_up_checks_a_stopped_stack_once_it_runs(repository, up):
+def test_up_passes_its_acceptances_to_the_migration_jobs(up):
     up(stored(Timer))
-    repository.commit(renamed := stored(Timer, "settle"))
-    for stopped in (True, False):
-        with pytest.raises(StackError, match="a stored timer would never run"):
-            up(renamed, stopped=stopped)
-    up(renamed, "ride.timer.pay", stopped=True)
-    up(renamed)
+    up(stored(Timer, "settle"), "ride.timer.pay", stopped=True)
+    assert os.environ[ACCEPT] == "ride.timer.pay"
 
 
 def test_a_stopped_stack_takes_two_steps_at_once(up):

@@ -10,10 +10,10 @@ import pytest
 from chassis.messaging import Contract, Event
 from quicksand.base.services import SERVICES
 from quicksand.dev.generate.limits import wide_permissions
-from quicksand.topology.apply import without_new_bindings
+from quicksand.topology.apply import of_users
 from quicksand.topology.contracts import load
 from quicksand.topology.definitions import MARKER_ARGUMENTS, build
-from quicksand.topology.files import Definitions, dump_definitions, is_marker
+from quicksand.topology.files import Definitions, dump_definitions, is_marker, users_of
 from quicksand.topology.leftovers import removed_services
 
 NOTHING = "^$"
@@ -68,23 +68,11 @@ def test_a_service_that_only_the_broker_knows_is_one_that_is_gone(definitions: D
     assert removed_services(definitions, definitions) == []
 
 
-def test_while_services_run_only_new_queues_are_bound_to_more_events(definitions: Definitions) -> None:
-    queues = [row for row in definitions["queues"] if row["name"] != "payment.p00"]
-    known = [row for row in definitions["bindings"] if not row["routing_key"].endswith("order.placed.v1")]
-    now = without_new_bindings(definitions, {**definitions, "queues": queues, "bindings": known})
-    new = [row for row in now["bindings"] if row not in known]
-    assert [(row["destination"], row["routing_key"]) for row in new] == [("payment.p00", "p00.order.placed.v1")]
-
-
-@pytest.mark.parametrize("is_routed", [False, True])
-def test_a_new_event_is_not_bound_for_its_new_subscriber_alone(is_routed):
-    def binding(queue):
-        return {"vhost": "v", "source": "events", "destination": queue, "routing_key": "p00.lost.v1"}
-
-    bound = [binding("audit.p00")] if is_routed else []
-    live = {"queues": [{"vhost": "v", "name": name} for name in ("audit.p00", "billing.p00")], "bindings": bound}
-    now = without_new_bindings({"bindings": [*bound, binding("billing.p00"), binding("claims.p00")]}, live)
-    assert now["bindings"] == ([*bound, binding("claims.p00")] if is_routed else [])
+def test_before_a_new_service_has_a_user_all_but_its_permissions_can_be_applied(definitions: Definitions) -> None:
+    known = {*users_of(definitions)} - {"payment"}
+    now = of_users(definitions, known)
+    assert {*users_of(now)} == known
+    assert {section for section in now if now[section] != definitions[section]} == {"permissions", "topic_permissions"}
 
 
 def test_each_section_refers_only_to_those_before_it(definitions: Definitions) -> None:

@@ -98,3 +98,22 @@ spec:
     rules: [{action: Ignore, onPodConditions: [{type: DisruptionTarget}]}]
   template: {{- .template | nindent 4 }}
 {{- end }}
+
+{{/* A Job that Helm completes before an upgrade changes anything. root, name, weight; template, its pod's, as YAML
+
+     Tools that only render the chart, such as Argo CD, do not get it. The ordinary Jobs do the same, but beside the new pods. */}}
+{{- define "quicksand.beforeUpgrade" }}
+{{- if .root.Release.IsUpgrade }}
+{{- $hook := dict "helm.sh/hook" "pre-upgrade" "helm.sh/hook-weight" (toString .weight) "helm.sh/hook-delete-policy" "before-hook-creation,hook-succeeded" "helm.sh/hook-output-log-policy" "hook-failed" }}
+---
+apiVersion: batch/v1
+kind: Job
+{{ include "quicksand.metadata" (dict "root" .root "name" .name "annotations" $hook) }}
+spec:
+  backoffLimit: 0
+  ttlSecondsAfterFinished: 600  # Helm keeps a failed hook, for its log
+  podFailurePolicy:
+    rules: [{action: Ignore, onPodConditions: [{type: DisruptionTarget}]}]
+  template: {{- .template | nindent 4 }}
+{{- end }}
+{{- end }}

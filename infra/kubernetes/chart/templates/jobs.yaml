@@ -1,9 +1,12 @@
-{{- /* dict: root, name */}}
+{{- /* dict: root, name; hook, to check and announce the contracts only. A new service has no password yet, and passes. */}}
 {{- define "quicksand.migrationPod" }}
 {{- $service := include "quicksand.service" . | fromYaml }}
-{{- include "quicksand.pod" (dict "root" .root "name" (print "migrate-" .name) "user" 10001 "networks" $service.migration.networks "values" .root.Values.tools.pod) }}
+{{- $env := merge (dict "ACCEPT_CONTRACTS" (join "," .root.Values.migrations.accept)) $service.env }}
+{{- $waits := and .root.Values.migrations.allowDowntime (not .hook) }}
+{{- $serving := ternary "" " --while-serving" .root.Values.migrations.allowDowntime }}
+{{- include "quicksand.pod" (dict "root" .root "name" (print (empty .hook | ternary "migrate-" "contracts-") .name) "user" 10001 "networks" $service.migration.networks "values" .root.Values.tools.pod) }}
   restartPolicy: Never
-  {{- if .root.Values.migrations.allowDowntime }}
+  {{- if $waits }}
   serviceAccountName: workload-reader
   initContainers:  # only this one has a token: Kubernetes would mount it below the read-only /run/secrets
     - {{- include "quicksand.container" (dict "root" .root "name" "old-pods" "image" (include "quicksand.image" (dict "root" .root "name" "tools")) "resources" .root.Values.tools.resources) | nindent 6 }}
@@ -11,24 +14,29 @@
       volumeMounts: [{name: account, mountPath: /var/run/secrets/kubernetes.io/serviceaccount, readOnly: true}]
   {{- end }}
   containers:
-    - {{- include "quicksand.container" (dict "root" .root "name" "migrate" "image" (include "quicksand.image" .) "resources" .root.Values.tools.resources "env" $service.env) | nindent 6 }}
+    - {{- include "quicksand.container" (dict "root" .root "name" "migrate" "image" (include "quicksand.image" .) "resources" .root.Values.tools.resources "env" $env) | nindent 6 }}
       command:
         - sh
         - -ec
         - |
-          left=$(python -m chassis migrate {{ .name }} --wait-seconds 600{{ if not .root.Values.migrations.allowDowntime }} --while-serving{{ end }})
+          {{- if .hook }}
+          # Only a breaking change stops the upgrade, because the upgrade may be what repairs the database.
+          python -m chassis migrate {{ .name }} --contracts-only --wait-seconds 15{{ $serving }} || [ $? != 3 ]
+          {{- else }}
+          left=$(python -m chassis migrate {{ .name }} --wait-seconds 600{{ $serving }})
           [ -n "$left" ] || exit 0
           echo "the running version of {{ .name }} cannot work with migration $left: upgrade once with migrations.allowDowntime=true"
           exit 1
+          {{- end }}
       volumeMounts:
         - {name: secrets, mountPath: /run/secrets, readOnly: true}
         - {name: certificates, mountPath: /certificates, readOnly: true}
         - {name: tmp, mountPath: /tmp}
   volumes:
-    - {{- include "quicksand.secretsVolume" (dict "root" .root "secrets" $service.migration.secrets) | nindent 6 }}
+    - {{- include "quicksand.secretsVolume" (dict "root" .root (empty .hook | ternary "secrets" "optionalSecrets") $service.migration.secrets) | nindent 6 }}
     - {{- include "quicksand.certificatesVolume" .root | nindent 6 }}
     - {name: tmp, emptyDir: {}}
-    {{- if .root.Values.migrations.allowDowntime }}
+    {{- if $waits }}
     - name: account
       projected:
         sources:
@@ -63,34 +71,39 @@
     - {name: tmp, emptyDir: {}}
 {{- end }}
 
-{{- /* Creates the broker's users and queues. It binds new events only when every instance knows them. */}}
+{{- /* Creates the broker's users and queues. dict: root; hook, to do what needs no new password, and never fail. */}}
 {{- define "quicksand.topologyPod" }}
-{{- $topology := (include "quicksand.project" . | fromYaml).components.topology }}
-{{- /* The account's token is mounted below /run/secrets. */}}
-{{- $env := dict "ENVIRONMENT" .Values.environment "QS_MANAGEMENT_URL" "http://rabbitmq:15672" "QS_SECRETS_DIR" "/secrets" }}
-{{- include "quicksand.pod" (dict "root" . "name" "topology" "user" 10001 "networks" $topology.networks "values" .Values.tools.pod "account" "workload-reader" "graceSeconds" 1) }}
+{{- $values := .root.Values }}
+{{- $topology := (include "quicksand.project" .root | fromYaml).components.topology }}
+{{- $secrets := empty .hook | ternary $topology (dict "optionalSecrets" (pick $topology.secrets "topology_password")) }}
+{{- $env := dict "ENVIRONMENT" $values.environment "QS_MANAGEMENT_URL" "http://rabbitmq:15672" }}
+{{- include "quicksand.pod" (dict "root" .root "name" (empty .hook | ternary "topology" "subscriptions") "user" 10001 "networks" $topology.networks "values" $values.tools.pod "graceSeconds" 1) }}
   restartPolicy: Never
   containers:
-    - {{- include "quicksand.container" (dict "root" . "name" "topology" "image" (include "quicksand.image" (dict "root" . "name" "tools")) "resources" .Values.tools.resources "env" $env) | nindent 6 }}
+    - {{- include "quicksand.container" (dict "root" .root "name" "topology" "image" (include "quicksand.image" (dict "root" .root "name" "tools")) "resources" $values.tools.resources "env" $env) | nindent 6 }}
       command:
         - sh
         - -ec
         - |
+          apply="python -m quicksand.topology apply --brokers {{ $values.rabbitmq.members }}"
+          {{- if .hook }}
+          $apply --wait-seconds 30 --while-serving || true
+          {{- else }}
           python -m quicksand.topology users > /tmp/users.json
-          apply="python -m quicksand.topology apply --wait-seconds 600 --users /tmp/users.json --brokers {{ .Values.rabbitmq.members }}"
-          $apply --while-serving
-          exec python -m quicksand.runtimes.kubernetes.in_cluster.rollout $apply
+          exec $apply --wait-seconds 600 --users /tmp/users.json
+          {{- end }}
       volumeMounts:
-        - {name: secrets, mountPath: /secrets, readOnly: true}
+        - {name: secrets, mountPath: /run/secrets, readOnly: true}
         - {name: tmp, mountPath: /tmp}
   volumes:
-    - {{- include "quicksand.secretsVolume" (merge (dict "root" .) $topology) | nindent 6 }}
+    - {{- include "quicksand.secretsVolume" (merge (dict "root" .root) $secrets) | nindent 6 }}
     - {name: tmp, emptyDir: {medium: Memory}}
 {{- end }}
 
 {{- range $name, $_ := (include "quicksand.project" . | fromYaml).services }}
 {{- $it := dict "root" $ "name" $name }}
 {{- include "quicksand.job" (dict "root" $ "name" (print "migrate-" $name) "template" (include "quicksand.migrationPod" $it)) }}
+{{- include "quicksand.beforeUpgrade" (dict "root" $ "name" (print "contracts-" $name) "weight" 0 "template" (include "quicksand.migrationPod" (merge (dict "hook" true) $it))) }}
 {{- if include "quicksand.external" $ }}
 {{- /* Its retries last five minutes: a bundled server or a simulator may still be starting. */}}
 {{- include "quicksand.job" (dict "root" $ "name" (print "check-" $name) "retries" 5 "template" (include "quicksand.checkPod" $it)) }}
@@ -109,5 +122,6 @@ kind: PodTemplate
 template: {{- include "quicksand.migrationPod" $it | nindent 2 }}
 {{- end }}
 {{- if .Values.rabbitmq.enabled }}
-{{- include "quicksand.job" (dict "root" $ "name" "topology" "template" (include "quicksand.topologyPod" .)) }}
+{{- include "quicksand.job" (dict "root" $ "name" "topology" "template" (include "quicksand.topologyPod" (dict "root" $))) }}
+{{- include "quicksand.beforeUpgrade" (dict "root" $ "name" "subscriptions" "weight" 1 "template" (include "quicksand.topologyPod" (dict "root" $ "hook" true))) }}
 {{- end }}

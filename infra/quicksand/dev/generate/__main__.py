@@ -13,13 +13,13 @@ from importlib import import_module
 from pathlib import Path
 from types import ModuleType
 
+from chassis.contracts.snapshot import FILE
 from launcher import write
 from quicksand.base import extras
 from quicksand.base.checkout import CHECKOUT, KIT, version
 from quicksand.base.errors import StackError
 from quicksand.base.parser import Parser
 from quicksand.base.project import PROJECT
-from quicksand.contracts import committed
 from quicksand.dev.generate import conflicts, merged_ports
 from quicksand.dev.project import dependencies
 from quicksand.dev.project import files as project_files
@@ -113,7 +113,7 @@ def _check_contracts(accept: list[str]) -> None:
     for warning in warnings:
         print(warning)
     if accept:
-        _update(CHECKOUT / committed.FILE, snapshot.dump().encode())
+        _update(CHECKOUT / FILE, snapshot.dump().encode())
 
 
 def _renew_topology() -> None:

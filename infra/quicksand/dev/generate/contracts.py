@@ -3,7 +3,7 @@
 from collections.abc import Collection
 from dataclasses import replace
 
-from chassis.contracts.snapshot import Snapshot
+from chassis.contracts.snapshot import FILE, Snapshot
 from quicksand.contracts import committed, describing
 from quicksand.dev.generate import erasures
 from quicksand.topology.contracts import check_contracts, load
@@ -13,7 +13,7 @@ PATTERNS: list[str] = []  # no generated file of this module can become stale
 
 def files() -> dict[str, str]:
     """Return the file's text by its path. Raises `StackError` for a breaking change."""
-    return {committed.FILE: checked()[0].dump()}
+    return {FILE: checked()[0].dump()}
 
 
 def checked(accept: Collection[str] = ()) -> tuple[Snapshot, list[str]]:

@@ -7,6 +7,7 @@ from itertools import chain
 from typing import Any
 
 from chassis.contracts.snapshot import Snapshot
+from chassis.engines import members
 from chassis.messaging import Contract
 from chassis.personal import ErasureCoordinator, ErasureParticipant, KeepsPersonalData
 from chassis.personal.aliases import fields_of
@@ -15,7 +16,6 @@ from chassis.personal.marks import MARK
 from quicksand.base.checkout import located
 from quicksand.base.errors import StackError
 from quicksand.base.services import SERVICES
-from quicksand.topology.contracts import members
 
 PAGE = located("docs/how-to/personal-data.md")
 

@@ -12,6 +12,7 @@ from fastapi import APIRouter, Depends
 from fastapi.openapi.utils import get_openapi
 from fastapi.routing import APIRoute, RouteContext, iter_route_contexts
 
+from chassis.engines import is_of_engine, members
 from chassis.http.decorators import ANONYMOUS
 from chassis.http.dependencies import authentication_of
 from chassis.http.middleware import OWN_BODY_LIMIT
@@ -21,7 +22,6 @@ from quicksand.base.services import SERVICES
 from quicksand.dev.generate import webhooks
 from quicksand.dev.generate.headers import TEXT, complete
 from quicksand.dev.generate.schema_names import qualified
-from quicksand.topology.contracts import is_of_engine, members
 
 PATTERNS = ["docs/openapi/*.json"]
 PAGES = "infra/edge/pages"

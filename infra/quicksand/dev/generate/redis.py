@@ -5,8 +5,8 @@ cache and saves nothing. So the functions ship in an otherwise empty RDB file, a
 """
 
 from chassis.cache.redis import Script
+from chassis.engines import members
 from quicksand.base.services import SERVICES
-from quicksand.topology.contracts import members
 
 PATTERNS = ["infra/redis/*.rdb"]
 

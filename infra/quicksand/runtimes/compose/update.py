@@ -22,7 +22,6 @@ from quicksand.runtimes.compose.last_up import LastUp
 from quicksand.runtimes.docker import container_stack, containers, images
 from quicksand.runtimes.docker.containers import JOBS, Container
 from quicksand.stack import JOB_SECONDS, READY_SECONDS, StackError, migrated
-from quicksand.stack.rollout import readers_before_writers
 
 SERVERS = ("postgres-1", "postgres-2", "rabbitmq", "redis")
 WAIT_OPTIONS = ("--wait", "--wait-timeout", f"{READY_SECONDS:.0f}")
@@ -80,7 +79,8 @@ class Change:
             name: declared.get(f"migrate-{name}", {}).get("environment", {}).get("QS_DATABASE_HOSTS")
             for name in SERVICES
         }
-        current = migrated.services(self.stack.execute, (name for name in SERVICES if hosts[name] == BUNDLED))
+        bundled = [name for name in SERVICES if hosts[name] == BUNDLED]
+        current = migrated.services(self.stack.execute, bundled, self.stack.rollout.digests)
         if not outdated <= current | {f"migrate-{name}" for name in current & outdated}:
             return False
         try:
@@ -91,7 +91,7 @@ class Change:
         for one in found:
             if one.service in outdated & {*JOBS}:
                 one.run_docker("rm")  # Compose creates it again with the service, from the new image
-        for service in sorted(outdated & current, key=readers_before_writers(self.stack.readers_first).index):
+        for service in sorted(outdated & current):
             self._roll(service, [one for one in self.stack.containers.values() if one.service == service])
         return True
 
@@ -210,7 +210,9 @@ class Change:
         try:
             if outdated:
                 self._run_online_job("topology")
-            for service in readers_before_writers(self.stack.readers_first):
+            for reader in self.stack.rollout.late:
+                self._run_online_job(f"migrate-{reader}", "--contracts-only")
+            for service in self.stack.rollout.services:
                 if old := [one for one in outdated if one.service == service]:
                     self._replace(service, old, made[service])
         finally:

@@ -13,6 +13,7 @@ from pathlib import Path
 
 import yaml
 
+from chassis.contracts.snapshot import ACCEPT
 from quicksand.base import backup_settings, compose_files, extras, login
 from quicksand.base.checkout import CHECKOUT, INFRA
 from quicksand.base.errors import StackError
@@ -32,6 +33,7 @@ CHART = CHECKOUT / chart_files.CHART
 LAB_VALUES = str(INFRA / "kubernetes" / "lab" / "values.yaml")
 PATRONI = "app.kubernetes.io/name=postgres,patroni-cluster"  # selects Patroni's ConfigMaps, which Helm does not own
 STOP_SECONDS = 300.0
+HELM_SECONDS = 300.0 + 30 * len(SERVICES)  # Helm runs the services' hooks one after another
 
 
 def install(
@@ -71,6 +73,7 @@ def install(
         values["postgres"] = {"backupRepository": backup_settings.names_repository(data[secret.BACKUP_CONF])}
     if accepted := risks.accepted():
         values["acceptRisks"] = accepted
+    values["migrations"] = {"accept": os.environ.get(ACCEPT, "").replace(",", " ").split()}
     # The Secret does not exist yet, so the risks are checked without the cluster, and the cluster without it.
     unchecked = ("--set=existingSecret=,environment=development,monitoring.heartbeat=false",) if makes_secret else ()
     if makes_secret and environment == preflight.PRODUCTION:
@@ -242,6 +245,7 @@ def _upgrade(cluster: Cluster, name: str, layers: list[Row], *options: str) -> N
             "--history-max=10",
             *options,
             stdin=json.dumps(merged, default=str),  # YAML may have produced date objects
+            timeout_seconds=HELM_SECONDS,
         )
     except StackError as error:
         _, schema, reasons = str(error).partition(" - at ")

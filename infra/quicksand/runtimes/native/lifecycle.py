@@ -5,7 +5,7 @@ import shutil
 import signal
 import threading
 import time
-from collections.abc import Collection, Iterator, Mapping
+from collections.abc import Iterator, Mapping
 from contextlib import contextmanager
 from dataclasses import replace
 from functools import partial
@@ -26,6 +26,7 @@ from quicksand.runtimes.native.starting import Start
 from quicksand.runtimes.native.steps import run_all
 from quicksand.runtimes.native.supervisor import Changes, Supervisor, render
 from quicksand.stack import READY_SECONDS, Report, StackError, migrated
+from quicksand.stack.rollout import NO_CHANGES, Rollout
 
 EXIT_SECONDS = 10.0
 EVIDENCE_SECONDS = 10.0  # if Postgres takes longer to list the applied migrations, their jobs run
@@ -80,7 +81,7 @@ def diagnose_full_disk(layout: Layout) -> Iterator[None]:
         ) from None
 
 
-def up(layout: Layout, plan: Plan, report: Report, readers_first: Mapping[str, Collection[str]] | None = None) -> bool:
+def up(layout: Layout, plan: Plan, report: Report, rollout: Rollout = NO_CHANGES) -> bool:
     """Start or update the plan's components, and wait until all are ready. Returns false if nothing changes."""
     started, supervisor = time.monotonic(), Supervisor(layout)
     programs, supervised = components.programs(layout, plan), components.supervised(layout, plan)
@@ -100,7 +101,7 @@ def up(layout: Layout, plan: Plan, report: Report, readers_first: Mapping[str, C
         if complete and not any(changes) and all(settled) and not rabbitmq.is_empty(layout, plan):
             return False
         outdated = frozenset(name for name in changes.changed & running if split_instance(name)[0] in SERVICES)
-        done = _needless_jobs(layout, plan, running, changes.changed)
+        done = _needless_jobs(layout, plan, running, changes.changed, rollout)
         # The control room takes another name while a service is called `room`.
         if ROOM in changes.added:  # the control room's old process holds its port
             outdated -= ROOM_NAMES
@@ -110,6 +111,7 @@ def up(layout: Layout, plan: Plan, report: Report, readers_first: Mapping[str, C
         _end_leftovers(layout)
         require_free((program.name, port) for program in supervised.values() for port in program.ports.values())
         supervisor.start_daemon()
+    deployed = layout.config / "contracts"
     start = Start(
         layout,
         plan,
@@ -118,7 +120,8 @@ def up(layout: Layout, plan: Plan, report: Report, readers_first: Mapping[str, C
         was_up=plans.is_complete(layout),
         running=bool(pid),
         done=done,
-        readers_first=readers_first or {},
+        rollout=rollout,
+        has_same_contracts=deployed.exists() and deployed.read_text() == repr(rollout.digests),
     )
     plan.write(layout, complete=False)
     run_all(start.steps(), report)
@@ -126,12 +129,15 @@ def up(layout: Layout, plan: Plan, report: Report, readers_first: Mapping[str, C
     for name in supervised.keys() - programs.keys():
         supervisor.request("stopProcess", name)
     applied.write_text(wanted)
+    deployed.write_text(repr(rollout.digests))
     plan.write(layout, complete=True)
     report("\n".join([*start.warnings, f"{layout.root.name} is up after {time.monotonic() - started:.1f} s"]))
     return True
 
 
-def _needless_jobs(layout: Layout, plan: Plan, running: frozenset[str], changed: frozenset[str]) -> frozenset[str]:
+def _needless_jobs(
+    layout: Layout, plan: Plan, running: frozenset[str], changed: frozenset[str], rollout: Rollout
+) -> frozenset[str]:
     """Return the jobs whose results the running servers have already.
 
     A migration job also compares the models with the database. New code can do without that only if a substitute
@@ -145,7 +151,9 @@ def _needless_jobs(layout: Layout, plan: Plan, running: frozenset[str], changed:
     ]
     execute = partial(postgres.execute, layout, plan, timeout_seconds=EVIDENCE_SECONDS)
     stays = (running - changed).issuperset(postgres.nodes(plan))  # else the jobs make the services wait for Postgres
-    jobs = {f"migrate-{service}" for service in migrated.services(execute, candidates if stays else ())}
+    jobs = {
+        f"migrate-{service}" for service in migrated.services(execute, candidates if stays else (), rollout.digests)
+    }
     if "rabbitmq" in running - changed and rabbitmq.has_topology(layout, plan):
         jobs.add("topology")
     return frozenset(jobs)

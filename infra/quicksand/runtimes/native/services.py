@@ -1,7 +1,9 @@
 """The Python programs of a native stack: the services, their migrations, and the simulators."""
 
+import os
 from pathlib import Path
 
+from chassis.contracts.snapshot import ACCEPT
 from quicksand.base import workspace
 from quicksand.base.checkout import CHASSIS, CHECKOUT, PYTHON
 from quicksand.base.ports import HOST, split_instance
@@ -46,18 +48,14 @@ def environment(layout: Layout, plan: Plan, component: str) -> dict[str, str]:
     }
 
 
-def migrate(layout: Layout, plan: Plan, service: str, *, while_serving: bool = False) -> str:
-    """Run a service's migrations, as the role that owns its tables.
-
-    With `while_serving`, if a migration would break the running instances, run nothing and return that migration's
-    name.
-    """
+def migrate(layout: Layout, plan: Plan, service: str, *options: str) -> str:
+    """Run a service's migration job with these options, as the role that owns its tables. Returns what it printed."""
     secrets = passwords.directory(layout, f"migrate-{service}")
     variables = {"QS_DATABASE_HOSTS": postgres.hosts(plan), "QS_SECRETS_DIR": str(secrets)}
     if SERVICES[service].sidecar:
         own = environment(layout, plan, service)
         variables |= {name: value for name, value in own.items() if name.startswith("QS_DATABASE_")}
-    options = ["--while-serving"] if while_serving else []
+    variables[ACCEPT] = os.environ.get(ACCEPT, "")
     command: list[str | Path] = [PYTHON, "-m", "chassis", "migrate", service, *options]
     return jobs.run(layout, f"migrate-{service}", command, env=variables, timeout_seconds=JOB_SECONDS).strip()
 

@@ -84,7 +84,7 @@ class NativeStack(stack.Stack):
             )
             backup_settings.reject_forgotten(last.backup_conf if last else "")
             plan = Plan(base, replicas, with_login(chosen), patroni=patroni, backup_conf=str(backup_settings.file()))
-            return lifecycle.up(self.layout, plan, self._report, self.readers_first)
+            return lifecycle.up(self.layout, plan, self._report, self.rollout)
 
     def down(self, *, volumes: bool = False) -> None:
         if volumes:

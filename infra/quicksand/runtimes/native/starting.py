@@ -3,7 +3,7 @@
 import os
 import threading
 import time
-from collections.abc import Callable, Collection, Iterator, Mapping
+from collections.abc import Callable, Iterator
 from dataclasses import dataclass, field, replace
 from functools import partial
 
@@ -17,7 +17,7 @@ from quicksand.runtimes.native.program import Program
 from quicksand.runtimes.native.steps import Step
 from quicksand.runtimes.native.supervisor import Supervisor
 from quicksand.stack import READY_SECONDS, StackError
-from quicksand.stack.rollout import readers_before_writers
+from quicksand.stack.rollout import NO_CHANGES, Rollout
 
 POLL_SECONDS = 0.1
 # Limit concurrent service starts: more would starve the broker of CPU, and connections to the broker would time out.
@@ -38,7 +38,8 @@ class Start:
     was_up: bool = False  # whether the previous `up` succeeded
     running: bool = False  # whether the stack already runs, so that services may publish events during this `up`
     done: frozenset[str] = frozenset()  # the jobs whose results the servers have already
-    readers_first: Mapping[str, Collection[str]] = field(default_factory=dict)  # as `Stack.readers_first`
+    rollout: Rollout = NO_CHANGES
+    has_same_contracts: bool = False  # as at the previous `up`, so that no migration job will reject them
 
     def steps(self) -> Iterator[Step]:
         """Yield the steps: servers first, each job after its server, services after their jobs, and the edge last."""
@@ -56,14 +57,17 @@ class Start:
         for name in ("redis", *SIMULATORS, "localhost", ROOM, *monitoring.NAMES):
             yield self.one(name)
         yield Step("redis-users", "are known", lambda _: redis.admit_users(layout, plan), ("redis",))
+        announcements = {f"contracts-{reader}": reader for reader in self.rollout.late}
+        for name, reader in announcements.items():
+            yield Step(name, "are recorded", partial(self._announce, reader), (DATABASES,))
         # Map each service to the instances that it waits for, so that at most `STARTING_AT_ONCE` services start
         # together.
-        ordered = readers_before_writers(self.readers_first)
+        ordered = self.rollout.services
         earlier = dict(zip(ordered[STARTING_AT_ONCE:], map(plan.instances, ordered), strict=False))
         for service in ordered:
-            readers = [name for reader in self.readers_first.get(service, ()) for name in plan.instances(reader)]
+            readers = [name for reader in self.rollout.before(service) for name in plan.instances(reader)]
             for step in self._service(service, "topology", "redis-users", *SIMULATORS):
-                yield replace(step, after=(*step.after, *readers, *earlier.get(service, ())))
+                yield replace(step, after=(*step.after, *announcements, *readers, *earlier.get(service, ())))
         instances = [name for service in SERVICES for name in plan.instances(service)]
         yield self.one("edge", *instances)
         # Wait for the edge's health checks, which notice the instances a moment after they are ready.
@@ -83,9 +87,8 @@ class Start:
         queues = ("topology",) if self.running else ()
         yield Step(migration, "is done", lambda _: self._migrate(service), (*databases, *queues))
         ready = [name for name in names if name not in self.outdated]
-        if (
-            self.was_up and not self.outdated
-        ):  # start the processes before the migration, to save time: they wait for their database themselves
+        # Start the processes before the migration, to save time: they wait for their database themselves.
+        if self.was_up and self.has_same_contracts and not self.outdated:
             yield Step(f"{service}-process", "is started", lambda _: self._launch(names), jobs)
             jobs = (f"{service}-process",)
         for name in ready:
@@ -101,11 +104,14 @@ class Start:
         for name in names:
             Supervisor(self.layout).start(name)
 
+    def _announce(self, service: str, _: threading.Event) -> None:
+        services.migrate(self.layout, self.plan, service, "--contracts-only")
+
     def _migrate(self, service: str) -> None:
         """Migrate while the outdated instances serve. Stop them first if the new schema would break them."""
         migrate = partial(services.migrate, self.layout, self.plan, service)
         running = [name for name in self.outdated if split_instance(name)[0] == service]
-        if name := migrate(while_serving=bool(running)):
+        if name := (migrate("--while-serving") if running else migrate()):
             Supervisor(self.layout).stop(running)
             self.warnings.add(f"warning: {service} was down for migration {name}, which only its new version knows")
             migrate()

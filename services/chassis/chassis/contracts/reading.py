@@ -64,6 +64,22 @@ def read(writer: Schema, reader: Schema) -> Reading:
     return _read(writer, reader, _Place())
 
 
+def paths(raw: Mapping[str, Any]) -> set[str]:
+    """Return the JSON path of each field of a schema, and of its aliases. Lists add no step, as in `lines.amount`."""
+    return {*_paths(Schema(raw, raw), "", ())}
+
+
+def _paths(schema: Schema, prefix: str, within: tuple[object, ...]) -> Iterator[str]:
+    for variant in (each for each in schema.variants if each.raw not in within):
+        raw = variant.raw
+        for name, member in variant.properties.items():
+            for key in (*member.raw.get(KEYS, ()), [name]):
+                yield (path := prefix + ".".join(step for step in key if isinstance(step, str)))
+                yield from _paths(member, f"{path}.", (*within, raw))
+        for item in filter(None, (*raw.get("prefixItems", ()), raw.get("items"), raw.get("additionalProperties"))):
+            yield from _paths(variant.part(item), prefix, (*within, raw))
+
+
 def _read(writer: Schema, reader: Schema, place: _Place) -> Reading:
     result = Reading()
     for written in _cases(writer):

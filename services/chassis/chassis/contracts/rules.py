@@ -11,7 +11,7 @@ from enum import Enum
 from functools import partial
 from itertools import groupby
 
-from chassis.contracts.reading import FORBIDDEN, Reading, read
+from chassis.contracts.reading import FORBIDDEN, Reading, paths, read
 from chassis.contracts.schema import Schema
 from chassis.contracts.snapshot import Payload, Raw, Snapshot
 
@@ -49,10 +49,6 @@ class Rule(Enum):
     INTAKE = (
         "{reader} would block what its application emits today",
         "give a new field a default, and accept old values while the application emits them; or add a new {version}",
-    )
-    IGNORED = (
-        "the previous version of {reader} would ignore what {writer} writes during the rollout",
-        "deploy the new field in {reader} first, and then in {writer}",
     )
     SUPERSEDED = (
         "{reader} gets nothing once {writer} emits only the newer version",
@@ -123,18 +119,30 @@ def findings(old: Snapshot, new: Snapshot) -> list[Finding]:
     return sorted(found, key=lambda each: each.key)
 
 
-def new_fields(old: Snapshot, new: Snapshot) -> Iterator[Finding]:
-    """Yield each field that an event gains together with one of its readers, which must be replaced first."""
-    for name, payload in new.payloads.items():
-        before = old.payloads.get(name)
-        if not (payload.kind == "event" and payload.writes and before and before.writes):
-            continue
-        added = _fields(payload.writes) - _fields(before.writes)
-        for service, reader in payload.readers.items():
-            if reader and (previous := before.readers.get(service)):
-                wanted, known = ({*_read(payload.writes, each).sources.values()} for each in (reader, previous))
-                for each in sorted(added & wanted - known):
-                    yield Finding(name, payload.kind, payload.writer, service, Rule.IGNORED, each)
+def unaccepted(old: Snapshot, code: Snapshot, accept: Collection[str]) -> list[Finding]:
+    """Like `findings`, without those that a snapshot accepts, or whose payload is named in `accept`."""
+    # Ignore earlier acceptances of removals. A removal must be accepted for each stack anew, because this stack may
+    # still have such payloads in its queues or tables.
+    accepted = {*code.accepted, *old.accepted} - {each.key for each in removals(old)}
+    return [each for each in findings(old, code) if each.name not in accept and not each.is_in(accepted)]
+
+
+def breaks(old: Snapshot, found: list[Finding]) -> list[Finding]:
+    """Return the findings that block the deployment: those that are neither harmless nor already present in `old`."""
+    known = {each.key for each in findings(old, old)}  # comparing `old` with itself gives its own problems
+    return [each for each in found if not (each.harmless or each.is_in(known))]
+
+
+def readers_of_new_fields(old: Snapshot, new: Snapshot) -> dict[str, set[str]]:
+    """Map each publisher whose events gain a field to the readers that gain it, too."""
+    found: dict[str, set[str]] = {}
+    for name in new.payloads.keys() & old.payloads.keys():
+        payload, before = new.payloads[name], old.payloads[name]
+        added = paths(payload.writes or {}) - paths(before.writes or {})
+        for service in payload.readers.keys() & before.readers.keys() - {payload.writer}:
+            if added & paths(payload.readers[service] or {}) - paths(before.readers[service] or {}):
+                found.setdefault(payload.writer, set()).add(service)
+    return found
 
 
 def removals(snapshot: Snapshot) -> set[Finding]:
@@ -228,9 +236,9 @@ def _read(writer: Raw, reader: Raw) -> Reading:
     return read(Schema(writer, writer), Schema(reader, reader))
 
 
-def explain(breaks: Iterable[Finding], baseline: str, acceptance: str) -> str:
+def explain(found: Iterable[Finding], baseline: str, acceptance: str) -> str:
     """List the breaks with their safe steps. `acceptance` says how to deploy them anyway."""
     lines = [f"{HEADING} {baseline} contracts:"]
-    for advice, group in groupby(breaks, key=lambda each: each.advice):
+    for advice, group in groupby(found, key=lambda each: each.advice):
         lines += [*(f"  {each}" for each in group), f"    safe: {advice}"]
     return "\n".join([*lines, f"see {PAGE}; if the breaking change is intended: {acceptance}"])

@@ -3,9 +3,12 @@
 import json
 from collections.abc import Iterable, Mapping
 from dataclasses import asdict, dataclass, field, replace
+from hashlib import sha256
 from typing import Any, Self
 
 Raw = Mapping[str, Any]  # a JSON schema
+FILE = "docs/contracts.json"  # the snapshot that `quicksand generate` writes
+ACCEPT = "ACCEPT_CONTRACTS"  # names the payloads whose breaking changes a migration job accepts
 OPTIONAL = ("personal", "intake")  # fields of `Snapshot` that are serialized only if they are not empty
 
 
@@ -61,6 +64,18 @@ class Snapshot:
         return {
             (reader, name) for name, each in self.payloads.items() if each.kind == "event" for reader in each.readers
         }
+
+    def own(self, service: str) -> dict[str, list[Raw | None]]:
+        """Return the schemas that follow from this service's code, by payload."""
+        found = {name: [each.readers[service]] for name, each in self.payloads.items() if service in each.readers}
+        for name, each in self.payloads.items():
+            if each.writer == service:
+                found[name] = [each.readers.get(service), each.writes, self.intake.get(name)]
+        return found
+
+    def digest(self, service: str) -> str:
+        """Return a hash that changes whenever one of the service's own schemas does."""
+        return sha256(_json(self.own(service)).encode()).hexdigest()
 
     def dump(self) -> str:
         """Serialize as JSON, with one schema per line."""

@@ -10,13 +10,16 @@ from collections.abc import Collection, Sequence
 from dataclasses import dataclass
 from functools import partial
 
+from sqlalchemy import text
+
 from chassis.data import Database
 from chassis.data.driver.access import DriverAccess
 from chassis.effects.calls import Calls
 from chassis.effects.dependency import Dependency
 from chassis.effects.effect import Attempt
 from chassis.effects.leases import Lane, Selection, Sequels, Waiting, lease, make_due, waiting
-from chassis.effects.results import RETRY_CAP_SECONDS, Results
+from chassis.effects.results import RETRY_CAP_SECONDS, Result, Results
+from chassis.messaging.new_fields import NEW_FIELDS, NewerVersionError, require_all
 from chassis.resilience import State
 from chassis.runtime import Loop
 
@@ -26,6 +29,7 @@ FEW_PENDING = 8  # up to this many pending effects, each retry gets its own poll
 GIVEN_UP_PER_POLL = 50
 LIMITED_TENANTS_PER_POLL = 8  # bounded, because each rate-limited tenant costs one statement
 ROWS_READ_PER_SECOND = 50_000  # the budget for scans of pending effects, so that a large backlog is scanned less often
+FIELDS = text(f"SELECT {NEW_FIELDS}")
 
 
 @dataclass(frozen=True)
@@ -209,10 +213,17 @@ class Polling:
         try:
             await access.connect()  # connect first, so that a wait for the pool does not shorten the lease
             found = await lease(access, kinds, room, self._lease_seconds, selection, performers=self._calls.performers)
+            new_fields = (await access.fetch(FIELDS, {}))[0].new_fields if found else []
         finally:
             await access.close()
         for attempt in found:
-            self._calls.start(attempt, lane)
+            effect = self._calls.performers[attempt.kind].effect
+            try:  # only here, because an effect that is handed over in memory comes from this version
+                require_all(() if attempt.expired else new_fields, f"effect.{attempt.kind}", effect, attempt.payload)
+            except NewerVersionError as error:
+                self._results.add(Result(attempt, later=str(error)))
+            else:
+                self._calls.start(attempt, lane)
         return found
 
     def _selection(self, dependency: Dependency, turn: Turn) -> Selection:

@@ -29,12 +29,13 @@ from sqlalchemy.exc import DBAPIError, ProgrammingError
 from tenacity import Retrying, retry_if_exception_type, stop_after_delay, wait_fixed
 
 from chassis import engines
+from chassis.contracts.snapshot import Snapshot
 from chassis.data import Database
 from chassis.data.connect import AccessDeniedError, NoNodeError
 from chassis.data.database import transient
 from chassis.data.settings import DatabaseSettings, MigrationSettings
 from chassis.runtime import NotYetError
-from chassis.schema import branches, chassis_migrations, drift, first_format, sidecar, subscriptions
+from chassis.schema import branches, chassis_migrations, contracts, drift, first_format, sidecar, subscriptions
 from chassis.schema.namespace import is_sidecar, of_service, schema_of
 
 LOCK_NOT_AVAILABLE = "55P03"
@@ -165,12 +166,22 @@ def as_sql(scripts: Iterable[Script]) -> str:
     return sql.getvalue()
 
 
-def migrate(service: str, *, while_serving: bool = False, wait_seconds: float = 0) -> None:
+def migrate(
+    service: str,
+    code: Snapshot | None = None,
+    *,
+    while_serving: bool = False,
+    contracts_only: bool = False,
+    wait_seconds: float = 0,
+) -> None:
     """Apply the service's missing migrations. Raises `NotMigratedError` if the schema is too new for this code.
 
     `while_serving` says that the old release is still running. If a migration would break that release, nothing is
     applied, and the migration's name is printed. `NoDatabaseError` and `NoExtensionError` are retried for
     `wait_seconds`, because a database that is being created has no roles or extensions at first.
+
+    `code` has the service's contracts. If they break the deployed ones, raises `BreakingChangeError` and changes
+    nothing. `contracts_only` stops after that check, and after telling the running instances of new fields.
     """
     for attempt in Retrying(
         retry=retry_if_exception_type((NoDatabaseError, NoExtensionError)),
@@ -180,9 +191,16 @@ def migrate(service: str, *, while_serving: bool = False, wait_seconds: float = 
     ):
         with attempt:
             owner = MigrationSettings.load().database(service, database_of(service))
+            if contracts_only:
+                if code:
+                    announce = partial(contracts.announce, service=service, code=code, beside_old=while_serving)
+                    _run(service, Database(owner), announce)
+                return
             if owner.extensions:
                 _run(service, Database(owner), partial(_require_extensions, owner))
-            if incompatible := upgrade(service, Database(owner), while_serving=while_serving, check_models=True):
+            if incompatible := upgrade(
+                service, Database(owner), while_serving=while_serving, check_models=True, code=code
+            ):
                 print(incompatible)
 
 
@@ -204,16 +222,23 @@ def database_of(service: str) -> str:
     return name
 
 
-def upgrade(service: str, database: Database, *, while_serving: bool = False, check_models: bool = False) -> str | None:
+def upgrade(
+    service: str,
+    database: Database,
+    *,
+    while_serving: bool = False,
+    check_models: bool = False,
+    code: Snapshot | None = None,
+) -> str | None:
     """Apply the service's migrations, and close the database.
 
     With `while_serving`, if a migration would break the running release, applies nothing and returns that migration.
     With `check_models`, raises `NotMigratedError` and changes nothing if drift (models that need a missing table or
-    column) would keep the service from starting.
+    column) would keep the service from starting. The contracts in `code` are then checked and recorded, too.
     """
     if check_models:
         drift.import_models(service)
-    work = _migrate_checked if check_models else _migrate_in
+    work = partial(_migrate_checked, code=code) if check_models else _migrate_in
     return _run(service, database, partial(work, service=service, while_serving=while_serving))
 
 
@@ -245,7 +270,7 @@ async def _upgrade(database: Database, work: Callable[[Any], str | None]) -> str
     return incompatible
 
 
-def _migrate_checked(connection: Any, service: str, *, while_serving: bool) -> str | None:
+def _migrate_checked(connection: Any, service: str, code: Snapshot | None, *, while_serving: bool) -> str | None:
     """Like `_migrate_in`, but raise `NotMigratedError` if the models do not match the migrated schema."""
 
     def compare() -> str | None:
@@ -254,6 +279,8 @@ def _migrate_checked(connection: Any, service: str, *, while_serving: bool) -> s
         )
         return find_drift(service, applied, catalog)
 
+    if code:
+        contracts.announce(connection, service, code)
     incompatible = _migrate_in(connection, service, while_serving=while_serving)
     # Try the postponed migrations and roll back, so that the old release is not stopped for new code that cannot start.
     if (problem := compare()) and incompatible:
@@ -265,6 +292,8 @@ def _migrate_checked(connection: Any, service: str, *, while_serving: bool) -> s
         raise NotMigratedError(problem)
     if not incompatible:
         subscriptions.record(connection, service)
+        if code:
+            contracts.record(connection, service, code)
     return incompatible
 
 

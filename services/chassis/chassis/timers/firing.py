@@ -22,6 +22,7 @@ from chassis.data.aggregate import Aggregate
 from chassis.data.ids import Lineage
 from chassis.data.isolation import Batcher, Progress, isolating, run_batch
 from chassis.data.orm.rows import find
+from chassis.messaging.new_fields import NEW_FIELDS, require_all
 from chassis.messaging.parked.parking import described
 from chassis.messaging.payloads import parse
 from chassis.runtime.loop import failing_on_foreign_cancellation
@@ -78,7 +79,7 @@ PEEK = text(f"SELECT CAST(payload - {ID} AS text) AS payload FROM timers WHERE {
 TAKE = text(f"""
     DELETE FROM timers WHERE {THESE}
     RETURNING aggregate_id, kind, CAST(payload - {ID} AS text) AS payload, correlation_id, traceparent, due_at,
-              CAST(payload ->> {ID} AS uuid) AS id
+              CAST(payload ->> {ID} AS uuid) AS id, {NEW_FIELDS}
 """)  # noqa: S608  a constant of this module
 # From the second failure on, the backoff is half the time since the timer became due, so it grows exponentially.
 POSTPONE = text(f"""
@@ -223,6 +224,7 @@ class Firing:
             get_logger().info("dropped a timer whose row was deleted", row=stored.aggregate_id, timer=stored.kind)
             return False
         kind, handler = self._handlers[stored.kind]
+        require_all(stored.new_fields, f"timer.{stored.kind}", kind, stored.payload)
         transaction.cause = Cause(stored.correlation_id, partition=row.partition)
         # An instance of version 1 stores no id.
         id_ = stored.id or hashed_uuid7(stored.due_at, *map(str, (stored.due_at, row.id, stored.kind, model.__name__)))

@@ -89,7 +89,7 @@ def inbox_off() -> None:
 
     async def forgetful(transaction: Transaction, envelopes: Sequence[Envelope]) -> inbox.Inbox:
         [[transaction.now]] = await transaction.access.fetch(NOW, {})
-        return inbox.Inbox({envelope.id for envelope in envelopes}, set())
+        return inbox.Inbox({envelope.id for envelope in envelopes}, set(), [])
 
     inbox.record = forgetful
 

@@ -198,15 +198,6 @@ def test_the_wait_outlasts_a_failing_api(cluster: Cluster, capsys: pytest.Captur
     assert capsys.readouterr().out == "cannot list deployments: the Kubernetes API responds with status 401; retrying\n"
 
 
-def test_a_job_is_superseded_by_a_newer_pod_in_its_role(cluster: Cluster) -> None:
-    ages = {"topology-failed": 600, "topology-current": 60, "web-newest": 1}
-    cluster.items["pods"] = [
-        {"metadata": {"name": name, "labels": {rollout.ROLE: name.partition("-")[0]}, "creationTimestamp": ago(age)}}
-        for name, age in ages.items()
-    ]
-    assert [name for name in ages if rollout.is_superseded(cluster.api, name)] == ["topology-failed"]
-
-
 def test_outside_a_pod_the_error_says_so(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.delenv("KUBERNETES_SERVICE_HOST", raising=False)
     with pytest.raises(StackError, match="run this in a pod"):

@@ -7,11 +7,11 @@ import ast
 from collections.abc import Callable
 from pathlib import Path
 
+from chassis.engines import members
 from chassis.messaging import Contract
 from chassis.personal import ErasureCoordinator
 from quicksand.base.errors import StackError
 from quicksand.base.services import SERVICES
-from quicksand.topology.contracts import members
 
 IMPORT = "from chassis.personal import ErasureRequested, erasure_report\n"
 

@@ -1,15 +1,9 @@
-"""rollout [COMMAND..]   Wait until no service has a pod of an older version, not even a terminating one.
+"""Waits until no service has a pod of an older version, not even a terminating one.
 
-The new pods need not be ready: at the first install, they wait for the Job that runs this module. There is no timeout,
-and failed requests to the API are retried.
-
-After the wait, COMMAND is run, unless a later upgrade has started the same Job. Helm leaves the Jobs of a failed
-upgrade behind, and such a Job must not apply its outdated version when a later rollout ends.
+The new pods need not be ready: they may wait for the Job that runs this module. There is no timeout, and failed
+requests to the API are retried.
 """
 
-import os
-import socket
-import sys
 import time
 
 from quicksand.base.errors import StackError
@@ -17,7 +11,6 @@ from quicksand.runtimes.kubernetes.in_cluster import pods
 from quicksand.runtimes.kubernetes.in_cluster.api import Api, Resource
 
 SERVICES = f"{pods.SELECTOR},app.kubernetes.io/component=service"
-ROLE = "app.kubernetes.io/name"
 
 
 def unfinished(api: Api) -> list[str]:
@@ -55,28 +48,8 @@ def _reason_to_wait(api: Api) -> str:
     return f"waiting until the old pods of {', '.join(services)} are gone" if services else ""
 
 
-def is_superseded(api: Api, pod_name: str) -> bool:
-    """Whether a newer pod has the same `ROLE` label, and so runs the same job. Raises `StackError`."""
-    found = {pod["metadata"]["name"]: pod["metadata"] for pod in api.list("pods", pods.SELECTOR)}
-    own = found.get(pod_name)
-    return not own or any(
-        other["labels"][ROLE] == own["labels"][ROLE] and other["creationTimestamp"] > own["creationTimestamp"]
-        for other in found.values()
-    )
-
-
-def main(command: list[str]) -> None:
-    """Wait for the rollout, then replace this process with the command. Raises `StackError`."""
-    api = Api.of_pod()
-    wait(api)
-    if command and is_superseded(api, socket.gethostname()):
-        print("a later upgrade has replaced this job")
-    elif command:
-        os.execvp(command[0], command)  # noqa: S606  the chart supplies the command
-
-
 if __name__ == "__main__":
     try:
-        main(sys.argv[1:])
+        wait(Api.of_pod())
     except StackError as error:
         raise SystemExit(str(error)) from None

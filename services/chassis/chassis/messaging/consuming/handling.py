@@ -22,6 +22,7 @@ from chassis.data.isolation import Progress, run_batch
 from chassis.messaging import spans
 from chassis.messaging.consuming import inbox
 from chassis.messaging.events import Contract, Envelope, Event, read
+from chassis.messaging.new_fields import NEW_FIELDS, NewerVersionError, require_all
 from chassis.messaging.parked.parking import WAITING, Outcome, Parked, store
 from chassis.runtime import crash_points
 from chassis.runtime.loop import failing_on_foreign_cancellation
@@ -31,7 +32,7 @@ from chassis.telemetry.metrics import OTHER
 EventT = TypeVar("EventT", bound=Event)
 Handler = Callable[[EventT, Transaction], Awaitable[None]]
 
-NOW = text("SELECT now()")
+NOW = text(f"SELECT now(), {NEW_FIELDS}")
 CREATED_MS = text("SELECT floor(1000 * extract(epoch FROM min(applied_at))) FROM applied_migrations")
 # When a parked event is replayed, `handled_at` becomes the time of the replay, because only then does the event take
 # effect.
@@ -49,10 +50,6 @@ class FirstMigration:
             [[milliseconds]] = await transaction.access.fetch(CREATED_MS, {})
             self._milliseconds = int(milliseconds or 0)
         return event.id.version == 7 and max(event.id.int >> 80, 1000 * event.time.timestamp()) < self._milliseconds
-
-
-class HandlerUnavailableError(Exception):
-    """A rollout has subscribed to an event that only the new version handles. The event is retried until that runs."""
 
 
 class Consumer:
@@ -126,10 +123,15 @@ class Consumer:
         if unhandled := sorted(set(self.contract.homes) - set(self._handlers)):
             raise ValueError(f"declared as consumed, but without a handler: {', '.join(unhandled)}")
 
+    def require_fields(self, envelope: Envelope, new_fields: Sequence[str]) -> None:
+        """Raise `NewerVersionError` if the event has one of these fields, and the handler's class lacks it."""
+        if new_fields and envelope.type in self._handlers:
+            require_all(new_fields, envelope.type, self._handlers[envelope.type][0], envelope.data)
+
     async def call(self, envelope: Envelope, session: Transaction) -> None:
-        """Call the event's handler. Raises its error, `MalformedEventError` or `HandlerUnavailableError`."""
+        """Call the event's handler. Raises its error, `MalformedEventError` or `NewerVersionError`."""
         if envelope.type not in self._handlers:
-            raise HandlerUnavailableError(f"there is no handler for {envelope.type}: it waits for a newer version")
+            raise NewerVersionError(f"there is no handler for {envelope.type}: it waits for a newer version")
         skips_history = self._skips_history[envelope.type]
         if skips_history and await session.state(FirstMigration).follows(envelope, session):
             get_logger().info("skipped an event that is older than this service")
@@ -158,7 +160,7 @@ async def handle(
             results.append("ok")
             events[position] = envelope
         found.fresh.discard(envelope.id)  # a second copy within the batch is a duplicate
-    await _call_all(consumer, transaction, events, progress, batch)
+    await _call_all(consumer, transaction, events, progress, batch, new_fields=found.new_fields)
     return results
 
 
@@ -166,14 +168,21 @@ async def rehandle(
     consumer: Consumer, transaction: Transaction, events: Mapping[int, Envelope], progress: Progress, batch: spans.Batch
 ) -> None:
     """Handle events that were parked. `events` is keyed by position in the batch. Raises what a handler raises."""
-    [[transaction.now]] = await transaction.access.fetch(NOW, {})
-    await _call_all(consumer, transaction, events, progress, batch)
+    [row] = await transaction.access.fetch(NOW, {})
+    transaction.now = row.now
+    await _call_all(consumer, transaction, events, progress, batch, new_fields=row.new_fields)
     # Update the inbox rows last, because a batch that contains a duplicate would wait for these row locks.
     await transaction.access.fetch(HANDLED_NOW, {"ids": [envelope.id for envelope in events.values()]})
 
 
 async def _call_all(
-    consumer: Consumer, transaction: Transaction, events: Mapping[int, Envelope], progress: Progress, batch: spans.Batch
+    consumer: Consumer,
+    transaction: Transaction,
+    events: Mapping[int, Envelope],
+    progress: Progress,
+    batch: spans.Batch,
+    *,
+    new_fields: Sequence[str],
 ) -> None:
     progress.at_items = bool(events)
     ids = [consumer.key(envelope) for envelope in events.values()]
@@ -181,6 +190,7 @@ async def _call_all(
 
     async def call(position: int) -> None:
         with batch.message(position):
+            consumer.require_fields(events[position], new_fields)
             await handle_one(consumer, transaction, events[position])
 
     await run_batch(transaction, events, call, progress)

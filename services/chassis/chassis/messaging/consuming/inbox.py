@@ -15,12 +15,13 @@ from sqlalchemy import text
 
 from chassis.data import Transaction
 from chassis.messaging.events import Envelope
+from chassis.messaging.new_fields import NEW_FIELDS
 from chassis.messaging.partitions.ownership import Held, LostPartitionError
 
 # Inserts a batch's ids. `seen` counts an event's deliveries, so the event is new if all of them are in this batch. To
-# save round trips, the statement also returns whether the subject is quarantined, the database's time, and how many of
-# the batch's partitions this instance still holds.
-RECORD = text("""
+# save round trips, the statement also returns whether the subject is quarantined, the database's time, the fields that
+# newer code reads, and how many of the batch's partitions this instance still holds.
+RECORD = text(f"""
     WITH recorded AS (
         INSERT INTO inbox (id, source, type, subject, sequence, seen)
         SELECT id, source, type, subject, sequence, seen
@@ -32,13 +33,13 @@ RECORD = text("""
         RETURNING id, subject, seen
     )
     SELECT recorded.id, recorded.subject, recorded.seen, quarantine.subject IS NOT NULL AS quarantined,
-           now() AS now, (
+           now() AS now, {NEW_FIELDS}, (
                SELECT count(*) FROM partitions
                JOIN unnest(CAST(:partitions AS int[]), CAST(:generations AS bigint[])) AS own (number, generation)
                USING (number, generation) WHERE holder = :holder
            ) AS held
     FROM recorded LEFT JOIN quarantine USING (subject)
-""")
+""")  # noqa: S608  a constant of the chassis
 LOCK_QUARANTINE = text("""
     SELECT subject FROM quarantine WHERE subject = ANY(CAST(:subjects AS uuid[])) ORDER BY subject FOR UPDATE
 """)
@@ -54,6 +55,7 @@ class Inbox:
 
     fresh: set[UUID]
     quarantined: set[UUID]
+    new_fields: list[str]
 
 
 async def record(transaction: Transaction, envelopes: Sequence[Envelope]) -> Inbox:
@@ -83,7 +85,7 @@ async def record(transaction: Transaction, envelopes: Sequence[Envelope]) -> Inb
     # transaction may have parked the event, and the statement's snapshot would not show the quarantine.
     subjects = {row.subject for row in rows if row.quarantined or row.id not in fresh}
     transaction.now = rows[0].now
-    return Inbox(fresh, await lock_quarantined(transaction, subjects))
+    return Inbox(fresh, await lock_quarantined(transaction, subjects), rows[0].new_fields)
 
 
 async def lock_quarantined(transaction: Transaction, subjects: Iterable[UUID]) -> set[UUID]:
