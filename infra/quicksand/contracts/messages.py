@@ -15,7 +15,7 @@ def reject(breaks: Collection[Finding], baseline: str, command: str) -> None:
     """Raise `StackError` if there are breaks, listing the safe steps and the command that accepts them."""
     if breaks:
         options = " ".join(f"--accept {name}" for name in sorted({each.name for each in breaks}))
-        raise StackError(explain(breaks, baseline, f"{command} {options}"))
+        raise StackError(explain(breaks, baseline, "docs/how-to/changing-events.md", f"{command} {options}"))
 
 
 def reject_unknown(names: Iterable[str], *snapshots: Snapshot) -> None:

@@ -15,7 +15,6 @@ from chassis.contracts.reading import FORBIDDEN, Reading, paths, read
 from chassis.contracts.schema import Schema
 from chassis.contracts.snapshot import Payload, Raw, Snapshot
 
-PAGE = "docs/how-to/changing-events.md"
 HEADING = "this change breaks the"
 
 
@@ -236,9 +235,9 @@ def _read(writer: Raw, reader: Raw) -> Reading:
     return read(Schema(writer, writer), Schema(reader, reader))
 
 
-def explain(found: Iterable[Finding], baseline: str, acceptance: str) -> str:
+def explain(found: Iterable[Finding], baseline: str, page: str, acceptance: str) -> str:
     """List the breaks with their safe steps. `acceptance` says how to deploy them anyway."""
     lines = [f"{HEADING} {baseline} contracts:"]
     for advice, group in groupby(found, key=lambda each: each.advice):
         lines += [*(f"  {each}" for each in group), f"    safe: {advice}"]
-    return "\n".join([*lines, f"see {PAGE}; if the breaking change is intended: {acceptance}"])
+    return "\n".join([*lines, f"see {page}; if the breaking change is intended: {acceptance}"])

@@ -72,7 +72,7 @@ def _check(service: str, old: Snapshot, code: Snapshot, *, beside_old: bool) -> 
             f" with helm, --set 'migrations.accept={{{listed}}}'\n"
             "if other services have changed since the last quicksand generate, run that first"
         )
-        raise BreakingChangeError(rules.explain(breaks, "deployed", acceptance))
+        raise BreakingChangeError(rules.explain(breaks, "deployed", "the guide to changing events", acceptance))
 
 
 def _fields(service: str, snapshot: Snapshot, *, written: bool = False) -> Iterator[str]:
