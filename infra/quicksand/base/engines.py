@@ -18,6 +18,11 @@ def pinned() -> dict[str, Path]:
     return {each.parent.name: each.parent for each in sorted(KIT.glob(f"services/*/{PREFIX}*/migrations"))}
 
 
+def extra_of(engine: str) -> str:
+    """Return the extra of `quicksand-chassis` with which a project gets the engine's libraries."""
+    return engine.removeprefix(PREFIX)
+
+
 def folder(service: str, engine: str) -> Path | None:
     """Return the engine's folder: the one beside the service's own package, or else that of the pinned version."""
     own = CHECKOUT / "services" / service / engine

@@ -124,7 +124,7 @@ def load() -> Workload:
 
 
 def _copies() -> set[str]:
-    """Return the services copied from a template. Such a service depends on one of Quicksand's simulators."""
+    """Return a project's services with an engine, or a copy of one. They depend on one of Quicksand's simulators."""
     pinned = {
         each.container
         for name, each in SIMULATORS.items()

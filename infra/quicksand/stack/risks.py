@@ -39,7 +39,8 @@ class Risk:
 
 def of_simulator(one: Simulator) -> Risk:
     marker = simulated.variable(one.name)
-    overlays = (file for file in sorted(CHECKOUT.glob("services/*/*.compose.yml")) if marker in text.read(file))
+    files = (file for folder in ("services/*", "infra/compose") for file in CHECKOUT.glob(f"{folder}/*.compose.yml"))
+    overlays = (file for file in sorted(files) if marker in text.read(file))
     if overlay := next(overlays, None):
         repair = f"add {overlay.relative_to(CHECKOUT).as_posix()} to COMPOSE_FILE"
     else:

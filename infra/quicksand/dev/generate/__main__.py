@@ -32,6 +32,7 @@ GENERATORS = (
     "quicksand.dev.generate.contracts",
     "quicksand.dev.generate.env",
     "quicksand.dev.generate.openapi",
+    "quicksand.dev.generate.overlays",
     "quicksand.dev.generate.redis",
     "quicksand.dev.generate.reference.generated",
     "quicksand.dev.generate.services",

@@ -16,6 +16,7 @@ PROJECT = MEMBER.parents[2]
 LAUNCHER = PROJECT / "infra" / "launcher.py"
 KIT = PROJECT / ".quicksand"
 PATHS = (KIT / "services/chassis", KIT / "services/simulator", KIT / "infra", PROJECT / "loadtest", PROJECT / "tests")
+ENGINES = "services/*/quicksand_*"
 # A line for the .pth file: at Python's start, it reinstalls `.quicksand` if that is missing. This is needed after `git
 # clean -x`, because uv then takes the wheel from its cache and does not call this backend.
 RESTORE = (
@@ -33,19 +34,20 @@ def build_editable(wheel_directory: str, config_settings: object = None, metadat
     """Build a wheel that makes the chassis, the tools and the command `quicksand` available."""
     install()
     simulators = sorted(file.parent for file in KIT.glob("services/*/simulator.toml"))
-    paths = "".join(f"{line}\n" for line in (RESTORE, *PATHS, *simulators))
+    engines = sorted({folder.parent for folder in KIT.glob(ENGINES)})
+    paths = "".join(f"{line}\n" for line in (RESTORE, *PATHS, *simulators, *engines))
     command = "[console_scripts]\nquicksand = quicksand.__main__:main\n"
-    # Python reads .pth files alphabetically. Ours is last, so a project's service shadows a simulator of the same name.
+    # Python reads .pth files alphabetically. Ours is last, so a project's service shadows any of these with its name.
     return _wheel(wheel_directory, {"zz_quicksand.pth": paths.encode()}, command)
 
 
 def build_wheel(wheel_directory: str, config_settings: object = None, metadata_directory: object = None) -> str:
-    """Build a wheel with the code of the chassis and without the tools, for `uv sync --no-editable`."""
+    """Build a wheel with the code of the chassis and the engines, without the tools, for `uv sync --no-editable`."""
     install()
     files = {
-        file.relative_to(KIT / "services" / name).as_posix(): file.read_bytes()
-        for name in ("chassis", "simulator")
-        for file in sorted((KIT / "services" / name / name).rglob("*"))
+        file.relative_to(package.parent).as_posix(): file.read_bytes()
+        for package in (KIT / "services/chassis/chassis", KIT / "services/simulator/simulator", *KIT.glob(ENGINES))
+        for file in sorted(package.rglob("*"))
         if file.is_file() and "__pycache__" not in file.parts
     }
     return _wheel(wheel_directory, files, "")

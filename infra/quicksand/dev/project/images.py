@@ -8,7 +8,7 @@ import json
 import re
 from pathlib import PurePosixPath
 
-from quicksand.base import workspace
+from quicksand.base import engines, simulators, workspace
 from quicksand.base.checkout import IN_PROJECT_IMAGE, KIT
 from quicksand.base.errors import StackError
 from quicksand.dev.project.pin import Pin
@@ -20,6 +20,7 @@ FIRST_STAGE = re.compile(r"^FROM (\S+) AS (\w+)\n(?:.*\n)*?(?=(?:#.*\n)*FROM )",
 JOBS_STAGE = re.compile(r"^FROM .* AS jobs\n", re.MULTILINE)
 MOUNT = re.compile(r"^ *- \.\./quicksand/(\S+):(\S+):ro\n", re.MULTILINE)
 WATCH = re.compile(r"^ *- \{action: .* path: (\.quicksand/)?services/chassis/.*\n", re.MULTILINE)
+CHASSIS = re.compile(r"^COPY services/chassis\S* /opt/(service/chassis|quicksand/services/chassis)\n", re.MULTILINE)
 JOBS = "infra/compose/jobs.yml"
 WATCHED_SERVICE = re.compile(r"^( *)- \{action: sync\+restart, path: (services/\w+)/.*\n", re.MULTILINE)
 REQUIREMENTS = re.compile(r"^COPY (?:services/\$\{SERVICE\}/)?requirements\.txt ", re.MULTILINE)
@@ -69,6 +70,8 @@ def adapted(path: PurePosixPath, text: str, pinned: Pin) -> str:
         return text.replace("!requirements.txt\n", "".join(f"!{source}\n" for source in sources)) + hidden
     if path.name != "Dockerfile" or not COPY.search(text):
         return text
+    head, stage, last = text.rpartition("\nFROM ") if path.parent.name == "services" else ("", "", text)
+    text = head + stage + CHASSIS.sub(_with_engines, last)
     text = COPY.sub(r"COPY --from=quicksand \1/quicksand/", JOBS_STAGE.sub(lambda stage: stage[0] + _jobs(), text))
     # Copy Quicksand's manual first, so that the project's pages overlay it.
     text = DOCS.sub(rf"COPY --from=quicksand \1/quicksand/docs \2\n\g<0>\nENV {IN_PROJECT_IMAGE}=1", text)
@@ -84,6 +87,21 @@ def adapted(path: PurePosixPath, text: str, pinned: Pin) -> str:
     # stage, which installs Python.
     with_python = first[1] if first[1] == "${IMAGE_PYTHON}" else first[2]
     return f"{text[: first.end()]}{_stage(with_python, pinned)}\n{text[first.end() :]}"
+
+
+def _with_engines(copy: re.Match[str]) -> str:
+    """Extend the instruction that copies the chassis, so that the image also has the pinned engines that are in use.
+
+    The tools' image also gets the engines' commands, and the simulators, on which their fakes are built.
+    """
+    used = engines.in_use().values()
+    packages, target = [folder for folder in used if folder in engines.pinned().values()], "service"
+    if copy[1].startswith("quicksand") and used:
+        packages = [each for folder in packages for each in sorted(folder.parent.glob(f"{engines.PREFIX}*"))]
+        packages += [KIT / "services" / name / name for name in ("simulator", *simulators.read(KIT / "services"))]
+        target = "quicksand/services/pinned"
+    sources = {each.name: each.relative_to(KIT).as_posix() for each in packages}
+    return copy[0] + "".join(f"COPY --from=quicksand /quicksand/{sources[to]} /opt/{target}/{to}\n" for to in sources)
 
 
 def _with_pinned_target(text: str) -> str:

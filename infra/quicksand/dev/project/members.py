@@ -10,7 +10,7 @@ from fnmatch import fnmatch
 from pathlib import Path
 from typing import Any
 
-from quicksand.base import toml_file, workspace
+from quicksand.base import engines, toml_file, workspace
 from quicksand.base.checkout import CHASSIS, CHECKOUT, KIT
 from quicksand.base.errors import StackError
 
@@ -86,6 +86,8 @@ def group(name: str) -> list[str]:
 def files() -> dict[str, str]:
     """The files of the generated members, by their paths in the project."""
     extras = declared(CHASSIS)["optional-dependencies"]
+    for engine in (folder.name for folder in engines.in_use().values()):
+        extras[engines.extra_of(engine)] = libraries(engines.pinned()[engine].parent)
     patterns = toml_file.load(workspace.ROOT)["tool"]["uv"]["workspace"].get("exclude", [])
     included = (each for each in services() if not any(fnmatch(f"services/{each.name}", one) for one in patterns))
     # The tools import the services, so make the tools depend on them. `uv sync` then installs every service.

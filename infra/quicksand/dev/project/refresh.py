@@ -10,7 +10,7 @@ from quicksand.base.checkout import CHECKOUT, KIT, PYTHON
 from quicksand.base.errors import StackError
 from quicksand.cli import environment
 from quicksand.dev.project import dependencies
-from quicksand.dev.scaffold.copies import origins
+from quicksand.dev.scaffold.engines import copies
 
 
 def main() -> None:
@@ -21,8 +21,8 @@ def main() -> None:
         command = [str(PYTHON), "-E", "-P", "-m", "quicksand", "generate"]
         if status := subprocess.run(command, cwd=CHECKOUT, check=False).returncode:  # noqa: S603  our own command
             sys.exit(status)
-    for line in origins.missing_corrections(CHECKOUT):  # warn about fixes that copied services lack
-        print(line, file=sys.stderr)
+    for warning in copies.warnings(CHECKOUT):
+        print(warning, file=sys.stderr)
 
 
 if __name__ == "__main__":

@@ -1,6 +1,7 @@
 """The command line for managing services: `python -m quicksand.dev.scaffold new|debug|remove|retire|export NAME`."""
 
 import sys
+from argparse import Namespace
 from pathlib import Path
 
 from quicksand.base import home
@@ -8,8 +9,8 @@ from quicksand.base.errors import StackError
 from quicksand.base.parser import Parser
 from quicksand.dev.scaffold import commands
 from quicksand.dev.scaffold.answers import Answers, listed
-from quicksand.dev.scaffold.copies.plan import Plan
 from quicksand.dev.scaffold.debug import debug
+from quicksand.dev.scaffold.engines.plan import Plan
 from quicksand.dev.scaffold.retire import retire
 from quicksand.runtimes import running
 
@@ -17,10 +18,8 @@ from quicksand.runtimes import running
 def main() -> None:
     arguments = _parser().parse_args()
     try:
-        if arguments.command == "new" and arguments.source is not None:
-            if arguments.emits or arguments.effect or arguments.names:
-                sys.exit("a copy has the events and calls of its source: leave out --emits, --effect and --names")
-            commands.copy(Plan.parse(arguments.name, arguments.source, arguments.listens_to), dry_run=arguments.dry_run)
+        if arguments.command == "new" and (arguments.source is not None or arguments.replace_copy):
+            _with_engine(arguments)
         elif arguments.command == "new":
             answers = Answers.parse(
                 arguments.name, arguments.listens_to, arguments.emits, arguments.effect, arguments.names
@@ -36,6 +35,16 @@ def main() -> None:
             commands.remove(listed(" ".join(arguments.name)), dry_run=arguments.dry_run)
     except StackError as error:
         sys.exit(str(error))
+
+
+def _with_engine(arguments: Namespace) -> None:
+    if arguments.emits or arguments.effect or arguments.names:
+        sys.exit("an engine has its own events and calls: leave out --emits, --effect and --names")
+    given = (arguments.name, arguments.source or "", arguments.listens_to)
+    if arguments.replace_copy:
+        commands.replace_copy(Plan.of_copy(*given), dry_run=arguments.dry_run)
+    else:
+        commands.with_engine(Plan.parse(*given), dry_run=arguments.dry_run)
 
 
 def _parser() -> Parser:
@@ -65,7 +74,8 @@ def _parser() -> Parser:
         metavar="EVENT,..",
         help="events to consume: the first creates a row, the others update it (none)",
     )
-    new.add_argument("--from", dest="source", metavar="SERVICE", help="copy this service of Quicksand's")
+    new.add_argument("--from", dest="source", metavar="SERVICE", help="use the engine of this service of Quicksand's")
+    new.add_argument("--replace-copy", action="store_true", help="with --from: move a copy of 1.5.0 to the engine")
     new.add_argument("--emits", metavar="EVENT", help="the event to publish, such as shipment.dispatched (<name>.done)")
     new.add_argument("--effect", metavar="WHOM", help="the external system to call, such as carrier")
     new.add_argument("--names", metavar="ONE,SEVERAL", help="singular and plural name of its rows (from --emits)")

@@ -9,7 +9,8 @@ from keyword import iskeyword
 from typing import TypedDict
 
 from chassis.messaging.payloads import written_keys
-from quicksand.base.checkout import CHECKOUT, INFRA
+from quicksand.base import engines
+from quicksand.base.checkout import CHECKOUT, INFRA, KIT
 from quicksand.base.compose_files import merged, parsed
 from quicksand.base.errors import StackError
 from quicksand.base.port_offsets import first_free
@@ -87,6 +88,8 @@ def check_service_name(name: str) -> None:
 def _is_module(name: str) -> bool:
     """Whether Python can import this name. A folder of tests that is no package does not count."""
     found = find_spec(name)
+    if found and KIT != CHECKOUT and any((each.parent / name).is_dir() for each in engines.pinned().values()):
+        return False  # it lies beside an engine, and a project's service comes before it on the path
     folders = found.submodule_search_locations if found and not found.origin else None
     return bool(found) and not (folders and all(f.startswith(f"{CHECKOUT / 'tests'}") for f in folders))
 

@@ -1,4 +1,4 @@
-"""Adds, copies, removes and exports services. Each command prints what it does, and what to do next.
+"""Adds, removes and exports services. Each command prints what it does, and what to do next.
 
 Each change is first made in a `Trial`, a temporary copy of the checkout, and is applied only if it succeeds there.
 """
@@ -16,8 +16,8 @@ from quicksand.cli.environment import write_pth_and_script
 from quicksand.dev.git import git
 from quicksand.dev.scaffold import dependency, template
 from quicksand.dev.scaffold.answers import Answers
-from quicksand.dev.scaffold.copies import erasures, writing
-from quicksand.dev.scaffold.copies.plan import Plan
+from quicksand.dev.scaffold.engines import erasures, moving, writing
+from quicksand.dev.scaffold.engines.plan import Plan
 from quicksand.dev.scaffold.trial import Changes, Trial, apply, files
 from quicksand.topology.contracts import load
 
@@ -37,9 +37,9 @@ def new(answers: Answers, *, dry_run: bool) -> None:
     add(answers.name, lambda trial: template.make(trial, answers), dry_run=dry_run)
 
 
-def copy(plan: Plan, *, dry_run: bool) -> None:
-    """Create a service by copying one of Quicksand's own services. Raises `StackError`."""
-    _print(f"making services/{plan.name} from Quicksand's {plan.recipe.name}, in a copy of the repository")
+def with_engine(plan: Plan, *, dry_run: bool) -> None:
+    """Create a service that uses one of the pinned version's engines. Raises `StackError`."""
+    _print(f"making services/{plan.name} with {plan.recipe.engine}, in a copy of the repository")
 
     def write(trial: Trial) -> None:
         writing.make(trial.root, trial.python, plan)
@@ -60,6 +60,16 @@ def copy(plan: Plan, *, dry_run: bool) -> None:
     optional = {event.type for one in load() if one.service in SERVICES for event in one.without_subscribers}
     for event in (each for each in plan.events if each.type in optional):
         _print(f"take {event.type} out of without_subscribers in {event.publisher}: a missing queue could lose it")
+
+
+def replace_copy(plan: Plan, *, dry_run: bool) -> None:
+    """Move a copied service to its engine. Raises `StackError` if an edit would be lost that git does not have."""
+    _print(f"moving services/{plan.name} to {plan.recipe.engine}, in a copy of the repository")
+    if _uncommitted([CHECKOUT / "services" / plan.name, CHECKOUT / "docs" / "runbooks"]) != []:
+        raise StackError(f"commit services/{plan.name} and docs/runbooks first, so that git keeps the copy's files")
+    add(plan.name, lambda trial: moving.move(trial.root, trial.python, plan), dry_run=dry_run, page="templates")
+    if plan.events:
+        _print(plan.advice)
 
 
 def add(name: str, write: Callable[[Trial], None], *, dry_run: bool, page: str = "services") -> None:

@@ -9,7 +9,7 @@ from quicksand.base.services import DECLARATION
 from quicksand.base.simulators import Simulator
 from quicksand.dev.scaffold import trial
 
-TEMPLATE = "template"  # the subfolder with the files that only a copy of the service has
+TEMPLATE = "template"  # the subfolder with the files that `new-service --from` writes
 LINK = re.compile(r"\[(?P<words>[^\]]+)\]\((?!\w+://|#)(?P<path>[^)#\s]+)(?P<anchor>[^)\s]*)\)")
 
 

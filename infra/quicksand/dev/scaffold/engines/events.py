@@ -1,6 +1,6 @@
-"""Describes the events that a copied service consumes, for its Jinja templates: class names, fields and samples.
+"""Describes the events that an engine's service consumes, for its Jinja templates: class names, fields and samples.
 
-`new-service --from` makes such a copy. A `Recipe` says which fields the copy needs from the user's events.
+A `Recipe` says which fields the engine needs from the user's events.
 """
 
 import re
@@ -14,7 +14,7 @@ from uuid import UUID
 
 from chassis.messaging import Event
 from quicksand.dev.scaffold.answers import PublishedEvent
-from quicksand.dev.scaffold.copies.recipe import Recipe
+from quicksand.dev.scaffold.engines.recipe import Recipe
 
 SAMPLES = {
     "str": '"sample"',
@@ -38,12 +38,13 @@ class Field(NamedTuple):
 
 @dataclass(frozen=True)
 class Consumed:
-    """An event that the copy consumes. The comments show the values for `invoice.issued.v1`."""
+    """An event that the service consumes. The comments show the values for `invoice.issued.v1`."""
 
     type: str
     publisher: str
     vhost: str
     kind: str  # invoice_issued
+    meaning: str  # what it does as a further event of --listens-to; empty if its name does not tell
     class_name: str  # InvoiceIssued
     fields: Mapping[str, Field]
     others: list[str]  # the publisher's fields that are not in `fields`, such as lists and nested models
@@ -51,7 +52,7 @@ class Consumed:
 
 
 def consumed(event: PublishedEvent, source: type[Event], recipe: Recipe) -> Consumed:
-    """Describe an event for a copy. `source` is the publisher's event class."""
+    """Describe an event for the templates. `source` is the publisher's event class."""
     wanted = {**recipe.needs, **recipe.optional}
     words = re.findall(r"[a-z0-9]+", event["type"].rpartition(".")[0].lower())
     name = "".join(map(str.capitalize, words))
@@ -67,7 +68,8 @@ def consumed(event: PublishedEvent, source: type[Event], recipe: Recipe) -> Cons
         publisher=event["publisher"],
         vhost=event["vhost"],
         kind="_".join(words),
-        class_name=f"Incoming{name}" if name in recipe.identifiers else name,
+        meaning=recipe.meaning(event["type"]),
+        class_name=f"Incoming{name}" if re.search(rf"\b{name}\b", recipe.public_source) else name,
         fields=fields,
         others=[key for key in event["fields"] if key not in fields],
         mapped=mapped,

@@ -1,6 +1,6 @@
-"""Lets a copied service take part in the project's erasures, because every copy stores personal data.
+"""Lets an engine's service take part in the project's erasures, because every engine stores personal data.
 
-The copy's handlers take part if its contract says so. So only two contracts change: its own, and the coordinator's.
+The engine takes part if the service's contract says so. So only two contracts change: that one, and the coordinator's.
 """
 
 import ast
@@ -23,7 +23,7 @@ def coordinator() -> Contract | None:
 
 
 def join(root: Path, python: Callable[..., object], name: str, leader: Contract) -> None:
-    """Connect the copy `name` and the coordinator, in the project at `root`. A copy's vhost has the copy's name."""
+    """Connect the service `name` and the coordinator, in the project at `root`. The service's vhost has its name."""
     report = f"erasure_report({name!r})"
     for service, additions in (
         (name, (report, "ErasureRequested", leader.vhost, leader.service)),

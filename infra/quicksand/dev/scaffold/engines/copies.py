@@ -1,0 +1,41 @@
+"""Finds the services that a release up to 1.5.0 has copied from what is now an engine, and says how to move them."""
+
+from collections.abc import Iterator
+from pathlib import Path
+
+from quicksand.base.checkout import INSTALLED
+from quicksand.dev.git import git
+from quicksand.dev.scaffold.engines.recipe import Recipe
+
+WARNING = """\
+warning: services/{name} is a copy of {recipe.name}. It keeps running, but upgrades do not reach it.
+  It keeps the {recipe.copy.lacks}, which this release corrects.
+  Move it to the package {recipe.engine}. It keeps its database, its queues and its mapping.
+  1. Look at your own edits. Only those of its manifest, events.py, mapping.py and texts stay:
+       git diff {added} -- services/{name}
+  2. Commit, and then run:
+       quicksand new-service {name} --from {recipe.name} --replace-copy{listens_to}
+  {manual}/docs/how-to/templates.md#moving-a-copy-to-its-engine has the details."""
+
+
+def is_copy(folder: Path, recipe: Recipe) -> bool:
+    return all((folder / folder.name / name).exists() for name in recipe.copy.recognized_by)
+
+
+def has_mapping(folder: Path) -> bool:
+    """Copies have had a mapping since 1.4.0."""
+    return (folder / folder.name / "mapping.py").exists()
+
+
+def warnings(project: Path) -> Iterator[str]:
+    """Yield a warning for each copy, with the steps that move it to its engine."""
+    for recipe in Recipe.all().values():
+        for folder in (each for each in sorted(project.glob("services/*/")) if is_copy(each, recipe)):
+            added = git(project, "log", "--diff-filter=A", "--format=%h", "-1", "--", folder / "service.toml")
+            yield WARNING.format(
+                name=folder.name,
+                recipe=recipe,
+                added=(added or "").strip() or "HEAD",
+                listens_to="" if has_mapping(folder) else " --listens-to EVENT,..",
+                manual=INSTALLED,
+            )

@@ -1,0 +1,81 @@
+"""`new-service --replace-copy`: moves a copied service to its engine, under the same name and with the same database.
+
+Only files that were copied are deleted or written anew. The user's further files and migrations stay.
+"""
+
+import re
+import shutil
+from collections.abc import Callable, Iterator
+from pathlib import Path
+
+from chassis.schema import migrations
+from quicksand.base import engines
+from quicksand.base.checkout import CHECKOUT
+from quicksand.base.errors import StackError
+from quicksand.dev.scaffold import migration
+from quicksand.dev.scaffold.engines import writing
+from quicksand.dev.scaffold.engines.plan import Plan
+
+COPIED = ("README.md", "alerts.yml", "commands.toml", "origin.toml", "panels.yml")
+KEPT = ("service.toml", "pyproject.toml")
+USERS_CODE = ("services/*/**/*.py", "tests/**/*.py", "loadtest/**/*.py")
+CHASSIS = re.compile(r"(?<=quicksand-chassis\[)[\w, ]+")
+
+
+def move(root: Path, python: Callable[..., object], plan: Plan) -> None:
+    """Replace the copy in the project at `root`, which is a trial. Raises `StackError`."""
+    folder, last = root / "services" / plan.name, migrations.scripts_of(plan.name)[-1].revision
+    values = {key: _found(plan.name, *place) for key, place in plan.recipe.copy.values.items()}
+    written = writing.of_service(plan, revision=migration.following(plan.name)[0], previous=last, **values)
+    for path in [*_copied(root, plan)]:
+        if path.is_dir():
+            shutil.rmtree(path)
+        path.unlink(missing_ok=True)
+    _edit(folder / "service.toml", lambda text: f'engine = "{plan.recipe.engine}"\n{text}')
+    _edit(folder / "pyproject.toml", lambda text: CHASSIS.sub(rf"\g<0>,{engines.extra_of(plan.recipe.engine)}", text))
+    files = (file for pattern in USERS_CODE for file in root.glob(pattern))
+    edited = [file for file in files if _edit(file, lambda text: _with_new_imports(text, plan))]
+    for name in KEPT:
+        del written[f"services/{plan.name}/{name}"]
+    writing.save(root, python, {path: text for path, text in written.items() if not _is_text(root / path)}, *edited)
+
+
+def _is_text(path: Path) -> bool:
+    """Whether this is a text that the user has written, such as that of an email."""
+    return path.suffix == ".txt" and path.exists()
+
+
+def _found(service: str, module: str, pattern: str) -> str:
+    path = f"services/{service}/{service}/{module}"
+    if not (CHECKOUT / path).is_file() or not (found := re.search(pattern, (CHECKOUT / path).read_text("utf-8"))):
+        raise StackError(f"{path} lacks a line that it was copied with, which matches {pattern}: undo that edit")
+    return found[1]
+
+
+def _copied(root: Path, plan: Plan) -> Iterator[Path]:
+    """Yield the files and folders that the engine replaces, whether the copy has them or not."""
+    copy, engine = plan.recipe.copy, plan.recipe.folder / plan.recipe.engine
+    folder = root / "services" / plan.name
+    package = folder / plan.name
+    yield from (folder / name for name in (*COPIED, *copy.others, f"{plan.name}_ops"))
+    yield from (folder / f"tests/test_{plan.name}_{name}.py" for name in copy.tests.split())
+    yield from (package / f"{name}{suffix}" for name in copy.modules.split() for suffix in ("", ".py"))
+    yield from (package / "migrations" / file.name for file in engine.glob("migrations/*.py"))
+    for alert in re.findall(r"^- alert: (\w+)", (engine / "alerts.yml").read_text("utf-8"), re.MULTILINE):
+        yield root / f"docs/runbooks/{alert}.md"
+
+
+def _with_new_imports(code: str, plan: Plan) -> str:
+    for module, suffix in plan.recipe.copy.imports.items():
+        new = plan.recipe.engine + suffix
+        code = re.sub(rf"\bfrom {plan.name}\.{module} import ", f"from {new} import ", code)
+        code = re.sub(rf"(?m)\bfrom {plan.name} import {module}$", f"import {new} as {module}", code)
+    return code
+
+
+def _edit(file: Path, change: Callable[[str], str]) -> bool:
+    """Change the file's text. Returns whether it differs now."""
+    before = file.read_text(encoding="utf-8-sig", errors="surrogateescape")
+    if (after := change(before)) != before:
+        file.write_text(after, encoding="utf-8", errors="surrogateescape")
+    return after != before
