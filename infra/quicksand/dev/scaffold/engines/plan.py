@@ -58,7 +58,7 @@ class Plan:
     def noun(self) -> str:
         """The word for a subject: `invoice` if the first event is `invoice.issued.v1`."""
         noun = forms(self.events[0].type.partition(".")[0])[0] if self.events else ""
-        return noun if re.fullmatch("[a-z][a-z0-9]+", noun) else "subject"
+        return noun if re.fullmatch(self.recipe.nouns, noun) else "subject"
 
     @property
     def advice(self) -> str:

@@ -39,6 +39,7 @@ class Recipe:
     engine: str
     needs: Mapping[str, str | int]  # the fields that the engine needs from the user's event, each with a sample value
     optional: Mapping[str, str | int]  # fields that it uses only if the event has them
+    nouns: str  # a pattern for the words that can name a subject
     first_event: str  # a phrase for the user: what the first event in --listens-to does
     # The phrase for a further event, by a pattern for the last word of its name. Any other event gets a TODO.
     other_events: Mapping[str, str]
