@@ -1,14 +1,16 @@
-"""The project with both copies, without a stack."""
+"""The project with both engines, without a stack."""
 
 import re
 
 import pytest
 
-from templates.conftest import STARTER, changed, shell
+from templates.conftest import STARTER, changed
 
 pytestmark = [pytest.mark.long, pytest.mark.timeout(3600)]
 
 EXPLORE = ("explore", "--further", "0")
+PAYMENT = ".quicksand/services/payment/quicksand_payment/core/effects.py"
+EMAIL = ".quicksand/services/notification/quicksand_email/effects.py"
 
 
 def test_it_takes_at_most_40_lines():
@@ -25,7 +27,7 @@ def test_its_services_pass_their_tests(reader):
 
 
 @pytest.mark.parametrize("service", ["billing", "mail"])
-def test_a_copys_migrations_fit_its_models(reader, service):
+def test_an_engines_migrations_fit_its_models(reader, service):
     said = reader.types("new-migration", service, "again")
     assert "no migration is needed" in said
     assert "--drop" not in said
@@ -37,24 +39,26 @@ def test_explore_passes(reader):
 
 def test_explore_finds_a_double_charge(reader):
     retry_with_new_key = "charge(attempt.subject if attempt.tries == 1 else attempt.id"
-    with changed(
-        reader.directory / "services/billing/billing/effects.py", "charge(attempt.subject", retry_with_new_key
-    ):
+    with changed(reader.directory / PAYMENT, "charge(attempt.subject", retry_with_new_key):
         assert "ledger does not match the payments" in reader.types(*EXPLORE, status=1)
 
 
-def test_the_html_part_shows_the_edited_text(reader):
-    compose = (
-        "compose(uuid4(), template='booking_confirmed', email='a@b.example', booking_id=1, variables={'slot': 'x'})"
-    )
-    html = f"message_from_bytes({compose}.message).get_payload(1).get_payload(decode=True)"
-    imports = "from email import message_from_bytes; from uuid import uuid4; from mail.templates import compose"
-    assert "We have reserved x for you.<br>" in shell(reader).types(f'.venv/bin/python -c "{imports}; print({html})"')
-
-
 def test_explore_finds_an_email_that_was_never_sent(reader):
-    with changed(reader.directory / "services/mail/mail/effects.py", "await self._mailer.send(mail)", "None"):
+    with changed(reader.directory / EMAIL, "await self._mailer.send(mail)", "None"):
         assert "A sent email has not arrived" in reader.types(*EXPLORE, status=1)
+
+
+def test_it_has_the_engines_drills_commands_panels_alerts_and_runbooks(reader):
+    assert "provider-down" in reader.types("drill", "list")
+    assert {"reconcile", "resolve-refund", "resend"} <= {*reader.types("help", "--all").split()}
+    try:
+        reader.types("generate", "--with", "monitoring")
+        rules = reader.directory / "infra/prometheus/rules"
+        assert "Ignored email requests" in (reader.directory / "grafana/dashboards/services.json").read_text()
+        assert "alert: ChargeDisputed" in (rules / "services.yml").read_text()
+        assert "has no runbook yet" not in (rules / "runbooks.html").read_text()
+    finally:
+        reader.having("bash", "-ec").types("umask 022 && git reset --hard && git clean -fd")
 
 
 @pytest.mark.parametrize(
@@ -63,6 +67,7 @@ def test_explore_finds_an_email_that_was_never_sent(reader):
         ("fees --from order", "give --from one of notification, payment"),
         ("fees --from payment --listens-to slot.held", "add the event to billing"),
         ("fees --from payment --emits fee.paid", "leave out --emits"),
+        ("billing --from payment --replace-copy", "services/billing is no copy of payment"),
         ("slots --from payment --listens-to slot.held", "the service slot has a vhost"),
     ],
 )
@@ -71,7 +76,7 @@ def test_a_mistake_gets_one_sentence(reader, arguments, advice):
     assert advice in sentence
 
 
-def test_a_removed_copy_can_be_made_again(reader):
+def test_a_removed_service_can_be_made_again(reader):
     try:
         reader.types("remove-service", "mail")
         assert "--listens-to" in reader.types("new-service", "letters", "--from", "notification", status=1)

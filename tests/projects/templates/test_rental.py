@@ -4,7 +4,7 @@ import re
 
 import pytest
 
-from templates.conftest import RENTAL, changed, project
+from templates.conftest import RENTAL, changed, collected, lines_of_both_services, project
 
 pytestmark = [pytest.mark.long, pytest.mark.timeout(3600)]
 
@@ -16,7 +16,7 @@ def founder(installed):
     return project(installed, "bikes", RENTAL, "--empty")
 
 
-def test_within_the_copies_it_edits_only_contracts_mappings_and_texts():
+def test_within_the_two_services_it_edits_only_contracts_mappings_and_texts():
     edited = re.findall(r"^(?:---|#) services/(?:billing|mail)/\w+/(\S+)", RENTAL, re.MULTILINE)
     assert {name.partition("/")[0] for name in edited} == {"events.py", "mapping.py", "mails"}
 
@@ -26,8 +26,17 @@ def test_it_passes_its_static_checks(founder, command):
     founder.having(".venv/bin/python", "-m").types(*command.split())
 
 
+def test_the_two_services_have_at_most_250_lines(founder):
+    assert lines_of_both_services(founder) <= 250
+
+
+def test_only_its_own_tests_are_run(founder):
+    mappings = {f"services/{name}/tests/test_{name}_mapping.py" for name in ("billing", "mail")}
+    assert collected(founder) == {"tests/test_rental.py", *mappings}
+
+
 def test_it_passes_its_tests(founder):
-    founder.types("test", "tests/test_rental.py", "services/billing/tests/test_billing_mapping.py")
+    founder.types("test")
 
 
 def test_explore_passes(founder):

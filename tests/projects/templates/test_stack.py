@@ -1,4 +1,4 @@
-"""The project with both copies, running natively and under Compose."""
+"""The project with both engines, running natively and under Compose."""
 
 import json
 import os
@@ -122,6 +122,11 @@ async def test_an_invoice_run_that_waits_for_the_rate_limit_gives_up_no_card(hot
 
 
 @pytest.mark.parametrize("hotel", ["native"], indirect=True, scope="module")
+def test_the_engines_drill_passes(hotel):
+    hotel.operator.types("drill", "provider-down")
+
+
+@pytest.mark.parametrize("hotel", ["native"], indirect=True, scope="module")
 async def test_stripe_is_switched_on_as_in_the_shop(hotel, tmp_path):
     """The last test of its stack, whose ledger is incomplete without this account."""
     async with aiohttp.ClientSession() as session:
@@ -138,7 +143,7 @@ async def test_stripe_is_switched_on_as_in_the_shop(hotel, tmp_path):
 
 
 def test_the_compose_files_for_stripe_and_smtp_fit_the_project(reader, tmp_path):
-    files = "docker-compose.yml:services/billing/stripe.compose.yml:services/mail/smtp.compose.yml"
+    files = "docker-compose.yml:infra/compose/stripe.compose.yml:infra/compose/smtp.compose.yml"
     docker = reader.having("docker", COMPOSE_FILE=files, STRIPE_SECRETS=str(tmp_path), QS_SMTP_HOST="smtp.example.com")
 
     services = json.loads(docker.types("compose", "config", "--format=json"))["services"]

@@ -1,17 +1,12 @@
 """The project of docs/tutorials/subscriptions.md passes its checks, and charges each member once a month."""
 
-import asyncio
-import json
 import re
 from collections import Counter
-from urllib.request import Request, urlopen
 
 import pytest
 
-from outside.waiting import eventually
 from quicksand.base.checkout import CHECKOUT
-from quicksand.base.ports import Ports, free_base
-from templates.conftest import project
+from templates.conftest import Native, collected, lines_of_both_services, project, until
 
 pytestmark = [pytest.mark.long, pytest.mark.timeout(3600)]
 
@@ -36,7 +31,7 @@ def founder(installed):
     return project(installed, "gyms", TUTORIAL, "--empty")
 
 
-def test_within_the_copies_it_edits_only_contracts_mappings_and_texts():
+def test_within_the_two_services_it_edits_only_contracts_mappings_and_texts():
     edited = re.findall(r"^(?:---|#) services/(?:billing|mail)/\w+/(\S+)", TUTORIAL, re.MULTILINE)
     assert {name.partition("/")[0] for name in edited} == {"events.py", "mapping.py", "mails"}
 
@@ -44,6 +39,15 @@ def test_within_the_copies_it_edits_only_contracts_mappings_and_texts():
 @pytest.mark.parametrize("command", ["ruff check", "ruff format --check", "mypy", "quicksand generate --check"])
 def test_it_passes_its_static_checks(founder, command):
     founder.having(".venv/bin/python", "-m").types(*command.split())
+
+
+def test_the_two_services_have_at_most_250_lines(founder):
+    assert lines_of_both_services(founder) <= 250
+
+
+def test_only_its_own_tests_are_run(founder):
+    mappings = {f"services/{name}/tests/test_{name}_mapping.py" for name in ("billing", "mail")}
+    assert collected(founder) == {"tests/test_subscription.py", *mappings}
 
 
 def test_it_passes_its_tests(founder):
@@ -55,54 +59,35 @@ def test_explore_passes(founder):
     assert "PASSED" in founder.types("explore", "--further", "0", seconds=3000)
 
 
-async def until(condition):
-    await eventually(lambda: asyncio.to_thread(condition), bool, seconds=600, poll_seconds=2)
-
-
-class Gyms:
-    """The project's native stack."""
-
-    def __init__(self, founder):
-        base = free_base()
-        self.types = founder.having(*founder.program, RUNTIME="native", BASE_PORT=str(base)).types
-        self._ports = Ports(base)
-
+class Gyms(Native):
     def sql(self, statement):
-        return self.types("admin", "primary", "-d", "memberships", "-Atc", statement).strip()
-
-    def request(self, to, method, path, body=None, **headers):
-        url, headers = f"http://127.0.0.1:{self._ports[to]}{path}", {"Content-Type": "application/json", **headers}
-        data = None if body is None else json.dumps(body).encode()
-        with urlopen(Request(url, data, headers, method=method)) as response:
-            return json.load(response)
+        return super().sql("memberships", statement)
 
     def captures(self):
         """How often the provider has captured each key."""
         entries = self.request("provider", "GET", "/v1/ledger?limit=10000")["entries"]
         return Counter(entry["key"] for entry in entries if entry["kind"] == "capture")
 
-    async def assert_one_charge_for_each_member(self):
-        await until(lambda: self.sql(PAID) == str(MEMBERS))
+    def assert_one_charge_for_each_member(self):
+        until(lambda: self.sql(PAID) == str(MEMBERS))
         assert self.sql("SELECT count(*), count(DISTINCT member_id) FROM invoices") == f"{MEMBERS}|{MEMBERS}"
         assert self.captures() == Counter(self.sql("SELECT id FROM invoices").split())
 
 
 @pytest.fixture
 def gyms(founder):
-    stack = Gyms(founder)
     try:
-        stack.types("up")
-        yield stack
+        with Gyms.running(founder) as stack:
+            yield stack
     finally:
-        stack.types("down", "--volumes")
         founder.having("git").types("restore", "services")
 
 
-async def test_a_kill_an_extra_run_and_a_restore_charge_nobody_twice(founder, gyms):
+def test_a_kill_an_extra_run_and_a_restore_charge_nobody_twice(founder, gyms):
     token = gyms.types("token", "ann", "--claim", "org=north").strip()
     headers = {"Authorization": f"Bearer {token}", "Idempotency-Key": "join"}
     gyms.request("edge", "POST", "/memberships", {"email": "ann@example.com", "payment_token": "tok_ok"}, **headers)
-    await until(lambda: gyms.sql(PAID) == "1")
+    until(lambda: gyms.sql(PAID) == "1")
     gyms.sql(IMPORT)
     gyms.types("backup")
     before_the_run = gyms.sql("SELECT clock_timestamp()")
@@ -113,22 +98,22 @@ async def test_a_kill_an_extra_run_and_a_restore_charge_nobody_twice(founder, gy
     job = founder.directory / "services/club/club/invoicing.py"
     job.write_text(job.read_text().replace('"0 3 1 * *"', '"*/10 * * * * *"'))
     gyms.types("restart", "club")
-    await until(lambda: len(gyms.captures()) > 1)
+    until(lambda: len(gyms.captures()) > 1)
     for service in ("billing", "club"):
         gyms.types("kill", service)
     assert len(gyms.captures()) < MEMBERS
     gyms.sql("ALTER TABLE invoices DROP CONSTRAINT stall")
     gyms.request("provider", "PUT", "/faults", {})
-    await gyms.assert_one_charge_for_each_member()
+    gyms.assert_one_charge_for_each_member()
 
     gyms.types("run-job", "club", "invoice")
-    await gyms.assert_one_charge_for_each_member()
+    gyms.assert_one_charge_for_each_member()
 
     restore = ("restore", "--to", before_the_run, "--in-place")
     _, _, question = gyms.types(*restore, status=1).partition("nothing was changed")
     said = gyms.types(*restore, "--confirm", question.split()[-1])
     assert "the job invoice of club may have run in the lost time" in said
     assert "is as it was" in said
-    await gyms.assert_one_charge_for_each_member()
+    gyms.assert_one_charge_for_each_member()
     assert gyms.sql("SELECT count(*) FROM pg_constraint WHERE conname = 'stall'") == "0"
     assert "every invariant holds" in gyms.types("verify", "--wait", "300")

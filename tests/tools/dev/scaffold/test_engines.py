@@ -1,4 +1,4 @@
-"""`new-service --from`, without a project: the templates fit today's services.
+"""`new-service --from`, without a project: the templates fit today's engines.
 
 tests/projects/templates has the whole way.
 """
@@ -11,7 +11,6 @@ from datetime import date
 from decimal import Decimal
 from enum import StrEnum
 from functools import partial
-from pathlib import Path
 from uuid import UUID
 
 import pytest
@@ -20,28 +19,21 @@ from chassis.messaging import Contract, Event
 from launcher import write
 from outside.checkout import run
 from quicksand.base.checkout import KIT
-from quicksand.dev.scaffold.copies import erasures, origins, renaming, writing
-from quicksand.dev.scaffold.copies.events import consumed
-from quicksand.dev.scaffold.copies.plan import Plan
-from quicksand.dev.scaffold.copies.recipe import Recipe
+from quicksand.dev.scaffold.engines import copies, erasures, writing
+from quicksand.dev.scaffold.engines.events import consumed
+from quicksand.dev.scaffold.engines.plan import Plan
+from quicksand.dev.scaffold.engines.recipe import Recipe
 
 SHOP = re.compile(r"(?<![a-z])(?<!any )order(?![ _]by| of arrival| mark)|shop|ticket(?!})|stock", re.IGNORECASE)
-IMPORTS = """
-import pathlib, runpy
-
-def test_the_checks_and_the_commands_can_be_imported():
-    files = [file for folder in ("checks", "*_ops") for file in pathlib.Path("services").glob(f"*/{folder}/*.py")]
-    assert {"main", "check_ledger", "check_mailbox"} <= {name for file in files for name in runpy.run_path(str(file))}
-"""
 JOINED = """
 import sys, billing.handlers, mail.handlers
 from chassis.personal import ErasureRequested
 from plans.events import CONTRACT
 
 assert CONTRACT.publishes == (ErasureRequested,)
-for name, copy in (("billing", billing.handlers), ("mail", mail.handlers)):
-    assert copy.erasures and copy.CONTRACT.homes[ErasureRequested.type] == sys.argv[1]
-    assert copy.CONTRACT.owner(sys.argv[1]) == "plans"
+for name, engine in (("billing", billing.handlers.payments), ("mail", mail.handlers.emails)):
+    assert engine.erasures and engine.consumer.contract.homes[ErasureRequested.type] == sys.argv[1]
+    assert engine.consumer.contract.owner(sys.argv[1]) == "plans"
     assert CONTRACT.owner(CONTRACT.homes[f"{name}.erasure_reported.v1"]) == name
 """
 
@@ -61,7 +53,7 @@ class Renewed(Event, type="subscription.renewed.v1"):
     lines: list[str]
 
 
-class Ended(Event, type="subscription.ended.v2"):
+class Ended(Event, type="subscription.cancelled.v2"):
     customer: str
     email: str
 
@@ -86,7 +78,7 @@ def python(project, *words):
 
 @pytest.fixture(scope="module")
 def project(tmp_path_factory):
-    root = tmp_path_factory.mktemp("copies")
+    root = tmp_path_factory.mktemp("engines")
     settings = (KIT / "infra/templates/project/pyproject.toml.in").read_text()
     (root / "pyproject.toml").write_text(settings.replace("{{ name }}", "club"))
     (root / ".quicksand").symlink_to(KIT)
@@ -100,21 +92,14 @@ def texts(project, *patterns):
     return {file: file.read_text() for file in files if file.is_file()}
 
 
-def test_a_copy_passes_a_projects_lint(project):
+def test_a_service_passes_a_projects_lint(project):
     python(project, "-m", "ruff", "check", "services")
     python(project, "-m", "ruff", "format", "--check", "services")
 
 
-def test_a_copy_has_none_of_the_shops_words(project):
-    found = texts(project, "services/**/*", "docs/**/*")
+def test_a_service_has_none_of_the_shops_words(project):
+    found = texts(project, "services/**/*")
     assert [(file.name, line) for file, text in found.items() for line in text.split("\n") if SHOP.search(line)] == []
-
-
-def test_the_links_of_a_copy_lead_to_files(project):
-    pages = texts(project, "services/*/*.md", "docs/runbooks/*")
-    links = [page.parent / path for page, text in pages.items() for path in re.findall(r"\]\(([^)#]+)", text)]
-    assert links
-    assert [link for link in links if not link.is_file()] == []
 
 
 def test_a_simulator_is_declared_on_free_ports_and_not_copied(project):
@@ -124,35 +109,45 @@ def test_a_simulator_is_declared_on_free_ports_and_not_copied(project):
     assert "offset = 399," in manifest
 
 
-@pytest.mark.slow
-def test_a_copy_passes_its_own_tests(project, database_address, monkeypatch):
-    """Those that differ from the source's by more than names. The others are only imported."""
-    monkeypatch.setenv("TEST_DATABASE_URL", database_address)
-    (project / "test_imports.py").write_text(IMPORTS)
-    chosen = "_mapping.py or _ledger.py or test_imports.py or Requested or cancel or expired or given_up"
-    python(project, "-m", "pytest", "-p", "chassis.fixtures", "-k", chosen, "services", "test_imports.py")
+def test_a_service_passes_its_own_test(project):
+    assert "2 passed" in python(project, "-m", "pytest", "services")
 
 
 def test_a_field_that_is_absent_or_of_another_type_is_named_and_not_guessed():
     made = plan("billing", "payment", Issued, Ended)
     assert made.advice == (
         "invoice.issued.v1 charges each subject once\n"
-        "subscription.ended.v2 voids or refunds the charge of its subject\n"
+        "subscription.cancelled.v2 voids or refunds the charge of its subject\n"
         "invoice.issued.v1 lacks customer (str), amount_cents (int), payment_token (str): fill in the TODO lines of"
         " services/billing/billing/mapping.py"
     )
-    assert writing.files(made)["services/billing/billing/mapping.py"].count("# TODO") == 3
+    assert writing.of_service(made)["services/billing/billing/mapping.py"].count("# TODO") == 3
+
+
+@pytest.mark.parametrize("name", ["order.settled", "order.cancellation_rejected", "cancelled.undone"])
+def test_a_further_event_whose_name_says_no_cancellation_fails_the_test(project, tmp_path, name):
+    class Other(Event, type=f"{name}.v1"): ...
+
+    root, made = shutil.copytree(project, tmp_path / "club", symlinks=True), plan("billing", "payment", Renewed, Other)
+    writing.make(root, partial(python, root), made)
+
+    assert f"{name}.v1 has no request yet" in made.advice
+    assert "CancelRequested" not in (root / "services/billing/billing/mapping.py").read_text()
+    with pytest.raises(AssertionError, match="ParkError: TODO"):
+        python(root, "-m", "pytest", "services/billing")
 
 
 @pytest.mark.parametrize(
-    ("noun", "subject"),
+    ("first_word", "noun"),
     {"invoices": "invoice", "order": "order", "refund": "subject", "class": "class", "a-b": "subject"}.items(),
 )
-def test_the_users_noun_is_taken_unless_the_code_needs_it(noun, subject):
-    assert renaming.subject(Recipe.load("payment"), f"{noun}.created.v1") == subject
+def test_the_users_noun_is_taken_unless_the_engine_needs_it(first_word, noun):
+    class Created(Event, type=f"{first_word}.created.v1"): ...
+
+    assert plan("billing", "payment", Created).noun == noun
 
 
-def test_a_users_event_does_not_hide_a_class_of_the_copy():
+def test_a_users_event_does_not_hide_a_class_of_the_engine():
     class Requested(Event, type="charge.requested.v1"): ...
 
     class Placed(Event, type="order.placed.v1"): ...
@@ -161,51 +156,21 @@ def test_a_users_event_does_not_hide_a_class_of_the_copy():
     assert [each.class_name for each in events] == ["IncomingChargeRequested", "OrderPlaced"]
 
 
-@pytest.mark.parametrize("source", ["payment", "notification"])
-def test_only_imports_and_listed_whole_identifiers_are_renamed_in_code(source):
-    recipe = Recipe.load(source)
-    rename = renaming.Renaming(renaming.of_tokens({"order_id": "fee_id"}) | renaming.of_service(recipe, "own"))
-    kept = f'_f({source}.models, {{"{source}": order}}, border_id, order_ids).order_by(x)  # from {source} to us'
-
-    assert rename(f"from {source}.models import order_id\n{kept}") == f"from own.models import fee_id\n{kept}"
+def test_a_service_with_an_engine_is_no_copy(project):
+    assert [*copies.warnings(project)] == []
 
 
-@pytest.mark.parametrize("source", ["payment", "notification"])
-def test_a_recipe_names_no_code_but_a_few_identifiers(source):
-    names = Recipe.load(source).names
-    assert len(names) < 10
-    assert not [name for name in names if name.startswith("_") or re.search(r"[\n(=]", name)]
+@pytest.mark.parametrize("has_mapping", [True, False])
+def test_a_copy_is_named_with_its_way_to_the_engine(tmp_path, has_mapping):
+    for name in ("provider.py", "settlement/books.py", "mapping.py" if has_mapping else "history.py"):
+        write(tmp_path / "services/fees/fees" / name, b"")
+    write(tmp_path / "services/own/own/provider.py", b"")
 
+    [warning] = copies.warnings(tmp_path)
 
-def test_a_new_copy_records_its_origin_and_lacks_no_correction(project):
-    record = (project / "services/billing/origin.toml").read_text()
-    assert "new-service billing --from payment --listens-to subscription.renewed.v1,subscription.ended.v2" in record
-    assert [*origins.missing_corrections(project)] == []
-
-
-@pytest.mark.parametrize(
-    ("files", "source", "versions"),
-    [
-        ({"origin.toml": 'template = "payment"\nversion = "1.3.0"'}, "payment 1.3.0,", {"1.4.0", "1.5.0", "2.0.0"}),
-        ({"fees/history.py": ""}, "payment 1.3.0,", {"1.4.0", "1.5.0", "2.0.0"}),
-        ({}, "payment of an unknown version,", {"1.3.0", "1.4.0", "1.5.0", "2.0.0"}),
-        ({"origin.toml": "template = []"}, "origin.toml is damaged", set()),
-    ],
-)
-def test_an_older_copy_is_told_the_later_corrections(tmp_path, files, source, versions):
-    for name, text in {
-        "fees/provider.py": "",
-        "fees/settlement/books.py": "",
-        "../own/own/provider.py": "",
-        **files,
-    }.items():
-        write(Path(os.path.normpath(tmp_path / "services/fees" / name)), text.encode())
-
-    first, *lines = origins.missing_corrections(tmp_path)
-
-    assert source in first
-    assert {*re.findall(r"^  (\S+): ", "\n".join(lines), re.MULTILINE)} == versions
-    assert not [line for line in lines if line.startswith("warning")]
+    assert "faults about money" in warning
+    assert warning.index("git diff") < warning.index("new-service fees --from payment --replace-copy")
+    assert ("--listens-to" in warning) != has_mapping
 
 
 @pytest.mark.parametrize(
@@ -225,7 +190,7 @@ def test_an_older_copy_is_told_the_later_corrections(tmp_path, files, source, ve
     ],
     ids=["alone", "with a participant"],
 )
-def test_a_copy_takes_part_in_the_projects_erasures(project, tmp_path, vhost, contract):
+def test_an_engine_takes_part_in_the_projects_erasures(project, tmp_path, vhost, contract):
     root = shutil.copytree(project, tmp_path / "club", symlinks=True)
     (events := root / "services/plans/plans/events.py").parent.mkdir(parents=True)
     imports = "from chassis.messaging import Contract\nfrom chassis.personal import ErasureRequested, erasure_report"
