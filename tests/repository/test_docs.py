@@ -56,7 +56,7 @@ ELSEWHERE = (
     # written by a run
     *("grafana/preview", "loadtest/runs"),
     # in a project that `quicksand init` has made
-    *(".quicksand/", "config/", "infra/generated.txt", "infra/packages", "loadtest/scenarios", "origin.toml"),
+    *(".quicksand/", "config/", "infra/generated.txt", "infra/packages", "loadtest/scenarios"),
     *(".github/dependabot.yml", "services/slot", "services/spot"),
     # written by the reader
     *("docker-compose.override.yml", "edge.cfg", "loadtest/drills/email-outage", "pip.conf"),

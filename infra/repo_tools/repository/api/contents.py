@@ -9,7 +9,8 @@ from typing import Any
 
 import griffe
 
-from quicksand.base.checkout import CHECKOUT
+from quicksand.base import engines
+from quicksand.base.checkout import CHASSIS, PACKAGE
 
 MANIFEST = Path(__file__).with_suffix(".toml")
 
@@ -104,7 +105,7 @@ class Contents:
 def load() -> Contents:
     """Return the contents for this repository."""
     manifest = tomllib.loads(MANIFEST.read_text())
-    return Contents(manifest, CHECKOUT / "services" / "chassis" / "chassis", CHECKOUT / "infra" / "quicksand")
+    return Contents(manifest, CHASSIS / "chassis", PACKAGE, *engines.pinned().values())
 
 
 def docstring(source: griffe.Object) -> str:

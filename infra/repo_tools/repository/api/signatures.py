@@ -41,7 +41,7 @@ def of_member(member: griffe.Object) -> str:
 
 
 def _is_ours(base: str | griffe.Expr) -> bool:
-    return isinstance(base, griffe.Expr) and base.canonical_path.startswith(("chassis.", "quicksand."))
+    return isinstance(base, griffe.Expr) and base.canonical_path.startswith(("chassis.", "quicksand"))
 
 
 def _decorators(source: griffe.Object) -> str:
