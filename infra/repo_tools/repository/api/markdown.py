@@ -8,6 +8,7 @@ from collections.abc import Iterator, Sequence
 from ruff import find_ruff_bin  # type: ignore[import-untyped]  # ruff ships no types
 
 from quicksand.base.checkout import CHECKOUT
+from quicksand.base.engines import PREFIX
 from repo_tools.repository.api import signatures
 from repo_tools.repository.api.contents import Entry, Page, decorator, docstring, has_section
 
@@ -25,6 +26,12 @@ A service imports from these packages, never from the modules inside them. A *pa
 other terms, and [Settings](../settings.md) explains the fields of the settings classes.
 
 {chassis}
+
+## The engines
+
+A service configures one for [payments or email](../../how-to/templates.md).
+
+{engines}
 
 ## Extension points of the tools
 
@@ -59,12 +66,15 @@ class Reference:
     def files(self) -> dict[str, str]:
         """Return the text of each file, by its path in the repository."""
         texts = {page.name: "\n\n".join(filter(None, self._page(page))) for page in self._pages}
-        chassis: list[tuple[str, str]] = []
-        tools: list[tuple[str, str]] = []
+        chassis, engines, tools = (list[tuple[str, str]]() for _ in range(3))
         for page in self._pages:
-            rows = chassis if page.module.startswith("chassis.") else tools
+            rows = (
+                chassis if page.module.startswith("chassis.") else engines if page.module.startswith(PREFIX) else tools
+            )
             rows.append((f"[{page.title}]({page.name}.md)", _summary(page.intro)))
-        texts["README"] = INDEX.format(chassis=_table("package", chassis), tools=_table("page", tools))
+        texts["README"] = INDEX.format(
+            chassis=_table("package", chassis), engines=_table("package", engines), tools=_table("page", tools)
+        )
         return {f"{FOLDER}/{name}.md": _format_page(text) for name, text in texts.items()}
 
     def _page(self, page: Page) -> Iterator[str]:
