@@ -1,6 +1,6 @@
 """Finds a service's *engine*: a package that brings its migrations, models and handlers, and that it configures.
 
-The service's `__init__.py` names the package, as in `ENGINE = "quicksand_email"`. See docs/how-to/templates.md.
+The variable `ENGINE` in the service's `__init__.py` has the package's name. See docs/how-to/templates.md.
 """
 
 import pkgutil

@@ -111,7 +111,7 @@ def test_a_hold_a_parked_refund_and_a_deferred_email_finish_after_the_move(found
         bikes.paid(bikes.held(), email="sent")
 
         assert "services/billing is a copy of payment" in said
-        assert "keeps the faults about money" in said
+        assert "corrects faults about money" in said
         contracts = json.loads((today.directory / "docs/contracts.json").read_text())
         mapping = (today.directory / "services/billing/billing/mapping.py").read_text().partition("\nEVENTS")[2]
         steps = re.findall(r"^ {7}(\S.*)", said, re.MULTILINE)

@@ -106,8 +106,8 @@ async def test_verify_finds_a_double_charge_and_reconcile_refunds_it(hotel):
     await hotel.request("POST", "/v1/charges", charge, to="provider")  # as a retry under a new idempotency key would
 
     assert "the provider keeps 40.00 EUR instead of 0.00 EUR" in types("verify", status=1)
-    assert "--apply refunds it" in types("reconcile", status=1)
-    assert "refunded now" in types("reconcile", "--apply")
+    assert "to be paid back" in types("reconcile", status=1)
+    assert "paid back now" in types("reconcile", "--apply")
     assert HOLDS in types("verify")
 
 

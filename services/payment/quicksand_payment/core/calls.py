@@ -55,6 +55,9 @@ class RefundPart(Effect, kind="refund_part"):
     refund_id: UUID
     amount_cents: int
     seen: str = ""
+    # Only 1.5.0 reads these. Without them, a project's contract check would take `seen` for their new name.
+    limit_cents: int | None = None
+    max_failures: int = 3
 
 
 class AddNotes(Effect, kind="note"):

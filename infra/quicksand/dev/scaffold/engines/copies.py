@@ -9,7 +9,7 @@ from quicksand.dev.scaffold.engines.recipe import Recipe
 
 WARNING = """\
 warning: services/{name} is a copy of {recipe.name}. It keeps running, but upgrades do not reach it.
-  It keeps the {recipe.copy.lacks}, which this release corrects.
+  This release corrects {recipe.copy.lacks}. The copy keeps them.
   Move it to the package {recipe.engine}. It keeps its database, its queues and its mapping.
   1. Look at your own edits. Only those of its manifest, events.py, mapping.py and texts stay:
        git diff {added} -- services/{name}

@@ -22,7 +22,7 @@ FILE = "template/template.toml"
 class Copy:
     """The table `[copy]`: what a release up to 1.5.0 has copied into a project. Modules are those of its package."""
 
-    lacks: str  # completes "it keeps the .."
+    lacks: str  # completes "This release corrects .."
     recognized_by: Sequence[str]  # files that its package has
     modules: str  # those that the engine replaces, separated by spaces
     tests: str  # likewise the last words of its tests' files
