@@ -92,7 +92,7 @@ test-scaffold: dev  # new-service, export-service and the tutorial, in copies of
 	@tests/run scaffold $(call given,--length,LENGTH) $(call given,--tests,TESTS)
 
 .PHONY: test-templates
-test-templates: dev  # the copies of payment and email on a native stack. Then their tests, explore, Compose, a rental, subscriptions and upgrades
+test-templates: dev  # a project's payments and email on a native stack. Then explore, Compose, a rental, subscriptions, upgrades and a copy's move
 	@tests/run templates $(call given,--length,LENGTH) $(call given,--tests,TESTS)
 
 .PHONY: test-sidecar
