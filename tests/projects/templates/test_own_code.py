@@ -40,7 +40,7 @@ def founder(installed):
 
 
 def documented(founder):
-    return (founder.directory / "docs/openapi/billing.json").read_text()
+    return (founder.directory / "infra/edge/pages/openapi.json").read_text()
 
 
 def test_a_correction_arrives_by_upgrade_alone(founder, wheel, tmp_path):

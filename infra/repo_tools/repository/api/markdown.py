@@ -49,6 +49,8 @@ class Reference:
 
     def __init__(self, pages: Sequence[Page]) -> None:
         self._pages = pages
+        # Only an engine's own page links to its names, because `Request` and `Part` mean other things elsewhere.
+        self._engines = {page.name for page in pages if page.module.startswith(PREFIX)}
         self._documented = {entry.source.path for page in pages for entry in page.entries}
         # Maps each spelling of a name (`module.Name`, `Name`, `Name.member`) to its anchors, by page name.
         self._targets: defaultdict[str, dict[str, str]] = defaultdict(dict)
@@ -112,7 +114,9 @@ class Reference:
             anchors = self._targets.get(mention["name"], {})
             if anchor := anchors.get(page.name):
                 return f"[{mention[0]}]({anchor})"
-            others = [f"{name}.md{anchor}" for name, anchor in anchors.items() if name != page.name]
+            others = [
+                f"{name}.md{anchor}" for name, anchor in anchors.items() if name not in {page.name, *self._engines}
+            ]
             return f"[{mention[0]}]({others[0]})" if len(others) == 1 else mention[0]
 
         return MENTION.sub(link, text)

@@ -40,14 +40,14 @@ def of_service(plan: Plan, **of_copy: str) -> dict[str, str]:
     `of_copy` has the templates' values that come from a copy which is replaced.
     """
     database = SERVICES[plan.name].database if of_copy else plan.name
-    values = {**vars(plan), "project": PROJECT.name, "database": database, "noun": plan.noun, **of_copy}
+    values: dict[str, object] = {**vars(plan), "project": PROJECT.name, "database": database, "noun": plan.noun, **of_copy}
     values["extra"] = engines.extra_of(plan.recipe.engine)
     values["macros"] = JINJA.get_template("macros.jinja").make_module(values)
     found = {}
     for name, file in plan.recipe.templates.items():
         if ("REVISION" in name and not of_copy) or (OF_EVENTS.search(name) and not plan.events):
             continue
-        for event in plan.events if "KIND" in name else plan.events[:1] or [None]:
+        for event in plan.events if "KIND" in name else [next(iter(plan.events), None)]:
             path = name.replace("REVISION", of_copy.get("revision", "")).replace("KIND", event.kind if event else "")
             text = JINJA.from_string(file.read_text(encoding="utf-8")).render(values, event=event)
             found[f"services/{plan.name}/{path.replace('NAME', plan.name)}"] = text
