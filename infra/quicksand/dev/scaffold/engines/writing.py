@@ -40,8 +40,8 @@ def of_service(plan: Plan, **of_copy: str) -> dict[str, str]:
     `of_copy` has the templates' values that come from a copy which is replaced.
     """
     database = SERVICES[plan.name].database if of_copy else plan.name
-    values: dict[str, object] = {**vars(plan), "project": PROJECT.name, "database": database, "noun": plan.noun, **of_copy}
-    values["extra"] = engines.extra_of(plan.recipe.engine)
+    values: dict[str, object] = {**vars(plan), "project": PROJECT.name, "database": database, "noun": plan.noun}
+    values |= {"extra": engines.extra_of(plan.recipe.engine), **of_copy}
     values["macros"] = JINJA.get_template("macros.jinja").make_module(values)
     found = {}
     for name, file in plan.recipe.templates.items():
