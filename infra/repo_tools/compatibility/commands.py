@@ -10,7 +10,8 @@ from typing import Any
 from repo_tools.compatibility import scripts, shown
 
 SOURCES = ("infra", "loadtest", "services/*")
-TABLES = ("infra/quicksand/cli/commands.toml", "loadtest/commands.toml")
+# The folders with a commands.toml. The engines' come first, because a command of the shop replaces theirs.
+TABLES = ("services/*/*", "services/*", "loadtest", "infra/quicksand/cli")
 MODULE = re.compile(r"python3? -m (\w+(?:\.\w+)*)")
 
 
@@ -47,5 +48,6 @@ def _options(tree: Path) -> dict[str, list[str]]:
 
 def _table(tree: Path) -> dict[str, dict[str, Any]]:
     """Read each command's fields from commands.toml. They are not validated, because they differ between releases."""
-    tables = (tomllib.loads((tree / name).read_text(encoding="utf-8")) for name in TABLES)
+    files = (file for folder in TABLES for file in sorted(tree.glob(f"{folder}/commands.toml")))
+    tables = (tomllib.loads(file.read_text(encoding="utf-8")) for file in files)
     return {name: fields for table in tables for group in table.values() for name, fields in group.items()}

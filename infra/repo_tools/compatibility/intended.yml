@@ -16,3 +16,4 @@
 "quicksand.verify: Window.__init__(until): Parameter was added as required": Only `verify` constructs a window.
 "GATEWAYS=: is gone": Only a former target named it. The tests still read it from the environment.
 "python -m notification.resend: is gone": The email engine has the command, as `python -m notification resend`.
+"python -m payment.resolve: is gone": The payment engine has the command, as `python -m payment resolve-refund`.
