@@ -200,7 +200,7 @@ async def test_a_delivery_takes_effect_once_however_often_it_is_replayed(site: S
 async def test_the_tools_tell_a_webhook_from_an_event(site: Site) -> None:
     subject = uuid7()
     await site.post(body_of(subject=subject))
-    assert await site.sql.fetch(snapshot.RECEIVED, subject, subject, UUID(int=0)) == []
+    assert await site.sql.fetch(snapshot.RECEIVED, subject, subject, UUID(int=0), []) == []
     assert [row["webhook"] for row in await site.sql.fetch(sagas.DELIVERIES, [subject], sagas.FIRST_ID)] == [True]
 
 
