@@ -92,7 +92,10 @@ def test_what_an_image_is_made_of_is_there_and_may_get_into_it() -> None:
     let_in = {path for rule in rules if rule.startswith("!") for path in CHECKOUT.glob(rule[1:].removesuffix("/**"))}
     for file in [*CHECKOUT.glob("*/Dockerfile"), INFRA / "postgres" / "Dockerfile"]:
         copied = re.findall(r"^COPY (?!--)(.+) \S+$", file.read_text().replace("\\\n", ""), re.MULTILINE)
-        for pattern in " ".join(copied).replace("${SERVICE}", "order").split():
+        # Only one service's folder has each engine.
+        for pattern in (
+            " ".join(copied).replace("${SERVICE}/quicksand_", "*/quicksand_").replace("${SERVICE}", "order").split()
+        ):
             sources = list(CHECKOUT.glob(pattern))
             assert sources, (file, pattern)
             for source in sources:  # a directory may get in as a whole, or in parts
