@@ -198,6 +198,7 @@ def test_quicksand_has_the_commands_and_their_options(page: Path) -> None:
             delegated |= {"backfill": "chassis.backfill", "run-script": "chassis", "run-job": "chassis"}
             delegated |= {"resolve-refund": "quicksand_payment.commands.resolve"}
             text = sources(delegated.get(command.name, command.module))
+            text += sources("quicksand_payment_ops.reconcile") if command.name == "reconcile" else ""  # its base
             options = {word.partition("=")[0] for word in rest if word.startswith("--")} - {"--help"}
             assert [option for option in options if f'"{option}"' not in text] == [], words
 

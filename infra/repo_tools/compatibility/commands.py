@@ -10,7 +10,7 @@ from typing import Any
 from repo_tools.compatibility import scripts, shown
 
 SOURCES = ("infra", "loadtest", "services/*")
-# The folders with a commands.toml. The engines' come first, because a command of the shop replaces theirs.
+# The folders with a commands.toml. The engines' come first, because a project's own command replaces theirs.
 TABLES = ("services/*/*", "services/*", "loadtest", "infra/quicksand/cli")
 MODULE = re.compile(r"python3? -m (\w+(?:\.\w+)*)")
 

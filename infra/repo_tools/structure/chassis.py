@@ -48,7 +48,7 @@ def _bypasses(facades: Mapping[str, list[str]]) -> Iterator[str]:
     """Yield a message for each import by a service that bypasses the chassis' public API."""
     for file in sorted(SERVICES.glob("*/*/**/*.py")):
         service, folder, *_ = file.relative_to(SERVICES).parts
-        if service == "chassis" or folder == "tests":
+        if service == "chassis" or folder == "tests" or folder.endswith("_ops"):  # the last runs in the tools
             continue
         for each in imports(file):
             known = each.package == "testing" or each.name in facades.get(each.package, ())
