@@ -100,6 +100,11 @@ async def test_a_service_is_not_blamed_for_the_changes_of_another(job):
     await job(Snapshot(["maker", "other"], {Noted.type: unsubscribed}))
 
 
+async def test_a_publisher_that_has_missed_a_readers_step_suspects_no_rename(job):
+    await job(version({"km": int}, {"km": int}, **PUBLISHING))
+    await job(version({"km": int, "tip": int}, {"tip": OPTIONAL}, **PUBLISHING))
+
+
 async def deploy(database, code, *, beside_old=False, completes=True):
     async with database.engines["primary"].begin() as connection:
         await connection.run_sync(contracts.announce, "maker", code, beside_old=beside_old)

@@ -22,6 +22,7 @@ RECORD = text("""
 """)
 ADD_FIELDS = text("INSERT INTO chassis_new_fields SELECT unnest(CAST(:fields AS text[])) ON CONFLICT DO NOTHING")
 KEEP_FIELDS = text("DELETE FROM chassis_new_fields WHERE field <> ALL(CAST(:fields AS text[]))")
+OF_WRITER = (rules.Rule.CURRENT, rules.Rule.DEFAULTED)  # the rules that need no earlier version of another service
 
 
 class BreakingChangeError(Exception):
@@ -39,7 +40,8 @@ def announce(connection: Connection, service: str, code: Snapshot, *, beside_old
     if not connection.scalar(WAS_DEPLOYED, {"digest": code.digest(service)}):
         _check(service, old, code, beside_old=beside_old)
     known = {*_fields(service, old), *_fields(service, old, written=True)}
-    gained = [field for field in _fields(service, code) if field not in known]
+    payloads = {name: code.payloads[name] for name in code.payloads.keys() & old.own(service).keys()}
+    gained = [field for field in _fields(service, Snapshot(payloads=payloads)) if field not in known]
     connection.execute(ADD_FIELDS, {"fields": gained})
 
 
@@ -62,7 +64,7 @@ def _check(service: str, old: Snapshot, code: Snapshot, *, beside_old: bool) -> 
         each
         for each in rules.breaks(old, rules.unaccepted(old, code, accept))
         if before.get(each.name) != now.get(each.name)
-        and (each.reader == service or (each.writer == service and each.rule is not rules.Rule.REMOVED))
+        and (each.reader == service or (each.writer == service and each.rule in OF_WRITER))
         and (beside_old or each.rule is not rules.Rule.FORWARD)
     ]
     if names := sorted({each.name for each in breaks}):

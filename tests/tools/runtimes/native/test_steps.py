@@ -73,6 +73,6 @@ def test_a_running_stack_binds_a_services_queues_before_its_migration():
 def test_only_some_services_start_at_once(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(starting, "STARTING_AT_ONCE", 2)
     layout, plan = Layout(tmp_path), Plan(8080, patroni=False)
-    steps = Start(layout, plan, components.programs(layout, plan), was_up=True).steps()
+    steps = Start(layout, plan, components.programs(layout, plan), was_up=True, has_same_contracts=True).steps()
     waiting = {step.name for step in steps if "order" in step.after}
     assert waiting == {"migrate-notification", "notification-process", "notification", "edge"}
