@@ -31,7 +31,7 @@ services:
 
   migrate-order:
     depends_on: !override {secrets: *done}
-    environment: !override {ENVIRONMENT: "${ENVIRONMENT}"}
+    environment: !override {ENVIRONMENT: "${ENVIRONMENT}", ACCEPT_CONTRACTS: "${ACCEPT_CONTRACTS:-}"}
     env_file: [*settings, {path: "${OWN_SERVERS}/order.env", required: false}]
     volumes: *certificates
   order:
@@ -52,7 +52,7 @@ services:
 
   migrate-payment:
     depends_on: !override {secrets: *done}
-    environment: !override {ENVIRONMENT: "${ENVIRONMENT}"}
+    environment: !override {ENVIRONMENT: "${ENVIRONMENT}", ACCEPT_CONTRACTS: "${ACCEPT_CONTRACTS:-}"}
     env_file: [*settings, {path: "${OWN_SERVERS}/payment.env", required: false}]
     volumes: *certificates
   payment:
@@ -72,7 +72,7 @@ services:
 
   migrate-notification:
     depends_on: !override {secrets: *done}
-    environment: !override {ENVIRONMENT: "${ENVIRONMENT}"}
+    environment: !override {ENVIRONMENT: "${ENVIRONMENT}", ACCEPT_CONTRACTS: "${ACCEPT_CONTRACTS:-}"}
     env_file: [*settings, {path: "${OWN_SERVERS}/notification.env", required: false}]
     volumes: *certificates
   notification:

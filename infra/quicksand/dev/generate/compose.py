@@ -201,7 +201,7 @@ def _on_own_servers(one: Service) -> str:
     return f"""
   migrate-{name}:
     depends_on: !override {{secrets: *done}}
-    environment: !override {{ENVIRONMENT: "${{ENVIRONMENT}}"{migrating}}}
+    environment: !override {{ENVIRONMENT: "${{ENVIRONMENT}}", ACCEPT_CONTRACTS: "${{ACCEPT_CONTRACTS:-}}"{migrating}}}
     env_file: {files}
     volumes: *certificates
   {name}:
