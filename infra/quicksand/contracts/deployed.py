@@ -4,7 +4,6 @@ The deployed contracts are stored in the database `postgres`, so all clones see 
 """
 
 import os
-import subprocess
 import sys
 from collections.abc import Collection, Iterator
 from contextlib import ExitStack, contextmanager, suppress
@@ -13,6 +12,7 @@ from pathlib import Path
 
 from chassis.contracts import rules
 from chassis.contracts.snapshot import ACCEPT, FILE, Snapshot
+from quicksand.base import programs
 from quicksand.base.checkout import CHECKOUT
 from quicksand.base.ports import split_instance
 from quicksand.base.services import SERVICES
@@ -93,8 +93,7 @@ def _instances(stack: Stack) -> set[tuple[str, float]]:
 
 def _describe_code(report: Report) -> Snapshot | None:
     """Describe the code's schemas. Use a subprocess, because importing the services may fail on this host."""
-    command = [sys.executable, "-P", "-c", DESCRIBE]
-    done = subprocess.run(command, capture_output=True, text=True, errors="replace", check=False)  # noqa: S603  our own module
+    done = programs.run([sys.executable, "-P", "-c", DESCRIBE], check=False)
     if (code := Snapshot.parse(done.stdout)) is None:
         reason = done.stderr.strip().rpartition("\n")[2]
         report(f"the services cannot be imported here ({reason}): checking {FILE} instead of their code")

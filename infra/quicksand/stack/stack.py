@@ -5,7 +5,6 @@ mypy checks that each runtime implements it.
 """
 
 import os
-import subprocess
 from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import AbstractContextManager, contextmanager, suppress
@@ -14,7 +13,7 @@ from functools import partial
 from pathlib import Path
 from typing import IO, ClassVar, Protocol, TypeVar
 
-from quicksand.base import addresses, passwords
+from quicksand.base import addresses, passwords, programs
 from quicksand.base.errors import StackError
 from quicksand.base.ports import HOST
 from quicksand.base.project import PROJECT
@@ -398,9 +397,8 @@ class Stack(Protocol):
 
     def node_waiting(self, node: str) -> str:
         """Return why a running Postgres node does not start its Patroni, or an empty string. Never raises."""
-        with suppress(StackError, subprocess.SubprocessError):
-            command = self.archive(node, "waiting")
-            return subprocess.run(command, input="", capture_output=True, text=True, timeout=10).stdout.strip()  # noqa: S603, PLW1510  no shell; a failure prints nothing
+        with suppress(StackError):
+            return programs.run(self.archive(node, "waiting"), timeout=10).stdout.strip()
         return ""
 
     def reopening(self) -> Callable[[], None]:
