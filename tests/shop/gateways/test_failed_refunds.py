@@ -180,7 +180,8 @@ def test_a_part_that_was_refunded_by_hand_counts_without_the_gateway_reporting_i
         Refund(id=uuid7(), key="b", amount_cents=900, resolution="repaid"),
     ]
 
-    assert compare(payment, Records(refunds), Charge(status="captured", amount_cents=PRICE)).rest_cents == PRICE - 1400
+    rest = compare(payment, Records(refunds), Charge(status="captured", amount_cents=PRICE)).rest
+    assert (rest.standing, rest.amount_cents) == ("due", PRICE - 1400)
 
 
 @pytest.mark.parametrize("is_whole", [True, False])
