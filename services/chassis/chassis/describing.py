@@ -64,9 +64,9 @@ def _events(contract: Contract, others: Snapshot) -> dict[str, Payload]:
 
 
 def stored_payloads(service: str, models: Iterable[Stored]) -> dict[str, Payload]:
-    """Describe these effects and timers, by their names in a snapshot."""
+    """Describe these effects and timers, by their names in a snapshot. A subclass replaces a base of its kind."""
     found = {}
-    for model in models:
+    for model in sorted(models, key=lambda each: len(each.__mro__)):
         kind = "effect" if issubclass(model, Effect) else "timer"
         found[f"{service}.{kind}.{model.kind}"] = Payload(kind, service, written(model), {service: expected(model)})
     return found

@@ -36,8 +36,8 @@ class Emails:
     events from before the service's first migration cause no email. `request` is the class that the kinds return, if
     that is a subclass of `MailRequested`. Add handlers of other events to `consumer`.
 
-    The service takes part in erasures if its contract consumes `ErasureRequested`. `subjects`, `users` and `keep` are
-    those of `ErasureParticipant`, for tables of your own.
+    The service takes part in erasures if its contract consumes `ErasureRequested`. `subjects`, `users`, `also` and
+    `keep` add its own tables and fields, as in `ErasureParticipant`.
 
     ```python
     emails = Emails(CONTRACT, KINDS, Path(__file__).with_name("mails"), noun="ride")
@@ -57,6 +57,7 @@ class Emails:
         request: type[MailRequested] = MailRequested,
         subjects: Sequence[QueryableAttribute[Any]] = (),
         users: Sequence[QueryableAttribute[Any]] = (),
+        also: Sequence[str] = (),
         keep: Sequence[QueryableAttribute[Any] | str] = (),
     ) -> None:
         self.catalog = Catalog(kinds, directory, noun, request)
@@ -66,7 +67,7 @@ class Emails:
         if ErasureRequested.type in contract.homes:
             subjects = [Notification.order_id, AddressCorrection.order_id, *subjects]
             self.erasures = ErasureParticipant(
-                self.consumer, subjects=subjects, users=users, keep=keep, also=["variables_digest"]
+                self.consumer, subjects=subjects, users=users, keep=keep, also=["variables_digest", *also]
             )
 
     def parts(

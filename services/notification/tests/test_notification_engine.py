@@ -7,10 +7,11 @@ from email import message_from_bytes, policy
 import pytest
 
 from chassis.data import ParkError
+from chassis.describing import stored_payloads
 from chassis.effects import EffectSettings, effect_guard
 from chassis.messaging import Contract, Event
 from chassis.testing import attempt_at, deliver, requests, uuid7
-from quicksand_email import PUBLISHED, Emails, Kind, MailRequested
+from quicksand_email import PUBLISHED, Emails, Kind, MailRequested, SendMail
 from quicksand_email.effects import MailSender
 from quicksand_email.fakes import FakeMailer
 from quicksand_email.templates import BrokenTemplateError, Templates
@@ -69,6 +70,16 @@ async def test_an_email_that_a_copy_of_1_5_has_stored_is_sent(emails_of):
 def test_the_route_has_the_services_name_and_noun(emails_of):
     [route] = emails_of(RECEIPT).router.routes
     assert (route.path, [each.alias for each in route.dependant.query_params]) == ("/mail", ["ride_id"])
+
+
+def test_a_second_handler_cannot_replace_an_email(emails_of):
+    with pytest.raises(ValueError, match=r"ride\.paid\.v1 already has the handler request_emails"):
+        emails_of(RECEIPT).consumer.on(RidePaid)(print)
+
+
+def test_the_contract_has_the_services_effect_even_if_it_imports_the_base_class(emails_of):
+    effect = emails_of(RECEIPT).effect
+    assert stored_payloads("mail", [effect, SendMail]) == stored_payloads("mail", [effect])
 
 
 class Typed(MailRequested):

@@ -42,6 +42,8 @@ ECHO = {
 class Requested(LoanRequested, type=LoanRequested.type):
     book: str
 
+consumer._handlers.pop(Requested.type, None)
+
 @consumer.on(Requested)
 async def echo(event, changes):
     row = await changes.locked_or_draft(Approval, event.subject, created_at=changes.now)
@@ -51,6 +53,8 @@ async def echo(event, changes):
     "library/library/handlers.py": """
 class Granted(ApprovalGranted, type=ApprovalGranted.type):
     customer: str
+
+consumer._handlers.pop(Granted.type, None)
 
 @consumer.on(Granted)
 async def record(event, transaction):

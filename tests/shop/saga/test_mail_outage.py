@@ -43,7 +43,7 @@ async def test_permanently_rejected_email_fails_until_it_is_resent(
     assert (await shop.order(customer, order_id))["status"] == "confirmed"
     assert await mailbox.mails(customer) == []
 
-    command = [sys.executable, "-m", "shop.resend", str(order_id)]
+    command = [sys.executable, "-m", "quicksand_email_ops.resend", str(order_id)]
     environment = {**os.environ, "STACK": stack.name, "RUNTIME": "native"}
     done = await asyncio.to_thread(subprocess.run, command, env=environment, capture_output=True, text=True)
     assert (done.stderr, done.stdout.splitlines()[-1:]) == ("", ["1 queued again"])

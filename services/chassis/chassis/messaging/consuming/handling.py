@@ -93,7 +93,8 @@ class Consumer:
 
         The handler takes the event, and `Changes` or a `Transaction`. Its changes are committed once, however often the
         event is delivered. If the handler raises, the event is retried while other subjects continue; `ParkError`
-        dead-letters the event at once. Raises `ValueError` for an event that the contract does not consume.
+        dead-letters the event at once. Raises `ValueError` for an event that the contract does not consume,
+        or that has another handler.
 
         With `skip_history`, an event from before this service's first migration is logged and not handled, even
         in a backfill. An event whose id is no UUIDv7 is always handled.
@@ -112,6 +113,10 @@ class Consumer:
             for event_type in event_types:
                 if event_type.type not in self.contract.homes:  # `homes` maps each consumed type to its vhost
                     raise ValueError(f"{event_type.type} is handled but not declared in the contract's 'consumes'")
+                _, first = self._handlers.get(event_type.type, (event_type, handler))
+                if first != handler:
+                    name = getattr(first, "__name__", first)
+                    raise ValueError(f"{event_type.type} already has the handler {name}, and can have only one")
                 self._handlers[event_type.type] = (event_type, handler)
                 self._skips_history[event_type.type] = skip_history
             return handler
