@@ -10,6 +10,7 @@ import pytest
 
 from gateways.order import Order
 from gateways.parties import Localstripe
+from outside.books import open_books
 from outside.shop import Shop
 from outside.waiting import eventually
 from quicksand.base.checkout import PYTHON
@@ -54,6 +55,12 @@ async def shop(stripe_stack, stripe, session):
     await stripe.send_webhooks(f"{stripe_stack.url('edge')}/payments/webhooks", SECRET)
     await shop.opened()
     return shop
+
+
+@pytest.fixture(scope="module")
+async def books(stripe_stack):
+    async with open_books(stripe_stack) as books:
+        yield books
 
 
 @pytest.fixture
