@@ -27,3 +27,4 @@ class RepeatRejected(Event, type="{service}.repeat_rejected.v1"):
 
 
 PUBLISHED = (NotificationSent, NotificationFailed, RepeatRejected)
+"""All events of the engine, for `publishes` of the service's `Contract`."""
