@@ -58,6 +58,7 @@ ELSEWHERE = (
     # in a project that `quicksand init` has made
     *(".quicksand/", "config/", "infra/generated.txt", "infra/packages", "loadtest/scenarios"),
     *(".github/dependabot.yml", "services/slot", "services/spot"),
+    *("infra/compose/smtp.compose.yml", "infra/compose/stripe.compose.yml"),
     # written by the reader
     *("docker-compose.override.yml", "edge.cfg", "loadtest/drills/email-outage", "pip.conf"),
     # placeholders

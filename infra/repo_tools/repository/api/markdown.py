@@ -29,7 +29,7 @@ other terms, and [Settings](../settings.md) explains the fields of the settings 
 
 ## The engines
 
-A service configures one for [payments or email](../../how-to/templates.md).
+[Service templates](../../how-to/templates.md) shows how a service configures one.
 
 {engines}
 

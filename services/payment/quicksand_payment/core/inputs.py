@@ -110,6 +110,7 @@ class SaveCardRequested(ChargeRequested):
 
 
 Request = ChargeRequested | RefundRequested | CancelRequested | CaptureRequested
+"""What a mapping may return. `HoldRequested` and `SaveCardRequested` are subclasses of `ChargeRequested`."""
 
 
 def _is_amount(cents: object) -> bool:

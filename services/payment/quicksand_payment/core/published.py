@@ -173,3 +173,4 @@ PUBLISHED = (
     PaymentCaptureRejected,
     RepeatRejected,
 )
+"""All events of the engine, for `publishes` of the service's `Contract`."""
