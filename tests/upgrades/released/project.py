@@ -63,7 +63,7 @@ def check_out(clone: Path, commit: str) -> None:
 def upgrade(clone: Path) -> None:
     """Merge what is committed here. The user's edit of `notification` is made again, as the changelog says."""
     today = run(CHECKOUT, "git", "rev-parse", "HEAD").strip()
-    (options,) = re.findall(r"^git (.*merge .*)v\d", UPGRADING.read_text(), re.MULTILINE)
+    (options,) = re.findall(r"^git (.* merge .*)v\d", UPGRADING.read_text(), re.MULTILINE)
     merge = (*GIT, *options.split(), "--no-ff", "--no-commit", today)
     run(clone, "sh", "-c", '"$@"; test -f .git/MERGE_HEAD', "-", *merge)
     run(clone, "git", "rm", "-r", "--quiet", "--force", "services/notification")
