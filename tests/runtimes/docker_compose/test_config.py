@@ -299,6 +299,7 @@ def test_what_is_watched_is_copied_to_where_the_image_has_it() -> None:
     assert {name for name, one in services.items() if not one.get("read_only")} == set(SERVICES)
     for name in SERVICES:
         dockerfile = (CHECKOUT / "services" / "Dockerfile").read_text().replace("${SERVICE}", name)
+        dockerfile = re.sub(r"\[(\w)]", r"\1", dockerfile)  # a pattern makes a source optional
         for rule in services[name]["develop"]["watch"]:
             assert f" {(CHECKOUT / rule['path']).relative_to(CHECKOUT)} {rule['target']}\n" in dockerfile
 
