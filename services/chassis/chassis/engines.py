@@ -11,7 +11,8 @@ from types import ModuleType
 from typing import Any
 
 PREFIX = "quicksand_"  # of every engine's name
-NOT_IMPORTED = {"app", "__main__", "migrations"}  # `app` and `__main__` read the environment when imported
+# `app` and `__main__` read the environment when imported. `fakes` may need what the service's image lacks.
+NOT_IMPORTED = {"app", "__main__", "migrations", "fakes"}
 OF_TOOLS = {"checks"}  # an engine's folder that is no part of the running service
 
 

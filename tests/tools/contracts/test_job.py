@@ -39,3 +39,10 @@ async def test_the_job_exits_with_3_for_a_removed_timer_until_that_is_accepted(d
     status, said = job("--contracts-only", "--while-serving")
     assert (status, f"{ACCEPT}={TIMER}" in said, "Traceback" in said) == (3, True, False), said
     assert job(**{ACCEPT: TIMER}) == (0, "")
+
+
+def test_the_job_describes_a_service_without_the_simulator_that_its_fake_imports():
+    as_in_its_image = "import sys; sys.modules['provider'] = None"
+    code = f"{as_in_its_image}; from chassis import describing; describing.of_service('payment')"
+    done = subprocess.run([sys.executable, "-c", code], capture_output=True, text=True, check=False)
+    assert (done.returncode, done.stderr) == (0, "")
