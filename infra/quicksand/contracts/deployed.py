@@ -15,7 +15,7 @@ from chassis.contracts.snapshot import ACCEPT, FILE, Snapshot
 from quicksand.base import programs
 from quicksand.base.checkout import CHECKOUT
 from quicksand.base.ports import split_instance
-from quicksand.base.services import SERVICES
+from quicksand.base.services import HOSTED, SERVICES
 from quicksand.contracts import committed, messages
 from quicksand.stack import Report, Stack, StackError
 from quicksand.stack.rollout import Rollout
@@ -24,6 +24,7 @@ from quicksand.topology.files import Row
 from quicksand.topology.management import Management, ManagementError
 
 COMMAND = "quicksand up"
+END_SUBSCRIPTION = "DELETE FROM chassis_subscriptions WHERE type = $type${}$type$"
 # Imports create little garbage, so without the collector they take a fifth less time.
 DESCRIBE = "import gc, runpy; gc.disable(); runpy.run_module('quicksand.contracts.describing', run_name='__main__')"
 
@@ -135,6 +136,10 @@ def _unbind_unready(stack: Stack, begun: set[tuple[str, str]], before: set[tuple
     outdated = {split_instance(name)[0] for name, _ in before & _instances(stack)}
     if rows := _bindings(stack, {each for each in begun if each[0] in outdated}):
         _unbind(stack, rows, report)
+        # Forget when they began, or the events until the next attempt would count as theirs.
+        for service, name in {each for each in map(_subscription, rows) if each[0] in HOSTED}:
+            with suppress(StackError):
+                stack.sql(END_SUBSCRIPTION.format(name), HOSTED[service].database)
         report("the events so far wait for the new version; after its deployment, quicksand backfill sends the rest")
 
 
