@@ -14,6 +14,7 @@ APPLIED = """
     SELECT '{service}', file, checksum FROM applied_migrations;
     SELECT '{service}', name || '.py', '' FROM chassis_migrations;
     SELECT '{service}', 'contracts', digest FROM chassis_contracts ORDER BY deployed_at DESC LIMIT 1;
+    SELECT '{service}', field, '' FROM chassis_new_fields WHERE field = 'unfinished';
 """
 
 

@@ -25,6 +25,7 @@ from chassis.timers import Timer, Timers, schedule
 from chassis.timers.table import StoredTimer
 
 OPTIONAL = (int, 0)
+UNFINISHED = "SELECT FROM chassis_new_fields WHERE field = 'unfinished'"  # as `up` looks for it
 
 
 def event(**fields):
@@ -129,6 +130,12 @@ class LongerLine(Line):
 
 
 GAINED = {
+    "a field in a mapping": (
+        {"lines": dict[str, Line]},
+        {"lines": dict[str, LongerLine]},
+        {"lines": {}},
+        {"lines": {"a.b": {"sku": "a", "word": "b"}}},
+    ),
     "a field": ({}, {"tip": OPTIONAL}, {}, {"tip": 2}),
     "a nested field": (
         {"lines": list[Line]},
@@ -162,9 +169,11 @@ async def test_an_event_with_a_new_field_waits(lone, lone_sql, *, old, new, with
     await Retries(instance(old).consumer, lone).step()
     assert seen == []
     assert "waits for the version that reads it" in await lone_sql.fetchval("SELECT min(reason) FROM parked")
+    assert await lone_sql.fetch(UNFINISHED)
 
     fields = new if end == "new version" else old
     await deploy(lone, version(fields, fields))
+    assert not await lone_sql.fetch(UNFINISHED)
     retries = Retries(instance(fields).consumer, lone)
 
     async def drained():
@@ -180,6 +189,12 @@ async def test_an_event_with_a_new_field_waits(lone, lone_sql, *, old, new, with
     ("before", "after", "data"),
     [
         pytest.param(version(), version({"tip": int}, {"tip": OPTIONAL}), {}, id="the event lacks it"),
+        pytest.param(
+            version({"lines": list[Line]}, {"lines": list[Line]}),
+            version({"lines": list[LongerLine]}, {"lines": list[LongerLine]}),
+            {"lines": [{"sku": "a"}]},
+            id="only another level has its key",
+        ),
         pytest.param(version(), version({"tip": int}, {}), {"tip": 2}, id="the new version ignores it"),
         pytest.param(
             version({"tip": int}), version({"tip": int}, {"tip": int}), {"tip": 2}, id="it was always written"

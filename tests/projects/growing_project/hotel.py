@@ -98,8 +98,8 @@ class Hotel:
                 self.wait_for("slots", "holds")
             finally:
                 over.set()
-        statuses = sum((each.result() for each in customers), Counter[int]())
-        print(f"responses by status: {dict(statuses)}")
+                statuses = sum((each.result() for each in customers), Counter[int]())  # raises a customer's error
+                print(f"responses by status: {dict(statuses)}")
         assert statuses.keys() == {200, 202}, statuses
         self.run("verify", "--wait", str(TIMEOUT_SECONDS))
         assert self.count("bookings", "bookings WHERE status NOT IN ('confirmed', 'cancelled')") == 0

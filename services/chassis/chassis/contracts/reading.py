@@ -65,7 +65,7 @@ def read(writer: Schema, reader: Schema) -> Reading:
 
 
 def paths(raw: Mapping[str, Any]) -> set[str]:
-    """Return the JSON path of each field of a schema, and of its aliases. Lists add no step, as in `lines.amount`."""
+    """Return the JSON path of each field and alias, as in `lines.amount`. A list adds no step, and a mapping `*`."""
     return {*_paths(Schema(raw, raw), "", ())}
 
 
@@ -76,8 +76,10 @@ def _paths(schema: Schema, prefix: str, within: tuple[object, ...]) -> Iterator[
             for key in (*member.raw.get(KEYS, ()), [name]):
                 yield (path := prefix + ".".join(step for step in key if isinstance(step, str)))
                 yield from _paths(member, f"{path}.", (*within, raw))
-        for item in filter(None, (*raw.get("prefixItems", ()), raw.get("items"), raw.get("additionalProperties"))):
+        for item in filter(None, (*raw.get("prefixItems", ()), raw.get("items"))):
             yield from _paths(variant.part(item), prefix, (*within, raw))
+        if values := _values(variant):
+            yield from _paths(values, f"{prefix}*.", (*within, raw))
 
 
 def _read(writer: Schema, reader: Schema, place: _Place) -> Reading:

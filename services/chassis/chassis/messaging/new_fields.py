@@ -24,14 +24,21 @@ class NewerVersionError(Exception):
 def require_all(new_fields: Iterable[str], name: str, model: type[BaseModel], data: str | dict[str, Any]) -> None:
     """Raise `NewerVersionError` if the data has a new field that `model` lacks.
 
-    `name` is an event's type, `effect.KIND` or `timer.KIND`. A nested field is recognized by its key alone, which at
-    worst delays a payload that lacks it.
+    `name` is an event's type, `effect.KIND` or `timer.KIND`.
     """
     for payload, _, path in (field.partition(" ") for field in new_fields):
-        if payload == name and path not in _paths(model):
-            text = data if isinstance(data, str) else json.dumps(data, ensure_ascii=False)
-            if f'"{path.rpartition(".")[2]}":' in text:
-                raise NewerVersionError(f"{name} has the field {path}: it waits for the version that reads it")
+        is_unread = payload == name and path not in _paths(model)
+        if is_unread and _has(json.loads(data) if isinstance(data, str) else data, path):
+            raise NewerVersionError(f"{name} has the field {path}: it waits for the version that reads it")
+
+
+def _has(data: object, path: str) -> bool:
+    if isinstance(data, list):
+        return any(_has(each, path) for each in data)
+    if not isinstance(data, dict):
+        return False
+    steps = ((f"{step}.", value) for key, value in data.items() for step in (key, "*"))
+    return path in data or any(path.startswith(step) and _has(value, path.removeprefix(step)) for step, value in steps)
 
 
 @cache

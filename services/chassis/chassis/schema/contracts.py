@@ -22,6 +22,8 @@ RECORD = text("""
 """)
 ADD_FIELDS = text("INSERT INTO chassis_new_fields SELECT unnest(CAST(:fields AS text[])) ON CONFLICT DO NOTHING")
 KEEP_FIELDS = text("DELETE FROM chassis_new_fields WHERE field <> ALL(CAST(:fields AS text[]))")
+# A row beside announced fields, until `record` deletes it. So `up` does not skip the job that would withdraw them.
+UNFINISHED = "unfinished"
 OF_WRITER = (rules.Rule.CURRENT, rules.Rule.DEFAULTED)  # the rules that need no earlier version of another service
 
 
@@ -42,7 +44,7 @@ def announce(connection: Connection, service: str, code: Snapshot, *, beside_old
     known = {*_fields(service, old), *_fields(service, old, written=True)}
     payloads = {name: code.payloads[name] for name in code.payloads.keys() & old.own(service).keys()}
     gained = [field for field in _fields(service, Snapshot(payloads=payloads)) if field not in known]
-    connection.execute(ADD_FIELDS, {"fields": gained})
+    connection.execute(ADD_FIELDS, {"fields": [*gained, UNFINISHED] if gained else []})
 
 
 def record(connection: Connection, service: str, code: Snapshot) -> None:
