@@ -45,11 +45,11 @@ WAITING_EMAIL = "kind = 'mail' AND done_at IS NULL"
 
 
 class Bikes(Native):
-    """The stack, with one customer who has saved a card."""
+    """The stack, with one customer who has saved a card. A payment with it has three failed refunds."""
 
     def begin(self):
         self._token = self.types("token", "ann").strip()
-        self._card = self.post("/rides/cards", {"payment_token": "tok_ok"})["id"]
+        self._card = self.post("/rides/cards", {"payment_token": "tok_refund_fails_thrice"})["id"]
         self.awaits("rides", "SELECT count(payment_token) FROM cards", "1")
 
     def as_ann(self, method, path, body=None):
@@ -94,10 +94,8 @@ def test_a_hold_a_parked_refund_and_a_deferred_email_finish_after_the_move(found
     with Bikes.running(founder) as bikes:
         bikes.begin()
         held, refunded = bikes.held(), bikes.paid(bikes.held(), email="sent")
-        bikes.request("provider", "PUT", "/faults", {"refund_failure_rate": 1, "refund_delay_ms": 100})
         bikes.post(f"/rides/{refunded}/cancel")
         bikes.awaits("billing", "SELECT count(*) FROM parked", "1")
-        bikes.request("provider", "PUT", "/faults", {})
         bikes.request("mail", "PUT", "/api/v1/chaos", {"Recipient": {"ErrorCode": 451, "Probability": 100}})
         deferred = bikes.paid(bikes.held(), email="waiting")
         bikes.awaits("mail", f"SELECT attempt > 1 FROM effects WHERE {WAITING_EMAIL}", "t")  # noqa: S608  a constant

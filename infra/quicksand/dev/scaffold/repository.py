@@ -78,7 +78,7 @@ def include_tools(compose: Path) -> None:
 
 
 def copy(source: Path, target: Path, *, tests: bool) -> None:
-    """Copy a file or a folder, without the subfolders `checks`, `NAME_ops` and (unless `tests`) `tests`.
+    """Copy a file or a folder, without the subfolders `checks`, `*_ops` and (unless `tests`) `tests`.
 
     Most of the code in those subfolders needs several services.
     """
@@ -86,7 +86,8 @@ def copy(source: Path, target: Path, *, tests: bool) -> None:
         target.parent.mkdir(parents=True, exist_ok=True)
         shutil.copy(source, target)
     else:
-        for name, file in sources.files(source, "checks", f"{source.name}_ops", *([] if tests else ["tests"])).items():
+        without = ["checks", *(each.name for each in source.glob("*_ops")), *([] if tests else ["tests"])]
+        for name, file in sources.files(source, *without).items():
             copy(file, target / name, tests=tests)
 
 
