@@ -96,7 +96,7 @@ def test_a_hold_a_parked_refund_and_a_deferred_email_finish_after_the_move(found
         held, refunded = bikes.held(), bikes.paid(bikes.held(), email="sent")
         bikes.post(f"/rides/{refunded}/cancel")
         bikes.awaits("billing", "SELECT count(*) FROM parked", "1")
-        bikes.request("mail", "PUT", "/api/v1/chaos", {"Recipient": {"ErrorCode": 451, "Probability": 100}})
+        bikes.request("mailsink", "PUT", "/api/v1/chaos", {"Recipient": {"ErrorCode": 451, "Probability": 100}})
         deferred = bikes.paid(bikes.held(), email="waiting")
         bikes.awaits("mail", f"SELECT attempt > 1 FROM effects WHERE {WAITING_EMAIL}", "t")  # noqa: S608  a constant
         # The mail server forgets its fault when it restarts. So the email gets the long backoff of an old one.
