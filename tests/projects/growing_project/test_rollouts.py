@@ -91,7 +91,8 @@ def test_a_new_field_and_a_new_subscription_miss_nothing(project):
 
 def services_gain_fields_from_each_other(project):
     """No order is safe, and one of the two old versions meets the other's new field."""
-    project.add("booking/booking/events.py", "    guests: int", "    pets: int = 3")
+    project.add("booking/booking/events.py", "    guests: int", "    pets: int")
+    project.edit("booking/booking/api.py", "guests=2", "guests=2, pets=3")
     project.add("slot/slot/events.py", "    guests: int = 0", "    pets: int = 0")
     project.edit("slot/slot/handlers.py", "str(event.guests)", "str(event.pets)")
     project.add("slot/slot/events.py", "    slot: str", "    floor: int")
