@@ -184,8 +184,14 @@ def volumes(project: str) -> set[str]:
 
 def inspect_all(label: str, *engine: str) -> list[Row]:
     """Return the `docker inspect` rows of all containers with this label."""
-    ids = docker.run(*engine, "ps", "--all", "--quiet", "--filter", f"label={label}").split()
-    rows: list[Row] = json.loads(docker.run(*engine, "inspect", *ids)) if ids else []
+    listing = (*engine, "ps", "--all", "--quiet", "--filter", f"label={label}")
+    ids = docker.run(*listing).split()
+    try:
+        rows: list[Row] = json.loads(docker.run(*engine, "inspect", *ids)) if ids else []
+    except StackError:
+        if {*ids} <= {*docker.run(*listing).split()}:
+            raise
+        return inspect_all(label, *engine)  # a rollout has removed a container meanwhile
     return rows
 
 
