@@ -7,7 +7,7 @@ from uuid import uuid4
 
 import pytest
 
-from templates.conftest import Native, follow, project, release, released_page, section, shell, until
+from templates.conftest import Native, collected, follow, project, release, released_page, section, shell, until
 
 pytestmark = [pytest.mark.long, pytest.mark.timeout(3600)]
 
@@ -133,4 +133,5 @@ def test_a_hold_a_parked_refund_and_a_deferred_email_finish_after_the_move(found
 
     follow(today, "```sh\nquicksand generate --check\nquicksand test\n.venv/bin/python -m ruff check\n```")
     for service in ("billing", "mail"):
+        assert f"services/{service}/tests/test_{service}_mapping.py" in collected(today)
         assert today.types("new-migration", service, "again") == "no migration is needed\n"

@@ -13,7 +13,7 @@ from quicksand.base import engines
 from quicksand.base.checkout import CHECKOUT
 from quicksand.base.errors import StackError
 from quicksand.dev.scaffold import migration
-from quicksand.dev.scaffold.engines import writing
+from quicksand.dev.scaffold.engines import imports, writing
 from quicksand.dev.scaffold.engines.plan import Plan
 
 COPIED = ("README.md", "alerts.yml", "commands.toml", "origin.toml", "panels.yml")
@@ -26,6 +26,8 @@ def move(root: Path, python: Callable[..., object], plan: Plan) -> None:
     """Replace the copy in the project at `root`, which is a trial. Raises `StackError`."""
     folder, last = root / "services" / plan.name, migrations.scripts_of(plan.name)[-1].revision
     values = {key: _found(plan.name, *place) for key, place in plan.recipe.copy.values.items()}
+    test = folder / f"tests/test_{plan.name}_mapping.py"
+    values["kept_test"] = imports.without_internals(test.read_text("utf-8-sig"), plan) if test.exists() else ""
     written = writing.of_service(plan, revision=migration.following(plan.name)[0], previous=last, **values)
     for path in [*_copied(root, plan)]:
         if path.is_dir():
@@ -34,7 +36,7 @@ def move(root: Path, python: Callable[..., object], plan: Plan) -> None:
     _edit(folder / "service.toml", lambda text: f'engine = "{plan.recipe.engine}"\n{text}')
     _edit(folder / "pyproject.toml", lambda text: CHASSIS.sub(rf"\g<0>,{engines.extra_of(plan.recipe.engine)}", text))
     files = (file for pattern in USERS_CODE for file in root.glob(pattern))
-    edited = [file for file in files if _edit(file, lambda text: _with_new_imports(text, plan))]
+    edited = [file for file in files if _edit(file, lambda text: imports.rewritten(text, plan))]
     for name in KEPT:
         del written[f"services/{plan.name}/{name}"]
     writing.save(root, python, {path: text for path, text in written.items() if not _is_text(root / path)}, *edited)
@@ -63,14 +65,6 @@ def _copied(root: Path, plan: Plan) -> Iterator[Path]:
     yield from (package / "migrations" / file.name for file in engine.glob("migrations/*.py"))
     for alert in re.findall(r"^- alert: (\w+)", (engine / "alerts.yml").read_text("utf-8"), re.MULTILINE):
         yield root / f"docs/runbooks/{alert}.md"
-
-
-def _with_new_imports(code: str, plan: Plan) -> str:
-    for module, suffix in plan.recipe.copy.imports.items():
-        new = plan.recipe.engine + suffix
-        code = re.sub(rf"\bfrom {plan.name}\.{module} import ", f"from {new} import ", code)
-        code = re.sub(rf"(?m)\bfrom {plan.name} import {module}$", f"import {new} as {module}", code)
-    return code
 
 
 def _edit(file: Path, change: Callable[[str], str]) -> bool:

@@ -17,7 +17,7 @@ from quicksand.dev.scaffold.engines.plan import Plan
 
 MACROS = FileSystemLoader(Path(__file__).parent)
 JINJA = Environment(loader=MACROS, undefined=StrictUndefined, trim_blocks=True, keep_trailing_newline=True)  # noqa: S701  it writes code
-OF_EVENTS = re.compile(r"events\.py|mapping\.py|KIND")  # the templates that need --listens-to
+OF_EVENTS = re.compile(r"/events\.py|/mapping\.py|KIND")  # the templates that need --listens-to
 
 
 def make(root: Path, python: Callable[..., object], plan: Plan) -> None:
@@ -50,7 +50,8 @@ def of_service(plan: Plan, **of_copy: str) -> dict[str, str]:
         for event in plan.events if "KIND" in name else [next(iter(plan.events), None)]:
             path = name.replace("REVISION", of_copy.get("revision", "")).replace("KIND", event.kind if event else "")
             text = JINJA.from_string(file.read_text(encoding="utf-8")).render(values, event=event)
-            found[f"services/{plan.name}/{path.replace('NAME', plan.name)}"] = text
+            if text.strip():
+                found[f"services/{plan.name}/{path.replace('NAME', plan.name)}"] = text
     return found
 
 
