@@ -1,6 +1,5 @@
 """A project gets an engine's correction by `upgrade` alone, until it owns the engine's source."""
 
-import shutil
 import subprocess
 
 import pytest
@@ -44,7 +43,7 @@ def documented(founder):
 
 
 def test_a_correction_arrives_by_upgrade_alone(founder, wheel, tmp_path):
-    shutil.unpack_archive(next(wheel.parent.glob("*.tar.gz")), tmp_path, filter="data")
+    subprocess.run(["tar", "-xf", next(wheel.parent.glob("*.tar.gz"))], cwd=tmp_path, check=True)
     [source] = tmp_path.iterdir()
     (source / MODE).write_text((source / MODE).read_text().replace(BEFORE, AFTER))
     migrations = (source / MODE).with_name("migrations")
