@@ -39,7 +39,7 @@ COPY services/${SERVICE}/quicksand_paymen[t] /opt/service/quicksand_payment
 COPY services/${SERVICE}/quicksand_emai[l] /opt/service/quicksand_email
 COPY services/${SERVICE}/${SERVICE} /opt/service/${SERVICE}
 # For the migration job's check. An exported service has no such file.
-COPY docs/contracts.jso[n] /opt/service/docs/
+COPY doc[s]/contracts.jso[n] /opt/service/docs/
 # Readable for everybody, whatever umask the checkout was made under. Compiled once, here: the root file system is read-only
 # where it runs.
 # With infra/compose/watch.yml the OWNER is the container's user, who removes the files that were deleted.

@@ -23,6 +23,7 @@ from chassis.schema.migrations import upgrade
 from chassis.testing.databases import _recreate, settings_at
 from chassis.timers import Timer, Timers, schedule
 from chassis.timers.table import StoredTimer
+from quicksand.ops.backup.restore import ACCEPT_DEPLOYED
 
 OPTIONAL = (int, 0)
 UNFINISHED = "SELECT FROM chassis_new_fields WHERE field = 'unfinished'"  # as `up` looks for it
@@ -93,6 +94,15 @@ async def test_a_breaking_change_is_rejected_before_a_migration_until_it_is_acce
 async def test_a_rollback_needs_no_acceptance(job):
     for each in (version(), version({}, {}, stored(Timer)), version()):
         await job(each)
+
+
+async def test_only_the_first_job_after_a_restore_needs_no_acceptance(job):
+    await job(version({}, {}, stored(Timer), stored(Effect)))
+    for _ in range(2):
+        await job.sql.execute(ACCEPT_DEPLOYED)
+    await job(version({}, {}, stored(Effect)))
+    with pytest.raises(BreakingChangeError):
+        await job(version())
 
 
 async def test_a_service_is_not_blamed_for_the_changes_of_another(job):

@@ -64,6 +64,18 @@ FORGET_RECOVERY = """
         IF to_regclass('chassis_recovery') IS NOT NULL THEN DELETE FROM chassis_recovery; END IF;
     END $$
 """
+# Another such statement. The deployed code may be many steps ahead of the restored record, so the next migration job
+# must accept it (`chassis.schema.contracts`). No rollout is in progress, so no payload may wait for a newer version.
+ACCEPT_DEPLOYED = """
+    DO $$ BEGIN
+        IF to_regclass('chassis_contracts') IS NOT NULL THEN
+            INSERT INTO chassis_contracts
+            SELECT 'restored', snapshot, clock_timestamp() FROM chassis_contracts ORDER BY deployed_at DESC LIMIT 1
+            ON CONFLICT DO NOTHING;
+            DELETE FROM chassis_new_fields;
+        END IF;
+    END $$
+"""
 MIGRATED_SINCE = "SELECT max(applied_at) > '{moment}' FROM {table}"
 ON_ONE_DISK = ("native", "compose")  # the runtimes whose Postgres nodes share one disk
 OTHER_CLUSTER = "that cluster is not running: the erasures and other carried rows that it has recorded later are lost"
@@ -254,7 +266,8 @@ def _recover(stack: Stack, target: Target, report: Report, scripts: Iterable[str
 
 
 def _republish_scripts() -> Iterator[str]:
-    yield from (FORGET_MARKER.format(forget=FORGET_RECOVERY, ours=service.database) for service in HOSTED.values())
+    for statement in (FORGET_RECOVERY, ACCEPT_DEPLOYED):
+        yield from (FORGET_MARKER.format(forget=statement, ours=service.database) for service in HOSTED.values())
     for publisher, subscribers in subscriptions().items():
         if publisher in SIDECARS:
             continue

@@ -15,8 +15,10 @@ from chassis.contracts.snapshot import ACCEPT, Snapshot
 
 HAS_TABLES = text("SELECT to_regclass('chassis_contracts') IS NOT NULL")
 LATEST = text("SELECT snapshot FROM chassis_contracts ORDER BY deployed_at DESC LIMIT 1")
-WAS_DEPLOYED = text("SELECT true FROM chassis_contracts WHERE digest = :digest")
+# A restore adds the row 'restored', which stands for whatever version is deployed then.
+WAS_DEPLOYED = text("SELECT true FROM chassis_contracts WHERE digest IN (:digest, 'restored')")
 RECORD = text("""
+    WITH replaced AS (DELETE FROM chassis_contracts WHERE digest = 'restored')
     INSERT INTO chassis_contracts VALUES (:digest, :snapshot, clock_timestamp())
     ON CONFLICT (digest) DO UPDATE SET snapshot = excluded.snapshot, deployed_at = excluded.deployed_at
 """)
@@ -35,7 +37,7 @@ def announce(connection: Connection, service: str, code: Snapshot, *, beside_old
     """Check the code's contracts, and record its new fields. Raises `BreakingChangeError`.
 
     With `beside_old`, the previous version must also be able to read the new payloads. A version that was deployed
-    before always passes, so that nothing blocks a rollback.
+    before always passes, so that nothing blocks a rollback, and so does the first one after a restore.
     """
     if (old := _latest(connection)) is None:
         return
